@@ -4,7 +4,7 @@ import type { Client, ClientNode } from 'dsim/grading';
 export const GROUP_SIZE = 3;
 const SHARDS = 4;
 
-/** In milliseconds: how long it waits for a reply, and after a refusal. */
+/** How long a client waits for a reply (`TIMEOUT`) and after a refusal (`PAUSE`), in milliseconds. */
 const TIMEOUT = 150;
 const PAUSE = 10;
 
@@ -15,9 +15,9 @@ export interface Operation {
   readonly to?: number;
   /** The server that the client asks first. */
   readonly first?: number;
-  /** How long it waits for that server. */
+  /** How long the client waits for the first server. */
   readonly timeout?: number;
-  /** A server that it knows to be down. */
+  /** A server that the client knows to be down. */
   readonly avoid?: number;
 }
 
@@ -44,13 +44,13 @@ interface Attempt {
 
 export interface Listener {
   begin(call: Call): void;
-  /** Any reply but a refusal. */
+  /** Called with any reply other than a refusal. */
   end(answer: Answer): void;
 }
 
 export const get = (key: string): Operation => ({ kind: 'get', key, value: '' });
 export const put = (key: string, value: string): Operation => ({ kind: 'put', key, value });
-/** @param mark is appended only once in a run, so a value tells which appends it has */
+/** Creates an append. Each mark is used only once in a run, so a value shows which appends it includes. */
 export const append = (key: string, mark: string): Operation => ({ kind: 'append', key, value: `${mark};` });
 export const move = (key: string, to: number): Operation => ({ kind: 'move', key, value: '', to });
 
@@ -71,9 +71,9 @@ export function shardOf(key: string): number {
 }
 
 export class KvClient implements Client {
-  /** The operation that it's waiting for. */
+  /** The operation that the client is waiting for. */
   call: Call | undefined;
-  /** Its failed attempts at that operation. */
+  /** The client's failed attempts at its current operation. */
   attempts: Attempt[] = [];
   private readonly node: ClientNode;
   private readonly name: string;
@@ -82,7 +82,7 @@ export class KvClient implements Client {
   private readonly queue: Operation[] = [];
   private seq = 0;
   private sent = 0;
-  /** Its guesses: which group has each key, and which member leads each group. */
+  /** The client's guesses about which group has each key, and which member leads each group. */
   private readonly groups = new Map<string, number>();
   private readonly leaders: number[];
   private failures = 0;

@@ -37,24 +37,24 @@ export interface WrongReply {
 
 export function diagnose(wrong: WrongReply, trace: Trace, suspects: Suspects): Finding {
   const { symptom, answer, earlier, write } = wrong;
-  const early = earlyWrite(answer, trace) ?? (earlier && earlyWrite(earlier, trace));
+  const early = detectEarlyWrite(answer, trace) ?? (earlier && detectEarlyWrite(earlier, trace));
   if (early && symptom === 'missing') return early;
-  if (symptom === 'repeated' && write) return repeatedWrite(write, answer, trace, suspects);
-  if (symptom === 'disowned') return earlyRead(answer, trace) ?? { hint: suspects.disowned ?? GENERAL.disowned };
+  if (symptom === 'repeated' && write) return explainRepeatedWrite(write, answer, trace, suspects);
+  if (symptom === 'disowned') return detectEarlyRead(answer, trace) ?? { hint: suspects.disowned ?? GENERAL.disowned };
   if (symptom !== 'missing') return { hint: suspects[symptom] ?? GENERAL[symptom] };
-  const stale = staleRead(answer, trace);
+  const stale = detectStaleRead(answer, trace);
   return (
     (stale && { ...stale, hint: suspects.stale ?? stale.hint }) ??
-    (write && (leftBehind(write, trace) ?? unsyncedWrite(write, answer, trace))) ??
-    earlyRead(answer, trace) ??
-    (write && !suspects.missing ? unusedSnapshot(write, answer, trace) : undefined) ?? {
-      hint: suspects.missing ?? suspects.state ?? restoreHint(answer, trace) ?? GENERAL.missing,
+    (write && (detectWriteLeftBehind(write, trace) ?? detectUnsyncedWrite(write, answer, trace))) ??
+    detectEarlyRead(answer, trace) ??
+    (write && !suspects.missing ? detectUnusedSnapshot(write, answer, trace) : undefined) ?? {
+      hint: suspects.missing ?? suspects.state ?? findRestoreHint(answer, trace) ?? GENERAL.missing,
     }
   );
 }
 
-/** When the server got the request and when it replied, and what it heard from its group in between. */
-function handlingOf({ call, server, at }: Answer, trace: Trace) {
+/** Finds when the server got the request and when it replied, and what it heard from its group in between. */
+function findHandling({ call, server, at }: Answer, trace: Trace) {
   const replied = trace.between([server], [call.node]).findLast(({ arrivals }) => arrivals.includes(at))?.sent ?? at;
   const asked = trace.takings(call).findLast((each) => each.server === server && each.at <= replied)?.at ?? replied;
   const heard = trace
@@ -63,9 +63,9 @@ function handlingOf({ call, server, at }: Answer, trace: Trace) {
   return { asked, replied, heard, election: trace.electionOf(server, replied) };
 }
 
-function earlyWrite(answer: Answer, trace: Trace): Finding | undefined {
+function detectEarlyWrite(answer: Answer, trace: Trace): Finding | undefined {
   const { call, server } = answer;
-  if (call.kind === 'get' || trace.takings(call).length > 1 || handlingOf(answer, trace).heard.length > 0)
+  if (call.kind === 'get' || trace.takings(call).length > 1 || findHandling(answer, trace).heard.length > 0)
     return undefined;
   return {
     seen: `Server ${server} confirmed a write before any follower had answered.`,
@@ -73,9 +73,9 @@ function earlyWrite(answer: Answer, trace: Trace): Finding | undefined {
   };
 }
 
-function staleRead(answer: Answer, trace: Trace): Finding | undefined {
+function detectStaleRead(answer: Answer, trace: Trace): Finding | undefined {
   const { call, server } = answer;
-  const { asked, replied, heard, election } = handlingOf(answer, trace);
+  const { asked, replied, heard, election } = findHandling(answer, trace);
   const latest = trace.elections.findLast((each) => groupOf(each.server) === groupOf(server) && each.at <= replied);
   if (call.kind !== 'get' || !latest || latest.server === server) return undefined;
   if (!election)
@@ -106,8 +106,8 @@ function staleRead(answer: Answer, trace: Trace): Finding | undefined {
   };
 }
 
-function earlyRead(answer: Answer, trace: Trace): Finding | undefined {
-  const { replied, election } = handlingOf(answer, trace);
+function detectEarlyRead(answer: Answer, trace: Trace): Finding | undefined {
+  const { replied, election } = findHandling(answer, trace);
   if (answer.call.kind !== 'get' || !election || election.idleUntil < replied) return undefined;
   return {
     seen: "Its commitIndex hadn't advanced since its election.",
@@ -115,7 +115,7 @@ function earlyRead(answer: Answer, trace: Trace): Finding | undefined {
   };
 }
 
-function repeatedWrite(write: Call, answer: Answer, trace: Trace, suspects: Suspects): Finding {
+function explainRepeatedWrite(write: Call, answer: Answer, trace: Trace, suspects: Suspects): Finding {
   const takings = trace.takings(write);
   if (takings.length === 1)
     return {
@@ -129,12 +129,12 @@ function repeatedWrite(write: Call, answer: Answer, trace: Trace, suspects: Susp
       suspects.repeated ??
       (hasMoved
         ? 'Does a handoff carry the sessions, and does a write that gets "wrong-group" leave the shard unchanged?'
-        : (restoreHint(answer, trace) ?? GENERAL.repeated)),
+        : (findRestoreHint(answer, trace) ?? GENERAL.repeated)),
   };
 }
 
-/** A group took the write when the shard was already on its way out. */
-function leftBehind(write: Call, trace: Trace): Finding | undefined {
+/** Detects that a group accepted the write when the shard was already moving to another group. */
+function detectWriteLeftBehind(write: Call, trace: Trace): Finding | undefined {
   const taken = trace.takings(write).at(-1);
   const move = taken && trace.moves().findLast(({ key, at }) => shardOf(key) === shardOf(write.key) && at < taken.at);
   if (!move || move.from === move.to || move.from !== groupOf(taken.server)) return undefined;
@@ -144,8 +144,8 @@ function leftBehind(write: Call, trace: Trace): Finding | undefined {
   };
 }
 
-/** A server that had the write crashed with something unsynced, and had vouched for the write too early. */
-function unsyncedWrite(write: Call, answer: Answer, trace: Trace): Finding | undefined {
+/** Detects that a server acknowledged the write too early, and then crashed with unsynced data. */
+function detectUnsyncedWrite(write: Call, answer: Answer, trace: Trace): Finding | undefined {
   const taken = trace.takings(write).at(-1);
   const crash = trace.crashes.find(
     ({ at, server }) => taken && at >= taken.at && groupOf(server) === groupOf(answer.server),
@@ -174,8 +174,8 @@ function unsyncedWrite(write: Call, answer: Answer, trace: Trace): Finding | und
   };
 }
 
-/** The last snapshot that the server got had the write. */
-function unusedSnapshot(write: Call, { server }: Answer, trace: Trace): Finding | undefined {
+/** Detects that the missing write was in the last snapshot that the server received. */
+function detectUnusedSnapshot(write: Call, { server }: Answer, trace: Trace): Finding | undefined {
   const [snapshot] = trace
     .between(trace.membersOf(groupOf(server)), [server])
     .filter((each) => each.arrivals.length > 0 && isSnapshot(each))
@@ -188,7 +188,7 @@ function unusedSnapshot(write: Call, { server }: Answer, trace: Trace): Finding 
   };
 }
 
-function restoreHint({ server }: Answer, trace: Trace): string | undefined {
+function findRestoreHint({ server }: Answer, trace: Trace): string | undefined {
   return trace
     .between(trace.membersOf(groupOf(server)), [server])
     .some((each) => each.arrivals.length > 0 && isSnapshot(each))

@@ -28,7 +28,7 @@ interface Key {
 /** What had been confirmed when a call began. */
 interface Before {
   readonly latest: Result | undefined;
-  /** The latest move of its shard; undefined before the first, and while one is under way. */
+  /** The latest move of the call's shard. It is undefined before the first move, and while one is under way. */
   readonly move: Result | undefined;
 }
 
@@ -127,10 +127,10 @@ export class History implements Listener {
     const marks = marksIn(value);
     const foreign = marks.find((mark) => !key.marks.has(mark));
     if (foreign !== undefined)
-      this.fail(result, `with a value that has "${short(foreign)}". No client has appended that to this key.`, {
+      this.fail(result, `with a value that has "${abbreviate(foreign)}". No client has appended that to this key.`, {
         symptom: 'misplaced',
       });
-    const twice = marks.find((mark, place) => marks.indexOf(mark) < place);
+    const twice = marks.find((mark, index) => marks.indexOf(mark) < index);
     if (twice !== undefined)
       this.fail(result, `with a value that has "${twice}" twice.`, {
         symptom: 'repeated',
@@ -168,8 +168,8 @@ export class History implements Listener {
     const { call, server } = result;
     const noteReply = ({ call, server, at, value }: Result): void =>
       t.note(
-        `${names[call.node]!.replace('c', 'C')} gets "ok" from server ${server}: ${say(call)}.${call.kind === 'move' ? '' : ` The value is "${short(value)}".`}`,
-        { node: call.node, at, value: `got "${short(value, 16)}"` },
+        `${names[call.node]!.replace('c', 'C')} gets "ok" from server ${server}: ${say(call)}.${call.kind === 'move' ? '' : ` The value is "${abbreviate(value)}".`}`,
+        { node: call.node, at, value: `got "${abbreviate(value, 16)}"` },
       );
     if (earlier && earlier.at <= call.begun) noteReply(earlier);
     t.note(`${names[call.node]!.replace('c', 'C')} asks: ${say(call)}.`, { node: call.node, at: call.begun });
@@ -178,8 +178,8 @@ export class History implements Listener {
     const { seen = '', hint, at: culprit = at } = this.diagnose({ ...mismatch, answer: result });
     return t.expect.fail(`Server ${server} confirms the request to ${say(call)}, ${problem} ${seen}`.trim(), {
       hint,
-      ...(expected !== undefined && { expected: short(expected, 200) || 'an empty text' }),
-      actual: short(result.value, 200) || 'an empty text',
+      ...(expected !== undefined && { expected: abbreviate(expected, 200) || 'an empty text' }),
+      actual: abbreviate(result.value, 200) || 'an empty text',
       at: culprit,
     });
   }
@@ -189,6 +189,6 @@ function marksIn(value: string): readonly string[] {
   return value.match(/[^;]*;|[^;]+/g) ?? [];
 }
 
-function short(value: string, most = 40): string {
+function abbreviate(value: string, most = 40): string {
   return value.length > most ? `${value.slice(0, most / 2)}…${value.slice(-most / 2)}` : value;
 }

@@ -29,11 +29,11 @@ export class Invariants {
   private readonly t: Grading;
   private readonly timeline: Timeline;
   private readonly trace: Trace;
-  /** By group and term. */
+  /** The leader of each group and term. */
   private readonly leaders = new Map<string, { readonly server: number; readonly since: number }>();
-  /** By group: the server that was last seen leading, unless it has crashed since. */
+  /** The server that was last seen leading each group, unless it has crashed since. */
   private readonly incumbents = new Map<number, number>();
-  /** By server, in its present life. */
+  /** Each server's commitIndex, as observed since its last restart. */
   private readonly commits = new Map<number, { readonly index: number; readonly since: number }>();
 
   constructor(t: Grading, timeline: Timeline, trace: Trace) {
@@ -43,9 +43,10 @@ export class Invariants {
   }
 
   /**
-   * Inspecting a server costs more than running it, so by default it only happens when a new leader may announce itself.
+   * Checks the invariants. Inspecting a server costs more than running it, so by default a server is inspected only
+   * when a new leader may announce itself.
    * @param server where the latest events have happened
-   * @param isClose inspects it after every message and sync, too
+   * @param isClose whether to inspect the server after every message and sync, too
    */
   check(view: SimulationView, server: number, isClose: boolean): void {
     const kinds = view.events.map(({ kind }) => kind);

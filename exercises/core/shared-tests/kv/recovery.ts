@@ -8,7 +8,10 @@ import type { Suspects } from './diagnosis.ts';
 import { CLIENTS, Story } from './story.ts';
 import { SLOW_SYNC } from './trace.ts';
 
-/** Long enough for the others to act on a server's last message, and for an election and a few writes. */
+/**
+ * `LAST_WORDS` is enough time for the other servers to act on a server's last message. `SECOND_LIFE` is enough for an
+ * election and a few writes.
+ */
 const LAST_WORDS = 50;
 const SECOND_LIFE = 450;
 
@@ -23,17 +26,18 @@ export interface Rehearsed {
   readonly story: Story;
   /** When the crashes begin. */
   readonly from: number;
-  /** The server of each group that is down by then. */
+  /** The server of each group that is already down when the crashes begin. */
   readonly absent: readonly number[];
   /** The key that clients append to. */
   readonly key: string;
-  /** What to look at if a crash does harm. */
+  /** The hints to give if a crash causes a failure. */
   readonly suspects?: Suspects;
 }
 
 /**
- * In the end, the crashed server and the absent one are the majority, so clients get what is on the crashed one's disk.
- * In as many more runs, it first restarts and goes on for a while, which shows what its recovery does to the disk.
+ * Reruns a story with a crash at different points. In the end, the crashed server and the absent one are the majority,
+ * so clients get what is on the crashed server's disk. In a second set of runs, that server first restarts and runs for
+ * a while, which shows what its recovery does to the disk.
  */
 export function crashEverywhere(t: Grading, runs: number, rehearse: (t: Grading) => Rehearsed): void {
   for (const crashesTwice of [false, true])
@@ -60,7 +64,7 @@ export function crashEverywhere(t: Grading, runs: number, rehearse: (t: Grading)
     });
 }
 
-/** A leader and one follower. @returns those two as well */
+/** Starts a story in which only a leader and one follower are up, and returns it with those two servers. */
 export function bareMajority(t: Grading): Rehearsed & { readonly leader: number; readonly follower: number } {
   const story = new Story(t);
   const leader = story.do(1, append('cart', 'a0'));
@@ -180,7 +184,7 @@ function crashInAnElection(t: Grading): void {
   });
 }
 
-/** @param runs for each story */
+/** @param runs the number of runs for each story */
 export function logSurvives(t: Grading, runs: number): void {
   t.seeds(1, restartsWithLeftovers);
   crashEverywhere(t, runs, (t) => writes(t, 'leader'));

@@ -165,7 +165,7 @@ export function readsWhileSteppingDown(t: Grading): void {
   story.wait(1);
 }
 
-/** A second from now, a deposed leader has replied to each client that has asked it since `from`. */
+/** Checks that within a second, a deposed leader replies to each client that has asked it since `from`. */
 function expectReplies(t: Grading, story: Story, old: number, from: number, what: string): void {
   const healed = story.now;
   const waiting = new Set<number>();
@@ -237,7 +237,7 @@ export function readsWriteNothing(t: Grading): void {
   story.do(1, ...Array.from({ length: 40 }, () => get('cart')));
 }
 
-/** Later stages must not break any of this. */
+/** Reruns the basic stories of the service, which later stages must not break. */
 export function stillServes(t: Grading): void {
   t.seeds(1, readsAndWrites);
   t.seeds(1, (t) => retries(t, 'the next leader'));

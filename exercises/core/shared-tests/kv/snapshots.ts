@@ -7,7 +7,10 @@ import { loseReply } from './service.ts';
 import { Story } from './story.ts';
 import { SLOW_SYNC, textOf } from './trace.ts';
 
-/** In characters. Fifty of these values don't fit on a disk, so every right solution has taken a snapshot by then. */
+/**
+ * The size of a disk, in characters. `OVERFLOW` values of size `VALUE` don't fit on it, so every correct solution has
+ * taken a snapshot after that many writes.
+ */
 export const DISK = 20_000;
 const VALUE = 400;
 const OVERFLOW = 50;
@@ -27,7 +30,7 @@ export function askToFill(story: Story, writes = OVERFLOW, key = 'blob'): void {
   story.askAsOne(4, `put ${writes} large values into "${key}"`, operations);
 }
 
-/** @returns the leader */
+/** Overwrites one key repeatedly, waits for the writes, and returns the leader. */
 export function fill(story: Story, writes = OVERFLOW, key = 'blob'): number {
   askToFill(story, writes, key);
   return story.wait(4);
@@ -97,7 +100,7 @@ export function staysSmall(t: Grading, isOneDown: boolean): void {
   story.do(4, get('blob'), get('cart'));
 }
 
-/** One write at a time, so nothing but the restart can go wrong. */
+/** The client makes one write at a time, so nothing but the restart can go wrong. */
 export function restartsQuietly(t: Grading): void {
   const story = new Story(t);
   story.ask(4, append('cart', 'a1'));
@@ -123,7 +126,7 @@ export function restartsFromSnapshot(t: Grading): void {
   const story = new Story(t);
   story.suspects = { at: 'RaftServer', state: UNAPPLIED, misplaced: UNAPPLIED, stalled: UNAPPLIED };
   for (const round of [1, 2]) {
-    // Some of these wait in the log while a snapshot is taken.
+    // Some of these appends wait in the log while a snapshot is taken.
     for (const client of [1, 2, 3])
       for (let write = 1; write <= 12; write++) story.ask(client, append('cart', `${client}.${round}.${write}`));
     askToFill(story);
@@ -195,7 +198,7 @@ export function hearsOnlySnapshots(t: Grading): void {
     const asksForVote = events.some(
       ({ kind, node, message }) => kind === 'send' && node === follower && message?.to === third,
     );
-    // No election timeout is that short.
+    // No election timeout is as short as 100 ms.
     if (!asksForVote || now - heard > 100) return;
     t.expect.fail(`Server ${follower} runs for election, although it has just heard from the leader.`, {
       hint: 'The leader is sending it snapshots. Does InstallSnapshot restart the election timeout as AppendEntries does, even if it changes nothing?',
@@ -366,7 +369,7 @@ export function snapshotIsOvertaken(t: Grading): void {
   fill(story, 6);
   story.heal();
   story.pass(60);
-  // Its answers are slow, so the leader believes that it needs the next snapshot.
+  // The follower's answers are slow, so the leader believes that the follower needs the next snapshot.
   story.delay([follower], [leader], 30);
   fillUntilCompaction(t, story, leader);
   story.inspectsFrom = story.now;
@@ -379,7 +382,7 @@ export function snapshotIsOvertaken(t: Grading): void {
   story.do(4, get('blob'));
 }
 
-/** Stops with the write after which a server's disk shrinks. */
+/** Writes large values, and stops with the write after which the server's disk usage shrinks. */
 function fillUntilCompaction(t: Grading, story: Story, server: number): void {
   const trial = story.copy(t);
   const usages: number[] = [];
@@ -523,7 +526,7 @@ function crashAndFallBehind(t: Grading, runs: number): void {
   });
 }
 
-/** @param runs for each story */
+/** @param runs the number of runs for each story */
 export function snapshotsSurvive(t: Grading, runs: number): void {
   crashEverywhere(t, runs, takesSnapshots);
   crashEverywhere(t, runs, installsSnapshot);

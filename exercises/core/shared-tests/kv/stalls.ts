@@ -1,11 +1,14 @@
-/** Where a request is stuck: at an election, between a leader and its followers, at the leader, or between groups. */
+/**
+ * Explains where a request is stuck: at an election, between a leader and its followers, at the leader, or between
+ * groups.
+ */
 import type { SimulationView } from 'dsim/grading';
 import { groupOf, shardOf, type KvClient } from './client.ts';
 import type { Finding, Suspects } from './diagnosis.ts';
 import { raftStateOf } from './invariants.ts';
 import { isSnapshot, outline, type Trace } from './trace.ts';
 
-/** In milliseconds: several heartbeats, handoffs and retries. */
+/** How many milliseconds count as recent: enough for several heartbeats, handoffs and retries. */
 export const RECENT = 1_000;
 
 /** @param commits each server's commitIndex, `RECENT` ago */
@@ -64,7 +67,7 @@ export function explainStall(
   };
 }
 
-/** A follower that keeps hearing from its leader, and stays behind. */
+/** Looks for a follower that keeps hearing from its leader, but stays behind. */
 export function explainLag(leader: number, view: SimulationView, trace: Trace): Finding | undefined {
   const { commitIndex = 0 } = raftStateOf(view, leader);
   const latest = (from: number, to: number) =>

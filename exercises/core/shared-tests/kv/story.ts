@@ -13,14 +13,14 @@ import { Trace } from './trace.ts';
 
 export const CLIENTS = [1, 2, 3, 4];
 
-/** In milliseconds: enough for some elections without a winner, and then for each operation. */
+/** A story waits `PATIENCE` milliseconds, enough for a few split votes, plus `PER_OPERATION` for each operation. */
 const PATIENCE = 4_000;
 const PER_OPERATION = 150;
 
-/** Within 100 ms, for each group. Right solutions stay far below it. */
+/** The most messages that may be sent per group within 100 ms. Correct solutions stay far below this limit. */
 const MOST_MESSAGES = 600;
 
-/** Ends a run that has shown what it was for. */
+/** Thrown to end a run early, once it has served its purpose. */
 class Finished extends Error {}
 
 type Setting = Pick<SimulationOptions<unknown>, 'network' | 'sync'> & { readonly groups?: number };
@@ -33,13 +33,13 @@ export class Story {
   watch: ((view: SimulationView) => void) | undefined;
   /** From this time on, the invariants are checked after every message and sync. */
   inspectsFrom = Infinity;
-  /** What to look at if the next steps fail. The steps so far have passed, which rules out much else. */
+  /** The hints to give if the next steps fail. The steps so far have passed, which rules out many other causes. */
   suspects: Suspects = {};
   private readonly t: Grading;
   private readonly setting: Setting;
   private readonly faults: Fault[] = [];
   private readonly commands = new Map<string, readonly Operation[]>();
-  /** The operations that have been asked for since the last wait. */
+  /** How many operations have been requested since the last wait. */
   private open = 0;
 
   constructor(t: Grading, setting: Setting = {}) {
@@ -62,7 +62,7 @@ export class Story {
     this.now += milliseconds;
   }
 
-  /** Right after what happened last. */
+  /** Schedules faults right after the story's latest event. */
   add(...faults: readonly WithoutTime<Fault>[]): void {
     this.now += 0.01;
     for (const fault of faults) this.faults.push({ ...fault, at: this.now });
@@ -113,7 +113,7 @@ export class Story {
     this.cut(this.peersOf(server), [server]);
   }
 
-  /** Ends that, and leaves other cuts as they are. */
+  /** Undoes `isolate`, and leaves other cuts as they are. */
   rejoin(server: number): void {
     for (const peer of this.peersOf(server))
       this.add({ kind: 'mend', from: server, to: peer }, { kind: 'mend', from: peer, to: server });
@@ -129,7 +129,10 @@ export class Story {
     this.add(...senders.flatMap((from) => receivers.map((to) => ({ kind: 'link', from, to, quality }) as const)));
   }
 
-  /** A client does these one after another. Each is a command of its own, so a failing run keeps only those it needs. */
+  /**
+   * Has a client run operations one after another. Each is a separate command, so a failing run keeps only those that
+   * it needs.
+   */
   ask(client: number, ...operations: readonly Operation[]): void {
     for (const operation of operations) this.askAsOne(client, say(operation), [operation]);
   }
@@ -141,7 +144,7 @@ export class Story {
     this.add({ kind: 'command', node: this.nodeOf(client), command });
   }
 
-  /** Asks, and waits. @returns the server that has confirmed the last operation */
+  /** Has a client run operations, waits for them, and returns the server that confirmed the last one. */
   do(client: number, ...operations: readonly Operation[]): number {
     this.ask(client, ...operations);
     return this.wait(client);
@@ -166,7 +169,7 @@ export class Story {
     const invariants = new Invariants(t, timeline, trace);
     const clients = new Map<number, KvClient>();
     const until = from + PATIENCE + PER_OPERATION * this.open;
-    const checkTraffic = trafficCheck(t, trace);
+    const checkTraffic = createTrafficCheck(t, trace);
     let commits: readonly (number | undefined)[] | undefined;
     const check = (view: SimulationView): void => {
       timeline.watch(view);
@@ -265,8 +268,8 @@ function staggeredSyncs(): (node: number, now: number) => readonly [number, numb
   };
 }
 
-/** Servers that answer each other forever would otherwise run until the memory is full. */
-function trafficCheck(t: Grading, trace: Trace): (view: SimulationView) => void {
+/** Creates a check of the message rate. Without it, servers that answer each other forever would fill the memory. */
+function createTrafficCheck(t: Grading, trace: Trace): (view: SimulationView) => void {
   const most = (MOST_MESSAGES * trace.servers.length) / GROUP_SIZE;
   let since = { now: 0, sent: 0 };
   return (view) => {
@@ -286,7 +289,7 @@ function trafficCheck(t: Grading, trace: Trace): (view: SimulationView) => void 
   };
 }
 
-/** So slow that messages overtake each other. */
+/** An unreliable network, whose latency varies so much that messages overtake each other. */
 export const ROUGH = { latency: [1, 40], loss: 0.03, duplication: 0.2 } as const;
 
 /**

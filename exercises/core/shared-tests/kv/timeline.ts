@@ -1,9 +1,9 @@
 /** The crashes, partitions and elections of a run. A failure's story tells them between the requests and replies. */
 import type { Grading, SimulationEvent, SimulationView } from 'dsim/grading';
 
-/** The latest ones are the likeliest causes. */
+/** How many events a story tells at most. It keeps the latest, which are the likeliest causes. */
 const MOST_TOLD = 10;
-/** In milliseconds. Changes of the network that are this close together are told as one. */
+/** Changes of the network within this many milliseconds of each other are told as one. */
 const AT_ONCE = 0.1;
 const HEALED = 'The network heals.';
 
@@ -43,8 +43,8 @@ export class Timeline {
     const last = this.entries.at(-1);
     const others = last?.kind === kind && last.at === at ? this.entries.pop()!.nodes : [];
     const nodes = [...others, node].sort((one, other) => one - other);
-    const alone = kind === 'crash' ? `crashes${lossOf(lost)}` : 'restarts';
-    const text = others.length > 0 ? `Servers ${listed(nodes)} ${kind}.` : `Server ${node} ${alone}.`;
+    const alone = kind === 'crash' ? `crashes${describeLoss(lost)}` : 'restarts';
+    const text = others.length > 0 ? `Servers ${formatList(nodes)} ${kind}.` : `Server ${node} ${alone}.`;
     this.entries.push({ kind, nodes, at, text });
   }
 
@@ -69,15 +69,15 @@ export class Timeline {
   }
 }
 
-function lossOf(lost: NonNullable<SimulationEvent['lost']>): string {
+function describeLoss(lost: NonNullable<SimulationEvent['lost']>): string {
   if (lost.length === 0) return '';
   const keys = [...new Set(lost.map(({ key }) => `"${key}"`))];
-  const named = listed(keys.length > 4 ? [...keys.slice(0, 3), `${keys.length - 3} more keys`] : keys);
+  const named = formatList(keys.length > 4 ? [...keys.slice(0, 3), `${keys.length - 3} more keys`] : keys);
   return lost.some(({ isSyncing }) => isSyncing)
     ? ` before its sync of ${named} has finished`
     : ` without having synced ${named}`;
 }
 
-function listed(items: readonly (string | number)[]): string {
+function formatList(items: readonly (string | number)[]): string {
   return items.length > 1 ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)}` : items.join('');
 }

@@ -2,7 +2,7 @@
 import type { SimulatedMessage, SimulationEvent, SimulationView } from 'dsim/grading';
 import { groupOf, type Call } from './client.ts';
 
-/** In milliseconds: a sync that takes longer than the time between two heartbeats. */
+/** The duration of a slow sync, in milliseconds. It exceeds the time between two heartbeats. */
 export const SLOW_SYNC = 60;
 
 export interface Transmission {
@@ -23,7 +23,7 @@ export interface Election {
   readonly server: number;
   readonly at: number;
   readonly commitIndex: number | undefined;
-  /** The last time that it was seen replying to a client with that same commitIndex. */
+  /** When the leader was last seen replying to a client while its commitIndex was still that of its election. */
   idleUntil: number;
   hasCommitted: boolean;
 }
@@ -61,7 +61,7 @@ export class Trace {
     return this.servers.filter((server) => groupOf(server) === group);
   }
 
-  /** Each time that a server got this request and didn't refuse it on the spot. */
+  /** Finds each time that a server got this request and didn't refuse it immediately. */
   takings({ node, seq }: Pick<Call, 'node' | 'seq'>): readonly { readonly server: number; readonly at: number }[] {
     const refusals = this.between(this.servers, [node]).filter((reply) => /not-leader|wrong-group/.test(textOf(reply)));
     return this.between([node], this.servers)
@@ -85,13 +85,13 @@ export class Trace {
     });
   }
 
-  /** Whether what a server got at one time may have been on its way to the disk until another. */
+  /** Whether data that a server received at `from` may still have been unsynced at `until`. */
   maybeUnsynced(server: number, from: number, until: number): boolean {
     const syncs = this.syncs.filter((sync) => sync.server === server && sync.at > from && sync.at <= until);
     return syncs.length === 0 || (this.slowed.includes(server) && until - from <= SLOW_SYNC + 1);
   }
 
-  /** The latest election that a server had won by then, unless it had crashed since. */
+  /** The latest election that a server had won by `time`, unless it had crashed since. */
   electionOf(server: number, time: number): Election | undefined {
     const start = this.crashes.findLast((crash) => crash.server === server && crash.at < time)?.at ?? 0;
     return this.elections.findLast((each) => each.server === server && each.at > start && each.at <= time);
@@ -110,12 +110,12 @@ export function textOf({ message }: Pick<Transmission, 'message'>): string {
   return JSON.stringify(message.content);
 }
 
-/** Learners make up their own messages, so this is a guess. */
+/** Guesses whether a message carries a snapshot. It can't be certain, because learners define their own messages. */
 export function isSnapshot(transmission: Pick<Transmission, 'message'>): boolean {
   return /:"[\w-]*(snap|install)[\w-]*"|included_?index":[1-9]|"snapshot":[{"]/i.test(textOf(transmission));
 }
 
-/** A message without its bulk. */
+/** Formats a message as JSON, with its long fields elided. */
 export function outline({ message }: Transmission): string {
   return JSON.stringify(message.content, (key, value: unknown) =>
     key && JSON.stringify(value ?? '').length > 40 ? '…' : value,

@@ -25,7 +25,7 @@ export function addNote(t: Grading, sentence: string): RecordedEvent {
   return t.events.at(-1)!;
 }
 
-/** Finds the events of a kind between two others. An end that is undefined is open. */
+/** Finds the events of a kind between two other events. An undefined bound leaves that end of the range open. */
 export function findEvents(t: Grading, kind: RecordedEvent['kind'], after?: Found, before?: Found): RecordedEvent[] {
   const [from, to] = [after?.index ?? -1, before?.index ?? Infinity];
   return t.events.filter((event) => event.kind === kind && event.index > from && event.index < to);

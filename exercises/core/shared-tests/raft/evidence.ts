@@ -12,7 +12,7 @@ export interface Clue extends NotedMoment {
   readonly text: string;
 }
 
-/** What a run doesn't have is undefined, and left out. */
+/** The clues to a failure. A clue that the run doesn't have is undefined, and is left out. */
 export type Clues = readonly (Clue | undefined)[];
 
 export type Role = NonNullable<NotedMoment['role']>;
@@ -35,12 +35,15 @@ export function departure(occasion: Occasion, message: SimulatedMessage, remark:
   return { ...clue, effect: 'send', message: message.id };
 }
 
-/** What a server does with its state. @param predicate such as "becomes leader of term 2" */
+/**
+ * Creates a clue for a change of a server's state.
+ * @param predicate what the server does, such as "becomes leader of term 2"
+ */
 export function change(occasion: Occasion, predicate: string, remark: string, role?: Role): Clue {
   return { ...input(occasion, predicate, remark, role), effect: 'state', value: predicate };
 }
 
-/** What sets off a step, such as a timer or a command. */
+/** Creates a clue for the input that triggers a step, such as a timer or a command. */
 export function input(
   { node, now, runStep }: Occasion,
   predicate: string,
@@ -51,7 +54,7 @@ export function input(
   return { text, node, at: now, step: runStep, effect: 'input', remark, role, isFailure: role === 'failure' };
 }
 
-/** A message in a sentence, whatever its format: “vote, term 2, not granted”. */
+/** Quotes a message of any format for use in a sentence: “vote, term 2, not granted”. */
 export function quote({ content }: SimulatedMessage): string {
   return `“${describe(content)}”`;
 }

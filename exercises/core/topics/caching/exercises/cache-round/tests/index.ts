@@ -1,15 +1,15 @@
 import { cases, type Grading, type ResultShapes } from 'dsim/grading';
 import { cite, findEvents, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
-import { hits, lru, ttl } from './local.ts';
+import { checkHits, checkLru, checkTtl } from './local.ts';
 import { Shop, TTL } from './shop.ts';
 
 const at = 'Cache.getOrLoad';
 const WRITES = ['invalidate', 'put'] as const;
 
 export default cases({
-  hits,
-  lru,
-  ttl,
+  hits: checkHits,
+  lru: checkLru,
+  ttl: checkTtl,
 
   loads: (t) => {
     example(t, { wasted: 'Do you cache the value of a load, and look there first?' }, (shop) => {
@@ -242,7 +242,7 @@ export default cases({
   },
 });
 
-/** Plays on a machine of its own, so a failure's account has nothing else in it. */
+/** Plays an example on a fresh machine, so the account of a failure contains nothing else. */
 function example(t: Grading, { wasted = '', stale = '' }, play: (shop: Shop, t: Grading) => void): void {
   t.seeds(1, (t) => {
     const shop = new Shop(t);

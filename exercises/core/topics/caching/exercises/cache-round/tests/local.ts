@@ -1,12 +1,12 @@
-/** The first part: a cache without loads. */
+/** Tests the first part of the exercise: a cache without loads. */
 import type { Grading, LearnerObject } from 'dsim/grading';
 import { cite, findEvents } from '../../../../../shared-tests/patterns/evidence.ts';
 
 const TTL = 1_000;
 const KEYS = ['a', 'b', 'c', 'd', 'e'] as const;
-/** No sum of these pauses is exactly the TTL, so it doesn't matter whether an entry is valid at that moment. */
+/** The unit of pauses. The TTL isn't a multiple of it, so no test depends on the exact moment of expiry. */
 const GRAIN = 70;
-/** Any earlier call may have changed the order of eviction, so a failure shows this many. */
+/** How many calls a failure shows. Any earlier call may have changed the order of eviction. */
 const MAX_SHOWN = 7;
 
 class Local {
@@ -72,7 +72,7 @@ function example(t: Grading, capacity: number, play: (cache: Local) => unknown):
   t.seeds(1, (t) => play(new Local(t, capacity)));
 }
 
-export function hits(t: Grading): void {
+export function checkHits(t: Grading): void {
   example(t, 5, (cache) =>
     cache
       .get('a', null)
@@ -86,7 +86,7 @@ export function hits(t: Grading): void {
   );
 }
 
-export function lru(t: Grading): void {
+export function checkLru(t: Grading): void {
   const full = (play: (cache: Local) => unknown): void => example(t, 2, (cache) => play(cache.put('a').put('b')));
   full((cache) => cache.get('a', 'A', 'The cache is exactly full. Do you evict one entry too early?'));
   full((cache) =>
@@ -116,7 +116,7 @@ export function lru(t: Grading): void {
   });
 }
 
-export function ttl(t: Grading): void {
+export function checkTtl(t: Grading): void {
   const units = 'Is the TTL in the same unit as your clock?';
   const one = (play: (cache: Local) => unknown): void => example(t, 2, (cache) => play(cache.put('a')));
   one((cache) => cache.wait(990).get('a', 'A', `The entry hasn’t expired yet. ${units}`));

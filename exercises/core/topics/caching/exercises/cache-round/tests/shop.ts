@@ -10,7 +10,7 @@ import {
 
 export const TTL = 60_000;
 const at = 'Cache.getOrLoad';
-/** Enough for callers to notice that a load has ended. */
+/** Enough time for callers to notice that a load has ended. */
 const MOMENT = 50;
 const MAX_SHOWN = 5;
 
@@ -32,7 +32,7 @@ export class Shop {
   readonly cache: LearnerObject;
   /** The loads in flight, oldest first. */
   readonly open: Load[] = [];
-  /** For a load that wasn't needed, and for a stale value. */
+  /** The hints for an unnecessary load and for a stale value. */
   hints = { wasted: '', stale: '' };
   private readonly load: Ref;
   private readonly versions = new Map<string, number>();
@@ -103,7 +103,7 @@ export class Shop {
     return this;
   }
 
-  /** The cache may have lost these values, by eviction or expiry. */
+  /** Stops expecting cache hits, because the cache may have lost its values by eviction or expiry. */
   forget(): this {
     this.cached.clear();
     return this;
@@ -177,9 +177,9 @@ export class Shop {
       if (call.state === 'pending' || (call.state === 'threw' && this.hasFailed)) continue;
       const { value } = call;
       const known = Array.from({ length: this.versionOf(key) }, (_, index) => valueOf(key, index + 1));
-      const position = known.findIndex((each) => each === value);
+      const knownIndex = known.findIndex((each) => each === value);
       const details = { at, actual: value, expected: known.at(-1) };
-      if (position < 0)
+      if (knownIndex < 0)
         t.expect.fail(`getOrLoad() returned something that the database never had for "${key}".`, {
           ...details,
           hint:
@@ -189,7 +189,7 @@ export class Shop {
               : 'No load was involved. What do you return for a hit, and does an expired entry count as a miss?',
           evidence: [...this.latestEvents(), cite.failure(call.event?.end, 'wrong value')],
         });
-      if (position + 1 < version)
+      if (knownIndex + 1 < version)
         t.expect.fail('getOrLoad() returned a stale value. The key had been written before this call began.', {
           ...details,
           hint: this.hints.stale,

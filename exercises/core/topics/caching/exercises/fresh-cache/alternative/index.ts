@@ -6,12 +6,12 @@ export type Read = (key: string) => Promise<string | null>;
 export type Write = (key: string, value: string) => Promise<void>;
 
 interface Entry {
-  /** Undefined until the read is finished. */
+  /** The value that was read. It is undefined until the read finishes. */
   value?: string | null;
   readonly reading: Promise<string | null>;
 }
 
-/** Leases, as in a cache that many servers share: a read may only store its value if its lease is still the latest. */
+/** Uses leases, as a shared cache does: a read may store its value only if its lease is still the latest. */
 export class Cache {
   readonly #read: Read;
   readonly #write: Write;
@@ -48,7 +48,7 @@ export class Cache {
     }
   }
 
-  /** @returns the next lease */
+  /** Invalidates the key's current lease, and returns the next one. */
   #endLease(key: string): number {
     const next = (this.#leases.get(key) ?? 0) + 1;
     this.#leases.set(key, next);

@@ -8,7 +8,7 @@ export type Write = (key: string, value: string) => Promise<void>;
 export class Cache {
   readonly #read: Read;
   readonly #write: Write;
-  /** The latest read of each key, finished or not. Whoever comes later waits for the same one. */
+  /** The latest read of each key, finished or not. Later callers share that read. */
   readonly #reads = new Map<string, Promise<string | null>>();
 
   constructor(read: Read, write: Write) {
@@ -25,7 +25,7 @@ export class Cache {
     try {
       return await reading;
     } catch (error) {
-      // After a write, somebody may have begun another read, which is fine.
+      // After a write, another caller may have begun a new read, which must stay.
       if (this.#reads.get(key) === reading) this.#reads.delete(key);
       throw error;
     }

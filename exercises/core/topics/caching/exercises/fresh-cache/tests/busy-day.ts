@@ -1,10 +1,10 @@
-/** Reads and writes, each while any other one waits, on a database that is slow and fails now and then. */
+/** Random reads and writes that overlap, on a database that is slow and fails now and then. */
 import type { Grading, History } from 'dsim/grading';
 import { Callers } from './callers.ts';
 import type { Treatment } from './database.ts';
 
 const MINUTE = 60_000;
-/** At first, the database has no plum. */
+/** The sets of keys that a run may use. At first, the database has no value for "plum". */
 const KEYS = [['apple'], ['plum'], ['apple', 'plum'], ['apple', 'apple pie', 'Apple', 'plum']] as const;
 
 const TREATMENTS = {
@@ -40,7 +40,7 @@ function run(t: Grading, history: History): void {
     pauses: [50, MINUTE],
   });
   callers.expectRight();
-  // All is quiet: the first of these gets the latest value, and the second one gets it from memory.
+  // With nothing else running, the first get() returns the latest value, and the second gets it from memory.
   for (const key of keys) for (let time = 0; time < 2; time++) callers.finish(callers.get(key));
   callers.expectRight();
 }

@@ -11,7 +11,7 @@ interface Reading {
   readonly key: string;
   readonly call: Call;
   readonly from: number;
-  /** The oldest value that it may give. */
+  /** The oldest value that the get() may return. */
   readonly oldest: string | null;
 }
 
@@ -30,7 +30,7 @@ export class Callers {
     this.cache = this.database.open();
   }
 
-  /** No two writes of a key may have the same value, since a result is traced back by it. */
+  /** Starts a put(). Each write of a key needs a unique value, which traces a result back to its write. */
   put(key: string, value = `${key} ${this.writes.length + 1}`): Call {
     const call = this.cache.start('put', key, value);
     this.writes.push({ key, value, call });

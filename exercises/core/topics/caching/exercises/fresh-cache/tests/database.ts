@@ -4,7 +4,7 @@ import { GET, hintForNeedlessRead, type Fate, type Log, type Span } from './diag
 
 export interface Treatment {
   readonly fate: Fate;
-  /** How long it takes. */
+  /** How long the read or write takes. */
   readonly takes: number;
   /** Whether a write takes effect when it ends, and not when it begins. */
   readonly isLate: boolean;
@@ -18,11 +18,11 @@ interface Commit {
 const ERROR = 'The database is overloaded';
 
 export class Database {
-  /** Decided anew for each read and write. */
+  /** Decides the outcome and the duration of each read and write. */
   treat: () => Treatment = () => ({ fate: 'answered', takes: 10, isLate: true });
   private readonly t: Grading;
   private readonly logs = new Map<string, Log>();
-  /** In the order in which they take effect. */
+  /** The commits of each key, in the order in which they take effect. */
   private readonly commits = new Map<string, readonly Commit[]>();
 
   constructor(t: Grading, rows: Readonly<Record<string, string>> = {}) {
@@ -52,7 +52,7 @@ export class Database {
     return Math.min(...this.spans.map(({ to }) => to).filter((end) => end > this.t.now));
   }
 
-  /** What the database has by now. */
+  /** The key's current value in the database. */
   valueOf(key: string): string | null {
     return this.commitsOf(key).findLast(({ at }) => at <= this.t.now)!.value;
   }
@@ -60,8 +60,8 @@ export class Database {
   /** Whether this value replaced the other, or is the same. */
   isAsNew(key: string, value: unknown, other: string | null): boolean {
     const commits = this.commitsOf(key);
-    const position = (sought: unknown) => commits.findIndex((commit) => commit.value === sought);
-    return position(value) >= position(other);
+    const findCommitIndex = (sought: unknown) => commits.findIndex((commit) => commit.value === sought);
+    return findCommitIndex(value) >= findCommitIndex(other);
   }
 
   /** Whether the database has reported a write of this value as done. */
@@ -71,7 +71,7 @@ export class Database {
     );
   }
 
-  /** Whether a read of the key has failed since. */
+  /** Whether a read of the key has failed since `moment`. */
   hasFailedSince(key: string, moment: number): boolean {
     return this.logOf(key).reads.some(({ to, fate }) => fate !== 'answered' && to >= moment);
   }
@@ -99,7 +99,7 @@ export class Database {
 
   private isNecessary(key: string, last: Span): boolean {
     if (last.fate !== 'answered' && last.to <= this.t.now) return true;
-    // A read that is under way serves everybody, unless a write has begun or ended since.
+    // A read in flight can serve every caller, unless a write has begun or ended since the read began.
     const isReading = last.to > this.t.now;
     return this.logOf(key).writes.some(
       ({ from, to }) => to >= last.from && (!isReading || from >= last.from || to <= this.t.now),

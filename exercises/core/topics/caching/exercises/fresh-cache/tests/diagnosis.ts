@@ -3,7 +3,7 @@
 /** What becomes of a read or write. `unanswered` is carried out, and reported as an error. */
 export type Fate = 'answered' | 'failed' | 'unanswered';
 
-/** A read or a write, with the value that it found or brought. */
+/** A read or a write, with the value that it read or wrote. */
 export interface Span {
   readonly from: number;
   readonly to: number;
@@ -11,7 +11,7 @@ export interface Span {
   readonly value: string | null;
 }
 
-/** What the database has seen of a key, in the order of beginning. */
+/** The database's reads and writes of a key, in the order in which they began. */
 export interface Log {
   readonly reads: Span[];
   readonly writes: Span[];

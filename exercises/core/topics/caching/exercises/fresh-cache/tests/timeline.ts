@@ -5,14 +5,14 @@ import type { Treatment } from './database.ts';
 
 export const QUICK: Treatment = { fate: 'answered', takes: 10, isLate: true };
 
-/** The treatment is for the read or write that the call starts right away. All others are quick. */
+/** A call's options. The treatment applies to the read or write that it starts right away. All others are quick. */
 type Details = Partial<Treatment> & { readonly key?: string; readonly value?: string };
 type Step = Details & { readonly method: 'get' | 'put'; readonly at: number };
 
 export const get = (at: number, details?: Details): Step => ({ method: 'get', at, ...details });
 export const put = (at: number, details?: Details): Step => ({ method: 'put', at, ...details });
 
-/** Plays the calls on a machine of their own. Two more at the end show what the cache has kept. */
+/** Plays the calls on a fresh machine. Two more calls at the end show what the cache has kept. */
 export function play(t: Grading, ...steps: readonly Step[]): void {
   t.seeds(1, (t) => {
     const callers = new Callers(t);

@@ -7,7 +7,7 @@ const at = 'PartitionPolicy.mergeCarts';
 const UNION = 'The merged cart is the union: every product that is in either cart, once.';
 
 const products = (first: number, length: number): Cart =>
-  Array.from({ length }, (_, place) => `product${first + place}`).sort();
+  Array.from({ length }, (_, index) => `product${first + index}`).sort();
 
 /** Each example adds one difficulty to those before it. */
 const EXAMPLES: readonly (readonly [one: Cart, other: Cart, hint: string])[] = [
@@ -41,7 +41,7 @@ export function expectUnion(t: Grading, policy: LearnerObject, one: Cart, other:
   const expected = [...new Set([...one, ...other])];
   const extra = actual.find((product) => !expected.includes(product));
   if (extra !== undefined)
-    t.expect.fail(`${merging(one, other)} returned "${extra}", which is in neither cart.`, {
+    t.expect.fail(`${describeMerge(one, other)} returned "${extra}", which is in neither cart.`, {
       expected,
       actual,
       at,
@@ -51,7 +51,7 @@ export function expectUnion(t: Grading, policy: LearnerObject, one: Cart, other:
   if (lost === undefined) return;
   const isOneCart = [one, other].some((cart) => cart.join() === actual.join());
   t.expect.fail(
-    `${merging(one, other)} lost "${lost}"${isOneCart ? ': the result is just one of the two carts' : ''}.`,
+    `${describeMerge(one, other)} lost "${lost}"${isOneCart ? ': the result is just one of the two carts' : ''}.`,
     { expected, actual, at, hint },
   );
 }
@@ -60,9 +60,9 @@ export function expectUnion(t: Grading, policy: LearnerObject, one: Cart, other:
 export function mergeCarts(t: Grading, policy: LearnerObject, one: Cart, other: Cart, hint = UNION): Cart {
   const actual = policy.call<Cart>('mergeCarts', one, other);
   t.expect.ok(Array.isArray(actual), 'mergeCarts() has to return a list.', { actual, at, hint: '' });
-  const twice = actual.find((product, place) => actual.indexOf(product) < place);
+  const twice = actual.find((product, index) => actual.indexOf(product) < index);
   if (twice !== undefined)
-    t.expect.fail(`${merging(one, other)} returned "${twice}" twice. A cart names each product once.`, {
+    t.expect.fail(`${describeMerge(one, other)} returned "${twice}" twice. A cart names each product once.`, {
       actual,
       at,
       hint,
@@ -70,7 +70,7 @@ export function mergeCarts(t: Grading, policy: LearnerObject, one: Cart, other: 
   return actual;
 }
 
-function merging(...carts: readonly Cart[]): string {
+function describeMerge(...carts: readonly Cart[]): string {
   const show = (cart: Cart): string => (cart.length > 5 ? `${cart.length} products` : JSON.stringify(cart));
   return `mergeCarts(${carts.map(show).join(', ')})`;
 }

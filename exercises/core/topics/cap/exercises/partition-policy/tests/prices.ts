@@ -35,13 +35,13 @@ export function mergePrices(t: Grading, policy: LearnerObject, one: Price, other
       expected: latest,
       actual: kept,
       at,
-      hint: t.untold(() => whyOlderWins(policy, old, latest)),
+      hint: t.untold(() => explainOlderWinning(policy, old, latest)),
     });
   return kept;
 }
 
 /** Changes one thing at a time, to see what the choice depends on. */
-function whyOlderWins(policy: LearnerObject, old: Price, latest: Price): string {
+function explainOlderWinning(policy: LearnerObject, old: Price, latest: Price): string {
   const winsWith = (ofOld: Partial<Price>, ofLatest: Partial<Price>): number => {
     const [loser, winner] = [
       { ...old, ...ofOld },
@@ -108,7 +108,7 @@ export function expectAnyOrderAgrees(t: Grading, policy: LearnerObject, a: Price
     t.expect.ok(isAlike(actual, expected), message, { expected, actual, at, hint });
 }
 
-/** Of two writers who choose the same amount, either may be kept. */
+/** Compares prices without their writers: if two writers choose the same amount, either price may be kept. */
 function isAlike(one: Price, other: Price): boolean {
   return one.amount === other.amount && one.version === other.version;
 }

@@ -41,7 +41,7 @@ export interface Order {
   readonly operation: Operation;
 }
 
-/** After so many milliseconds, a replica decides with whoever has answered. */
+/** After this many milliseconds, a replica decides with the answers that it has. */
 const DEADLINE = 100;
 const GOSSIP = 200;
 const FIRST: Copy = { price: { amount: 100, version: 0, writer: 0 }, cart: [] };
@@ -158,7 +158,7 @@ class Replica {
     this.rounds.delete(request);
     const { operation } = this.requests[request]!;
     if (round.kind === 'ask') this.change(operation, request);
-    // What a later charge must not miss is left with as many replicas as were asked.
+    // A later charge must not miss this price, so it is stored on as many replicas as were asked.
     if (round.kind === 'ask' && (operation === 'set-price' || operation === 'charge')) this.open(request, 'store');
     else this.answer(request);
   }

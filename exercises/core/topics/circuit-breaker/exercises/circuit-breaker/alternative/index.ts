@@ -12,7 +12,7 @@ export class CircuitOpenError extends Error {}
 
 type Report = (failed: boolean) => void;
 
-/** What a new call gets: the function that hears how it ended, or null where it is refused. */
+/** Admits or refuses a new call. It returns a callback for the call's outcome, or null to refuse it. */
 type Gate = () => Report | null;
 
 export class CircuitBreaker {

@@ -30,8 +30,8 @@ interface Finished {
 }
 
 /**
- * Each time the breaker changes its state, it makes a new one: a call that is older than the present state is told by
- * it.
+ * Each transition creates a new state object, so a call can tell whether the breaker is still in the state in which the
+ * call began.
  */
 type State =
   | { readonly kind: 'closed'; finished: Finished[] }
@@ -80,7 +80,7 @@ export class CircuitBreaker {
     return state;
   }
 
-  /** A call has finished. Where the state has changed since it began, it says nothing about the present. */
+  /** Records a finished call. If the state has changed since the call began, its outcome is ignored. */
   #record(state: State, failed: boolean): void {
     if (state !== this.#state) return;
     if (state.kind === 'closed') {

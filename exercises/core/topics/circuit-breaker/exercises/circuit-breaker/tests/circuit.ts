@@ -18,7 +18,10 @@ export const CROWD = 10;
 /** The duration of an action that fails before it waits for anything. */
 export const AT_ONCE = 0;
 
-/** A breaker may time a probe out after slowCall. A slow one ends this soon after that, so both ways agree. */
+/**
+ * How long after slowCall a slow probe ends. The gap is small, so a breaker that times the probe out agrees with one
+ * that waits for it.
+ */
 const SLOW_PROBE = 3;
 
 const ERROR = 'the dependency failed';
@@ -28,7 +31,7 @@ export interface Action {
   readonly fails: boolean;
   readonly takes: number;
   readonly result?: unknown;
-  /** Only for an action that fails at once. */
+  /** The name of the action's error. It applies only to an action that fails at once. */
   readonly errorName?: string;
 }
 
@@ -36,8 +39,8 @@ export const success = (takes = 10): Action => ({ fails: false, takes, result: '
 export const failure = (takes = 10): Action => ({ fails: true, takes });
 
 /**
- * As a function, it learns how many calls of a `CROWD` the breaker admits, which shows the state that it is in. As a
- * pair, it depends on whether more failures open the breaker.
+ * The hint for a wrong decision. A function receives how many calls of a `CROWD` the breaker admits, which shows its
+ * state. Which hint of a pair applies depends on whether more failures open the breaker.
  */
 type Hint = string | ((admitted: number) => string) | { readonly ifLate: string; readonly ifNever: string };
 
@@ -204,7 +207,7 @@ export class Circuit {
     return false;
   }
 
-  /** Includes the call that has just gone through. */
+  /** Counts how many calls of a `CROWD` the breaker admits, including the call that has just gone through. */
   private countAdmitted(): number {
     const others = this.t.untold(() => Array.from({ length: CROWD - 1 }, () => this.send(success())));
     return 1 + others.filter(({ request }) => request).length;

@@ -13,7 +13,7 @@ export function expectToAgree(t: Grading): void {
 function callAtRandom(t: Grading, history: History): void {
   const { random } = history;
   const options: Options = {
-    // Binary fractions are exact, so no rounding decides. Some are just above a rate that a few calls can reach.
+    // Binary fractions are exact, so rounding can't matter. Some are just above a rate that a few calls can reach.
     failureRate: Math.min(1, random.between(2, 8) / 8 + random.pick([0, 0, 1 / 1_024])),
     window: (2 + random.upTo(1_000)) * 10 + 5,
     minimumCalls: random.between(1, 6),

@@ -5,7 +5,7 @@ import type { Period } from './model.ts';
 
 /** A call of `execute`, as the model has treated it. */
 export interface PastCall {
-  /** The period in which it began. */
+  /** The period in which the call began. */
   readonly period: Period;
   /** The call of the action, or the refusal. */
   readonly event: Found;
@@ -18,7 +18,7 @@ export interface PastCall {
     | 'slow success'
     | 'slow failure';
   readonly endsAt: number;
-  /** The period in which it ended, once it has. */
+  /** The period in which the call ended, once it has. */
   endedIn?: Period;
 }
 

@@ -2,7 +2,7 @@ import type { Grading } from 'dsim/grading';
 import { Circuit } from './circuit.ts';
 import type { Options } from './model.ts';
 
-/** Calls may take long without being slow. */
+/** Options under which even a long call doesn't count as slow. */
 export const PATIENT = { slowCall: 60_000 };
 
 /**

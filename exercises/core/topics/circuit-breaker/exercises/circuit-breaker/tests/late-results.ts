@@ -7,7 +7,7 @@ const IGNORE = 'Do you ignore a result if the state has changed since its call b
 const SAME_NAME = 'Do you compare only the name of the state? Every transition has to start a new generation.';
 
 /** A call from a closed or a half-open state ends in each of the later states, in either way. */
-export function lateResults(t: Grading): void {
+export function checkLateResults(t: Grading): void {
   for (const [action, ended] of [
     [success, 'succeeded'],
     [failure, 'failed'],

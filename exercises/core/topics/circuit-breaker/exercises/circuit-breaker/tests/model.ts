@@ -7,7 +7,7 @@ export interface Options {
   readonly probes: number;
 }
 
-/** One stay in a state. A call counts only if it ends in the period in which it began. */
+/** The time between two state changes. A call counts only if it ends in the period in which it began. */
 export interface Period {
   readonly state: 'closed' | 'open' | 'half-open';
   readonly since: number;
@@ -21,7 +21,7 @@ export interface Period {
   late: number;
 }
 
-/** What a breaker does, with enough history to explain it. */
+/** A model of a correct breaker, with enough history to explain its decisions. */
 export class Model {
   readonly options: Options;
   period = newPeriod('closed', 0);

@@ -1,11 +1,11 @@
-/** When a closed breaker opens. */
+/** Tests when a closed breaker opens. */
 import type { Grading } from 'dsim/grading';
 import { AT_ONCE, failure, OPTIONS, success } from './circuit.ts';
 import { example, PATIENT } from './example.ts';
 
 const { window, slowCall } = OPTIONS;
 
-export function minimumCalls(t: Grading): void {
+export function checkMinimumCalls(t: Grading): void {
   example(t, { minimumCalls: 5 }, (circuit) => circuit.calls('FFFF').verify());
   example(t, { minimumCalls: 5 }, (circuit) =>
     circuit
@@ -23,7 +23,7 @@ export function minimumCalls(t: Grading): void {
   );
 }
 
-export function failureRate(t: Grading): void {
+export function checkFailureRate(t: Grading): void {
   example(t, {}, (circuit) => circuit.calls('SSSFFSSSFFSS'));
   example(t, {}, (circuit) =>
     circuit
@@ -87,7 +87,7 @@ export function failureRate(t: Grading): void {
   );
 }
 
-export function slidingWindow(t: Grading): void {
+export function checkSlidingWindow(t: Grading): void {
   const [most, all] = [0.6 * window, 1.2 * window];
   example(t, {}, (circuit) =>
     circuit
@@ -196,7 +196,7 @@ export function slidingWindow(t: Grading): void {
   );
 }
 
-export function slowCalls(t: Grading): void {
+export function checkSlowCalls(t: Grading): void {
   const slow = slowCall + 100;
   example(t, {}, (circuit) =>
     circuit

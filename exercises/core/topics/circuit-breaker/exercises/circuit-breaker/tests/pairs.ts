@@ -1,4 +1,4 @@
-/** Two calls that don't do what the others do, while the breaker opens and closes twice. */
+/** Disturbs two calls of a fixed sequence, in which the breaker opens and closes twice. */
 import type { Grading } from 'dsim/grading';
 import { Circuit, failure, success } from './circuit.ts';
 import type { Options } from './model.ts';
@@ -6,7 +6,7 @@ import type { Options } from './model.ts';
 const OPTIONS: Options = { failureRate: 0.5, window: 605, minimumCalls: 3, slowCall: 100, openTime: 302, probes: 2 };
 /** `S` succeeds and `F` fails. After a call in lower case, openTime passes. */
 const CALLS = 'SSFFsSfSSSFFsSSS';
-/** They end in the same period, in the next one, or after the breaker has gone full circle. */
+/** The durations of disturbed calls, which end in the same period, in the next, or after a full cycle of states. */
 const DURATIONS = { opposite: 3, crowd: 53, overlapping: 33, slow: 113, late: 383, 'very late': 723 } as const;
 
 export function disturbInPairs(t: Grading): void {

@@ -1,4 +1,4 @@
-/** From open to half-open, and on to closed or open. */
+/** Tests how a breaker goes from open to half-open, and then closes or reopens. */
 import type { Grading } from 'dsim/grading';
 import { AT_ONCE, CROWD, failure, OPTIONS, success } from './circuit.ts';
 import { example } from './example.ts';

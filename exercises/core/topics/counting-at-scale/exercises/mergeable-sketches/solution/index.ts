@@ -21,7 +21,7 @@ export class HyperLogLog {
   estimate(): number {
     const size = this.#registers.length;
     const alpha = 0.7213 / (1 + 1.079 / size);
-    // A harmonic mean, so that one lucky register can't dominate.
+    // This is a harmonic mean, so one lucky register can't dominate.
     const raw = (alpha * size * size) / this.#registers.reduce((sum, register) => sum + 1 / (1 << register), 0);
     const empty = this.#registers.filter((register) => register === 0).length;
     return raw <= 2.5 * size && empty > 0 ? size * Math.log(size / empty) : raw;

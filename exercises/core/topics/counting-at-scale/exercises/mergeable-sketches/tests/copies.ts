@@ -3,7 +3,7 @@ import type { Grading, LearnerObject } from 'dsim/grading';
 
 export interface Kind {
   readonly name: string;
-  /** The method that returns its state. */
+  /** The method that returns the sketch's state. */
   readonly read: string;
   readonly create: () => LearnerObject;
   readonly add: (sketch: LearnerObject, item: string) => void;

@@ -9,7 +9,7 @@ const OVERFLOW =
   'A count can need up to 53 bits. Does the type of a counter or of an intermediate value wrap around, round or cap it?';
 const isLarge = (count: number): boolean => count >= 2 ** 31;
 
-export function countersOf(t: Grading, sketch: LearnerObject): Rows {
+export function readCounters(t: Grading, sketch: LearnerObject): Rows {
   const rows = t.untold(() => sketch.call<Rows>('counters'));
   t.expect.ok(
     Array.isArray(rows) && rows.length > 0 && rows.every(Array.isArray),
@@ -19,9 +19,9 @@ export function countersOf(t: Grading, sketch: LearnerObject): Rows {
   return rows;
 }
 
-export function countMinOf(t: Grading, width: number, depth: number, counts: Counts): LearnerObject {
+export function buildCountMin(t: Grading, width: number, depth: number, counts: Counts): LearnerObject {
   const sketch = t.learner.create('CountMinSketch', width, depth);
-  const rows = countersOf(t, sketch);
+  const rows = readCounters(t, sketch);
   t.expect.ok(
     rows.length === depth && rows.every((row) => row.length === width),
     `With width ${width} and depth ${depth}, counters() has to return ${depth} lists of ${width} counters.`,
@@ -32,13 +32,13 @@ export function countMinOf(t: Grading, width: number, depth: number, counts: Cou
   return sketch;
 }
 
-/** The item's column in each row, as an empty sketch of the same size shows it. */
-function columnsOf(t: Grading, like: Rows, item: string): readonly number[] {
-  const rows = t.untold(() => countersOf(t, countMinOf(t, like[0]!.length, like.length, new Map([[item, 5]]))));
+/** Finds the item's column in each row, by adding the item to an empty sketch of the same size. */
+function findColumns(t: Grading, like: Rows, item: string): readonly number[] {
+  const rows = t.untold(() => readCounters(t, buildCountMin(t, like[0]!.length, like.length, new Map([[item, 5]]))));
   const areSame = rows.length > 1 && rows.every((row) => row.join() === rows[0]!.join());
-  return rows.map((row, place) => {
+  return rows.map((row, index) => {
     const raised = row.filter((counter) => counter !== 0);
-    const said = `After add("${item}", 5) on a new sketch, row ${place} has`;
+    const said = `After add("${item}", 5) on a new sketch, row ${index} has`;
     t.expect.ok(raised.length > 0, `${said} only zeros.`, {
       at,
       hint: 'Does add() reach every row, with a column from 0 through width − 1?',
@@ -59,10 +59,10 @@ function columnsOf(t: Grading, like: Rows, item: string): readonly number[] {
 
 /** Fails if the item's counters are too low, or if estimate() doesn't return the smallest of them. */
 function traceEstimate(t: Grading, sketch: LearnerObject, item: string, exact: number, estimate: number): void {
-  const rows = countersOf(t, sketch);
-  const columns = columnsOf(t, rows, item);
+  const rows = readCounters(t, sketch);
+  const columns = findColumns(t, rows, item);
   t.expect.equal(
-    columnsOf(t, rows, item),
+    findColumns(t, rows, item),
     columns,
     `Two sketches of the same size put "${item}" into different columns.`,
     { at, hint: 'The seed of a row has to be the same in every sketch.' },
@@ -118,7 +118,7 @@ export function expectEstimate(
 }
 
 export function expectWithinBound(t: Grading, sketch: LearnerObject, counts: Counts): void {
-  const rows = countersOf(t, sketch);
+  const rows = readCounters(t, sketch);
   const width = rows[0]!.length;
   const bound = Math.ceil((2 * [...counts.values()].reduce((sum, count) => sum + count)) / width);
   const beyond = [...counts]
@@ -141,10 +141,10 @@ export function expectWithinBound(t: Grading, sketch: LearnerObject, counts: Cou
 }
 
 export function mergeCounters(t: Grading, sketch: LearnerObject, other: Rows): void {
-  const before = countersOf(t, sketch);
+  const before = readCounters(t, sketch);
   t.untold(() => sketch.call('merge', other));
   t.note('The first sketch merges its counters.');
-  const after = countersOf(t, sketch);
+  const after = readCounters(t, sketch);
   for (const [row, counters] of before.entries())
     for (const [column, own] of counters.entries()) {
       const [added, actual] = [other[row]![column]!, after[row]?.[column]];

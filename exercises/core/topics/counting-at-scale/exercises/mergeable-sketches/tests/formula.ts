@@ -1,13 +1,13 @@
 /** Checks the estimate of a HyperLogLog against its own registers, so add() and merge() can't be at fault. */
 import type { Grading, LearnerObject } from 'dsim/grading';
 
-export function registersOf(t: Grading, sketch: LearnerObject): readonly number[] {
+export function readRegisters(t: Grading, sketch: LearnerObject): readonly number[] {
   const registers = t.untold(() => sketch.call<readonly number[]>('registers'));
   t.expect.ok(Array.isArray(registers), 'registers() has to return a list.', { actual: registers, hint: '' });
   return registers;
 }
 
-/** An estimate may be rounded, or calculated in single precision. */
+/** Compares with a tolerance, because an estimate may be rounded, or calculated in single precision. */
 const isNear = (actual: unknown, expected: number): boolean =>
   typeof actual === 'number' && Math.abs(actual - expected) <= Math.max(1, Math.min(actual, expected) / 100_000);
 
@@ -32,7 +32,7 @@ type Terms = ReturnType<typeof termsOf>;
 
 /** @param after the method that has changed the registers since an earlier estimate, which was right */
 export function expectFormula(t: Grading, sketch: LearnerObject, after?: 'add' | 'merge'): void {
-  const terms = termsOf(registersOf(t, sketch));
+  const terms = termsOf(readRegisters(t, sketch));
   const { size, empty, raw, linear, isLinear } = terms;
   const expected = isLinear ? linear : raw;
   const actual = sketch.call<number>('estimate');

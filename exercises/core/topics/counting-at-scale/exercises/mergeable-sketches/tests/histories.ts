@@ -5,7 +5,7 @@ import { expectFormula } from './formula.ts';
 
 const SERVERS = 2;
 
-/** What a server has sent, and what that stood for at the time. */
+/** The state that a server has sent, and what the server had counted at the time. */
 interface Report<Counted> {
   readonly held: Held;
   readonly sent: unknown;
@@ -31,7 +31,7 @@ function countVisitors(t: Grading, history: History): void {
     actions: {
       add(random) {
         const [server, first] = [random.integer(SERVERS), random.upTo(900)];
-        const items = Array.from({ length: random.pick([1, 0, 30, 150]) }, (_, place) => `visitor-${first + place}`);
+        const items = Array.from({ length: random.pick([1, 0, 30, 150]) }, (_, index) => `visitor-${first + index}`);
         sketches[server]!.call('add', items);
         for (const item of items) seen[server]!.add(item);
       },

@@ -1,10 +1,10 @@
 /** Checks what add() and merge() do to the registers of a HyperLogLog, whichever bits it uses. */
 import type { Grading, LearnerObject } from 'dsim/grading';
-import { expectFormula, registersOf } from './formula.ts';
+import { expectFormula, readRegisters } from './formula.ts';
 
 const at = 'HyperLogLog.add';
 
-export function hyperLogLogOf(t: Grading, precision: number, items: readonly string[]): LearnerObject {
+export function buildHyperLogLog(t: Grading, precision: number, items: readonly string[]): LearnerObject {
   const sketch = t.learner.create('HyperLogLog', precision);
   t.untold(() => sketch.call('add', items));
   t.note(`It gets ${items.length} items.`);
@@ -13,7 +13,7 @@ export function hyperLogLogOf(t: Grading, precision: number, items: readonly str
 
 /** Adds each item to a sketch of its own, which shows its register and its position. Then it adds them together. */
 export function expectAdds(t: Grading, items: readonly string[]): void {
-  const registersFor = (some: readonly string[]) => t.untold(() => registersOf(t, hyperLogLogOf(t, 7, some)));
+  const registersFor = (some: readonly string[]) => t.untold(() => readRegisters(t, buildHyperLogLog(t, 7, some)));
   const empty = registersFor([]);
   t.expect.ok(
     empty.length === 128 && empty.every((register) => register === 0),
@@ -51,7 +51,7 @@ export function expectAdds(t: Grading, items: readonly string[]): void {
   const sketch = t.learner.create('HyperLogLog', 7);
   t.untold(() => items.forEach((item) => sketch.call('add', [item])));
   expectHighest(
-    registersOf(t, sketch),
+    readRegisters(t, sketch),
     'one by one',
     'Does add() keep the maximum of the register and the new position?',
   );
@@ -99,16 +99,16 @@ export function expectDistinct(t: Grading, sketch: LearnerObject, precision: num
       expected: `${Math.max(0, exact - margin)} to ${exact + margin}`,
       actual: estimate,
       at,
-      hint: hintForRegisters(registersOf(t, sketch), exact),
+      hint: hintForRegisters(readRegisters(t, sketch), exact),
     },
   );
 }
 
 /** Positions that are capped would take millions of items to spoil an estimate, but the registers show them sooner. */
 export function expectHighPositions(t: Grading, sketch: LearnerObject, items: number): void {
-  // So many items reach this position, on average, that a right sketch has none once in a billion tries at most.
+  // At least 21 items reach this position on average, so a correct sketch misses it less than once in a billion.
   const expected = Math.floor(Math.log2(items / 21)) + 1;
-  const highest = Math.max(...registersOf(t, sketch));
+  const highest = Math.max(...readRegisters(t, sketch));
   t.expect.ok(
     highest >= expected,
     `After ${items} different items, the highest register is ${highest}. About ${Math.round(items / 2 ** (expected - 1))} of them should have a position of ${expected} or more.`,
@@ -130,9 +130,9 @@ function hintForRegisters(registers: readonly number[], items: number): string {
 }
 
 export function mergeRegisters(t: Grading, sketch: LearnerObject, other: readonly number[]): void {
-  const before = registersOf(t, sketch);
+  const before = readRegisters(t, sketch);
   t.untold(() => sketch.call('merge', other));
-  const after = registersOf(t, sketch);
+  const after = readRegisters(t, sketch);
   const index = before.findIndex((own, each) => after[each] !== Math.max(own, other[each]!));
   if (index >= 0)
     t.expect.fail(

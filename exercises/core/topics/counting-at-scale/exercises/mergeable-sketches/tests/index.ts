@@ -1,14 +1,21 @@
 import { cases, type Grading, type LearnerObject, type ResultShapes } from 'dsim/grading';
 import { expectNoSharing } from './copies.ts';
-import { countersOf, countMinOf, expectEstimate, expectWithinBound, mergeCounters, type Counts } from './count-min.ts';
-import { expectFormula, registersOf } from './formula.ts';
+import {
+  readCounters,
+  buildCountMin,
+  expectEstimate,
+  expectWithinBound,
+  mergeCounters,
+  type Counts,
+} from './count-min.ts';
+import { expectFormula, readRegisters } from './formula.ts';
 import { mergeViewsAtRandom, mergeVisitorsAtRandom } from './histories.ts';
-import { expectAdds, expectDistinct, expectHighPositions, hyperLogLogOf, mergeRegisters } from './hyperloglog.ts';
+import { expectAdds, expectDistinct, expectHighPositions, buildHyperLogLog, mergeRegisters } from './hyperloglog.ts';
 
 const LARGE_COUNT = 1_000_000_000_001;
 
-/** Names that differ with each seed, so that no hash function is lucky. */
-function namesOf(t: Grading, kind: string, count: number): string[] {
+/** Generates names that differ with each seed, so that no hash function passes by luck. */
+function generateNames(t: Grading, kind: string, count: number): string[] {
   const site = t.random.between(1, 999);
   return Array.from({ length: count }, (_, number) => `${kind}-${site}-${number}`);
 }
@@ -22,14 +29,14 @@ const REGISTERS = [
   [1, 127],
   [7, 0, 121],
   [6, 0, 122],
-  // Millions of items, and registers that need more than four bits.
+  // This sketch stands for millions of items, and its registers need more than four bits.
   [...new Array<number>(16).fill(0), 100, 28],
 ];
 
-/** Ten popular pages with nearly all of the views, and many pages with a few. */
-function viewsOf(t: Grading): Counts {
+/** Generates ten popular pages with nearly all of the views, and many pages with a few. */
+function generateViews(t: Grading): Counts {
   const count = (rank: number): number => (rank < 10 ? t.random.between(9_000, 11_000) : t.random.between(1, 5));
-  return new Map(namesOf(t, 'page', 300).map((page, rank) => [page, count(rank)]));
+  return new Map(generateNames(t, 'page', 300).map((page, rank) => [page, count(rank)]));
 }
 
 function expectRefusal(
@@ -56,10 +63,10 @@ function expectRefusal(
 
 export default cases({
   'many-visitors': (t) => {
-    expectAdds(t, namesOf(t, 'visitor', 80));
+    expectAdds(t, generateNames(t, 'visitor', 80));
     t.seeds(3, (t) => {
       for (const precision of [10, 8]) {
-        const sketch = hyperLogLogOf(t, precision, namesOf(t, 'visitor', 12_000));
+        const sketch = buildHyperLogLog(t, precision, generateNames(t, 'visitor', 12_000));
         expectDistinct(t, sketch, precision, 12_000);
         expectHighPositions(t, sketch, 12_000);
       }
@@ -69,19 +76,19 @@ export default cases({
   'few-visitors': (t) => {
     t.seeds(3, (t) => {
       for (const count of [1_000, 30, 1, 0])
-        expectDistinct(t, hyperLogLogOf(t, 12, namesOf(t, 'visitor', count)), 12, count);
+        expectDistinct(t, buildHyperLogLog(t, 12, generateNames(t, 'visitor', count)), 12, count);
     });
-    expectDistinct(t, hyperLogLogOf(t, 14, namesOf(t, 'visitor', 3_000)), 14, 3_000);
+    expectDistinct(t, buildHyperLogLog(t, 14, generateNames(t, 'visitor', 3_000)), 14, 3_000);
   },
 
   'exact-formula': (t) => {
-    // Few items, as in the case before. So if an estimate is wrong here, it's out of date.
-    const visitors = namesOf(t, 'visitor', 60);
-    const growing = hyperLogLogOf(t, 7, visitors.slice(0, 20));
+    // The previous case has covered this few items. So if an estimate is wrong here, it's out of date.
+    const visitors = generateNames(t, 'visitor', 60);
+    const growing = buildHyperLogLog(t, 7, visitors.slice(0, 20));
     expectFormula(t, growing);
     growing.call('add', visitors.slice(20, 40));
     expectFormula(t, growing, 'add');
-    mergeRegisters(t, growing, registersOf(t, hyperLogLogOf(t, 7, visitors.slice(40))));
+    mergeRegisters(t, growing, readRegisters(t, buildHyperLogLog(t, 7, visitors.slice(40))));
     t.note('The first sketch merges its registers.');
     expectFormula(t, growing, 'merge');
 
@@ -97,8 +104,8 @@ export default cases({
   },
 
   'returning-visitors': (t) => {
-    const visitors = namesOf(t, 'visitor', 2_000);
-    const sketch = hyperLogLogOf(t, 7, visitors);
+    const visitors = generateNames(t, 'visitor', 2_000);
+    const sketch = buildHyperLogLog(t, 7, visitors);
     const before = sketch.call('estimate');
     t.untold(() => sketch.call('add', visitors.slice(0, 1_000)));
     t.note('It gets the first 1000 items again.');
@@ -112,17 +119,17 @@ export default cases({
 
   'merged-visitors': (t) => {
     t.seeds(3, (t) => {
-      const visitors = namesOf(t, 'visitor', 5_000);
-      const dashboard = hyperLogLogOf(t, 10, visitors.slice(0, 1_000));
+      const visitors = generateNames(t, 'visitor', 5_000);
+      const dashboard = buildHyperLogLog(t, 10, visitors.slice(0, 1_000));
       // The servers share visitors, and the report of one server is delivered twice.
       for (const from of [500, 1_500, 3_000, 1_500]) {
-        const server = hyperLogLogOf(t, 10, visitors.slice(from, from + 2_000));
-        mergeRegisters(t, dashboard, registersOf(t, server));
+        const server = buildHyperLogLog(t, 10, visitors.slice(from, from + 2_000));
+        mergeRegisters(t, dashboard, readRegisters(t, server));
         t.note('The first sketch merges its registers.');
       }
       t.expect.equal(
         dashboard.call('estimate'),
-        hyperLogLogOf(t, 10, visitors).call('estimate'),
+        buildHyperLogLog(t, 10, visitors).call('estimate'),
         'merge() kept the right registers, but the estimate differs from that of one sketch with all items.',
         { hint: 'Does estimate() depend on anything but the registers?' },
       );
@@ -137,7 +144,7 @@ export default cases({
   },
 
   'never-too-low': (t) => {
-    const sketch = countMinOf(t, 1_000, 4, new Map());
+    const sketch = buildCountMin(t, 1_000, 4, new Map());
     let total = 0;
     expectEstimate(t, sketch, 'home', 0, 0);
     // A single item has no collisions, so its count is exact.
@@ -146,19 +153,19 @@ export default cases({
       total += count;
       expectEstimate(t, sketch, 'home', total, total);
     }
-    const views = viewsOf(t);
-    const narrow = countMinOf(t, 8, 3, views);
+    const views = generateViews(t);
+    const narrow = buildCountMin(t, 8, 3, views);
     for (const [page, count] of views) t.untold(() => expectEstimate(t, narrow, page, count));
   },
 
   'rarely-too-high': (t) => {
     t.seeds(3, (t) => {
-      const views = viewsOf(t);
-      expectWithinBound(t, countMinOf(t, 64, 5, views), views);
+      const views = generateViews(t);
+      expectWithinBound(t, buildCountMin(t, 64, 5, views), views);
     });
     // The bound also holds for pages without any views.
-    const views = [...viewsOf(t)];
-    const popular = countMinOf(t, 64, 5, new Map(views.slice(0, 10)));
+    const views = [...generateViews(t)];
+    const popular = buildCountMin(t, 64, 5, new Map(views.slice(0, 10)));
     expectWithinBound(t, popular, new Map(views.map(([page, count], rank) => [page, rank < 10 ? count : 0])));
   },
 
@@ -169,9 +176,10 @@ export default cases({
       create: () => t.learner.create('CountMinSketch', 8, 2),
       add: (sketch, item) => sketch.call('add', item, 3),
     });
-    const views = viewsOf(t);
-    const dashboard = countMinOf(t, 50, 4, views);
-    const merge = (counts: Counts): void => mergeCounters(t, dashboard, countersOf(t, countMinOf(t, 50, 4, counts)));
+    const views = generateViews(t);
+    const dashboard = buildCountMin(t, 50, 4, views);
+    const merge = (counts: Counts): void =>
+      mergeCounters(t, dashboard, readCounters(t, buildCountMin(t, 50, 4, counts)));
     merge(views);
     merge(views);
     expectWithinBound(t, dashboard, new Map([...views].map(([page, count]) => [page, 3 * count])));
@@ -181,16 +189,16 @@ export default cases({
   },
 
   'different-sizes': (t) => {
-    const visitors = namesOf(t, 'visitor', 100);
-    // Each has a run of its own, so that the error of an earlier refusal isn't taken for the cause of a failure.
+    const visitors = generateNames(t, 'visitor', 100);
+    // Each mismatch has its own run, so that an earlier refusal's error isn't taken for the cause of a failure.
     for (const precision of [7, 9])
       t.seeds(1, (t) =>
         expectRefusal(
           t,
           'HyperLogLog',
           'registers',
-          hyperLogLogOf(t, 8, []),
-          hyperLogLogOf(t, precision, visitors),
+          buildHyperLogLog(t, 8, []),
+          buildHyperLogLog(t, precision, visitors),
           `${1 << precision} registers instead of 256`,
         ),
       );
@@ -207,8 +215,8 @@ export default cases({
           t,
           'CountMinSketch',
           'counters',
-          countMinOf(t, 4, 2, views),
-          countMinOf(t, width, depth, views),
+          buildCountMin(t, 4, 2, views),
+          buildCountMin(t, width, depth, views),
           sizes,
         ),
       );

@@ -39,7 +39,7 @@ export interface Revenue {
 
 interface Count {
   cents: number;
-  /** By partition, the offset of the last sale of this product that is counted. */
+  /** The offset of this product's last counted sale in each partition. */
   seen: Record<number, number>;
 }
 
@@ -77,7 +77,7 @@ class Table {
       this.positions[sale.partition] = Math.max(this.position(sale.partition), sale.offset);
     }
     await this.store.sync();
-    // This can wait for the next sync.
+    // Saving the positions can wait for the next sync.
     this.store.set(`${this.name} positions`, this.positions);
   }
 }
@@ -117,7 +117,7 @@ export class Projection {
   }
 
   async rebuild(): Promise<void> {
-    // A number that was never used: what a crashed rebuild has left stays where it is.
+    // The new table gets an unused number, so it can't pick up rows that a crashed rebuild has left.
     const number = Math.max(this.number, this.store.get<number>('last table') ?? 0) + 1;
     this.store.set('last table', number);
     await this.store.sync();

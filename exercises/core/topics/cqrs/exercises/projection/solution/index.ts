@@ -37,10 +37,10 @@ export interface Revenue {
   readonly isFresh: boolean;
 }
 
-/** The numbers, and how far they go: saved together, so that no crash can come between them. */
+/** The totals and the offsets that they cover. They are saved together, so a crash can't split them. */
 interface Table {
   readonly cents: Readonly<Record<string, number>>;
-  /** By partition, the offset of the last sale that is counted. */
+  /** The offset of the last counted sale in each partition. */
   readonly offsets: readonly number[];
 }
 
@@ -85,11 +85,11 @@ export class Projection {
       for (const partition of behind())
         next = this.#count(next, await this.#log.read(partition, next.offsets[partition]!));
     }
-    // No await since the last look, so the old table hasn't moved on.
+    // Nothing was awaited since the last check, so the old table hasn't advanced.
     await this.#replace(next);
   }
 
-  /** Sales that are counted already are passed over. */
+  /** Adds sales to a copy of the table, and skips those that are already counted. */
   #count(table: Table, sales: readonly Sale[]): Table {
     const [cents, offsets] = [{ ...table.cents }, [...table.offsets]];
     for (const sale of sales) {

@@ -1,4 +1,4 @@
-/** Sales, readers with and without tokens, rebuilds and crashes, each while any of the others waits. */
+/** Random sales, readers with and without tokens, rebuilds and crashes, all of which may overlap. */
 import type { Grading, History } from 'dsim/grading';
 import { Shop, SLOW } from './shop.ts';
 import { Storefront } from './storefront.ts';

@@ -65,7 +65,7 @@ export function citeDiskAtCrash(t: Grading): Evidence[] {
 
 /** Finds an update that went on to another key after a sync, and that a crash has cut in two. */
 function findSplitSave(t: Grading): Readonly<Record<'saved' | 'sync' | 'lost', RecordedEvent>> | undefined {
-  // Whatever is left besides writes and syncs gives the code a new turn.
+  // After this filter, any event other than a write or a sync begins a new turn of the learner's code.
   const events = t.events.filter(
     ({ kind, name }) => kind === 'write' || (!['read', 'print'].includes(kind) && name !== 'value'),
   );

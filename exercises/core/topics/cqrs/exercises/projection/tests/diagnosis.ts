@@ -20,10 +20,10 @@ export function explainTotal(trace: Trace, mismatch: Mismatch): Finding {
   const rebuild = trace.rebuilds.at(-1);
   if (rebuild) return { method: 'rebuild', ...explainRebuiltTotal(trace, rebuild, mismatch) };
   if (trace.crash) return explainRestart(trace, mismatch, trace.crash, actual > expected);
-  return actual > expected ? countedTwice(entries) : notCounted(trace, mismatch);
+  return actual > expected ? explainDoubleCount(entries) : explainUncounted(trace, mismatch);
 }
 
-/** The projection has just asked for a sale that it has counted, although it has neither crashed nor been rebuilt. */
+/** Explains why the projection has asked for a sale that it has counted, without a crash or a rebuild. */
 export function explainLostUpdate(t: Grading, entry: Entry): Finding {
   const [first, ...later] = findEvents(t, 'write', entry.valued[0]);
   return {
@@ -83,7 +83,7 @@ function explainUnread({ cursors, partitions, rebuilds, crash }: Trace, entry: E
   };
 }
 
-function countedTwice(entries: readonly Entry[]): Finding {
+function explainDoubleCount(entries: readonly Entry[]): Finding {
   const entry = entries.find(({ valued }) => valued.length > 1);
   if (!entry)
     return {
@@ -113,7 +113,7 @@ function countedTwice(entries: readonly Entry[]): Finding {
   };
 }
 
-function notCounted({ partitions }: Trace, mismatch: Mismatch): Finding {
+function explainUncounted({ partitions }: Trace, mismatch: Mismatch): Finding {
   const entry = mismatch.entries.find(({ valued }) => valued.length === 0);
   if (!entry)
     return {

@@ -4,11 +4,11 @@ import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts
 import { PARTITIONS, Shop, SLOW, type Revenue } from './shop.ts';
 import type { Release, Sale } from './trace.ts';
 
-/** Long enough to save what is counted. */
+/** Enough time for the projection to save what it has counted. */
 const SAVED = 5;
 
 export function disturbInPairs(t: Grading): void {
-  // A release that counts as the last one did shows each sale that is missing for a moment.
+  // If the rebuild keeps the same release, the totals reveal any sale that is missing even for a moment.
   for (const release of [1, 2] as const)
     t.pairs({ runs: 160, run: (t, disturb) => new Rebuild(t, release).run(disturb) });
 }
@@ -65,7 +65,7 @@ class Rebuild {
     this.rebuild = this.shop.rebuild(this.projection);
   }
 
-  /** The customer comes back with the token at once. */
+  /** Makes a sale whose customer immediately comes back with its token. */
   private sell(partition: number): void {
     const { t, shop } = this;
     shop.sell(partition, 'tea', 100);
@@ -91,7 +91,7 @@ class Rebuild {
     );
   }
 
-  /** @returns whether the rebuild is over */
+  /** Asks for the revenue, and returns whether the rebuild is over. */
   private look(): boolean {
     this.t.untold(() => this.shop.revenue(this.projection, 'tea'));
     return this.rebuild!.state !== 'pending';

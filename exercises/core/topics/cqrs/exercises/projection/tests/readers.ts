@@ -7,15 +7,15 @@ import type { Token } from './trace.ts';
 const NEVER: Token = { partition: 0, offset: 99 };
 
 export function readYourWrites(t: Grading): void {
-  for (const example of [countedSales, comingSales, severalReaders, otherSales, slowLog])
+  for (const example of [readCountedSales, readComingSales, readConcurrently, readDuringOtherSales, readWithSlowLog])
     t.seeds(1, (t) => example(t, new Readers(t)));
 }
 
 export function readDuringRebuilds(t: Grading): void {
-  for (const example of [acrossTheSwitch, slowRebuild]) t.seeds(1, (t) => example(t, new Readers(t)));
+  for (const example of [waitAcrossSwitch, readDuringSlowRebuild]) t.seeds(1, (t) => example(t, new Readers(t)));
 }
 
-function countedSales(t: Grading, readers: Readers): void {
+function readCountedSales(t: Grading, readers: Readers): void {
   const { shop } = readers;
   const examples = [
     [
@@ -39,7 +39,7 @@ function countedSales(t: Grading, readers: Readers): void {
     );
 }
 
-function comingSales(t: Grading, readers: Readers): void {
+function readComingSales(t: Grading, readers: Readers): void {
   const { shop } = readers;
   const sellLater = (token: Token, pause: number, hint: string): void => {
     const reader = readers.ask(token);
@@ -79,7 +79,7 @@ function comingSales(t: Grading, readers: Readers): void {
   );
 }
 
-function severalReaders(t: Grading, readers: Readers): void {
+function readConcurrently(t: Grading, readers: Readers): void {
   const token = { partition: 0, offset: 1 };
   const hint = 'Two readers were waiting at once. Each needs its own deadline and its own wakeup.';
   const first = readers.ask(NEVER);
@@ -95,7 +95,7 @@ function severalReaders(t: Grading, readers: Readers): void {
     readers.expectFresh(twin, 'Two readers were waiting for the same sale. Do you keep and wake both?');
 }
 
-function otherSales(t: Grading, readers: Readers): void {
+function readDuringOtherSales(t: Grading, readers: Readers): void {
   const hint =
     'Other sales were counted meanwhile. After each wakeup, check the token again, and wait only for the rest of the original second.';
   for (const partition of [0, 1]) {
@@ -108,12 +108,12 @@ function otherSales(t: Grading, readers: Readers): void {
   }
 }
 
-function slowLog(_: Grading, readers: Readers): void {
+function readWithSlowLog(_: Grading, readers: Readers): void {
   readers.slowDown();
   expectAnswers(readers, 'The log is slow. revenue() must not wait for a read, or for a lock that is held during one.');
 }
 
-function acrossTheSwitch(t: Grading, readers: Readers): void {
+function waitAcrossSwitch(t: Grading, readers: Readers): void {
   const { shop, projection } = readers;
   shop.sell(0, 'tea', 100);
   shop.wait();
@@ -131,7 +131,7 @@ function acrossTheSwitch(t: Grading, readers: Readers): void {
   readers.expectTimeout(patient, hint);
 }
 
-function slowRebuild(_: Grading, readers: Readers): void {
+function readDuringSlowRebuild(_: Grading, readers: Readers): void {
   readers.slowDown();
   readers.shop.rebuild(readers.projection);
   expectAnswers(readers, 'A slow rebuild is running. revenue() must not wait for it, but answer from the old table.');
@@ -147,7 +147,7 @@ interface Reader {
   readonly call: Call<Revenue>;
   readonly token: Token | undefined;
   readonly from: number;
-  /** The revenue when it began. */
+  /** The revenue when the reader's call began. */
   readonly before: number;
 }
 

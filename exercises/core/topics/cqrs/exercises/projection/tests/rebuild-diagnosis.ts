@@ -90,7 +90,7 @@ export function explainRebuiltTotal(trace: Trace, rebuild: Rebuild, mismatch: Mi
   };
 }
 
-/** A number is smaller than one that a customer has seen. */
+/** Explains a total that is smaller than one that a customer has already seen. */
 export function explainDrop(trace: Trace, rebuild: Rebuild, mismatch: Mismatch): Finding {
   const { entries, actual } = mismatch;
 
@@ -141,7 +141,7 @@ export function explainDrop(trace: Trace, rebuild: Rebuild, mismatch: Mismatch):
   };
 }
 
-/** The rebuild has left out a sale, although both tables have counted a later one of its partition. */
+/** Detects that the rebuild skipped a sale, although both tables have counted a later one of its partition. */
 function explainJump({ partitions }: Trace, rebuild: Rebuild, skipped: Entry): Finding | undefined {
   const { partition, offset } = skipped.sale;
   const later = partitions[partition]!.slice(offset).find(

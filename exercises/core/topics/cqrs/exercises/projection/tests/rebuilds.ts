@@ -49,7 +49,7 @@ export function rebuildUnevenLog(t: Grading, crashes: number): void {
   const lengths = partitions.map(({ length }) => length);
   const front = new Storefront(t, shop, lengths);
   shop.delayOfRead = (partition) => (random.chance(partitions[partition]!.slowReads) ? random.between(1, SLOW) : 0);
-  // A release that counts as the last one did shows each sale that is missing for a moment. So the second round has it.
+  // The second round keeps the same release, so the totals reveal any sale that is missing even for a moment.
   for (const isDeployment of [crashes > 0 || random.chance(0.4), false]) {
     if (isDeployment) front.crash(true);
     front.rebuild();

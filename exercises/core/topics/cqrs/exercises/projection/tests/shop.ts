@@ -22,14 +22,14 @@ export interface Revenue {
 }
 
 export const PARTITIONS = 3;
-/** Sales that are read at a time. */
+/** How many sales a page of the log holds. */
 export const PAGE = 4;
 const READ_TAKES = 3;
-/** The most that a slow read takes longer. */
+/** The maximum extra delay of a slow read. */
 export const SLOW = 25;
 /** A projection that has found nothing new for this long has nothing left to do. */
 const IDLE_AFTER = 60;
-/** Long enough to count a few dozen sales. */
+/** Enough time for a projection to count a few dozen sales. */
 export const A_WHILE = 300;
 
 export class Shop {
@@ -112,7 +112,7 @@ export class Shop {
     return sale;
   }
 
-  /** The learner's projection in a new life. */
+  /** Creates the learner's projection, as a newly started process would. */
   open(release: Release = 1): LearnerObject {
     const { t, trace } = this;
     this.seen.clear();
@@ -200,7 +200,10 @@ export class Shop {
     );
   }
 
-  /** What the log says. @param through counts only this sale, and those before it in its partition */
+  /**
+   * The product's correct total, according to the log.
+   * @param through counts only this sale, and those before it in its partition
+   */
   total(product: string, release: Release = 1, through?: Token): number {
     return sumOf(this.entriesOf(product, through), release);
   }
@@ -209,7 +212,10 @@ export class Shop {
     return [...new Set(this.trace.partitions.flat().map(({ sale }) => sale.product))];
   }
 
-  /** Each number is what the log adds up to. @param hint for an example in which only one decision can be at fault */
+  /**
+   * Checks each product's revenue against the log.
+   * @param hint the hint for an example in which only one decision can be at fault
+   */
   expectRight(projection: LearnerObject, hint?: string): void {
     for (const product of this.products) {
       const actual = this.revenue(projection, product).cents;

@@ -13,16 +13,16 @@ import { citeInterruptedRebuild } from './rebuild-diagnosis.ts';
 import { A_WHILE, PAGE, type Revenue, type Shop } from './shop.ts';
 import { valueOf, type Release, type Sale, type Token } from './trace.ts';
 
-/** All partitions sell this one. */
+/** The product that all partitions sell. */
 const COMMON = 'tea';
-/** One for each partition, so that a lead in one partition can't hide a lag in another. */
+/** Each partition's own product, so that a lead in one partition can't hide a lag in another. */
 const OWN = ['cup', 'pot', 'jug', 'tray'] as const;
 /** The first sale of a product outweighs all the others, so its revenue shows which release has counted it. */
 const FIRST_PRICE = 1_000_000;
 const RELEASES = [3, 2, 1] as const;
-/** The sales of a partition that have to be counted in `A_WHILE`. */
+/** How many sales of a partition have to be counted within `A_WHILE`. */
 const DOZEN_PAGES = 12 * PAGE;
-/** For a reader to notice that its sale is counted. */
+/** How long a reader may take to notice that its sale is counted. */
 const WAKEUP = 200;
 /** How often customers ask, unless the numbers are being replaced. */
 const INTERVAL = 20;
@@ -34,7 +34,7 @@ interface Question {
   readonly product: string;
   readonly token: Token | undefined;
   readonly from: number;
-  /** By the shop's `healthyTime`. */
+  /** When the call began, in the shop's `healthyTime`. */
   readonly healthyFrom: number;
   readonly seen: number;
   readonly shown: Release;
@@ -52,7 +52,7 @@ export class Storefront {
   readonly products: readonly [string, ...string[]];
   private readonly t: Grading;
   private readonly shop: Shop;
-  /** By partition. */
+  /** The sales of each partition. */
   private readonly sales: Sold[][];
   private projection: LearnerObject;
   private release: Release = 1;
@@ -61,12 +61,12 @@ export class Storefront {
   private rebuiltAt = -Infinity;
   private rebuilding: Call | undefined;
   private lookedAt = -Infinity;
-  // A crash resets the next three, since it may undo what customers have seen.
+  // A crash resets `open`, `seen` and `shown`, since it may undo what customers have seen.
   private readonly open = new Map<Call<Revenue>, Question>();
   private readonly seen = new Map<string, number>();
   /** The latest release whose numbers a customer has seen. */
   private shown: Release = 1;
-  /** The first answer with the numbers of that release. */
+  /** The first answer with the numbers of the `shown` release. */
   private shownIn: Found;
 
   /** Begins once release 1 has counted and saved a log. @param lengths how many sales each partition has, at least */
@@ -155,12 +155,12 @@ export class Storefront {
     // Recent sales may have to be counted again.
     const now = this.shop.healthyTime;
     for (const sales of this.sales)
-      for (const [place, each] of sales.entries())
-        if (each.sale.cents < FIRST_PRICE) each.due = Math.max(now, sales[place - DOZEN_PAGES]?.due ?? 0) + A_WHILE;
+      for (const [index, each] of sales.entries())
+        if (each.sale.cents < FIRST_PRICE) each.due = Math.max(now, sales[index - DOZEN_PAGES]?.due ?? 0) + A_WHILE;
     return isCutOff || this.rebuilt < this.release ? this.rebuild() : undefined;
   }
 
-  /** Nothing is slow anymore. Every call ends, and each number is what the log adds up to. */
+  /** Ends all slowdowns, then checks that every call returns and that each total matches the log. */
   close(): void {
     const { t, shop } = this;
     shop.delayOfRead = () => 0;
@@ -344,7 +344,7 @@ export class Storefront {
     return write ? [cite.context(write, 'the last write')] : citeDiskAtCrash(this.t);
   }
 
-  /** Every answer needs them, and `flat` is slow. */
+  /** Collects a product's sales. It uses loops because it runs for every answer, and `flat` is slow. */
   private salesOf(product: string): Sold[] {
     const found = [];
     for (const sales of this.sales) for (const each of sales) if (each.sale.product === product) found.push(each);

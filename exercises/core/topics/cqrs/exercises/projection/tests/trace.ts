@@ -18,7 +18,7 @@ export type Release = 1 | 2 | 3;
 /** One read of the log. */
 export interface Read {
   readonly after: number;
-  /** Whether its page began with sales at or before `after`. */
+  /** Whether the read's page began with sales at or before `after`. */
   readonly repeats: boolean;
   readonly event: RecordedEvent;
 }
@@ -26,9 +26,9 @@ export interface Read {
 export interface Entry {
   readonly sale: Sale;
   readonly soldAt: number;
-  /** The reads that have returned it. */
+  /** The reads that have returned the sale. */
   readonly reads: Read[];
-  /** The calls of `value` for it. A program may ask for a value that it doesn't count, so this is only a clue. */
+  /** The calls of `value` for the sale. They are only a clue: a program may ask for a value and not count it. */
   readonly valued: RecordedEvent[];
 }
 
@@ -40,7 +40,7 @@ export interface Rebuild {
 
 export interface Trace {
   readonly partitions: readonly Entry[][];
-  /** By partition, the reads since the process started. */
+  /** The first and the last read of each partition since the process started. */
   readonly cursors: Map<number, { readonly first: Read; readonly last: Read }>;
   readonly rebuilds: Rebuild[];
   /** The last crash. */
@@ -58,7 +58,7 @@ export interface Mismatch {
 }
 
 export interface Finding extends Explanation {
-  /** `start` by default. */
+  /** The method at fault, which is `start` by default. */
   readonly method?: 'start' | 'rebuild';
 }
 

@@ -1,6 +1,6 @@
 /** A shopping cart as an add-wins set: Bieniusa et al., "An optimized conflict-free replicated set" (2012). */
 
-/** One addition of an item. A device numbers its own additions, so the two name one. */
+/** One addition of an item. A device numbers its own additions, so device and number identify one. */
 interface Addition {
   readonly item: string;
   readonly device: string;
@@ -10,7 +10,7 @@ interface Addition {
 /** Plain data: it is sent to other devices and saved. */
 export interface State {
   readonly additions: readonly Addition[];
-  /** Of each device, how many of its additions are known, whether they are still here or not. */
+  /** How many additions of each device are known, including those that were removed. */
   readonly seen: Readonly<Record<string, number>>;
 }
 
@@ -61,7 +61,7 @@ function has({ additions }: State, { device, number }: Addition): boolean {
   return additions.some((addition) => addition.device === device && addition.number === number);
 }
 
-/** What was seen and isn't there anymore was removed. */
+/** Whether the addition is known. A known addition that is no longer present was removed. */
 function hasSeen({ seen }: State, { device, number }: Addition): boolean {
   return number <= (seen[device] ?? 0);
 }

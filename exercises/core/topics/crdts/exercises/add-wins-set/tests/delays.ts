@@ -1,4 +1,4 @@
-import { numbered, type Examples } from './examples.ts';
+import { numberedNames, type Examples } from './examples.ts';
 
 const A_YEAR = 365 * 86_400_000;
 const KNOWN_DEVICE =
@@ -100,7 +100,7 @@ export const OLD_NEWS: Examples = {
     devices.add('phone', 'milk');
     devices.merge('laptop', 'phone');
     devices.remove('phone', 'milk');
-    for (const item of numbered('item', 600)) {
+    for (const item of numberedNames('item', 600)) {
       devices.add('phone', item);
       devices.remove('phone', item);
     }
@@ -121,7 +121,7 @@ export const OLD_NEWS: Examples = {
       'extra',
       'The cart has heard of 120 devices. Does it prune what it has seen of some? An old state of any device can still arrive.',
     );
-    for (const tablet of numbered('tablet', 120)) {
+    for (const tablet of numberedNames('tablet', 120)) {
       devices.add(tablet, 'tea', 'tea');
       devices.merge('laptop', tablet);
     }

@@ -8,10 +8,10 @@ interface Addition {
   readonly device: string;
 }
 
-/** What the rules say of one device. */
+/** The state that one device should have, according to the rules. */
 export interface Expected {
   readonly here: ReadonlySet<Addition>;
-  /** All additions that it has ever heard of, removed or not. */
+  /** All additions that the device has ever heard of, removed or not. */
   readonly seen: ReadonlySet<Addition>;
 }
 
@@ -25,12 +25,12 @@ export interface Letter {
 interface Suspicion {
   readonly symptom: Symptom | 'any';
   readonly hint: string;
-  /** Only if this item is wrong. */
+  /** If set, the suspicion applies only when this item is wrong. */
   readonly item?: string;
   readonly at?: string;
 }
 
-/** After everything that happens on a device, its cart has to be right. */
+/** Runs the learner's cart on several devices, and checks a device's cart after every action on it. */
 export class Devices {
   private readonly t: Grading;
   private readonly carts = new Map<string, LearnerObject>();
@@ -79,13 +79,13 @@ export class Devices {
     this.receive(device, this.send(from));
   }
 
-  /** Both ways, so that they agree. */
+  /** Merges two devices' carts in both directions, so that they agree. */
   meet(one: string, other: string): void {
     this.merge(one, other);
     this.merge(other, one);
   }
 
-  /** The app is closed and opened again. */
+  /** Closes and reopens the app on a device, which restores its cart from the saved state. */
   restart(device: string): void {
     this.carts.set(device, this.t.learner.create('Cart', device, this.cartOn(device).call('state')));
     this.hasRestarted = true;

@@ -9,6 +9,6 @@ export function play(t: Grading, examples: Examples): void {
   t.seeds(all.length, (t) => all[(t.seed - 1) % all.length]!(new Devices(t), t));
 }
 
-export function numbered(name: string, length: number): readonly string[] {
-  return Array.from({ length }, (_, place) => `${name} ${place + 1}`);
+export function numberedNames(name: string, length: number): readonly string[] {
+  return Array.from({ length }, (_, index) => `${name} ${index + 1}`);
 }

@@ -1,4 +1,4 @@
-/** The state of an empty cart doesn't grow, however long it is used. */
+/** Checks that the state of an empty cart doesn't grow, however long the cart is used. */
 import type { Grading } from 'dsim/grading';
 import { Devices } from './devices.ts';
 
@@ -9,23 +9,23 @@ interface Usage {
   readonly at: string;
 }
 
-/** In characters: counters gain digits. */
+/** How many characters the state may grow by, because counters gain digits. */
 const SLACK = 40;
 
-function alone(devices: Devices, item: string): void {
+function useOneDevice(devices: Devices, item: string): void {
   devices.add('phone', item);
   devices.remove('phone', item);
 }
 
-function together(devices: Devices, item: string): void {
+function useTwoDevices(devices: Devices, item: string): void {
   devices.add('phone', item);
   devices.merge('laptop', 'phone');
   devices.remove('laptop', item);
   devices.merge('phone', 'laptop');
 }
 
-function withRestarts(devices: Devices, item: string): void {
-  together(devices, item);
+function useWithRestarts(devices: Devices, item: string): void {
+  useTwoDevices(devices, item);
   for (const device of ['phone', 'laptop']) devices.restart(device);
 }
 
@@ -35,41 +35,41 @@ const RESTARTING = {
   at: 'Cart',
 };
 
-/** Each adds one difficulty to those before it. */
+/** Ways to use a cart, each of which adds one difficulty to those before it. */
 const USAGES: readonly Usage[] = [
   {
     what: 'The phone adds and removes the same item',
-    use: (devices) => alone(devices, 'milk'),
+    use: (devices) => useOneDevice(devices, 'milk'),
     hint: 'Does the state list each addition that was seen or removed? A device numbers its additions 1, 2, 3, so one count for each device says which of them you have seen.',
     at: 'Cart.state',
   },
   {
     what: 'The phone adds and removes a different item each time',
-    use: (devices, round) => alone(devices, `item ${round}`),
+    use: (devices, round) => useOneDevice(devices, `item ${round}`),
     hint: 'Something stays for each item name. Does remove() leave a tombstone, a counter or an empty entry behind?',
     at: 'Cart.remove',
   },
   {
     what: 'The phone adds the same item, and the laptop merges and removes it',
-    use: (devices) => together(devices, 'milk'),
+    use: (devices) => useTwoDevices(devices, 'milk'),
     hint: 'Without merges, the state stays small. What does merge() append each time?',
     at: 'Cart.merge',
   },
   {
     what: 'The phone adds a different item each time, and the laptop merges and removes it',
-    use: (devices, round) => together(devices, `item ${round}`),
+    use: (devices, round) => useTwoDevices(devices, `item ${round}`),
     hint: 'Without merges, the state stays small. When merge() drops the last addition of an item, does it leave an entry for that item behind?',
     at: 'Cart.merge',
   },
-  { ...RESTARTING, use: (devices) => withRestarts(devices, 'milk') },
-  { ...RESTARTING, use: (devices, round) => withRestarts(devices, `item ${round}`) },
+  { ...RESTARTING, use: (devices) => useWithRestarts(devices, 'milk') },
+  { ...RESTARTING, use: (devices, round) => useWithRestarts(devices, `item ${round}`) },
 ];
 
 export function expectSmall(t: Grading): void {
   t.seeds(USAGES.length, (t) => {
     const { what, use, hint, at } = USAGES[(t.seed - 1) % USAGES.length]!;
     const devices = new Devices(t);
-    // The tablet has added something once, and nobody has heard of it since.
+    // The tablet adds one item, and later stays offline.
     devices.add('tablet', 'soap');
     devices.merge('phone', 'tablet');
     devices.remove('phone', 'soap');
@@ -96,7 +96,7 @@ function sizeOf(state: unknown): number {
   return textOf(state).length;
 }
 
-/** JSON alone would show every set and every map as empty. */
+/** Serializes a state with the contents of its sets and maps, which plain JSON would show as empty. */
 function textOf(state: unknown): string {
   return JSON.stringify(state, (_, value: unknown) =>
     value instanceof Set || value instanceof Map ? [...value] : value,

@@ -1,4 +1,4 @@
-import { numbered, type Examples } from './examples.ts';
+import { numberedNames, type Examples } from './examples.ts';
 
 const REUSED =
   'The phone made this addition after a removal, and probably reused a number. Does add() derive the number from what is in the cart? It needs a counter that never goes down.';
@@ -165,7 +165,7 @@ export const REMOVING: Examples = {
   },
 
   twoDigits(devices) {
-    devices.add('phone', ...numbered('plate', 9));
+    devices.add('phone', ...numberedNames('plate', 9));
     devices.merge('laptop', 'phone');
     devices.suspect('any', 'This worked for up to nine additions. Are their numbers compared or parsed as text?');
     devices.add('phone', 'milk', 'eggs');
@@ -179,7 +179,7 @@ export const REMOVING: Examples = {
       'any',
       'Are a device’s name and a number joined into one string? Addition 11 of "phone" has to differ from addition 1 of "phone1".',
     );
-    devices.add('phone', ...numbered('plate', 11));
+    devices.add('phone', ...numberedNames('plate', 11));
     devices.add('phone1', 'cake');
     devices.merge('phone1', 'phone');
     devices.remove('phone1', 'plate 11');
@@ -202,7 +202,7 @@ export const REMOVING: Examples = {
       'any',
       'Small carts work, but this one has 600 items. Is there a size limit, or are large numbers compared by identity instead of by value?',
     );
-    devices.add('phone', ...numbered('plate', 600));
+    devices.add('phone', ...numberedNames('plate', 600));
     devices.merge('laptop', 'phone');
     devices.remove('laptop', 'plate 11');
     devices.merge('phone', 'laptop');

@@ -64,7 +64,10 @@ export function explainOrder(now: Issued, last: Issued): Finding {
   };
 }
 
-/** The first ID after a crash isn't above the earlier ones. @param crashedAt the first crash after the last of those */
+/**
+ * Explains why the first ID after a crash isn't above the earlier IDs.
+ * @param crashedAt the time of the first crash after the last of the earlier IDs
+ */
 export function explainReuse(now: Issued, earlier: readonly Issued[], crashedAt: number): Finding {
   const last = earlier.at(-1)!;
   const behind = timestampOf(last.id) - timestampOf(now.id);
@@ -91,7 +94,7 @@ function hintForSync(now: Issued, earlier: readonly Issued[]): string {
   return 'Did it wait for a sync that covers its own timestamp? A sync only saves what was set before it began, so a higher limit needs a new one.';
 }
 
-/** The disk had time to finish, so the saved value itself is too low, or isn't used. */
+/** The hint for when the sync had time to finish, so the saved limit itself is too low, or isn't used. */
 function hintForLimit(now: Issued, earlier: readonly Issued[]): string {
   const last = earlier.at(-1)!;
   const previous = earlier.findLast(({ id }) => timestampOf(id) < timestampOf(last.id));

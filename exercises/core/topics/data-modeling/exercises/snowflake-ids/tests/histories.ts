@@ -1,4 +1,4 @@
-/** Calls, jumps of the clock and crashes, each while any call waits for the disk. */
+/** Random calls, clock jumps and crashes, which may happen while other calls wait for the disk. */
 import type { Draw, Grading, History } from 'dsim/grading';
 import { HOUR, Machine } from './machine.ts';
 

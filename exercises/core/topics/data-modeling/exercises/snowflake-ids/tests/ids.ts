@@ -12,13 +12,13 @@ export interface Request {
   /** The earliest and the latest time that the clock has shown while the call was going on. */
   earliest: number;
   latest: number;
-  /** How many crashes came before it. */
+  /** How many crashes came before the call. */
   readonly crashes: number;
-  /** Whether it began while another call was waiting. */
+  /** Whether the call began while another call was waiting. */
   readonly overlaps: boolean;
-  /** Whether another call began while it was waiting. */
+  /** Whether another call began while this one was waiting. */
   isOverlapped: boolean;
-  /** In virtual time, which the wall clock doesn't affect. */
+  /** When the call began, in virtual time, which the wall clock doesn't affect. */
   readonly begun: number;
   returned?: number;
 }

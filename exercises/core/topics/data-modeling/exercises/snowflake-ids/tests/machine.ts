@@ -12,7 +12,7 @@ import { fieldsOf, sequenceOf, timestampOf, workerOf, type Finding, type Issued,
 
 export const START = 400_000_000_000;
 export const HOUR = 3_600_000;
-/** Long enough for any sync, and far too short for a clock that is behind to catch up. */
+/** How long a call may wait: enough for any sync, but far too short for a clock that is behind to catch up. */
 const PATIENCE = 500;
 const LONGEST_SKIP = 2_000;
 /** More readings of the clock than this, at one moment and without a new call, are a busy wait. */
@@ -24,7 +24,7 @@ export class Machine {
   readonly #worker: number;
   #generator: LearnerObject;
   #offset = START;
-  /** While this is set, the clock shows it. */
+  /** The time that the clock shows while it is stopped. */
   #stoppedAt: number | undefined;
   #requests: Request[] = [];
   readonly #issued: Issued[] = [];
@@ -32,7 +32,7 @@ export class Machine {
   readonly #crashes: number[] = [];
   #readings = 0;
   #readAt = 0;
-  /** No timestamp so far can be higher, even of an ID that was never returned. */
+  /** An upper bound on all timestamps so far, including those of IDs that were never returned. */
   #ceiling = 0;
   /** Whether the next ID is the first one after a crash. */
   #maySkip = false;
@@ -134,7 +134,7 @@ export class Machine {
   #collect(): number[] {
     const requests = this.#requests;
     this.#requests = [];
-    return requests.flatMap((request, place) => {
+    return requests.flatMap((request, index) => {
       if (request.call.state === 'pending') return [];
       const { value } = request.call;
       this.#t.expect.ok(
@@ -144,7 +144,7 @@ export class Machine {
       );
       const issued = { ...request, id: value as number };
       this.#expectOrder(issued);
-      this.#expectTime(issued, this.#maySkip || requests[place - 1]?.call.state === 'pending');
+      this.#expectTime(issued, this.#maySkip || requests[index - 1]?.call.state === 'pending');
       this.#issued.push(issued);
       this.#maySkip = false;
       return [issued.id];

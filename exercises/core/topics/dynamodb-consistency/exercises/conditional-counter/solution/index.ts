@@ -31,7 +31,7 @@ export class BoxOffice {
       ConditionExpression: 'seats >= :seats AND NOT contains(orders, :order)',
       ExpressionAttributeValues: { ':taken': -seats, ':seats': seats, ':order': order, ':orders': new Set([order]) },
     });
-    // Too few seats, or this very order is counted already.
+    // Either too few seats are left, or this order is already counted.
     return isSold || ((await this.#read()).orders?.has(order) ?? false);
   }
 

@@ -94,7 +94,7 @@ function sizeOf(value: unknown): number | undefined {
   return ['S', 'L', 'M'].includes(typeOf(value)) ? Object.keys(value as object).length : undefined;
 }
 
-/** NaN unless both are numbers or both are strings, so that no comparison holds. */
+/** Orders two numbers or two strings. Any other pair gives NaN, so that no comparison holds. */
 function compare(left: unknown, right: unknown): number {
   if (typeof left === 'number' && typeof right === 'number') return left - right;
   if (typeof left === 'string' && typeof right === 'string') return Number(left > right) - Number(left < right);

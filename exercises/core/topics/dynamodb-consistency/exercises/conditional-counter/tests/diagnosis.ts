@@ -8,11 +8,11 @@ export interface Request {
   readonly command: 'Get' | 'Update';
   readonly condition: string | undefined;
   readonly fate: Fate;
-  /** The seats that were left when it arrived. */
+  /** The seats that were left when the request arrived. */
   readonly seats: number;
-  /** Missing if the table never carried it out. */
+  /** The result of the request. It is missing if the table never carried the request out. */
   outcome?: 'fresh' | 'stale' | 'applied' | 'refused' | 'invalid';
-  /** What it added to the seats. */
+  /** How much the request added to the number of seats. */
   change: number;
   /** What is wrong with an invalid update. */
   problem?: string;
@@ -24,15 +24,15 @@ export interface Cause {
   readonly hint: string;
 }
 
-/** Causes that are the same for every method: it didn't ask, gave up, or trusted a replica. */
-export function commonCause(requests: readonly Request[]): Cause | undefined {
+/** Looks for a cause that any method can have: it made no request, gave up, or trusted a replica. */
+export function findCommonCause(requests: readonly Request[]): Cause | undefined {
   const last = requests.at(-1);
   if (!last)
     return {
       observed: 'It sent no request to the table.',
       hint: 'Other servers sell and cancel, too, so only the table knows. Does this method ask it on every call, or rely on what the server remembers?',
     };
-  if (last.fate !== 'answered') return givingUp(requests, last);
+  if (last.fate !== 'answered') return explainGivingUp(requests, last);
   if (last.outcome === 'invalid')
     return {
       observed: `Its update was invalid: ${last.problem}`,
@@ -46,7 +46,7 @@ export function commonCause(requests: readonly Request[]): Cause | undefined {
   return undefined;
 }
 
-function givingUp(requests: readonly Request[], last: Request): Cause {
+function explainGivingUp(requests: readonly Request[], last: Request): Cause {
   const failures = requests.filter(({ fate, command }) => fate === last.fate && command === last.command).length;
   const failure = `its ${last.command === 'Get' ? 'read' : 'update'} ${failureOf(last)}`;
   if (failures > 1)
@@ -63,14 +63,14 @@ function givingUp(requests: readonly Request[], last: Request): Cause {
   };
 }
 
-/** Why a call has left the seats as they were, though it should have changed them. */
-export function whyUnchanged(requests: readonly Request[], hint: string): Cause {
-  const common = commonCause(requests);
+/** Explains why a call has left the seats as they were, though it should have changed them. */
+export function explainUnchanged(requests: readonly Request[], hint: string): Cause {
+  const common = findCommonCause(requests);
   if (common) return common;
   const update = requests.findLast(({ command }) => command === 'Update');
   if (!update) return { observed: 'It read the item, and sent no update.', hint };
-  if (!update.outcome) return givingUp(requests, update);
-  if (update.outcome === 'invalid') return commonCause([update])!;
+  if (!update.outcome) return explainGivingUp(requests, update);
+  if (update.outcome === 'invalid') return findCommonCause([update])!;
   if (requests.some(({ outcome, fate, change }) => outcome === 'applied' && fate === 'unanswered' && change === 0))
     return {
       observed: 'An update that didn’t change `seats` was carried out, and its response was lost.',
@@ -80,9 +80,9 @@ export function whyUnchanged(requests: readonly Request[], hint: string): Cause 
   return { observed: 'Its update succeeded, but didn’t change `seats`.', hint: ONE_UPDATE };
 }
 
-/** Why sell() has said no to an order that has its seats. */
-export function whyDenied(requests: readonly Request[], seats: number): Cause {
-  const common = commonCause(requests);
+/** Explains why sell() has refused an order that has its seats. */
+export function explainDenial(requests: readonly Request[], seats: number): Cause {
+  const common = findCommonCause(requests);
   if (common) return common;
   const last = requests.at(-1)!;
   const own = requests.some(({ change, fate }) => change < 0 && fate === 'unanswered')
@@ -102,8 +102,8 @@ export function whyDenied(requests: readonly Request[], seats: number): Cause {
   };
 }
 
-/** Why a call has changed the seats by too much. */
-export function whyMiscounted(requests: readonly Request[], hint: string): Cause {
+/** Explains why a call has changed the seats by too much. */
+export function explainMiscount(requests: readonly Request[], hint: string): Cause {
   const changes = requests.filter(({ change }) => change !== 0);
   const observed = `The update had ${conditionOf(changes.at(-1))}.`;
   if (changes.length > 1 && changes[0]!.fate === 'unanswered')

@@ -46,7 +46,7 @@ export class Tokens {
     return found;
   }
 
-  /** One or more things, with commas between them. */
+  /** Parses a comma-separated list of one or more elements. */
   list<Thing>(parse: () => Thing): Thing[] {
     const things = [parse()];
     while (this.take(',')) things.push(parse());
@@ -66,7 +66,7 @@ export class Tokens {
     return this.resolve(this.match(/^:\w/, 'a placeholder such as :n'), 'ExpressionAttributeValues');
   }
 
-  /** A path or a value. */
+  /** Parses a path or a value. */
   operand(): Operand {
     if (/^(:\w+|\d+|["'])$/.test(this.tokens[0] ?? '')) {
       const value = this.value();

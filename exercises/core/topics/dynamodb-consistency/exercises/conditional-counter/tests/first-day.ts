@@ -1,6 +1,6 @@
 /** Sales, second clicks, cancellations and counts overlap on two servers, while the table fails now and then. */
 import type { Call, Draw, Grading, History, LearnerObject } from 'dsim/grading';
-import { commonCause, CONTENTION, whyDenied } from './diagnosis.ts';
+import { findCommonCause, CONTENTION, explainDenial } from './diagnosis.ts';
 import { expectBalance, fail } from './sales.ts';
 import { Table } from './table.ts';
 
@@ -14,9 +14,9 @@ type Kind = 'sell' | 'cancel';
 interface Order {
   readonly name: string;
   readonly seats: number;
-  /** Whether the box office has said that it has its seats, and nobody has cancelled it since. */
+  /** Whether the box office has confirmed the order, and the order hasn't been canceled since. */
   isSold: boolean;
-  /** Whether it was refused or cancelled. It's up to the learner whether it may try again. */
+  /** Whether the order was refused or canceled. It's up to the learner whether such an order may try again. */
   isOver: boolean;
 }
 
@@ -35,8 +35,8 @@ export function sellAtRandom(t: Grading): void {
 class Day {
   private readonly t: Grading;
   private readonly table: Table;
-  private readonly orders = ORDERS.map((seats, place): Order => ({
-    name: `order-${place + 1}`,
+  private readonly orders = ORDERS.map((seats, index): Order => ({
+    name: `order-${index + 1}`,
     seats,
     isSold: false,
     isOver: false,
@@ -88,7 +88,7 @@ class Day {
     const opposite = this.pending.find((each) => each.order === order && each.kind !== kind);
     if (opposite) return opposite.call;
     const [from, wasSold] = [t.now, order.isSold];
-    const [id, position] = [2 * this.crashes + server, table.requests.length];
+    const [id, firstRequestIndex] = [2 * this.crashes + server, table.requests.length];
     const call = this.servers[server]!.start<unknown>(kind, order.name, order.seats);
     const pending: Pending = { kind, order, server, call };
     this.pending.push(pending);
@@ -96,14 +96,14 @@ class Day {
       this.pending = this.pending.filter((each) => each !== pending);
       const fewest = Math.min(...table.seatsSince(from));
       if (kind === 'sell' && answer !== true && (wasSold || (!order.isOver && fewest >= order.seats))) {
-        const requests = table.requestsOf(id, position);
+        const requests = table.requestsOf(id, firstRequestIndex);
         const refusal = `sell('${order.name}', ${order.seats}) says no`;
-        if (wasSold) fail(t, kind, `${refusal}, though the order has its seats.`, whyDenied(requests, order.seats));
+        if (wasSold) fail(t, kind, `${refusal}, though the order has its seats.`, explainDenial(requests, order.seats));
         fail(
           t,
           kind,
           `${refusal}, though ${fewest} seats were left.`,
-          commonCause(requests) ?? { observed: 'The table had answered.', hint: CONTENTION },
+          findCommonCause(requests) ?? { observed: 'The table had answered.', hint: CONTENTION },
         );
       }
       order.isSold = kind === 'sell' && (order.isSold || answer === true);

@@ -4,7 +4,7 @@ import { expectBalance } from './sales.ts';
 import { Table } from './table.ts';
 
 const at = 'BoxOffice.sell';
-/** Of each order. So a sale and a cancellation leave the same number. */
+/** The seats of each order. All orders are the same size, so a sale and a cancellation leave the count unchanged. */
 const SEATS = 2;
 
 interface Request {

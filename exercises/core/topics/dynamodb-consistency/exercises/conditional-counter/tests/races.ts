@@ -1,6 +1,6 @@
 /** Short examples in which calls overlap, or a crash interrupts one. */
 import type { Grading } from 'dsim/grading';
-import { conditionOf, CONTENTION, ONE_UPDATE, whyDenied, whyMiscounted, whyUnchanged } from './diagnosis.ts';
+import { conditionOf, CONTENTION, ONE_UPDATE, explainDenial, explainMiscount, explainUnchanged } from './diagnosis.ts';
 import { fail, Sales } from './sales.ts';
 import { Table } from './table.ts';
 
@@ -11,8 +11,8 @@ const LOST_UPDATE =
 export function rush(t: Grading, customers: number, seats: number, servers: number): void {
   const table = new Table(t, seats);
   const offices = Array.from({ length: servers }, () => table.open());
-  const calls = Array.from({ length: customers }, (_, place) =>
-    offices[place % servers]!.start('sell', `customer-${101 + place}`, 1),
+  const calls = Array.from({ length: customers }, (_, index) =>
+    offices[index % servers]!.start('sell', `customer-${101 + index}`, 1),
   );
   for (const call of calls) call.wait();
   const sold = calls.filter(({ value }) => value === true).length;
@@ -27,7 +27,7 @@ export function rush(t: Grading, customers: number, seats: number, servers: numb
     });
   if (sold < Math.min(customers, seats)) {
     const server = calls.findIndex(({ value }) => value !== true) % servers;
-    fail(t, 'sell', outcome, whyUnchanged(table.requestsOf(server), CONTENTION));
+    fail(t, 'sell', outcome, explainUnchanged(table.requestsOf(server), CONTENTION));
   }
 }
 
@@ -44,7 +44,7 @@ export function clickTwice(t: Grading, method: 'sell' | 'cancel'): void {
         t,
         method,
         `${situation}, and the seats go from ${before} to ${table.seats}.`,
-        whyMiscounted(
+        explainMiscount(
           table.requests.slice(from),
           'Both calls can pass a check that is made before the update. Does the condition of the update that changes the seats check the order?',
         ),
@@ -56,7 +56,7 @@ export function clickTwice(t: Grading, method: 'sell' | 'cancel'): void {
         method,
         `${situation}. One call says no, though the order gets its seats.`,
         second
-          ? whyDenied(table.requestsOf(denied.server, from), 2)
+          ? explainDenial(table.requestsOf(denied.server, from), 2)
           : {
               observed: 'On two servers, both say yes.',
               hint: 'What does a server do with an order that it is still working on?',
@@ -80,7 +80,7 @@ export function overlapWithSale(t: Grading, method: 'sell' | 'cancel'): void {
         t,
         method,
         `${situation}, which leaves ${table.seats} seats instead of ${expected}.`,
-        own.some(({ change }) => change !== 0) ? whyMiscounted(own, LOST_UPDATE) : whyUnchanged(own, CONTENTION),
+        own.some(({ change }) => change !== 0) ? explainMiscount(own, LOST_UPDATE) : explainUnchanged(own, CONTENTION),
       );
     for (const start of starts) start().wait();
     if (table.seats !== expected)
@@ -132,7 +132,7 @@ export function restoreTheCount(t: Grading): void {
           t,
           'sell',
           `Ann clicks twice for 1 seat, while Bob cancels his. That leaves ${table.seats} of 5 seats instead of 4.`,
-          whyMiscounted(
+          explainMiscount(
             table.requests,
             'After a sale and a cancellation, the count is the same again (the ABA problem). Does the condition check the order or a version, and not only the count?',
           ),
@@ -140,7 +140,7 @@ export function restoreTheCount(t: Grading): void {
     }
 }
 
-/** Bob's order keeps the count away from its bounds. */
+/** Sets up the sales that precede a race. Bob's order keeps the count away from its bounds. */
 function prepare(t: Grading, method: 'sell' | 'cancel'): Sales {
   const sales = new Sales(t, 20);
   sales.sell('bob', 5);

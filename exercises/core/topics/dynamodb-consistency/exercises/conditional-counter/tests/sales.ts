@@ -1,6 +1,13 @@
 /** Calls to two servers, one after another. Each is checked against what its order has, as soon as it returns. */
 import type { Grading, LearnerObject } from 'dsim/grading';
-import { commonCause, whyDenied, whyMiscounted, whyUnchanged, type Cause, type Request } from './diagnosis.ts';
+import {
+  findCommonCause,
+  explainDenial,
+  explainMiscount,
+  explainUnchanged,
+  type Cause,
+  type Request,
+} from './diagnosis.ts';
 import { Table } from './table.ts';
 
 export type Method = 'sell' | 'cancel' | 'left';
@@ -23,7 +30,7 @@ export function fail(t: Grading, method: Method, mistake: string, { observed, hi
   return t.expect.fail(`${mistake} ${observed}`, { hint, at: `BoxOffice.${method}` });
 }
 
-/** After calls that overlapped, the count agrees with the answers that the customers got. */
+/** Checks that after overlapping calls, the count agrees with the answers that the customers got. */
 export function expectBalance(t: Grading, { seats }: Table, expected: number): void {
   if (seats === expected) return;
   fail(
@@ -65,7 +72,7 @@ export class Sales {
         t,
         'sell',
         `${call} takes seats again for an order that already has them.`,
-        whyMiscounted(
+        explainMiscount(
           requests,
           hint ??
             'Does the update record the order in the item, and does its condition rule out an order that is recorded?',
@@ -76,11 +83,11 @@ export class Sales {
         t,
         'sell',
         `${call} changes the seats from ${before} to ${before + change}.`,
-        whyMiscounted(requests, 'Does the update subtract exactly the order’s seats from the current count?'),
+        explainMiscount(requests, 'Does the update subtract exactly the order’s seats from the current count?'),
       );
     const hasSeats = state === 'sold' || change !== 0;
     if (hasSeats && !answer)
-      fail(t, 'sell', `${call} says no, though the order has its seats.`, whyDenied(requests, seats));
+      fail(t, 'sell', `${call} says no, though the order has its seats.`, explainDenial(requests, seats));
     if (!hasSeats && answer) {
       const suspicion = state
         ? `This order was ${state} before. Is it still recorded in a way that sell() takes for sold?`
@@ -89,7 +96,7 @@ export class Sales {
         t,
         'sell',
         `${call} says yes with ${before} seats left, but the order hasn’t got any.`,
-        whyUnchanged(requests, hint ?? suspicion),
+        explainUnchanged(requests, hint ?? suspicion),
       );
     }
     // Whether an order that was refused or canceled may try again is up to the learner.
@@ -98,7 +105,12 @@ export class Sales {
         before === seats
           ? 'Exactly enough seats were left. Does the comparison allow for equality?'
           : 'Which check rejects a new order here? The item has only `event` and `seats` until you add to it.';
-      fail(t, 'sell', `${call} says no, though ${before} seats are left.`, whyUnchanged(requests, hint ?? suspicion));
+      fail(
+        t,
+        'sell',
+        `${call} says no, though ${before} seats are left.`,
+        explainUnchanged(requests, hint ?? suspicion),
+      );
     }
     this.orders.set(order, hasSeats ? 'sold' : (state ?? 'refused'));
   }
@@ -117,7 +129,7 @@ export class Sales {
         t,
         'cancel',
         `${call} gives seats back for an order that was ${state ? `already ${state}` : 'never sold'}.`,
-        whyMiscounted(requests, suspicion),
+        explainMiscount(requests, suspicion),
       );
     }
     if (state === 'sold' && change === 0)
@@ -125,14 +137,17 @@ export class Sales {
         t,
         'cancel',
         `${call} gives nothing back, though the order has its seats.`,
-        whyUnchanged(requests, hint ?? 'Does cancel() look for the order in the form in which sell() has recorded it?'),
+        explainUnchanged(
+          requests,
+          hint ?? 'Does cancel() look for the order in the form in which sell() has recorded it?',
+        ),
       );
     if (state === 'sold' && change !== seats)
       fail(
         t,
         'cancel',
         `${call} changes the seats from ${before} to ${before + change}.`,
-        whyMiscounted(requests, 'Does the update add exactly the order’s seats to the current count?'),
+        explainMiscount(requests, 'Does the update add exactly the order’s seats to the current count?'),
       );
     this.orders.set(order, 'canceled');
   }
@@ -140,7 +155,7 @@ export class Sales {
   left({ server = 0, hint }: Options = {}): void {
     const { answer, requests, before } = this.call(server, 'left');
     if (answer === before) return;
-    const cause = commonCause(requests) ?? {
+    const cause = findCommonCause(requests) ?? {
       observed: 'Its read was up to date.',
       hint: 'Does left() return the item’s `seats`, even when that is 0?',
     };
@@ -160,7 +175,7 @@ export class Sales {
     const last = requests.at(-1);
     if (call.error && last) {
       const mistake = `${method}() ends with an error: “${call.error.message}”`;
-      if (last.fate !== 'answered' || last.outcome === 'invalid') fail(t, method, mistake, commonCause(requests)!);
+      if (last.fate !== 'answered' || last.outcome === 'invalid') fail(t, method, mistake, findCommonCause(requests)!);
       if (last.outcome === 'refused')
         fail(t, method, mistake, {
           observed: `Its condition “${last.condition}” had failed.`,

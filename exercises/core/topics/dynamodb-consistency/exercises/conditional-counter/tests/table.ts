@@ -1,13 +1,13 @@
 /** The DynamoDB table that the learner's box office sells from. */
 import type { Grading, LearnerObject, Ref } from 'dsim/grading';
 import { parseCondition } from './conditions.ts';
-import { commonCause, conditionOf, type Fate, type Request } from './diagnosis.ts';
+import { findCommonCause, conditionOf, type Fate, type Request } from './diagnosis.ts';
 import { ExpressionError, type Item, type Placeholders } from './expressions.ts';
 import { applyUpdate, InvalidUpdate, parseUpdate } from './updates.ts';
 
 type Command = Request['command'];
 
-/** For the story of a failure. */
+/** How the story of a failure describes each fault of a request. */
 const FATES = {
   unanswered: 'The table has received the request, but its response is lost.',
   lost: 'The request is lost on its way to the table.',
@@ -18,7 +18,10 @@ const EVENT = 'open-air';
 
 /** A server that gets the same answer to the same request this often is stuck in a loop. */
 const MAX_REPEATS = 300;
-/** One that backs off gets there too slowly, so fewer repeats are enough if a single call spends this long on them. */
+/**
+ * A server that backs off reaches `MAX_REPEATS` too slowly, so fewer repeats count as a loop if a single call spends
+ * this long on them.
+ */
 const SLOW_LOOP = { repeats: 10, duration: 60_000 };
 
 interface Input extends Placeholders {
@@ -30,9 +33,9 @@ interface Input extends Placeholders {
 }
 
 export class Table {
-  /** Decided anew for each request. */
+  /** Decides what becomes of each request. */
   fateOf: (command: Command) => Fate = () => 'answered';
-  /** How far the replicas are behind that answer eventually consistent reads. */
+  /** The lag of the replicas that answer eventually consistent reads. */
   lag = 50;
   /** How long the response to a read is under way. */
   readTakes = 5;
@@ -54,7 +57,7 @@ export class Table {
     this.states = [{ at: -Infinity, item: { event: EVENT, seats } }];
   }
 
-  /** A server's box office. */
+  /** Creates the learner's box office on a new server. */
   open(): LearnerObject {
     const server = this.servers++;
     const send = (command: Command, input: Input) => {
@@ -83,17 +86,17 @@ export class Table {
     return this.t.learner.create('BoxOffice', this.t.callback(send), EVENT);
   }
 
-  /** What the item says now. */
+  /** The number of seats that the item has now. */
   get seats(): number {
     return this.states.at(-1)!.item['seats'] as number;
   }
 
-  /** The requests of a server, from a position in `requests` on. Servers are numbered as they were opened. */
+  /** The requests of a server, from an index in `requests` on. Servers are numbered as they were opened. */
   requestsOf(server: number, from = 0): readonly Request[] {
     return this.requests.slice(from).filter((request) => request.server === server);
   }
 
-  /** Every number of seats that was left at some time since. */
+  /** Every value that the number of seats has had since `moment`. */
   seatsSince(moment: number): readonly number[] {
     const first = this.states.findLastIndex(({ at }) => at < moment);
     return this.states.slice(Math.max(first, 0)).map(({ item }) => item['seats'] as number);
@@ -172,7 +175,7 @@ export class Table {
     if (repeats < MAX_REPEATS && !isSlowLoop) return;
     const recent = this.requests.slice(-3, -1);
     const refused = recent.find(({ outcome }) => outcome === 'refused');
-    const { observed, hint } = commonCause(recent) ?? {
+    const { observed, hint } = findCommonCause(recent) ?? {
       observed: refused ? `Its condition “${refused.condition}” fails each time.` : 'The item hasn’t changed.',
       hint: 'Only throttling and timeouts go away with a retry. Does the loop end when the seats are gone, or the order is already counted or canceled?',
     };

@@ -27,8 +27,8 @@ export function parseUpdate(expression: string, placeholders: Placeholders): rea
     const verb = tokens.expect('SET', 'REMOVE', 'ADD', 'DELETE');
     actions.push(...tokens.list(() => parseAction(verb, tokens)));
   } while (!tokens.isAtEnd);
-  for (const [position, { path }] of actions.entries())
-    if (actions.slice(0, position).some((other) => overlap(path, other.path)))
+  for (const [index, { path }] of actions.entries())
+    if (actions.slice(0, index).some((other) => overlap(path, other.path)))
       throw new ExpressionError(`two actions change ${path.join('.')}. Use two updates.`);
   return actions;
 }
@@ -46,7 +46,7 @@ export function applyUpdate(actions: readonly Action[], item: Item): Item {
 }
 
 function overlap(one: Path, other: Path): boolean {
-  return one.slice(0, other.length).every((step, position) => step === other[position]);
+  return one.slice(0, other.length).every((step, index) => step === other[index]);
 }
 
 function withValue(parent: unknown, [step, ...rest]: Path, value: unknown): unknown {

@@ -64,7 +64,7 @@ export function planFor(load: readonly Requests[], indexes: readonly Index[]): P
   );
   return {
     table: { read: Math.ceil(all.read), write: Math.ceil(all.write) },
-    indexes: Object.fromEntries(indexes.map(({ name }, place) => [name, ofIndexes[place]!])),
+    indexes: Object.fromEntries(indexes.map(({ name }, i) => [name, ofIndexes[i]!])),
     monthly: { read: all.read * SECONDS_OF_A_MONTH, write: (all.write + sum(ofIndexes)) * SECONDS_OF_A_MONTH },
     heat: {
       read: units('read', ({ hottestShare }) => hottestShare) / PARTITION.read,

@@ -6,7 +6,7 @@ export interface Explanation {
   readonly rule: string;
   /** What common mistakes would give, each with its hint. The first match counts. */
   readonly suspects?: readonly (readonly [value: number, hint: string])[];
-  /** For any other wrong value. */
+  /** The hint for a wrong value that matches no suspect. */
   readonly hint: string;
 }
 
@@ -43,7 +43,7 @@ export function expectPart(t: Grading, part: keyof Plan, example: Example, plan 
     if (isClose(actual, expected)) continue;
     const isRepeatable = Object.is(figuresOf(t.untold(() => planFor(t, example)))[name], actual);
     t.expect.fail(`The plan’s \`${part}\` has ${String(actual)} for “${name}”. ${example.rule}`, {
-      // In the message, the load would keep a random failure from shrinking.
+      // The load is named here, because in the message it would keep a random failure from shrinking.
       expected: `${expected}, for ${describe(example.load)}`,
       actual,
       hint: isRepeatable

@@ -1,4 +1,4 @@
-/** What a plan has to be, reckoned request by request. */
+/** A model that calculates the correct plan, request by request. */
 export type Kind = 'eventual read' | 'strong read' | 'transactional read' | 'write' | 'transactional write';
 
 export interface Requests {

@@ -43,7 +43,7 @@ export interface Loaded {
   readonly state: State;
 }
 
-/** A state that was computed from the first so many events of a stream. */
+/** A state that was computed from the first `version` events of a stream. */
 type Computed = Loaded;
 
 /**
@@ -66,8 +66,8 @@ export class EventStore {
 
   async append(stream: string, expected: number, events: readonly Event[]): Promise<boolean> {
     if (this.streamOf(stream).length !== expected) return false;
-    for (const [place, event] of events.entries())
-      this.log.push({ position: this.log.length + 1, stream, version: expected + place + 1, event });
+    for (const [index, event] of events.entries())
+      this.log.push({ position: this.log.length + 1, stream, version: expected + index + 1, event });
     const length = this.log.length;
     this.store.set('log', this.log);
     await this.store.sync();
@@ -95,7 +95,7 @@ export class EventStore {
   private async work(stream: string, command: Command): Promise<readonly Event[]> {
     const { version, state } = await this.load(stream);
     const events = await this.model.decide(state, command);
-    // Somebody may have called append() meanwhile.
+    // Another caller may have appended to the stream meanwhile.
     return events.length === 0 || (await this.append(stream, version, events)) ? events : this.work(stream, command);
   }
 

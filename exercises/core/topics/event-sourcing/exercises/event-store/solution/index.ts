@@ -44,7 +44,7 @@ export interface Loaded {
 }
 
 interface Snapshot extends Loaded {
-  /** Of the code that has computed it. */
+  /** The release of the code that computed the snapshot. */
   readonly release: number;
 }
 
@@ -61,7 +61,7 @@ export class EventStore {
 
   async append(stream: string, expected: number, events: readonly Event[]): Promise<boolean> {
     if (this.#versionOf(stream) !== expected) return false;
-    // No await between the check and the last write: nobody can get in between, and one sync saves all or nothing.
+    // With no await between the check and the last write, no call can interleave, and one sync saves all or nothing.
     let position = this.#length;
     let version = expected;
     for (const event of events) {
@@ -82,7 +82,7 @@ export class EventStore {
     for (let next = snapshot.version + 1; next <= version; next++) {
       state = this.#model.evolve(state, this.#read(this.#store.get<number>(`position of ${stream} ${next}`)!).event);
     }
-    // Not synced: a snapshot that gets lost costs time and nothing else.
+    // The snapshot isn't synced, because losing it only costs time.
     if (version - snapshot.version >= SNAPSHOT_EVERY)
       this.#store.set(`snapshot of ${stream}`, { version, state, release: this.#model.release });
     return { version, state };
@@ -98,9 +98,9 @@ export class EventStore {
 
   async readAll(after: number): Promise<readonly Recorded[]> {
     const length = this.#length;
-    // What was there before the sync is on the disk after it. Nobody may build on an event that a crash can take back.
+    // The sync makes these events durable. A reader must never get an event that a crash can take back.
     await this.#store.sync();
-    return Array.from({ length: length - after }, (_, place) => this.#read(after + place + 1));
+    return Array.from({ length: length - after }, (_, index) => this.#read(after + index + 1));
   }
 
   get #length(): number {
@@ -116,7 +116,7 @@ export class EventStore {
     return snapshot?.release === this.#model.release ? snapshot : { version: 0, state: this.#model.initial };
   }
 
-  /** Whoever reads an event gets it in today's format. What is stored stays as it was written. */
+  /** Reads an event and upcasts it to the current format. The stored event stays as it was written. */
   #read(position: number): Recorded {
     const recorded = this.#store.get<Recorded>(`event ${position}`)!;
     let { event } = recorded;

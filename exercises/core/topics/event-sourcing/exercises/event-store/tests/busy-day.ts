@@ -1,4 +1,4 @@
-/** Writers, readers, crashes and deployments, each while any of the others waits. The log in the end has to explain all. */
+/** Random writers, readers, crashes and deployments that overlap. The final log has to explain every result. */
 import type { Call, Draw, Evidence, Grading, History, LearnerObject } from 'dsim/grading';
 import { cite, findEvents, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import {
@@ -26,14 +26,14 @@ import {
 const CARDS = ['card-1', 'card-2'] as const;
 const SLOW = 10;
 
-/** A write. Its amounts are those of no other one. */
+/** A write, which its unique amounts identify. */
 interface Write {
   readonly method: 'handle' | 'append';
   readonly stream: string;
   readonly amounts: readonly number[];
-  /** For append(), the version that it expects. */
+  /** The version that the write expects, if it is an append(). */
   readonly expected?: number;
-  /** How many events of the stream were confirmed when it began. */
+  /** How many events of the stream were confirmed when the write began. */
   readonly confirmed: number;
   readonly life: number;
   readonly call: Call;
@@ -48,10 +48,10 @@ class Day {
   private readonly shop: Shop;
   private readonly writes: Write[] = [];
   private readonly seen: Recorded[] = [];
-  /** The answer in which each of those was first seen. */
+  /** The answer in which each event of `seen` first appeared. */
   private readonly answers: Found[] = [];
   private readonly confirmed = new Map<string, number>();
-  /** Those of this life. A load may show what a crash takes back. */
+  /** The loads since the last restart. An earlier load may have shown events that a crash took back. */
   private loads: { readonly stream: string; readonly call: Call<Loaded> }[] = [];
   private calls: Call[] = [];
   private store: LearnerObject;
@@ -69,8 +69,8 @@ class Day {
     const { t, shop } = this;
     // The first card may be about to get a snapshot.
     const length = history.random.pick([1, 9, 19]);
-    for (const [place, card] of CARDS.entries()) {
-      const events = [sold(2_000), ...Array.from({ length: place === 0 ? length - 1 : 0 }, () => redeemed(1))];
+    for (const [index, card] of CARDS.entries()) {
+      const events = [sold(2_000), ...Array.from({ length: index === 0 ? length - 1 : 0 }, () => redeemed(1))];
       t.untold(() => shop.append(this.store, card, 0, events));
       t.note(
         `${card} was sold for 2000 cents, and has ${events.length === 1 ? '1 event' : `${events.length} events`}.`,
@@ -92,7 +92,7 @@ class Day {
     this.expectExplained(t.untold(() => shop.readAll(this.store)));
   }
 
-  /** @param ahead by how much the writer expects more events than are confirmed */
+  /** @param ahead how many more events the writer expects than are confirmed */
   private append(stream: string, ahead: number, count: number): Call {
     const amounts = Array.from({ length: count }, () => 10 + ++this.amounts);
     const expected = this.confirmed.get(stream)! + ahead;
@@ -103,7 +103,7 @@ class Day {
     return this.write({ method: 'append', stream, amounts, expected }, expected, events);
   }
 
-  /** A card pays for two or three of these. */
+  /** Starts a command that redeems so much that a card can pay for only two or three of them. */
   private handle(stream: string): Call {
     const cents = 600 + ++this.amounts;
     return this.write({ method: 'handle', stream, amounts: [cents] }, redeem(cents));
@@ -234,7 +234,7 @@ class Day {
       const versions = events.map(({ version }) => version);
       t.expect.equal(
         versions,
-        versions.map((_, place) => place + 1),
+        versions.map((_, index) => index + 1),
         'The log has a gap or a repeat in the versions of a stream.',
         { at: 'EventStore.append', hint: HINTS.race, evidence: () => explainStored(t, card).evidence ?? [] },
       );
@@ -243,7 +243,7 @@ class Day {
     }
   }
 
-  /** @param events those of its stream */
+  /** @param events the events of the write's stream */
   private expectWrite({ method, amounts, expected, confirmed, life, call }: Write, events: readonly Recorded[]): void {
     const { t } = this;
     const at = `EventStore.${method}`;
@@ -251,7 +251,7 @@ class Day {
     const isRefused = call.state !== 'pending' && isRefusal(call.value);
     const isStored = call.state === 'pending' ? stored.length > 0 : !isRefused;
     const before = expected ?? (stored[0] ?? 1) - 1;
-    const versions = isStored ? amounts.map((_, place) => before + place + 1) : [];
+    const versions = isStored ? amounts.map((_, index) => before + index + 1) : [];
     const expect = (isRight: boolean, did: string, hint: string): void =>
       t.expect.ok(isRight, `${method}() of ${amounts.join(' and ')} cents ${did}.`, {
         expected: { versions },

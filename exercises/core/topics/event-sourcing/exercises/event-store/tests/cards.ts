@@ -102,7 +102,7 @@ export class Shop {
     this.t = t;
   }
 
-  /** The learner's event store in a new life. */
+  /** Creates the learner's event store, as a newly started process would. */
   open(release: 1 | 2 = 1): LearnerObject {
     const { t } = this;
     this.release = release;
@@ -236,7 +236,7 @@ export class Shop {
     this.expectLoaded(store, stream, this.load(store, stream), version, cents, finding);
   }
 
-  /** The same for what the latest `load` has returned. */
+  /** Like `expectBalance`, but checks what the latest `load` has returned. */
   expectLoaded(
     store: LearnerObject,
     stream: string,
@@ -267,7 +267,7 @@ export class Shop {
     });
   }
 
-  /** The stream hasn't changed since it was loaded: a snapshot spares most of its events. */
+  /** Checks that a snapshot saves replaying most events of a stream that hasn't changed since it was loaded. */
   expectQuick(store: LearnerObject, stream: string, version: number, cents: number): void {
     this.expectBalance(store, stream, version, cents);
     const applied = this.steps.length;
@@ -305,7 +305,7 @@ export class Shop {
     return this.check(store.call('readAll', after), after);
   }
 
-  /** The log has these events, each as its stream and its version. */
+  /** Checks that the log has these events, each given as its stream and its version. */
   expectLog(store: LearnerObject, expected: readonly string[], { message, hint }: Explanation): void {
     const read = store.call<readonly Recorded[]>('readAll', 0);
     const actual = Array.isArray(read)
@@ -322,7 +322,7 @@ export class Shop {
     });
   }
 
-  /** Positions go on from where the reader was, and have no gaps. */
+  /** Checks that positions continue from where the reader was, without gaps. */
   check(read: readonly Recorded[], after: number): readonly Recorded[] {
     const { t } = this;
     t.expect.ok(Array.isArray(read), 'readAll() didn’t return a list.', {
@@ -331,24 +331,27 @@ export class Shop {
       hint: '',
     });
     const positions = read.map((each) => each?.position);
-    const place = positions.findIndex((position, place) => position !== after + place + 1);
-    if (place >= 0)
-      t.expect.fail(`readAll(${after}) returned position ${positions[place]} where ${after + place + 1} belongs.`, {
-        actual: positions,
-        evidence:
-          place === 0
-            ? []
-            : [...(explainStored(t).evidence ?? []), citeAnswer(t, `position ${after + place + 1} is wrong`)],
-        at: place === 0 ? 'EventStore.readAll' : 'EventStore.append',
-        hint:
-          place === 0
-            ? 'Positions start at 1, and readAll(after) begins at after + 1.'
-            : `One counter numbers the events of all streams. Move it by 1 for each stored event, after the version check and before any wait${this.hasCrashed ? ', and restore it after a restart' : ''}.`,
-      });
+    const wrongIndex = positions.findIndex((position, index) => position !== after + index + 1);
+    if (wrongIndex >= 0)
+      t.expect.fail(
+        `readAll(${after}) returned position ${positions[wrongIndex]} where ${after + wrongIndex + 1} belongs.`,
+        {
+          actual: positions,
+          evidence:
+            wrongIndex === 0
+              ? []
+              : [...(explainStored(t).evidence ?? []), citeAnswer(t, `position ${after + wrongIndex + 1} is wrong`)],
+          at: wrongIndex === 0 ? 'EventStore.readAll' : 'EventStore.append',
+          hint:
+            wrongIndex === 0
+              ? 'Positions start at 1, and readAll(after) begins at after + 1.'
+              : `One counter numbers the events of all streams. Move it by 1 for each stored event, after the version check and before any wait${this.hasCrashed ? ', and restore it after a restart' : ''}.`,
+        },
+      );
     return read;
   }
 }
 
-export function returned<Value>(calls: readonly Call<Value>[]): readonly Value[] {
+export function returnValuesOf<Value>(calls: readonly Call<Value>[]): readonly Value[] {
   return calls.map(({ value }) => value);
 }

@@ -81,7 +81,7 @@ export function citeSnapshot(t: Grading, cents: number): Evidence[] {
   return [cite.context(write, 'the snapshot is saved'), cite.context(read, 'the snapshot is read')];
 }
 
-/** Events have cents, too, but only they have a format. */
+/** Whether a value contains a state with this balance. Events have cents, too, but only events have a format. */
 function holdsState(value: unknown, cents: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
   if ('cents' in value) return value.cents === cents && !('format' in value);

@@ -13,11 +13,11 @@ import {
 } from './writes.ts';
 
 const CARD = 'card-1';
-/** Long enough for a snapshot. The card has 977 cents left. */
+/** A history that is long enough for a snapshot. It leaves 977 cents on the card. */
 const HISTORY = [sold(1_000), ...Array.from({ length: 23 }, () => redeemed(1))];
 const BONUS = 100;
 
-/** A write, whose events no other one has. */
+/** A write, which its unique events identify. */
 interface Write {
   readonly method: 'handle' | 'append';
   readonly events: readonly CardEvent[];
@@ -63,7 +63,7 @@ class Day {
     t.note(`${CARD} has ${HISTORY.length} events and 977 cents, and was loaded once.`);
   }
 
-  /** Asks for more than half of the money. */
+  /** Starts a command that redeems more than half of the balance. */
   handle(): void {
     const cents = 700 + this.writes.length;
     const call = this.store.start('handle', CARD, redeem(cents));
@@ -111,7 +111,7 @@ class Day {
     for (const write of this.writes) this.expectStored(write, log);
     const own = log.filter(({ stream }) => stream === CARD).map(({ event }) => event.cents!);
     t.expect.ok(
-      own.every((cents, place) => cents < 700 || place === 0),
+      own.every((cents, index) => cents < 700 || index === 0),
       'handle() stored a payment that the card no longer had the money for.',
       {
         evidence: () => [

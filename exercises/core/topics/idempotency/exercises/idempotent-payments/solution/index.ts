@@ -29,7 +29,7 @@ const DAY = 24 * 60 * MINUTE;
 export class Payments {
   readonly #charge: Charge;
   readonly #store: Store;
-  /** Keys that this life is working on. After a crash nobody is, so this must not be on the disk. */
+  /** The keys that this process is working on. A crash ends that work, so they aren't saved. */
   readonly #busy = new Set<string>();
 
   constructor(charge: Charge, store: Store) {
@@ -45,9 +45,9 @@ export class Payments {
     return known?.answer ?? this.#settle(key, known ?? { amount, card, since: Date.now(), answer: null });
   }
 
-  /** What the key is for is on the disk before the card is charged, and the answer before the client hears it. */
+  /** Saves the key's payment before charging the card, and saves the answer before the client gets it. */
   async #settle(key: string, entry: Entry): Promise<Answer> {
-    // No await between the look and the claim: a second request can't get in between.
+    // With no await between checking the key and claiming it, no other request can interleave.
     this.#busy.add(key);
     try {
       await this.#write(key, entry);
@@ -79,7 +79,7 @@ export class Payments {
     return entry && Date.now() - entry.since < DAY ? entry : undefined;
   }
 
-  /** Keys without an answer. */
+  /** The keys of the payments that have no answer yet. */
   get #open(): readonly string[] {
     return this.#store.get<string[]>('open') ?? [];
   }

@@ -25,7 +25,7 @@ class Day {
   private readonly clicks: Click[] = [];
   /** The first click of each key that got a 200 or a 402. */
   private readonly decided = new Map<string, Click>();
-  /** By card, since when the service owes the card network a call. Null once the card network has answered. */
+  /** Since when the service owes the card network a call about each card, or null once the network has answered. */
   private readonly open = new Map<string, number | null>();
   private readonly chargedAt = new Map<string, number>();
   /** A card whose bank is down. */
@@ -99,7 +99,7 @@ class Day {
 
   private draw(card: string): Fate {
     if (card === this.unreachable) return 'down';
-    // So other payments are open, too.
+    // Each other card's first call is lost, so that its payment is open, too.
     if (this.unreachable && !this.open.has(card)) return 'lost';
     // The card network is never down for long after a charge.
     if (this.t.now - (this.chargedAt.get(card) ?? Infinity) > 15 * MINUTE) return 'charged';
@@ -117,7 +117,7 @@ class Day {
     const clicks = this.clicks.filter((click) => click.key === key);
     const payments = clicks
       .map(({ payment }) => payment)
-      .filter((payment, place, all) => all.findIndex((other) => isSame(other, payment)) === place);
+      .filter((payment, index, all) => all.findIndex((other) => isSame(other, payment)) === index);
     const told = this.decided.get(key);
     const answers = payments.map((payment) =>
       network.insist(key, payment, told && isSame(told.payment, payment) ? told.call.value : undefined),

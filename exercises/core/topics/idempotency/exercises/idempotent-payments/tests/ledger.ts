@@ -14,7 +14,7 @@ export interface Request extends Payment {
   readonly key: string;
   readonly life: number;
   readonly at: number;
-  /** When the 24 hours of its key began. */
+  /** When the 24-hour lifetime of the request's key began. */
   readonly since: number;
   readonly isReordered: boolean;
   endsAt: number;
@@ -27,9 +27,9 @@ export interface Attempt extends Payment {
   readonly life: number;
   readonly at: number;
   readonly endsAt: number;
-  /** Undefined for a timeout. */
+  /** The card network's answer, or undefined for a timeout. */
   readonly answer: 'charged' | 'declined' | undefined;
-  /** Whether it has made a new charge. */
+  /** Whether the call has made a new charge. */
   readonly isCharge: boolean;
 }
 
@@ -50,7 +50,7 @@ export const isFinal = (answer: Answer | undefined): boolean => answer?.status =
 export class Ledger {
   readonly requests: Request[] = [];
   readonly attempts: Attempt[] = [];
-  /** When each life of the process ended. */
+  /** When each crash happened. */
   readonly crashes: number[] = [];
 
   get life(): number {
@@ -66,14 +66,14 @@ export class Ledger {
     return request;
   }
 
-  /** The earlier requests within the 24 hours of its key. */
+  /** The earlier requests with the same key, within that key's 24-hour lifetime. */
   before(request: Request): Request[] {
     return this.requests
       .slice(0, this.requests.indexOf(request))
       .filter(({ key, since }) => key === request.key && since === request.since);
   }
 
-  /** The last request with its key before that expired. */
+  /** The last request that used the same key before the key expired. */
   expiredUse({ key, since }: Request): Request | undefined {
     return this.requests.findLast((each) => each.key === key && each.since < since);
   }
@@ -90,7 +90,7 @@ export class Ledger {
     );
   }
 
-  /** Whether a crash came before its answer could be saved. */
+  /** Whether a crash came before the attempt's answer could be saved. */
   isCutOff({ life, endsAt }: Attempt): boolean {
     return (this.crashes[life] ?? Infinity) < endsAt + SYNC;
   }

@@ -13,22 +13,25 @@ export type Fate = 'charged' | 'declined' | 'no-answer' | 'lost' | 'down';
 const PAY = 'Payments.pay';
 const ANSWER_AFTER = 5;
 const TIMEOUT = 30;
-/** So a service that asks every second doesn't fill an outage of a day with calls. */
+/** The timeout during an outage. It is long, so a service that asks every second doesn't fill a day with calls. */
 const LONG_TIMEOUT = 30_000;
 
-/** What a client may be told while the payment is not decided: it tries again. */
+/** The statuses that a client may get while its payment is undecided. The client then retries. */
 const UNDECIDED: readonly number[] = [409, 503];
 
 export const payment = (card: string): Payment => ({ amount: 2_000, card });
 
 export class CardNetwork {
-  /** What becomes of calls from now on. @param attempt counts those for the same card */
+  /**
+   * Decides what becomes of calls from now on.
+   * @param attempt the call's number among those for the same card
+   */
   fateOf: (attempt: number, card: string) => Fate = () => 'charged';
   /** How long a caller waits while the network is down. */
   timeout = LONG_TIMEOUT;
   private readonly t: Grading;
   private readonly charges: { readonly id: string; readonly card: string }[] = [];
-  /** By key, what it was answered and when. */
+  /** The charge that the card network remembers for each key, with its time and its request. */
   private readonly remembered = new Map<
     string,
     { readonly id: string; readonly at: number; readonly request: Request }
@@ -43,24 +46,24 @@ export class CardNetwork {
     this.service = this.open();
   }
 
-  /** The service crashes and starts again. */
+  /** Crashes the service and restarts it. */
   crash(): void {
     this.ledger.crashes.push(this.t.now);
     this.t.crash();
     this.service = this.open();
   }
 
-  /** No call gets through for a long time. */
+  /** Takes the card network down for this long. */
   outage(milliseconds: number): void {
     this.t.note(`The card network is down for ${milliseconds / HOUR} hours.`);
     this.fateOf = () => 'down';
     this.t.advance(milliseconds - LONG_TIMEOUT);
-    // Nobody is still waiting for a long timeout when it's back.
+    // The outage ends with short timeouts, so no call is still waiting for a long one afterward.
     this.fateOf = () => 'lost';
     this.t.advance(LONG_TIMEOUT);
   }
 
-  /** A request that is not waited for. */
+  /** Starts a request, and doesn't wait for it. */
   click(key: string, payment: Payment): Call<Answer> {
     const { t } = this;
     const request = this.ledger.addRequest(key, payment, t.now);
@@ -106,7 +109,7 @@ export class CardNetwork {
     this.fail(finding, { expected, actual: call.value });
   }
 
-  /** The ids of what a card was charged. */
+  /** The ids of a card's charges. */
   chargesOf(card: string): readonly string[] {
     return this.charges.filter((charge) => charge.card === card).map(({ id }) => id);
   }
@@ -127,7 +130,7 @@ export class CardNetwork {
     );
   }
 
-  /** The service should have asked about this card's open payment by now. */
+  /** Fails the test because the service should have asked about this card's open payment by now. */
   failForSilence(card: string): never {
     const last = this.ledger.attempts.findLast((each) => each.card === card);
     if (!last)

@@ -62,7 +62,7 @@ function recoverAfterTimeout(t: Grading): void {
   network.expectCharges('alice', 1);
 }
 
-/** No life lasts long enough for a timer of a minute. */
+/** The service crashes so often that a timer of one minute never fires. */
 function askDuringCrashLoop(t: Grading): void {
   const network = new CardNetwork(t);
   network.fateOf = () => 'lost';
@@ -82,7 +82,7 @@ function askDuringCrashLoop(t: Grading): void {
 
 function recoverHundreds(t: Grading): void {
   const network = new CardNetwork(t);
-  const cards = Array.from({ length: 520 }, (_, place) => `card-${place}`);
+  const cards = Array.from({ length: 520 }, (_, index) => `card-${index}`);
   network.fateOf = () => 'no-answer';
   for (const card of cards) network.click(card, payment(card));
   t.advance(20);

@@ -1,6 +1,6 @@
 /** Once a client has got a wrong answer, the history of its key tells which decision led there. */
 import { DAY, HOUR, isFinal, isSame, SYNC, type Answer, type Finding, type Ledger, type Request } from './ledger.ts';
-import { explainReopening, whyUnsaved } from './wrong-charges.ts';
+import { explainReopening, explainUnsaved } from './wrong-charges.ts';
 
 const hours = (milliseconds: number): string => `${Math.floor((10 * milliseconds) / HOUR) / 10} hours`;
 
@@ -9,20 +9,20 @@ export function explainAnswer(ledger: Ledger, request: Request, expected: Answer
   const status = request.answer?.status;
   const first = earlier[0] ?? request;
   if (first.answer && ([409, 422].includes(first.answer.status) || ledger.attemptsFor(first).length === 0))
-    return unusedKey(ledger, first);
+    return explainUnusedKey(ledger, first);
   const owner = earlier.find((each) => !isSame(each, request));
-  if (owner && expected.status === 422) return missedMismatch(ledger, request, owner);
-  if (status === 422) return falseMismatch(request, earlier);
-  if (expected.status === 409) return missedConflict(request, earlier);
+  if (owner && expected.status === 422) return explainMissedMismatch(ledger, request, owner);
+  if (status === 422) return explainFalseMismatch(request, earlier);
+  if (expected.status === 409) return explainMissedConflict(request, earlier);
   const told = ledger.requests.find(
     (each) => each !== request && each.key === request.key && each.since === request.since && isFinal(each.answer),
   );
-  if (status === 409 && (!told || told.life === request.life)) return stillBusy(ledger, request, earlier);
-  return told ? changedAnswer(ledger, request, told) : misreported(ledger, request);
+  if (status === 409 && (!told || told.life === request.life)) return explainStillBusy(ledger, request, earlier);
+  return told ? explainChangedAnswer(ledger, request, told) : explainMisreport(ledger, request);
 }
 
-/** A key that is new, or free again, got an answer without a call of the card network. */
-function unusedKey(ledger: Ledger, request: Request): Finding {
+/** Explains why a new or expired key got an answer without a call to the card network. */
+function explainUnusedKey(ledger: Ledger, request: Request): Finding {
   const { key, answer, at } = request;
   const old = ledger.expiredUse(request);
   if (!old)
@@ -49,7 +49,7 @@ function unusedKey(ledger: Ledger, request: Request): Finding {
   };
 }
 
-function missedMismatch(ledger: Ledger, request: Request, owner: Request): Finding {
+function explainMissedMismatch(ledger: Ledger, request: Request, owner: Request): Finding {
   const fields = (['amount', 'card'] as const).filter((field) => owner[field] !== request[field]);
   const message = `${request.key} came again with another ${fields.join(' and another ')}, and got a ${request.answer?.status} instead of a 422.`;
   if (request.at - owner.at > HOUR)
@@ -61,7 +61,7 @@ function missedMismatch(ledger: Ledger, request: Request, owner: Request): Findi
     return {
       message: `${message} A crash had interrupted the first payment.`,
       hint:
-        whyUnsaved(ledger, owner) ??
+        explainUnsaved(ledger, owner) ??
         'Is the key synced with its amount and card before the charge, and compared after a restart, even if it has no answer yet?',
     };
   if (owner.answer?.status !== 200)
@@ -78,7 +78,7 @@ function missedMismatch(ledger: Ledger, request: Request, owner: Request): Findi
   };
 }
 
-function falseMismatch(request: Request, earlier: readonly Request[]): Finding {
+function explainFalseMismatch(request: Request, earlier: readonly Request[]): Finding {
   const message = `A retry of ${request.key} with the same amount and card got a 422.`;
   if (request.isReordered)
     return { message, hint: 'Its fields came in another order. Compare amount and card, not the serialized payment.' };
@@ -90,7 +90,7 @@ function falseMismatch(request: Request, earlier: readonly Request[]): Finding {
   };
 }
 
-function missedConflict(request: Request, earlier: readonly Request[]): Finding {
+function explainMissedConflict(request: Request, earlier: readonly Request[]): Finding {
   const waited = Math.round(request.at - request.since);
   const message = `A second request with ${request.key} came after ${waited} ms, while the first was being worked on. It got a ${request.answer?.status} instead of a 409.`;
   if (waited === 0)
@@ -109,7 +109,7 @@ function missedConflict(request: Request, earlier: readonly Request[]): Finding 
   };
 }
 
-function stillBusy(ledger: Ledger, request: Request, earlier: readonly Request[]): Finding {
+function explainStillBusy(ledger: Ledger, request: Request, earlier: readonly Request[]): Finding {
   const message = `${request.key} gets a 409, although no other request with it is running.`;
   const last = earlier.findLast(({ answer }) => answer?.status !== 409);
   const attempt = ledger.attemptsFor(request).at(-1);
@@ -129,7 +129,7 @@ function stillBusy(ledger: Ledger, request: Request, earlier: readonly Request[]
   };
 }
 
-function changedAnswer(ledger: Ledger, request: Request, told: Request): Finding {
+function explainChangedAnswer(ledger: Ledger, request: Request, told: Request): Finding {
   const again = request.answer?.status === told.answer?.status ? 'another charge id' : `a ${request.answer?.status}`;
   return {
     message: `${request.key} was answered with ${told.answer?.status}, but ${told.life < request.life ? 'after a crash ' : ''}a retry got ${again}. A final answer stays.`,
@@ -137,8 +137,8 @@ function changedAnswer(ledger: Ledger, request: Request, told: Request): Finding
   };
 }
 
-/** The first answer for a payment isn't what the card network has said. */
-function misreported(ledger: Ledger, request: Request): Finding {
+/** Explains why the first answer for a payment isn't what the card network has said. */
+function explainMisreport(ledger: Ledger, request: Request): Finding {
   const got = `pay() answered ${request.answer?.status}`;
   const last = ledger.attemptsFor(request).at(-1);
   if (!last || (last.at < request.at && !last.answer))

@@ -1,7 +1,7 @@
 /** Once a card has been charged wrongly, or a payment neglected, the service's calls tell which decision led there. */
 import { HOUR, isFinal, MINUTE, SYNC, type Attempt, type Finding, type Ledger, type Request } from './ledger.ts';
 
-/** A payment has a charge that its client hasn't been told of. */
+/** Explains why a payment has a charge that its client hasn't been told of. */
 export function explainExtraCharge(ledger: Ledger, request: Request): Finding {
   const attempts = ledger.attemptsFor(request);
   const charges = attempts.filter(({ isCharge }) => isCharge);
@@ -13,7 +13,7 @@ export function explainExtraCharge(ledger: Ledger, request: Request): Finding {
       message: `${request.card} was charged, although its client got a ${(isOwner ? told : request).answer?.status}.`,
       hint: isOwner
         ? explainReopening(ledger, told)
-        : (whyUnsaved(ledger, request) ??
+        : (explainUnsaved(ledger, request) ??
           'A key belongs to one payment. Check it, claim it and sync that before you charge.'),
     };
   }
@@ -26,7 +26,7 @@ export function explainExtraCharge(ledger: Ledger, request: Request): Finding {
   if (first.key !== second.key)
     return {
       message: `${twice}, because the card network got another key ${second.life > first.life ? 'after a crash' : 'in a retry'}.`,
-      hint: `It got "${first.key}", and then "${second.key}". ${whyKeyChanged(ledger, request, first, second)}`,
+      hint: `It got "${first.key}", and then "${second.key}". ${explainChangedKey(ledger, request, first, second)}`,
     };
   const inTime = attempts.filter(({ at }) => at >= first.at && at < first.at + HOUR);
   if (inTime.some((each) => each.answer && !ledger.isCutOff(each)))
@@ -54,10 +54,10 @@ export function explainSharedKey(key: string, first: Request, second: Request): 
   };
 }
 
-function whyKeyChanged(ledger: Ledger, request: Request, first: Attempt, second: Attempt): string {
+function explainChangedKey(ledger: Ledger, request: Request, first: Attempt, second: Attempt): string {
   if (second.life > first.life)
     return (
-      whyUnsaved(ledger, request) ??
+      explainUnsaved(ledger, request) ??
       'Sync that key, or all that it is made of, with the payment before the first charge, and reuse it after a restart.'
     );
   if (second.at < first.endsAt)
@@ -67,7 +67,7 @@ function whyKeyChanged(ledger: Ledger, request: Request, first: Attempt, second:
 }
 
 /** A hint, if the card network was called before the payment could be on the disk. */
-export function whyUnsaved(ledger: Ledger, request: Request): string | undefined {
+export function explainUnsaved(ledger: Ledger, request: Request): string | undefined {
   const [first] = ledger.attemptsFor(request);
   if (!first || first.at - request.since >= SYNC) return undefined;
   const what = ledger.expiredUse(request) ? 'Replace the key’s expired record' : 'Save the key with its payment';
@@ -80,7 +80,7 @@ export function explainReopening(ledger: Ledger, told: Request): string {
   const status = told.answer?.status;
   const overlaps = (one: Attempt, next: Attempt | undefined): boolean =>
     next?.life === one.life && (next.at < one.endsAt || (one.answer !== undefined && next.at < told.endsAt));
-  if (attempts.some((each, place) => overlaps(each, attempts[place + 1])))
+  if (attempts.some((each, index) => overlaps(each, attempts[index + 1])))
     return 'Two attempts at this payment overlapped, so they could get different answers. Background retries and pay() both have to check and set the same busy mark, and hold it until the answer is saved.';
   const source = attempts.findLast(({ answer, endsAt }) => answer && endsAt <= told.endsAt);
   const again = attempts.find(({ at }) => at >= told.endsAt);
@@ -104,7 +104,7 @@ export function explainReopening(ledger: Ledger, told: Request): string {
   return `The card network was asked again. Store a ${status} as the final answer for its key, and repeat it from there.`;
 }
 
-/** The service hasn't asked about an open payment from its `last` attempt `until` some time. */
+/** Explains why the service hasn't asked about an open payment between its `last` attempt and `until`. */
 export function explainSilence(ledger: Ledger, request: Request, last: Attempt, until: number): Finding {
   const count = ledger.attemptsFor(request).indexOf(last) + 1;
   const restarts = ledger.crashes.filter((at) => at >= last.at && at < until).length;
@@ -120,7 +120,8 @@ export function explainSilence(ledger: Ledger, request: Request, last: Attempt, 
       message,
       hint: 'Meanwhile, it asked about other payments and got no answer. Does a timeout end or hold up the round, or does a round cover only some of the open payments?',
     };
-  if (restarts > 0) return { message, hint: whyUnsaved(ledger, request) ?? whyNotResumed(ledger, request, last) };
+  if (restarts > 0)
+    return { message, hint: explainUnsaved(ledger, request) ?? explainNotResumed(ledger, request, last) };
   if (count > 2)
     return {
       message,
@@ -142,7 +143,7 @@ export function explainSilence(ledger: Ledger, request: Request, last: Attempt, 
   };
 }
 
-function whyNotResumed(ledger: Ledger, request: Request, last: Attempt): string {
+function explainNotResumed(ledger: Ledger, request: Request, last: Attempt): string {
   if (ledger.expiredUse(request))
     return 'Its key had been used on an earlier day. Is a reused key saved and listed as open again?';
   if (last.at - request.since > HOUR)

@@ -1,6 +1,6 @@
 /**
- * Refuses fewer transactions, as PostgreSQL does. A circle needs a transaction that has missed somebody's write while
- * another one misses its own. So it remembers who has read what, and lets everything else through.
+ * Refuses fewer transactions, as PostgreSQL does. A cycle needs a transaction that has missed another's write, and
+ * whose own write is missed, too. So the store tracks reads, and lets everything else commit.
  */
 
 export type Level = 'snapshot' | 'serializable';
@@ -9,7 +9,7 @@ class Transaction {
   readonly reads = new Set<string>();
   readonly writes = new Map<string, number>();
   readonly start: number;
-  /** Infinite while it is open. */
+  /** When the transaction ended, or infinity while it is open. */
   end = Infinity;
   hasMissed = false;
 
@@ -17,7 +17,7 @@ class Transaction {
     this.start = start;
   }
 
-  /** Whether it has read something that the other writes. */
+  /** Whether this transaction has read a key that the other one writes. */
   hasRead(other: Transaction): boolean {
     return [...other.writes.keys()].some((key) => this.reads.has(key));
   }
@@ -26,7 +26,7 @@ class Transaction {
 export class Store {
   level: Level;
   private now = 0;
-  /** Those that are open or have committed. */
+  /** The transactions that are open or have committed. */
   private transactions = new Map<number, Transaction>();
   private begun = 0;
 

@@ -4,12 +4,12 @@ export type Level = 'snapshot' | 'serializable';
 
 interface Version {
   readonly value: number;
-  /** The number of the commit that wrote it. */
+  /** The number of the commit that wrote this version. */
   readonly commit: number;
 }
 
 interface Transaction {
-  /** The last commit that it sees. */
+  /** The number of the last commit that this transaction sees. */
   readonly snapshot: number;
   readonly reads: Set<string>;
   readonly writes: Map<string, number>;
@@ -17,7 +17,7 @@ interface Transaction {
 
 export class Store {
   readonly level: Level;
-  /** For each key, the oldest version first. */
+  /** The versions of each key, oldest first. */
   readonly #versions = new Map<string, Version[]>();
   readonly #transactions = new Map<number, Transaction>();
   #commits = 0;
@@ -50,9 +50,9 @@ export class Store {
   commit(transaction: number): boolean {
     const { snapshot, reads, writes } = this.#transactions.get(transaction)!;
     this.#transactions.delete(transaction);
-    // Whoever only reads could have run at the moment of its snapshot.
+    // A read-only transaction could have run at the moment of its snapshot.
     if (writes.size === 0) return true;
-    // All others run at the moment of their commit. So what they rely on must still be as they know it.
+    // A transaction that writes takes effect at its commit, so the keys that it relies on must be unchanged.
     const keys = [...writes.keys(), ...(this.level === 'serializable' ? reads : [])];
     if (keys.some((key) => this.#isChanged(key, snapshot))) return false;
     this.#commits += 1;

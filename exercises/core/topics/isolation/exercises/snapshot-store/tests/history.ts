@@ -18,7 +18,7 @@ export interface Version {
 export interface Transaction {
   readonly name: string;
   readonly snapshot: number;
-  /** For each key that it has read before writing it, the version that it saw; undefined if there was none. */
+  /** The version that the transaction saw of each key that it read before writing it, or undefined for none. */
   readonly reads: Map<string, Version | undefined>;
   readonly writes: Map<string, number>;
   state: 'open' | 'committed' | 'refused';
@@ -48,7 +48,7 @@ export class History {
     return this.transactions.at(-1)!;
   }
 
-  /** What the transaction should see. */
+  /** Records a read, and returns the value that the transaction should see. */
   read(transaction: Transaction, key: string): number | null {
     const own = transaction.writes.get(key);
     if (own !== undefined) return own;

@@ -1,4 +1,4 @@
-/** Transactions at random, side by side. */
+/** Runs random transactions concurrently. */
 import type { Draw, Grading } from 'dsim/grading';
 import type { Level, Transaction } from './history.ts';
 import { Transactions } from './transactions.ts';

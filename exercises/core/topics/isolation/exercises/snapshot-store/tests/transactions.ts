@@ -66,7 +66,7 @@ export class Transactions {
     if (cycle) this.fail(explainCycle(history, cycle, ifAccepted));
   }
 
-  /** A whole transaction that only writes. */
+  /** Runs and commits a transaction that only writes. */
   update(values: Values): void {
     const transaction = this.begin();
     this.write(transaction, values);

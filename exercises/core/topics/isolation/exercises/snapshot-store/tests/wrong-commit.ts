@@ -34,12 +34,12 @@ export function explainRefusal(history: History, transaction: Transaction, level
     };
   return {
     message: `${refused}, although no key that it ${level === 'snapshot' ? 'writes' : 'reads or writes'} has had a commit since it began.`,
-    hint: falseConflicts(history, transaction).slice(0, 2).join(' '),
+    hint: findFalseConflicts(history, transaction).slice(0, 2).join(' '),
   };
 }
 
-/** What the store may have mistaken for a conflict. */
-function falseConflicts(history: History, transaction: Transaction): readonly string[] {
+/** Lists what the store may have mistaken for a conflict. */
+function findFalseConflicts(history: History, transaction: Transaction): readonly string[] {
   const { reads, writes, snapshot } = transaction;
   const others = history.transactions.filter((other) => other !== transaction);
   const writers = others.filter((other) => [...writes.keys(), ...reads.keys()].some((key) => other.writes.has(key)));

@@ -24,7 +24,7 @@ export function explainRead(
     };
   const right = reader.reads.get(key);
   const sources = history.transactions.filter(({ writes }) => writes.has(key) && writes.get(key) === actual);
-  // If several have written this value, a committed one is the least surprising source.
+  // If several transactions have written this value, a committed one is the least surprising source.
   const source = sources.findLast(({ state }) => state === 'committed') ?? sources.at(-1);
   if (source?.state === 'open')
     return {

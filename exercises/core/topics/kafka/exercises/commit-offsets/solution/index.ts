@@ -17,7 +17,7 @@ const RETRY_AFTER = 100;
 export class Consumer {
   readonly #handle: Handle;
   readonly #commit: Commit;
-  /** Offsets in the order in which they came, so the first is the lowest. */
+  /** The unfinished offsets in order of arrival, so the first is the lowest. */
   readonly #unfinished = new Set<number>();
   /** For each key with unfinished records, the work on its last one. */
   readonly #lines = new Map<string, Promise<void>>();

@@ -1,4 +1,4 @@
-/** Batches at random, while calls are slow or fail for a while, and perhaps a rebalance at the end. */
+/** Delivers random batches while calls are slow or fail for a while, and may end with a rebalance. */
 import type { Grading } from 'dsim/grading';
 import { Partition, PATIENCE, SLOW, type Fate } from './partition.ts';
 
@@ -12,7 +12,7 @@ export function consumeAtRandom(t: Grading): void {
       first: random.pick([40, 998, 2 ** 32 - 3]),
       slow: random.pick([SLOW, 2_500, MINUTE]),
       isRevoked: random.chance(0.5),
-      /** How long the last trouble goes on after that. */
+      /** How long the last step's faults continue at the end of the run. */
       lasting: random.pick([0, 1_500, 8_000]),
     }),
     step: (random) => ({

@@ -4,7 +4,7 @@ import { Partition, PATIENCE } from './partition.ts';
 
 const FIRST = 40;
 
-/** Nearly always the most. It's drawn all the same, because a failure then shrinks to the smallest number that fails. */
+/** Draws a number that is nearly always `most`. Drawing it lets a failure shrink to the smallest number that fails. */
 const mostly = (random: Draw, most: number): number => Math.min(most, random.integer(100 * most));
 
 export function consumeCrowd(t: Grading): void {
@@ -20,7 +20,7 @@ export function consumeCrowd(t: Grading): void {
         });
         if (keys + waiting > 5)
           t.note(`A batch has a slow record for each key (${keys} in all), and then ${waiting} more for the last key.`);
-        partition.deliver(Array.from({ length: keys + waiting }, (_, place) => `key ${Math.min(place, keys - 1)}`));
+        partition.deliver(Array.from({ length: keys + waiting }, (_, index) => `key ${Math.min(index, keys - 1)}`));
         partition.deliver('z');
         t.advance(2 * PATIENCE);
         partition.expectSettled();

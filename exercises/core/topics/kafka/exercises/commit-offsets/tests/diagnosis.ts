@@ -64,7 +64,7 @@ export function explainOvertaking(progress: Progress, record: Work, earlier: Wor
   };
 }
 
-/** A record that may run hasn't been started or retried in time. */
+/** Explains why a record that may run hasn't been started or retried in time. */
 export function explainDelay(progress: Progress, record: Work): Finding {
   const { offset, attempts, receivedAt } = record;
   if (attempts.length > 0)

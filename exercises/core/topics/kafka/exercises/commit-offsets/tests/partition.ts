@@ -29,10 +29,10 @@ export const QUICK = 10;
 const QUICK_COMMIT = 4;
 const FAILS_AFTER = 30;
 export const SLOW = 300;
-/** Long enough for two retries and a commit, each after the second that the rules allow. */
+/** Enough time for two retries and a commit, each after the second that the rules allow. */
 export const PATIENCE = 5_000;
 
-/** What the rules allow for a retry or a commit, and a little more for the steps of a loop. */
+/** The time that the rules allow for a retry or a commit, plus a little for the steps of a loop. */
 const A_SECOND = 1_050;
 const RIGHT_AWAY = 100;
 const RECEIVE = 'Consumer.receive';
@@ -58,7 +58,7 @@ export class Partition {
   deliver(keys: string | readonly string[]): void {
     if (this.isRevoked) return;
     const first = this.progress.end;
-    const batch = Array.from(keys).flatMap((key, place) => (key === '-' ? [] : [{ offset: first + place, key }]));
+    const batch = Array.from(keys).flatMap((key, index) => (key === '-' ? [] : [{ offset: first + index, key }]));
     if (batch.length === 0) return;
     this.progress.records.push(...batch.map((record) => ({ ...record, receivedAt: this.t.now, attempts: [] })));
     this.consumer.start('receive', batch).whenReturned(() => {});
@@ -72,14 +72,14 @@ export class Partition {
     this.consumer.start('revoke').whenReturned(() => this.handOver());
   }
 
-  /** The first record of each key has started. */
+  /** Checks that the first record of each key has started. */
   expectStarted(): void {
     const { progress } = this;
     const late = progress.records.find((record) => record.attempts.length === 0 && !progress.ahead(record));
     if (late) this.fail(explainDelay(progress, late));
   }
 
-  /** Every record is finished and committed, or the partition is handed over. */
+  /** Checks that every record is finished and committed, or that the partition is handed over. */
   expectSettled(): void {
     const { progress } = this;
     if (this.isHandedOver) return;
@@ -89,7 +89,7 @@ export class Partition {
     this.expectCommitted();
   }
 
-  /** The committed offset is past the records that are finished without a hole. */
+  /** Checks that the committed offset covers all records before the first unfinished one. */
   expectCommitted(): void {
     const { progress } = this;
     const next = this.firstUncommitted(progress.stored.findLast(({ endsAt }) => endsAt <= this.t.now));
@@ -135,7 +135,7 @@ export class Partition {
     const attempt = this.attemptOf(offset, this.options.commit?.(offset) ?? 'succeeds', QUICK_COMMIT);
     progress.commits.push(attempt);
     const { stored } = progress;
-    const back = stored.findIndex((each, place) => each.offset < (stored[place - 1] ?? each).offset);
+    const back = stored.findIndex((each, index) => each.offset < (stored[index - 1] ?? each).offset);
     if (back > 0) this.fail(explainRegression(progress, stored[back - 1]!, stored[back]!));
     return this.answer(attempt, 'no answer');
   }
@@ -184,7 +184,7 @@ export class Partition {
     return Math.max(record.receivedAt, ahead ? endOf(ahead) : 0) + RIGHT_AWAY;
   }
 
-  /** The second counts from when there was something to commit, and no earlier commit to wait for. */
+  /** Checks that a commit begins within a second of having progress to commit and no earlier commit to wait for. */
   private expectPromptCommit(): void {
     const { progress } = this;
     const next = this.firstUncommitted(progress.stored.at(-1));

@@ -19,7 +19,7 @@ export class Worker {
   private readonly application: Application;
 
   constructor(name: string, send: Send) {
-    // A new life is a new owner: it waits until the old lease has run out.
+    // A restarted worker is a new owner, so it waits until its old lease has expired.
     this.name = `${name}@${Date.now()}`;
     this.kinesis = new Kinesis(send);
     this.leases = new LeaseTable(send);
@@ -85,7 +85,7 @@ export class Worker {
 
   private async readOnce(ShardId: string, holding: Holding): Promise<void> {
     const { checkpoint } = holding;
-    // Before the read, which may be throttled for longer than a lease lasts.
+    // Renew before reading, because the read may be throttled for longer than a lease lasts.
     if (Date.now() - holding.renewedAt > 2_000) await this.renew(ShardId, holding, checkpoint);
     holding.iterator ??= (
       await this.kinesis.getShardIterator(

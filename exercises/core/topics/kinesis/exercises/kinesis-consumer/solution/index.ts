@@ -1,7 +1,7 @@
 /** A worker that reads a Kinesis stream together with others. */
 import { sleep } from 'dsim';
 
-/** Milliseconds after which a lease is free that nobody has renewed. */
+/** How many milliseconds a lease lasts unless it is renewed. */
 const LEASE_LASTS = 10_000;
 
 export class Worker {
@@ -25,7 +25,7 @@ export class Worker {
   /** Reads records for as long as the worker lives. */
   async run(): Promise<void> {
     for (;;) {
-      // If that is throttled, the worker goes on with what it knows, so its leases are still renewed.
+      // If the refresh is throttled, the worker uses what it knows, so its leases are still renewed.
       await this.tolerate(() => this.refresh());
       await this.readShards();
       await sleep(500);
@@ -86,7 +86,7 @@ export class Worker {
     return false;
   }
 
-  /** Whatever AWS refuses, the next round tries again, with what is in the table by then. */
+  /** Ignores errors from AWS, because the next round retries with what is in the lease table by then. */
   private async tolerate(work: () => Promise<void>): Promise<void> {
     try {
       await work();

@@ -1,13 +1,13 @@
-/** A stream, its lease table and the workers' application, with the limits and errors of Amazon's. */
+/** A stream, its lease table and the workers' application, with the limits and errors that they have in AWS. */
 import type { Call, Deferred, Grading, Ref } from 'dsim/grading';
-import { whyRepeated, whyTakenEarly, whyWithoutLease } from './diagnosis.ts';
+import { explainRepeat, explainEarlyTakeover, explainMissingLease } from './diagnosis.ts';
 import {
   CONFLICT,
   EXPIRED,
   isWrite,
   LEASE_LASTS,
   PER_CALL,
-  placeOf,
+  describeCheckpoint,
   Refusal,
   THROTTLED,
   type Diagnosis,
@@ -19,7 +19,7 @@ import {
 import { History } from './history.ts';
 import { expectDone, expectNearCheckpoint, expectParentsDone, expectTrueCheckpoint } from './progress.ts';
 import { Renewals } from './renewals.ts';
-import { recoveryFrom, whyUnread, whyUnrenewed } from './stalls.ts';
+import { recoveryFrom, explainUnread, explainUnrenewed } from './stalls.ts';
 
 /** The fields of all requests. Each action has only its own. */
 interface Input {
@@ -35,9 +35,9 @@ interface Input {
 interface Handled {
   readonly worker: string;
   readonly data: string;
-  /** When the application is done with it. */
+  /** When the application is done with the record. */
   readonly until: number;
-  /** Why it was handled again, if it was. A few repeats are allowed. */
+  /** Why the record was handled again, if it was. A few repeats are allowed. */
   readonly repeat: Diagnosis | undefined;
 }
 
@@ -47,14 +47,14 @@ interface WorkerState {
   held: { readonly deferred: Deferred; readonly work: () => unknown }[] | undefined;
 }
 
-/** Long enough for a lease to run out, and for another worker to notice. */
+/** Enough time for a lease to expire, and for another worker to notice. */
 export const TAKEOVER = 20_000;
-/** Long enough for a worker that has backed off exponentially through a minute of throttling. */
+/** Enough time for a worker that has backed off exponentially through a minute of throttling. */
 const PATIENCE = 150_000;
 const ANSWER_AFTER = 5;
 const ITERATOR_LASTS = 300_000;
 const ITERATOR_TYPES: readonly string[] = ['TRIM_HORIZON', 'AFTER_SEQUENCE_NUMBER', 'LATEST'];
-/** Whose orders come, in the order of their hash keys. */
+/** The customers whose orders are in the stream, sorted by their hash keys. */
 export const KEYS = ['ann', 'bob', 'cem', 'dee'] as const;
 
 export class Cloud {
@@ -81,7 +81,7 @@ export class Cloud {
   private readonly reads = new Map<string, number[]>();
   /** When a worker was told that it has lost a shard, by keys such as `w1 shard-1`. */
   private readonly lostAt = new Map<string, number>();
-  /** Shards whose lease a worker has ever written, in the same form. */
+  /** The leases that each worker has ever written, as keys such as `w1 shard-1`. */
   private readonly written = new Set<string>();
   private readonly renewals = new Renewals();
   private crashedAt = -Infinity;
@@ -93,10 +93,10 @@ export class Cloud {
     this.t = t;
     this.isThrottled = isThrottled;
     this.history = new History(t);
-    // Workers of an earlier stream would go on forever.
+    // The crash stops the workers of an earlier stream, which would otherwise run forever.
     t.crash();
     const size = KEYS.length / shards;
-    for (let place = 0; place < shards; place++) this.open([], KEYS.slice(place * size, (place + 1) * size));
+    for (let index = 0; index < shards; index++) this.open([], KEYS.slice(index * size, (index + 1) * size));
   }
 
   start(...names: readonly string[]): void {
@@ -166,7 +166,7 @@ export class Cloud {
     this.open([first, second], [...first.keys, ...second.keys]);
   }
 
-  /** The machine crashes on which all workers run. What the application was still handling isn't handled. */
+  /** Crashes the machine on which all workers run. Records that were still being handled count as unhandled. */
   crash(): void {
     this.expectRenewed();
     this.t.crash();
@@ -201,7 +201,7 @@ export class Cloud {
     const { missing } = this;
     const [first] = missing;
     if (first === undefined) return this.expectRenewed();
-    const { message, hint } = whyUnread(this.evidence, this.shardOf(first)!);
+    const { message, hint } = explainUnread(this.evidence, this.shardOf(first)!);
     this.fail(
       { message: `${first} isn’t handled. ${message}`, hint },
       `every record is handled, ${when}`,
@@ -215,7 +215,7 @@ export class Cloud {
     if (!shard || !this.areLeasesRequired) return;
     this.expectRunning();
     const { worker } = shard.requests.findLast(isWrite)!;
-    this.fail(whyUnrenewed(this.evidence, shard), `${worker} renews the lease within ten seconds`, 'it expires');
+    this.fail(explainUnrenewed(this.evidence, shard), `${worker} renews the lease within ten seconds`, 'it expires');
   }
 
   expectRepeated(most: number, rule: string): void {
@@ -226,7 +226,7 @@ export class Cloud {
     );
   }
 
-  /** For a stream of one shard: each crash repeats one call's worth of records at most. */
+  /** Checks that each crash repeats one batch of records at most. The stream must have a single shard. */
   expectOneBatchAgain(): void {
     for (const crash of this.crashes) {
       const before = new Set(this.handled.slice(0, crash).map(({ data }) => data));
@@ -235,7 +235,7 @@ export class Cloud {
     }
   }
 
-  /** @param record the story is about its shard, and ends when it is handled */
+  /** @param record limits the story to this record's shard, and ends it when the record is handled */
   fail(
     { message, hint }: Diagnosis,
     expected: string,
@@ -448,14 +448,17 @@ export class Cloud {
     return undefined;
   }
 
-  /** A worker may also give up a lease, by leaving it without an owner or by reading its shard to the end. */
+  /**
+   * Checks that a lease is free to take. Its holder may also give it up, by leaving it without an owner or by reading
+   * its shard to the end.
+   */
   private expectFree(worker: string, shard: Shard, next: Lease): void {
     const { worker: holder, at, lease } = shard.requests.findLast(isWrite)!;
     const age = this.t.now - at;
     if (!lease!.leaseOwner.includes(holder) || lease!.checkpoint === 'SHARD_END') return;
     if (age < LEASE_LASTS)
       this.fail(
-        whyTakenEarly(this.evidence, shard, worker),
+        explainEarlyTakeover(this.evidence, shard, worker),
         `${worker} leaves ${shard.id} to ${holder}`,
         'it takes the lease',
       );
@@ -470,13 +473,13 @@ export class Cloud {
       );
   }
 
-  /** @param sentAt a call that began before the worker heard of its loss is no mistake */
+  /** @param sentAt when the call began. It isn't a mistake if the worker hadn't heard of its lost lease by then. */
   private expectLease(worker: string, shard: Shard, data: string, sentAt: number): void {
     const own = `${worker} ${shard.id}`;
     const isLost = sentAt > (this.lostAt.get(own) ?? Infinity);
     const isRequired = this.areLeasesRequired || shard.requests[0]?.action === 'PutItem';
     if (isLost || (isRequired && !this.written.has(own)))
-      this.fail(whyWithoutLease(shard, worker, data), `${worker} leaves ${shard.id} alone`, `it handles ${data}`, {
+      this.fail(explainMissingLease(shard, worker, data), `${worker} leaves ${shard.id} alone`, `it handles ${data}`, {
         data,
       });
   }
@@ -495,15 +498,15 @@ export class Cloud {
     expectParentsDone(this, worker, shard, data);
     expectDone(this, worker, shard, earlier, `${worker} handles ${data}`);
     expectNearCheckpoint(this, worker, shard, position);
-    const repeat = this.handled.some((each) => each.data === data) ? whyRepeated(shard, worker, position) : undefined;
+    const repeat = this.handled.some((each) => each.data === data) ? explainRepeat(shard, worker, position) : undefined;
     // The clock counts whole microseconds, so a rounding error must not put the end after the answer.
     this.handled.push({ worker, data, until: this.t.now + takes - 1e-6, repeat });
   }
 
-  /** Renewals are left out, or there would be nothing else. */
+  /** Adds a write of a lease to the history. Renewals are left out, because they would crowd out everything else. */
   private tellWrite(worker: string, shard: Shard, { checkpoint }: Lease): void {
     const before = shard.requests.findLast(isWrite);
-    const where = placeOf(shard, checkpoint);
+    const where = describeCheckpoint(shard, checkpoint);
     if (before?.worker !== worker)
       this.history.add(`${worker} takes the lease of ${shard.id}, with the checkpoint ${where}`, shard.id);
     else if (before.lease!.checkpoint !== checkpoint)

@@ -3,19 +3,19 @@ import {
   checkpointOf,
   CONFLICT,
   isWrite,
-  lastOf,
+  findLastRequest,
   LEASE_LASTS,
   PER_CALL,
-  placeOf,
+  describeCheckpoint,
   positionOf,
   type Diagnosis,
   type Evidence,
   type Request,
   type Shard,
 } from './evidence.ts';
-import { fromLatest, ownConflict } from './stalls.ts';
+import { explainReadFromLatest, detectOwnConflict } from './stalls.ts';
 
-export function whyTakenEarly(evidence: Evidence, shard: Shard, worker: string): Diagnosis {
+export function explainEarlyTakeover(evidence: Evidence, shard: Shard, worker: string): Diagnosis {
   const write = shard.requests.findLast(isWrite)!;
   return {
     message: `${worker} takes the lease of ${shard.id} only ${Math.round(evidence.now - write.at)} ms after ${write.worker} changed its counter. A lease is free after ten seconds without a change.`,
@@ -25,7 +25,7 @@ export function whyTakenEarly(evidence: Evidence, shard: Shard, worker: string):
 
 function takeoverHint({ now, requests }: Evidence, shard: Shard, worker: string): string {
   const own = requests.filter((each) => each.worker === worker);
-  const put = lastOf(shard, worker, 'PutItem');
+  const put = findLastRequest(shard, worker, 'PutItem');
   const age = now - shard.requests.findLast(isWrite)!.at;
   if (put?.refusal?.name === CONFLICT && now - put.at < 400)
     return 'Its previous `put` had just failed its condition. That means another worker has the lease: does it retry with the new counter instead of waiting ten seconds?';
@@ -41,8 +41,8 @@ function takeoverHint({ now, requests }: Evidence, shard: Shard, worker: string)
     : 'The owner has been renewing all along. Does the worker restart its timer for this lease each time that it sees a new counter?';
 }
 
-export function whyWithoutLease(shard: Shard, worker: string, data: string): Diagnosis {
-  const refusal = lastOf(shard, worker, 'PutItem')?.refusal;
+export function explainMissingLease(shard: Shard, worker: string, data: string): Diagnosis {
+  const refusal = findLastRequest(shard, worker, 'PutItem')?.refusal;
   const deed = `${worker} handles ${data} of ${shard.id}`;
   if (!refusal)
     return {
@@ -61,8 +61,8 @@ export function whyWithoutLease(shard: Shard, worker: string, data: string): Dia
   };
 }
 
-/** @param position of the record that is handled again */
-export function whyRepeated(shard: Shard, worker: string, position: number): Diagnosis {
+/** @param position the position in the shard of the record that is handled again */
+export function explainRepeat(shard: Shard, worker: string, position: number): Diagnosis {
   const deed = `${worker} handles ${shard.records[position]!.Data} of ${shard.id} again`;
   const write = shard.requests.findLast(isWrite);
   if (!write)
@@ -78,36 +78,38 @@ export function whyRepeated(shard: Shard, worker: string, position: number): Dia
   const { checkpoint } = write.lease!;
   if (position >= positionOf(shard, checkpoint))
     return (
-      lastRewind(shard, position) ??
-      ownConflict(shard, worker) ?? {
-        message: `${deed}, and the checkpoint is still ${placeOf(shard, checkpoint)}.`,
+      explainLastRewind(shard, position) ??
+      detectOwnConflict(shard, worker) ?? {
+        message: `${deed}, and the checkpoint is still ${describeCheckpoint(shard, checkpoint)}.`,
         hint: 'Is the checkpoint the last record of the batch, and is it saved before the worker starts another read of this shard?',
       }
     );
   return {
-    message: `${deed}, though the checkpoint in the table is already ${placeOf(shard, checkpoint)}.`,
+    message: `${deed}, though the checkpoint in the table is already ${describeCheckpoint(shard, checkpoint)}.`,
     hint: iteratorHint(shard, worker),
   };
 }
 
 function iteratorHint(shard: Shard, worker: string): string {
-  const iterator = lastOf(shard, worker, 'GetShardIterator');
-  const position = shard.requests.lastIndexOf(iterator!);
-  const since = shard.requests.slice(position + 1);
+  const iterator = findLastRequest(shard, worker, 'GetShardIterator');
+  const iteratorIndex = shard.requests.lastIndexOf(iterator!);
+  const since = shard.requests.slice(iteratorIndex + 1);
   if (since.some((each) => isWrite(each) && each.worker !== worker))
     return 'It still uses an iterator from before another worker had the shard. Drop the iterator with the lease, and get a new one from the checkpoint.';
   const starts = since.flatMap(({ page }) => (page && page.to > page.from ? [page.from] : []));
   if (new Set(starts).size < starts.length)
     return 'It has read the same page twice. Does it go on with the next iterator, and does only one loop read each shard?';
-  const error = shard.requests.slice(0, position).findLast((each) => each.worker === worker && !each.lease)?.refusal;
+  const error = shard.requests
+    .slice(0, iteratorIndex)
+    .findLast((each) => each.worker === worker && !each.lease)?.refusal;
   const start = iterator?.iteratorType === 'TRIM_HORIZON' ? 'TRIM_HORIZON' : 'an older sequence number';
   return `${error ? `After ${error.name}, it` : 'It'} asked for an iterator at ${start}. Does every new iterator start from the latest checkpoint?`;
 }
 
 /** @param previous the write whose checkpoint was further ahead */
-export function whyRewound(shard: Shard, previous: Request, worker: string, checkpoint: string): Diagnosis {
+export function explainRewind(shard: Shard, previous: Request, worker: string, checkpoint: string): Diagnosis {
   return {
-    message: `${worker} moves the checkpoint of ${shard.id} back from ${placeOf(shard, previous.lease!.checkpoint)} to ${placeOf(shard, checkpoint)}.`,
+    message: `${worker} moves the checkpoint of ${shard.id} back from ${describeCheckpoint(shard, previous.lease!.checkpoint)} to ${describeCheckpoint(shard, checkpoint)}.`,
     hint:
       previous.worker === worker
         ? 'Which checkpoint does the worker write when it renews its lease, or retakes it after a restart? It has to be the latest one.'
@@ -116,25 +118,25 @@ export function whyRewound(shard: Shard, previous: Request, worker: string, chec
 }
 
 /** Explains the checkpoint's latest step back, unless the record at this position is too far on to be affected. */
-function lastRewind(shard: Shard, position: number): Diagnosis | undefined {
+function explainLastRewind(shard: Shard, position: number): Diagnosis | undefined {
   const writes = shard.requests.filter(isWrite);
   const covered = writes.map(({ lease }) => positionOf(shard, lease!.checkpoint));
   const index = covered.findLastIndex((count, each) => count > (covered[each + 1] ?? Infinity));
   if (index < 0 || position >= covered[index]! + PER_CALL) return undefined;
   const { worker, lease } = writes[index + 1]!;
-  return whyRewound(shard, writes[index]!, worker, lease!.checkpoint);
+  return explainRewind(shard, writes[index]!, worker, lease!.checkpoint);
 }
 
-export function whyUnsaved(shard: Shard, worker: string, unsaved: number): Diagnosis {
+export function explainUnsaved(shard: Shard, worker: string, unsaved: number): Diagnosis {
   const checkpoint = checkpointOf(shard)!;
-  const message = `${worker} is ${unsaved} records past the saved checkpoint of ${shard.id} (${placeOf(shard, checkpoint)}). A crash may repeat ${PER_CALL} at most.`;
+  const message = `${worker} is ${unsaved} records past the saved checkpoint of ${shard.id} (${describeCheckpoint(shard, checkpoint)}). A crash may repeat ${PER_CALL} at most.`;
   const saved = positionOf(shard, checkpoint);
   const hasFailed = shard.requests.some(
     (each) => each.worker === worker && each.refusal && each.lease && positionOf(shard, each.lease.checkpoint) > saved,
   );
   return (
-    lastRewind(shard, saved + unsaved - 1) ??
-    ownConflict(shard, worker) ?? {
+    explainLastRewind(shard, saved + unsaved - 1) ??
+    detectOwnConflict(shard, worker) ?? {
       message,
       hint: hasFailed
         ? 'The write of a newer checkpoint was refused, and the worker went on to the next batch. Repeat a throttled `put` first, or read again from the saved checkpoint.'
@@ -143,9 +145,10 @@ export function whyUnsaved(shard: Shard, worker: string, unsaved: number): Diagn
   );
 }
 
-/** @param position of a record that the application has never got */
-export function whySkipped(shard: Shard, worker: string, position: number): Diagnosis {
-  if (lastOf(shard, worker, 'GetShardIterator')?.iteratorType === 'LATEST') return fromLatest(shard, worker);
+/** @param position the position in the shard of a record that the application never received */
+export function explainSkip(shard: Shard, worker: string, position: number): Diagnosis {
+  if (findLastRequest(shard, worker, 'GetShardIterator')?.iteratorType === 'LATEST')
+    return explainReadFromLatest(shard, worker);
   const data = shard.records[position]!.Data;
   const fetch = shard.requests.findLastIndex(({ page }) => page && page.from <= position && position < page.to);
   if (fetch < 0)
@@ -169,9 +172,9 @@ export function whySkipped(shard: Shard, worker: string, position: number): Diag
   };
 }
 
-/** @param parent one that still has unhandled records */
+/** @param parent a parent shard that still has unhandled records */
 export function parentHint(evidence: Evidence, worker: string, child: Shard, parent: Shard): string {
-  const scannedAt = lastOf(evidence, worker, 'Scan')?.at ?? Infinity;
+  const scannedAt = findLastRequest(evidence, worker, 'Scan')?.at ?? Infinity;
   if (!parent.requests.some((each) => isWrite(each) && each.at <= scannedAt))
     return `${parent.id} had no lease at the last scan. Does the worker take a parent without a lease for a finished one?`;
   if (child.parents.some((each) => checkpointOf(each) === 'SHARD_END'))

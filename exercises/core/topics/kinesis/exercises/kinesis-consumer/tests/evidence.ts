@@ -11,7 +11,7 @@ export interface Shard {
   readonly keys: readonly string[];
   readonly records: { readonly SequenceNumber: string; readonly PartitionKey: string; readonly Data: string }[];
   isClosed: boolean;
-  /** The requests for its records and its lease, oldest first. */
+  /** The requests for the shard's records and its lease, oldest first. */
   readonly requests: Request[];
 }
 
@@ -43,7 +43,7 @@ export interface Request {
   readonly worker: string;
   readonly action: string;
   readonly at: number;
-  /** How long after that the answer arrives. */
+  /** How long after the request the answer arrives. */
   readonly takes: number;
   /** Whether the worker was paused while it waited for the answer. */
   readonly wasHeld: boolean;
@@ -75,7 +75,7 @@ export function positionOf({ records }: Shard, checkpoint: string | undefined): 
 }
 
 /** A checkpoint in words, such as "after ann-3". */
-export function placeOf({ records }: Shard, checkpoint: string): string {
+export function describeCheckpoint({ records }: Shard, checkpoint: string): string {
   const record = records.find(({ SequenceNumber }) => SequenceNumber === checkpoint);
   return record ? `after ${record.Data}` : checkpoint;
 }
@@ -88,6 +88,10 @@ export function checkpointOf(shard: Shard): string | undefined {
   return shard.requests.findLast(isWrite)?.lease?.checkpoint;
 }
 
-export function lastOf(source: Shard | Evidence, worker: string, ...actions: readonly string[]): Request | undefined {
+export function findLastRequest(
+  source: Shard | Evidence,
+  worker: string,
+  ...actions: readonly string[]
+): Request | undefined {
   return source.requests.findLast((each) => each.worker === worker && actions.includes(each.action));
 }

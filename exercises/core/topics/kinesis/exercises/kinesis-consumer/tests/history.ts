@@ -3,10 +3,10 @@ import type { Grading } from 'dsim/grading';
 
 interface Event {
   readonly at: number;
-  /** Undefined for what concerns all shards. */
+  /** The shard that the event concerns, or undefined if it concerns all shards. */
   readonly shard: string | undefined;
   readonly what: string;
-  /** Events that say the same are told together, with a detail for each. */
+  /** One detail for each occurrence, since events with the same text are told together. */
   readonly details: string[];
 }
 
@@ -35,11 +35,11 @@ export class History {
     );
     const told = new Set([...events.filter(({ shard }) => !shard).slice(-MOST_TOLD / 2), ...events.slice(-MOST_TOLD)]);
     for (const { at, what, details } of told)
-      this.t.note(`At ${Math.round(at - this.start)} ms, ${what}${inShort(details)}.`, { node: 0, at });
+      this.t.note(`At ${Math.round(at - this.start)} ms, ${what}${summarize(details)}.`, { node: 0, at });
   }
 }
 
-function inShort(details: readonly string[]): string {
+function summarize(details: readonly string[]): string {
   const [first] = details;
   if (!first) return details.length > 1 ? `, ${details.length} times` : '';
   return details.length > 2

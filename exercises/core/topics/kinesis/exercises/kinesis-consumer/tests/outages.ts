@@ -14,7 +14,7 @@ const SLOWEST_RECORD = 100;
 /** The outage begins with the worker's first lease, so that it also hits the calls that are made only then. */
 export function renewThroughOutages(t: Grading): void {
   for (const actions of READ_OUTAGES) {
-    const cloud = withLeases(t, 1);
+    const cloud = createCloudWithLeases(t, 1);
     cloud.isThrottled = (action) => cloud.hasLeases && actions.some((each) => each === action);
     cloud.put(...KEYS);
     cloud.start('w1');
@@ -22,7 +22,7 @@ export function renewThroughOutages(t: Grading): void {
     cloud.expectRenewed();
   }
   // A worker that keeps its iterators needs a new one only now.
-  const cloud = withLeases(t, 1);
+  const cloud = createCloudWithLeases(t, 1);
   cloud.start('w1');
   t.advance(2_000);
   cloud.pause('w1');
@@ -36,7 +36,7 @@ export function renewThroughOutages(t: Grading): void {
 
 /** @param isSplit whether the write may be the one that ends the shard */
 export function throttleOneWrite(t: Grading, nth: number, isSplit: boolean): void {
-  const cloud = withLeases(t, 1);
+  const cloud = createCloudWithLeases(t, 1);
   let writes = 0;
   cloud.isThrottled = (action) => action === 'PutItem' && ++writes === nth;
   cloud.put(...KEYS);
@@ -51,7 +51,7 @@ export function renewDuringBatch(t: Grading): void {
   for (const isLast of [false, true])
     // A batch takes a second, so one of them is under way whenever the worker renews.
     for (let quiet = 1_000; quiet < LEASE_LASTS; quiet += 800) {
-      const cloud = withLeases(t, 1);
+      const cloud = createCloudWithLeases(t, 1);
       cloud.handling = () => SLOWEST_RECORD;
       cloud.start('w1');
       t.advance(quiet);
@@ -63,12 +63,12 @@ export function renewDuringBatch(t: Grading): void {
 }
 
 /** Each day has its own odds for everything that can go wrong, since some mistakes need one thing to happen often. */
-export function busyDay(t: Grading): void {
+export function runBusyDay(t: Grading): void {
   const { random } = t;
   const odds = (most: number): number => random.pick([0, most / 3, most]);
   const [throttled, slow, short] = [odds(0.15), odds(0.3), odds(0.6)];
   const [pauses, crashes, reshards] = [odds(0.12), odds(0.06), odds(0.2)];
-  const cloud = withLeases(t, random.pick([1, 2]));
+  const cloud = createCloudWithLeases(t, random.pick([1, 2]));
   let outage = { actions: [] as readonly string[], until: 0 };
   cloud.isThrottled = (action) => (t.now < outage.until && outage.actions.includes(action)) || random.chance(throttled);
   cloud.delay = () => (random.chance(slow) ? random.between(10, SLOWEST_CALL) : undefined);
@@ -113,7 +113,7 @@ export function busyDay(t: Grading): void {
   cloud.expectAll('whatever happens on a busy day');
 }
 
-function withLeases(t: Grading, shards: number): Cloud {
+function createCloudWithLeases(t: Grading, shards: number): Cloud {
   const cloud = new Cloud(t, shards);
   cloud.requiresLeases = true;
   return cloud;

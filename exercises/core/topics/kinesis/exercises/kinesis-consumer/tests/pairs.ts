@@ -2,7 +2,7 @@
 import type { Disturb, Grading } from 'dsim/grading';
 import { Cloud, KEYS, TAKEOVER } from './cloud.ts';
 
-/** Long enough for a worker to take a lease and to read three batches. */
+/** Enough time for a worker to take a lease and to read three batches. */
 const BUSY = 1_200;
 
 export function disturbInPairs(t: Grading): void {
@@ -11,14 +11,14 @@ export function disturbInPairs(t: Grading): void {
 }
 
 function crashWhileThrottled(t: Grading, disturb: Disturb): void {
-  const cloud = throttledCloud(t, disturb, 6);
+  const cloud = startThrottledCloud(t, disturb, 6);
   disturb.advance(BUSY, { crash: () => restart(cloud) });
   finish(t, cloud, 'wherever the machine crashes and whichever call is throttled');
   cloud.expectOneBatchAgain();
 }
 
 function pauseWhileShardsChange(t: Grading, disturb: Disturb): void {
-  const cloud = throttledCloud(t, disturb, 3);
+  const cloud = startThrottledCloud(t, disturb, 3);
   let workers = 1;
   const join = (): void => cloud.start(`w${++workers}`);
   const pause = (): void => {
@@ -38,8 +38,8 @@ function pauseWhileShardsChange(t: Grading, disturb: Disturb): void {
   finish(t, cloud, 'wherever workers join, pause or crash, and shards are split or merged');
 }
 
-/** One shard with a backlog, and a worker that has just begun. */
-function throttledCloud(t: Grading, disturb: Disturb, rounds: number): Cloud {
+/** Sets up one shard with a backlog, and a worker that has just started. */
+function startThrottledCloud(t: Grading, disturb: Disturb, rounds: number): Cloud {
   const cloud = new Cloud(
     t,
     1,

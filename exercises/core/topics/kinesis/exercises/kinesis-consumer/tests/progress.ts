@@ -1,13 +1,21 @@
 /** The rules for a worker's progress through a shard: records in order, parents first, and checkpoints close behind. */
 import type { Cloud } from './cloud.ts';
-import { parentHint, whyRepeated, whyRewound, whySkipped, whyUnsaved } from './diagnosis.ts';
-import { isWrite, lastOf, PER_CALL, placeOf, positionOf, type Lease, type Shard } from './evidence.ts';
+import { parentHint, explainRepeat, explainRewind, explainSkip, explainUnsaved } from './diagnosis.ts';
+import {
+  isWrite,
+  findLastRequest,
+  PER_CALL,
+  describeCheckpoint,
+  positionOf,
+  type Lease,
+  type Shard,
+} from './evidence.ts';
 
 /** A crash can come at any moment, so a checkpoint is never ahead of the application, or more than a batch behind. */
 export function expectTrueCheckpoint(cloud: Cloud, worker: string, shard: Shard, { checkpoint }: Lease): void {
-  const deed = `${worker} saves the checkpoint ${placeOf(shard, checkpoint)} for ${shard.id}`;
+  const deed = `${worker} saves the checkpoint ${describeCheckpoint(shard, checkpoint)} for ${shard.id}`;
   if (checkpoint === 'SHARD_END' && !shard.isClosed) {
-    const read = lastOf(shard, worker, 'GetShardIterator', 'GetRecords');
+    const read = findLastRequest(shard, worker, 'GetShardIterator', 'GetRecords');
     const sign = read?.refusal ? `a failed ${read.action}` : 'an empty or short page';
     cloud.fail(
       {
@@ -22,9 +30,9 @@ export function expectTrueCheckpoint(cloud: Cloud, worker: string, shard: Shard,
   const before = previous?.lease?.checkpoint;
   if (previous && before && positionOf(shard, before) - positionOf(shard, checkpoint) > PER_CALL)
     cloud.fail(
-      whyRewound(shard, previous, worker, checkpoint),
-      `${placeOf(shard, before)}, or later`,
-      placeOf(shard, checkpoint),
+      explainRewind(shard, previous, worker, checkpoint),
+      `${describeCheckpoint(shard, before)}, or later`,
+      describeCheckpoint(shard, checkpoint),
     );
   const ifUnderWay =
     'Does the worker wait for `handle` to finish before it changes the checkpoint? A renewal that runs in the meantime has to write the old one.';
@@ -43,14 +51,14 @@ export function expectDone(
   deed: string,
   ifUnderWay = 'Does the worker wait for each call of `handle` to finish before it goes on? Calls that run in parallel can finish in any order.',
 ): void {
-  const data = firstUnhandled(cloud, records);
+  const data = findUnhandled(cloud, records);
   if (data === undefined) return;
   const { message, hint } = cloud.handled.some((each) => each.data === data)
     ? {
         message: `The application is still working on ${data}.`,
         hint: ifUnderWay,
       }
-    : whySkipped(
+    : explainSkip(
         shard,
         worker,
         shard.records.findIndex(({ Data }) => Data === data),
@@ -64,7 +72,7 @@ export function expectParentsDone(cloud: Cloud, worker: string, shard: Shard, da
   for (const child of line)
     for (const parent of child.parents) {
       line.add(parent);
-      const older = firstUnhandled(cloud, parent.records);
+      const older = findUnhandled(cloud, parent.records);
       if (older === undefined) continue;
       cloud.fail(
         {
@@ -78,7 +86,7 @@ export function expectParentsDone(cloud: Cloud, worker: string, shard: Shard, da
     }
 }
 
-/** The owner of a lease stays within one batch of its checkpoint, in both directions. */
+/** Checks that the owner of a lease stays within one batch of its checkpoint, in both directions. */
 export function expectNearCheckpoint(cloud: Cloud, worker: string, shard: Shard, position: number): void {
   const write = shard.requests.findLast(isWrite);
   if (write?.worker !== worker) return;
@@ -86,7 +94,7 @@ export function expectNearCheckpoint(cloud: Cloud, worker: string, shard: Shard,
   const ahead = position + 1 - positionOf(shard, write.lease!.checkpoint);
   if (ahead > PER_CALL)
     cloud.fail(
-      whyUnsaved(shard, worker, ahead),
+      explainUnsaved(shard, worker, ahead),
       `at most ${PER_CALL} records after the checkpoint`,
       `${data} is record ${ahead} after it`,
       { data },
@@ -98,14 +106,14 @@ export function expectNearCheckpoint(cloud: Cloud, worker: string, shard: Shard,
   );
   if (shard.requests.slice(0, fetch).findLast(isWrite) === write)
     cloud.fail(
-      whyRepeated(shard, worker, position),
+      explainRepeat(shard, worker, position),
       `${worker} continues after the checkpoint`,
       `it goes back ${1 - ahead} records`,
       { data },
     );
 }
 
-function firstUnhandled(cloud: Cloud, records: Shard['records']): string | undefined {
+function findUnhandled(cloud: Cloud, records: Shard['records']): string | undefined {
   const { now } = cloud.evidence;
   const done = new Set(cloud.handled.filter(({ until }) => until <= now).map(({ data }) => data));
   return records.find(({ Data }) => !done.has(Data))?.Data;

@@ -1,9 +1,9 @@
-/** A worker renews each of its leases within ten seconds, for as long as `put` works. */
+/** Checks that a worker renews each of its leases within ten seconds, for as long as `put` works. */
 import { LEASE_LASTS, type Lease, type Shard } from './evidence.ts';
 
 /** A worker may wait this long before it repeats a throttled `put`. */
 const RETRY_WITHIN = 5_000;
-/** After this many throttled writes, it may have backed off for any time. */
+/** After this many throttled writes, a worker may have backed off for any length of time. */
 const MANY = 3;
 
 /** The time since the last write of a lease. */
@@ -33,7 +33,7 @@ export class Renewals {
     for (const [shard, tenure] of this.tenures) if (tenure.worker === worker) this.tenures.delete(shard);
   }
 
-  /** Call it before each request. @returns a shard whose lease has run out through its worker's fault */
+  /** Finds a shard whose lease has expired through its worker's fault. Call this before each request. */
   lapsed(now: number): Shard | undefined {
     for (const [shard, { endsAt, throttledAt }] of this.tenures) {
       if (now < endsAt) continue;

@@ -4,7 +4,7 @@ import {
   CONFLICT,
   EXPIRED,
   isWrite,
-  lastOf,
+  findLastRequest,
   LEASE_LASTS,
   THROTTLED,
   type Diagnosis,
@@ -32,11 +32,11 @@ export function recoveryFrom(error: string): string {
   );
 }
 
-export function whyUnread(evidence: Evidence, shard: Shard): Diagnosis {
+export function explainUnread(evidence: Evidence, shard: Shard): Diagnosis {
   const parent = shard.parents.find((each) => checkpointOf(each) !== 'SHARD_END');
-  if (parent) return whyUnread(evidence, parent);
+  if (parent) return explainUnread(evidence, parent);
   const last = shard.requests.findLast(isWrite) ?? shard.requests.findLast(({ page }) => page);
-  if (!last || !evidence.awake.includes(last.worker)) return whyUntaken(evidence, shard);
+  if (!last || !evidence.awake.includes(last.worker)) return explainUntaken(evidence, shard);
   const { worker } = last;
   if (shard.requests.at(-1)!.at <= evidence.crashedAt && !shard.requests.some(({ page }) => page?.isEnd))
     return {
@@ -46,14 +46,14 @@ export function whyUnread(evidence: Evidence, shard: Shard): Diagnosis {
           ? 'A crash erases the worker’s memory. Does it learn from the lease table that this shard’s parents are finished?'
           : 'A crash erases the worker’s memory. What does it do with a lease that has its own name, but that it doesn’t remember taking?',
     };
-  return ownConflict(shard, worker) ?? whyIdle(evidence, shard, worker);
+  return detectOwnConflict(shard, worker) ?? explainIdle(evidence, shard, worker);
 }
 
-/** The worker's last write has failed its condition, though no other worker has written the lease. */
-export function ownConflict(shard: Shard, worker: string): Diagnosis | undefined {
-  const position = shard.requests.findLastIndex(isWrite);
-  if (shard.requests[position]?.worker !== worker) return undefined;
-  const failed = shard.requests.slice(position + 1).filter((each) => each.worker === worker && each.lease);
+/** Detects that the worker's last write failed its condition, though no other worker has written the lease. */
+export function detectOwnConflict(shard: Shard, worker: string): Diagnosis | undefined {
+  const writeIndex = shard.requests.findLastIndex(isWrite);
+  if (shard.requests[writeIndex]?.worker !== worker) return undefined;
+  const failed = shard.requests.slice(writeIndex + 1).filter((each) => each.worker === worker && each.lease);
   const conflict = failed.find(({ refusal }) => refusal?.name === CONFLICT);
   if (!conflict) return undefined;
   return {
@@ -65,13 +65,14 @@ export function ownConflict(shard: Shard, worker: string): Diagnosis | undefined
   };
 }
 
-function whyIdle(evidence: Evidence, shard: Shard, worker: string): Diagnosis {
+function explainIdle(evidence: Evidence, shard: Shard, worker: string): Diagnosis {
   const { id } = shard;
-  const read = lastOf(shard, worker, ...READS);
-  const last = lastOf(shard, worker, ...READS, 'PutItem')!;
+  const read = findLastRequest(shard, worker, ...READS);
+  const last = findLastRequest(shard, worker, ...READS, 'PutItem')!;
   const end = shard.requests.find(({ page }) => page?.isEnd)?.page;
-  if (lastOf(shard, worker, 'GetShardIterator')?.iteratorType === 'LATEST') return fromLatest(shard, worker);
-  if (last.lease && last.refusal && evidence.now - last.at > SILENCE) return stuckOn(evidence, last, id);
+  if (findLastRequest(shard, worker, 'GetShardIterator')?.iteratorType === 'LATEST')
+    return explainReadFromLatest(shard, worker);
+  if (last.lease && last.refusal && evidence.now - last.at > SILENCE) return explainStuckRequest(evidence, last, id);
   if (end && checkpointOf(shard) !== 'SHARD_END') {
     const message = `${worker} has read ${id} to its end, but the checkpoint SHARD_END was never saved, so the shards after it wait.`;
     if (shard.requests.some(({ lease }) => lease?.checkpoint === 'SHARD_END'))
@@ -84,7 +85,7 @@ function whyIdle(evidence: Evidence, shard: Shard, worker: string): Diagnosis {
       hint: `The last page had ${end.to - end.from || 'no'} records and no next iterator. Does the worker write SHARD_END to the lease table in that case?`,
     };
   }
-  if (read?.refusal) return stuckOn(evidence, read, id);
+  if (read?.refusal) return explainStuckRequest(evidence, read, id);
   const rival = shard.requests.findLast((each) => isWrite(each) && each.worker !== worker);
   if (!read || (rival && read.at < rival.at))
     return {
@@ -105,19 +106,20 @@ function whyIdle(evidence: Evidence, shard: Shard, worker: string): Diagnosis {
   };
 }
 
-function whyUntaken(evidence: Evidence, shard: Shard): Diagnosis {
+function explainUntaken(evidence: Evidence, shard: Shard): Diagnosis {
   const { id } = shard;
   const worker = evidence.awake[0]!;
   const latest = evidence.requests.findLast((each) => each.worker === worker);
-  if (latest?.refusal && evidence.now - latest.at > SILENCE) return stuckOn(evidence, latest, 'the stream');
+  if (latest?.refusal && evidence.now - latest.at > SILENCE) return explainStuckRequest(evidence, latest, 'the stream');
   if (!evidence.requests.some((each) => each.worker === worker && each.listed?.includes(shard)))
     return {
       message: `${worker} hasn’t listed the shards since ${id} was created.`,
       hint: 'Splits and merges create shards while a worker runs. Does it call `listShards` again in later rounds?',
     };
   const write = shard.requests.findLast(isWrite);
-  const attempt = lastOf(shard, worker, 'PutItem', ...READS);
-  if (attempt?.refusal && (!write || attempt.at >= write.at + LEASE_LASTS)) return stuckOn(evidence, attempt, id);
+  const attempt = findLastRequest(shard, worker, 'PutItem', ...READS);
+  if (attempt?.refusal && (!write || attempt.at >= write.at + LEASE_LASTS))
+    return explainStuckRequest(evidence, attempt, id);
   if (!write)
     return {
       message: `No worker tries to take ${id}, which has no lease and ${shard.parents.length > 0 ? 'whose parents are at SHARD_END' : 'no parents'}.`,
@@ -125,7 +127,7 @@ function whyUntaken(evidence: Evidence, shard: Shard): Diagnosis {
     };
   const counter = write.lease!.leaseCounter;
   const message = `The counter of ${id} has been ${counter} for ${secondsSince(evidence, write)} seconds, so its lease is free, but ${worker} doesn’t take it.`;
-  if ((lastOf(evidence, worker, 'Scan')?.at ?? 0) < write.at + LEASE_LASTS)
+  if ((findLastRequest(evidence, worker, 'Scan')?.at ?? 0) < write.at + LEASE_LASTS)
     return {
       message,
       hint: `${worker} hasn’t scanned the lease table since the lease ended. Does it scan in every round?`,
@@ -144,7 +146,7 @@ function whyUntaken(evidence: Evidence, shard: Shard): Diagnosis {
   };
 }
 
-function stuckOn(evidence: Evidence, request: Request, subject: string): Diagnosis {
+function explainStuckRequest(evidence: Evidence, request: Request, subject: string): Diagnosis {
   const { name, message } = request.refusal!;
   const since =
     evidence.now - request.at > SILENCE ? ` It hasn’t tried again for ${secondsSince(evidence, request)} seconds.` : '';
@@ -159,17 +161,17 @@ function stuckOn(evidence: Evidence, request: Request, subject: string): Diagnos
   };
 }
 
-export function fromLatest({ id }: Shard, worker: string): Diagnosis {
+export function explainReadFromLatest({ id }: Shard, worker: string): Diagnosis {
   return {
     message: `${worker} reads ${id} from LATEST, which skips the records that are already there.`,
     hint: 'Begin at TRIM_HORIZON, or after the checkpoint if there is one.',
   };
 }
 
-export function whyUnrenewed(evidence: Evidence, shard: Shard): Diagnosis {
+export function explainUnrenewed(evidence: Evidence, shard: Shard): Diagnosis {
   const write = shard.requests.findLast(isWrite)!;
   const { worker } = write;
-  const conflict = ownConflict(shard, worker);
+  const conflict = detectOwnConflict(shard, worker);
   if (conflict) return conflict;
   const lapse = `${worker} is running, but hasn’t renewed the lease of ${shard.id} for ${secondsSince(evidence, write)} seconds`;
   const throttled = evidence.requests.filter(
@@ -186,7 +188,7 @@ export function whyUnrenewed(evidence: Evidence, shard: Shard): Diagnosis {
       message: `${lapse}, while ${throttled.at(-1)!.action} was throttled.`,
       hint: 'A renewal needs only `put`, and must not depend on any other call. Does the error skip the renewal, or does a retry loop or a backoff hold it up?',
     };
-  const page = lastOf(shard, worker, 'GetRecords')?.page;
+  const page = findLastRequest(shard, worker, 'GetRecords')?.page;
   return {
     message: `${lapse}${page && page.from === page.to ? ', while there was nothing to read' : ''}.`,
     hint: 'Does the worker write the lease even without a new checkpoint, and well before the ten seconds are over?',

@@ -7,7 +7,7 @@ class Cache {
 
   private final int capacity;
   private final long ttlMs;
-  /** In the order of access, so the least recently used key is first. */
+  /** The entries in access order, so the least recently used key is first. */
   private final Map<String, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
   /** The load in flight for each key, unless the key was written after it began. */
   private final Map<String, CompletableFuture<String>> loads = new HashMap<>();

@@ -15,7 +15,7 @@ interface Write {
 class Cache {
   private final Read read;
   private final Write write;
-  /** The latest read of each key, finished or not. Whoever comes later waits for the same one. */
+  /** The latest read of each key, finished or not. Later callers share that read. */
   private final Map<String, CompletableFuture<String>> reads = new ConcurrentHashMap<>();
 
   Cache(Read read, Write write) {

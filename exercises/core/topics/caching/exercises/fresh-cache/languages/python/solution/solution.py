@@ -14,7 +14,7 @@ class Cache:
     def __init__(self, read: Read, write: Write):
         self._read = read
         self._write = write
-        # The latest read of each key, finished or not. Whoever comes later waits for the same one.
+        # The latest read of each key, finished or not. Later callers share that read.
         self._reads: dict[str, asyncio.Future[str | None]] = {}
 
     async def get(self, key: str) -> str | None:
@@ -25,7 +25,7 @@ class Cache:
         try:
             return await reading
         except Exception:
-            # After a write, somebody may have begun another read, which is fine.
+            # After a write, another caller may have begun a new read, which must stay.
             if self._reads.get(key) is reading:
                 del self._reads[key]
             raise

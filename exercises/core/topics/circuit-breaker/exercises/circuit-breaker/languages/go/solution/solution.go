@@ -40,11 +40,11 @@ type finishedCall struct {
 type CircuitBreaker struct {
 	options CircuitBreakerOptions
 	state   state
-	// The generation grows with each change of the state. It tells whether a call began in the present one.
+	// The generation grows with each state change, so it tells whether a call began in the current state.
 	generation int
-	finished   []finishedCall // While closed.
+	finished   []finishedCall // The calls in the window, while closed.
 	openUntil  int64
-	admitted   int // While half-open, like the next one.
+	admitted   int // admitted and succeeded count probes, while half-open.
 	succeeded  int
 }
 

@@ -27,8 +27,8 @@ class CircuitOpenException extends RuntimeException {
 
 class CircuitBreaker {
   /**
-   * Each time the breaker changes its state, it makes a new one: a call that is older than the present state is told by
-   * it.
+   * Each transition creates a new state object, so a call can tell whether the breaker is still in the state in which
+   * the call began.
    */
   private sealed interface State {}
 
@@ -84,7 +84,7 @@ class CircuitBreaker {
     return state;
   }
 
-  /** A call has finished. Where the state has changed since it began, it says nothing about the present. */
+  /** Records a finished call. If the state has changed since the call began, its outcome is ignored. */
   private void record(State begunIn, boolean hasFailed) {
     if (begunIn != state) return;
     if (state instanceof Closed closed) {

@@ -40,8 +40,8 @@ class Finished(NamedTuple):
     failed: bool
 
 
-# Each time the breaker changes its state, it makes a new one. So a call can tell whether the state is still the one in
-# which it began.
+# Each transition creates a new state object, so a call can tell whether the breaker is still in the state in which the
+# call began.
 
 
 @dataclass(eq=False)
@@ -93,7 +93,7 @@ class CircuitBreaker:
         return self._state
 
     def _record(self, state: Closed | HalfOpen, *, failed: bool) -> None:
-        """A call has finished. If the state has changed since it began, it says nothing about the present."""
+        """Records a finished call. If the state has changed since the call began, its outcome is ignored."""
         if state is not self._state:
             return
         if isinstance(state, Closed):

@@ -21,7 +21,7 @@ class HyperLogLog:
     def estimate(self) -> float:
         size = len(self._registers)
         alpha = 0.7213 / (1 + 1.079 / size)
-        # A harmonic mean, so that one lucky register can't dominate.
+        # This is a harmonic mean, so one lucky register can't dominate.
         raw = alpha * size * size / sum(2**-register for register in self._registers)
         empty = self._registers.count(0)
         return size * math.log(size / empty) if raw <= 2.5 * size and empty > 0 else raw

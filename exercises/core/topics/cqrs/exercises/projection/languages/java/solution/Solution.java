@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /** Keeps a table of revenue up to date with the log of a shop. */
 class Projection {
-  /** The numbers, and the last offset that they count in each partition. No crash can come between the two. */
+  /** The totals and each partition's last counted offset. They are saved together, so a crash can't split them. */
   private record Table(Map<String, Long> cents, long[] offsets) {}
 
   private static final long MAX_WAIT = 1_000;
@@ -40,7 +40,7 @@ class Projection {
     Table next = emptyTable();
     for (int[] behind = behind(next); behind.length > 0; behind = behind(next))
       for (int partition : behind) count(next, log.read(partition, next.offsets()[partition]));
-    // Nothing has waited since the last look, so the old table hasn't moved on.
+    // Nothing has blocked since the last check, so the old table hasn't advanced.
     live = next;
     save();
   }

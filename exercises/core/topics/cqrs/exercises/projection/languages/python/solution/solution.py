@@ -51,11 +51,11 @@ class Revenue:
 
 @dataclass(frozen=True)
 class Table:
-    """The numbers, and how far they go: saved together, so that no crash can come between them."""
+    """The totals and the offsets that they cover. They are saved together, so a crash can't split them."""
 
     cents: dict[str, int]
     offsets: list[int]
-    """By partition, the offset of the last sale that is counted."""
+    """The offset of the last counted sale in each partition."""
 
 
 PATIENCE = 1_000
@@ -95,11 +95,11 @@ class Projection:
         ]:
             for partition in behind:
                 table = self._count(table, await self._log.read(partition, table.offsets[partition]))
-        # No await since the last look, so the old table hasn't moved on.
+        # Nothing was awaited since the last check, so the old table hasn't advanced.
         await self._replace(table)
 
     def _count(self, table: Table, sales: Sequence[Sale]) -> Table:
-        """Sales that are counted already are passed over."""
+        """Adds sales to a copy of the table, and skips those that are already counted."""
         cents, offsets = dict(table.cents), list(table.offsets)
         for sale in sales:
             if sale.offset > offsets[sale.partition]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True)
 class Addition:
-    """One addition of an item. A device numbers its own additions, so the two name one."""
+    """One addition of an item. A device numbers its own additions, so device and number identify one."""
 
     item: str
     device: str
@@ -18,10 +18,10 @@ class State:
 
     additions: frozenset[Addition] = frozenset()
     seen: dict[str, int] = field(default_factory=dict)
-    """Of each device, how many of its additions are known, whether they are still here or not."""
+    """How many additions of each device are known, including those that were removed."""
 
     def has_seen(self, addition: Addition) -> bool:
-        """What was seen and isn't there anymore was removed."""
+        """Whether the addition is known. A known addition that is no longer present was removed."""
         return addition.number <= self.seen.get(addition.device, 0)
 
 

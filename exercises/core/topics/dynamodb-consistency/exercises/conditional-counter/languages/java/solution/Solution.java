@@ -18,7 +18,7 @@ class BoxOffice {
   boolean sell(String order, int seats) {
     String condition = "seats >= :seats AND NOT contains(orders, :order)";
     if (update("SET seats = seats - :seats ADD orders :orders", condition, order, seats)) return true;
-    // Too few seats, or this very order is counted already.
+    // Either too few seats are left, or this order is already counted.
     return read().getStringSet("orders").contains(order);
   }
 
@@ -32,7 +32,7 @@ class BoxOffice {
     return read().getInt("seats");
   }
 
-  /** Returns whether the condition held. It fails once the update was carried out, so a retry is safe. */
+  /** Returns whether the condition held. The condition fails once the update is applied, so a retry is safe. */
   private boolean update(String actions, String condition, String order, int seats) {
     var request =
         UpdateItemRequest.builder()

@@ -24,7 +24,7 @@ class BoxOffice:
             "seats >= :seats AND NOT contains(orders, :order)",
             {":taken": -seats, ":seats": seats, ":order": order, ":orders": {order}},
         )
-        # Too few seats, or this very order is counted already.
+        # Either too few seats are left, or this order is already counted.
         return is_sold or order in (await self._read()).get("orders", ())
 
     async def cancel(self, order: str, seats: int) -> None:
@@ -40,7 +40,7 @@ class BoxOffice:
         return (await self._read())["seats"]
 
     async def _update(self, update: str, condition: str, values: dict[str, Any]) -> bool:
-        """Returns whether the condition held. It fails once the update was carried out, so this may be repeated."""
+        """Returns whether the condition held. The condition fails once the update is applied, so a retry is safe."""
 
         async def attempt() -> bool:
             try:

@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 
 /** An event store for any kind of thing: gift cards, bookings, bank accounts. */
 class EventStore {
-  /** @param release of the code that has computed it */
+  /** @param release the release of the code that computed the snapshot */
   private record Snapshot(int release, int version, Object state) {}
 
   private static final int SNAPSHOT_EVERY = 10;
@@ -51,7 +51,7 @@ class EventStore {
     Object state = snapshot.state();
     for (int next = snapshot.version() + 1; next <= version; next++)
       state = model.evolve(state, read(number("position of " + stream + " " + next)).event());
-    // Not synced: a snapshot that gets lost costs time and nothing else.
+    // The snapshot isn't synced, because losing it only costs time.
     if (version - snapshot.version() >= SNAPSHOT_EVERY)
       store.set("snapshot of " + stream, new Snapshot(model.release(), version, state));
     return new Loaded(version, state);
@@ -74,7 +74,7 @@ class EventStore {
     return IntStream.rangeClosed(after + 1, length).mapToObj(this::read).toList();
   }
 
-  /** An event in today's format. What is stored stays as it was written. */
+  /** Reads an event and upcasts it to the current format. The stored event stays as it was written. */
   private Recorded read(int position) {
     Recorded stored = store.get("event " + position, Recorded.class);
     Event event = stored.event();

@@ -56,7 +56,7 @@ class Loaded:
 @dataclass(frozen=True)
 class Snapshot(Loaded):
     release: int
-    """Of the code that has computed it."""
+    """The release of the code that computed the snapshot."""
 
 
 SNAPSHOT_EVERY = 10
@@ -70,10 +70,10 @@ class EventStore:
     async def append(self, stream: str, expected: int, events: Sequence[Event]) -> bool:
         if self._version_of(stream) != expected:
             return False
-        # No await between the check and the last write: nobody can get in between, and one sync saves all or nothing.
+        # With no await between the check and the last write, no call can interleave, and one sync saves all or nothing.
         length = self._length()
-        for place, event in enumerate(events, start=1):
-            recorded = Recorded(length + place, stream, expected + place, event)
+        for number, event in enumerate(events, start=1):
+            recorded = Recorded(length + number, stream, expected + number, event)
             self._store.set(f"event {recorded.position}", recorded)
             self._store.set(f"position of {stream} {recorded.version}", recorded.position)
         self._store.set("length", length + len(events))
@@ -87,7 +87,7 @@ class EventStore:
         state = snapshot.state
         for each in range(snapshot.version + 1, version + 1):
             state = self._model.evolve(state, self._read(self._store.get(f"position of {stream} {each}")).event)
-        # Not synced: a snapshot that gets lost costs time and nothing else.
+        # The snapshot isn't synced, because losing it only costs time.
         if version - snapshot.version >= SNAPSHOT_EVERY:
             self._store.set(f"snapshot of {stream}", Snapshot(version, state, self._model.release))
         return Loaded(version, state)
@@ -101,7 +101,7 @@ class EventStore:
 
     async def read_all(self, after: int) -> list[Recorded]:
         length = self._length()
-        # What was there before the sync is on the disk after it. Nobody may build on an event that a crash can take back.
+        # The sync makes these events durable. A reader must never get an event that a crash can take back.
         await self._store.sync()
         return [self._read(position) for position in range(after + 1, length + 1)]
 
@@ -117,7 +117,7 @@ class EventStore:
         return snapshot if is_current else Loaded(0, self._model.initial)
 
     def _read(self, position: int) -> Recorded:
-        """Whoever reads an event gets it in today's format. What is stored stays as it was written."""
+        """Reads an event and upcasts it to the current format. The stored event stays as it was written."""
         recorded = self._store.get(f"event {position}", Recorded)
         event = recorded.event
         while event["format"] < self._model.format:

@@ -30,13 +30,13 @@ const (
 type Entry struct {
 	Payment Payment
 	Since   int64
-	Answer  *Answer // Nil as long as the card may have been charged or not.
+	Answer  *Answer // Answer is nil while the outcome of the charge is unknown.
 }
 
 type Payments struct {
 	charge Charge
 	store  *Store
-	// Keys that this life is working on. After a crash nobody is, so this must not be on the disk.
+	// The keys that this process is working on. A crash ends that work, so they aren't saved.
 	busy map[string]bool
 }
 
@@ -64,9 +64,9 @@ func (p *Payments) Pay(key string, payment Payment) Answer {
 	return p.settle(key, entry)
 }
 
-// settle has on the disk what the key is for before it charges the card, and the answer before the client hears it.
+// settle saves the key's payment before it charges the card, and saves the answer before the client gets it.
 func (p *Payments) settle(key string, entry Entry) Answer {
-	// Nothing waits between the look and the claim: a second request can't get in between.
+	// Nothing blocks between checking the key and claiming it, so no other request can interleave.
 	p.busy[key] = true
 	defer delete(p.busy, key)
 	p.save(key, entry)

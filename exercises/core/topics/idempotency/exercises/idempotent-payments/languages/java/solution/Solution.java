@@ -45,7 +45,7 @@ class Payments {
 
   private final CardNetwork network;
   private final Dsim.Store store;
-  /** Keys that this life is working on. After a crash nobody is, so this must not be on the disk. */
+  /** The keys that this process is working on. A crash ends that work, so they aren't saved. */
   private final Set<String> busy = new HashSet<>();
 
   Payments(CardNetwork network, Dsim.Store store) {
@@ -63,9 +63,9 @@ class Payments {
     return settle(key, known == null ? new Entry(payment, Dsim.now(), null) : known);
   }
 
-  /** What the key is for is on the disk before the card is charged, and the answer before the client hears it. */
+  /** Saves the key's payment before charging the card, and saves the answer before the client gets it. */
   private Answer settle(String key, Entry entry) {
-    // Nothing waits between the look and the claim: a second request can't get in between.
+    // Nothing blocks between checking the key and claiming it, so no other request can interleave.
     busy.add(key);
     try {
       save(key, entry);
@@ -94,13 +94,13 @@ class Payments {
     }
   }
 
-  /** Null if nothing is known of the key, or not anymore. */
+  /** Returns the key's entry, or null if the key is unknown or has expired. */
   private Entry find(String key) {
     Entry entry = store.get("payment " + key, Entry.class);
     return entry != null && Dsim.now() - entry.since() < DAY ? entry : null;
   }
 
-  /** Keys without an answer. */
+  /** The keys of the payments that have no answer yet. */
   private List<String> open() {
     List<String> open = store.getList("open", String.class);
     return open == null ? new ArrayList<>() : open;

@@ -48,7 +48,7 @@ class Payments:
     def __init__(self, charge: Charge, store: Store):
         self._charge = charge
         self._store = store
-        # Keys that this life is working on. After a crash nobody is, so this must not be on the disk.
+        # The keys that this process is working on. A crash ends that work, so they aren't saved.
         self._busy: set[str] = set()
         self._cleaner = asyncio.create_task(self._settle_open_payments())
 
@@ -61,8 +61,8 @@ class Payments:
         return entry.answer or await self._settle(key, entry)
 
     async def _settle(self, key: str, entry: Entry) -> Answer:
-        """What the key is for is on the disk before the card is charged, and the answer before the client hears it."""
-        # No await between the look and the claim: a second request can't get in between.
+        """Saves the key's payment before charging the card, and saves the answer before the client gets it."""
+        # With no await between checking the key and claiming it, no other request can interleave.
         self._busy.add(key)
         try:
             self._write(key, entry)
@@ -92,7 +92,7 @@ class Payments:
         return entry if entry and now() - entry.since < DAY else None
 
     def _open(self) -> list[str]:
-        """Keys without an answer."""
+        """The keys of the payments that have no answer yet."""
         return self._store.get("open") or []
 
     def _write(self, key: str, entry: Entry) -> None:

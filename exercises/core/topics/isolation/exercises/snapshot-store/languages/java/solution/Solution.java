@@ -61,7 +61,7 @@ class Store {
     Transaction own = transactions.remove(transaction);
     // A read-only transaction could have run at the moment of its snapshot.
     if (own.writes.isEmpty()) return true;
-    // All others run at their commit, so what they rely on must be unchanged.
+    // A writer runs at its commit, so the keys it relies on must be unchanged.
     Set<String> reliedOn = new HashSet<>(own.writes.keySet());
     if (level == Level.SERIALIZABLE) reliedOn.addAll(own.reads);
     for (String key : reliedOn) {

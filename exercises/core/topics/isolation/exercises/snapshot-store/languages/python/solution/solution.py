@@ -8,12 +8,12 @@ Level = Literal["snapshot", "serializable"]
 
 class Version(NamedTuple):
     value: int
-    commit: int  # the number of the commit that wrote it
+    commit: int  # the number of the commit that wrote this version
 
 
 @dataclass
 class Transaction:
-    snapshot: int  # the last commit that it sees
+    snapshot: int  # the last commit that this transaction sees
     reads: set[str] = field(default_factory=set)
     writes: dict[str, int] = field(default_factory=dict)
 
@@ -21,7 +21,7 @@ class Transaction:
 class Store:
     def __init__(self, level: Level):
         self.level = level
-        self._versions: dict[str, list[Version]] = {}  # for each key, the oldest version first
+        self._versions: dict[str, list[Version]] = {}  # the versions of each key, oldest first
         self._transactions: dict[int, Transaction] = {}
         self._commits = 0
         self._last = 0
@@ -47,10 +47,10 @@ class Store:
     def commit(self, transaction: int) -> bool:
         """Whether the transaction has committed."""
         own = self._transactions.pop(transaction)
-        # Whoever only reads could have run at the moment of its snapshot.
+        # A read-only transaction could have run at the moment of its snapshot.
         if not own.writes:
             return True
-        # All others run at the moment of their commit. So what they rely on must still be as they know it.
+        # A transaction that writes takes effect at its commit, so the keys that it relies on must be unchanged.
         keys = own.writes.keys() | (own.reads if self.level == "serializable" else set())
         if any(self._is_changed(key, own.snapshot) for key in keys):
             return False

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// leaseLasts is after how many milliseconds a lease is free that nobody has renewed.
+// leaseLasts is how many milliseconds a lease lasts unless it is renewed.
 const leaseLasts = 10_000
 
 // sighting is the counter of another worker's lease, and since when it hasn't changed.
@@ -41,7 +41,7 @@ func NewWorker(name string, send Send) *Worker {
 // Run reads records for as long as the worker lives.
 func (w *Worker) Run() {
 	for {
-		// If that is throttled, the worker goes on with what it knows, so its leases are still renewed.
+		// If the refresh is throttled, the worker uses what it knows, so its leases are still renewed.
 		_ = w.refresh()
 		w.readShards()
 		Sleep(500)
@@ -75,7 +75,7 @@ func (w *Worker) readShards() {
 	for _, shard := range shards {
 		areParentsDone := !hasRecords[shard.ParentShardID] && !hasRecords[shard.AdjacentParentShardID]
 		if hasRecords[shard.ShardID] && areParentsDone && w.mayTake(leases[shard.ShardID]) {
-			// Whatever AWS refuses, the next round tries again.
+			// If AWS refuses a call, the next round retries it.
 			_ = w.readShard(shard.ShardID, leases[shard.ShardID])
 		}
 	}

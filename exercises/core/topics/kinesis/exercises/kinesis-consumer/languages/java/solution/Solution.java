@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 
 /** A worker that reads a Kinesis stream together with others. */
 class Worker {
-  /** Milliseconds after which a lease is free that nobody has renewed. */
+  /** How many milliseconds a lease lasts unless it is renewed. */
   private static final long LEASE_LASTS = 10_000;
 
   /** The counter of another worker's lease, and since when it hasn't changed. */
@@ -31,7 +31,7 @@ class Worker {
   /** Reads records for as long as the worker lives. */
   void run() {
     while (true) {
-      // If that is throttled, the worker goes on with what it knows, so its leases are still renewed.
+      // If the refresh is throttled, the worker uses what it knows, so its leases are still renewed.
       tolerate(this::refresh);
       readShards();
       Dsim.sleep(500);
@@ -92,12 +92,12 @@ class Worker {
     return false;
   }
 
-  /** Whatever AWS refuses, the next round tries again, with what is in the table by then. */
+  /** Ignores errors from AWS, because the next round retries with what is in the lease table by then. */
   private static void tolerate(Runnable work) {
     try {
       work.run();
     } catch (AwsServiceException refusal) {
-      // See above.
+      // The next round retries.
     }
   }
 }

@@ -9,7 +9,7 @@ from typing import Any, Awaitable, Callable, NamedTuple
 from dsim import RemoteError, now, sleep
 
 LEASE_LASTS = 10_000
-"""Milliseconds after which a lease is free that nobody has renewed."""
+"""How many milliseconds a lease lasts unless it is renewed."""
 
 
 class Seen(NamedTuple):
@@ -33,7 +33,7 @@ class Worker:
     async def run(self) -> None:
         """Reads records for as long as the worker lives."""
         while True:
-            # If that is throttled, the worker goes on with what it knows, so its leases are still renewed.
+            # If the refresh is throttled, the worker uses what it knows, so its leases are still renewed.
             with suppress(ClientError):
                 await self._refresh()
             await self._read_shards()
@@ -52,7 +52,7 @@ class Worker:
         for id, shard in shards.items():
             parents = shard.get("ParentShardId"), shard.get("AdjacentParentShardId")
             if not is_done(id) and all(map(is_done, parents)) and self._may_take(leases.get(id)):
-                # Whatever AWS refuses, the next round tries again.
+                # If AWS refuses a call, the next round retries it.
                 with suppress(ClientError):
                     await self._read_shard(id, leases.get(id))
 
