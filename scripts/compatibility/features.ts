@@ -10,7 +10,7 @@ export interface Feature {
   /** The name of the feature that this one is a member of. It is undefined at the top level. */
   readonly owner?: string;
   readonly name: string;
-  /** Since when the runtime has the feature. `later` means that it came with a version after the oldest. */
+  /** Which versions of the runtime have the feature. `later` means that it came with a version after the oldest. */
   readonly support: 'oldest' | 'later' | 'never';
 }
 

@@ -18,7 +18,7 @@ export async function run(command: string, args: readonly string[], options: Spa
   });
 }
 
-/** Like `run`, but silent. If the program fails, throws an error with its output. */
+/** Runs a program without showing its output. If the program fails, throws an error with its output. */
 export async function runQuietly(command: string, args: readonly string[], options: SpawnOptions = {}): Promise<void> {
   const child = spawn(command, args, { cwd: root, ...options, stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';

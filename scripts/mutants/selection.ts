@@ -22,7 +22,7 @@ interface Candidate {
   readonly rank: number;
 }
 
-/** Roughly what it costs to load one more test file. */
+/** The approximate time that it takes to load one more test file. */
 const SECONDS_TO_LOAD = 0.2;
 
 /** A batch that takes more than this many seconds never goes before quicker ones. */

@@ -106,7 +106,7 @@ export const quickSuites: readonly SuiteName[] = [
   'smoke',
 ];
 
-/** All else that `.ci/run` runs. */
+/** The other suites that `.ci/run` runs. */
 export const integrationSuites: readonly SuiteName[] = [
   'lint',
   'spelling',

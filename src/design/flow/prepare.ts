@@ -1,4 +1,4 @@
-/** From a flow's block of comments to something that can be searched. */
+/** Turns a flow's block of comments into a program that the checker can search. */
 import { explainShorthand, hasStatements, prepareShorthand } from './legacy/index.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { FlowBlock } from '../drawing/reading/flow-blocks.ts';

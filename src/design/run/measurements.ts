@@ -60,7 +60,7 @@ export interface Endings {
 
 /** What users saw over some time. */
 export interface Experience {
-  /** Requests that ended. */
+  /** The number of requests that ended. */
   readonly requests: number;
   /** The share that failed or got no answer, and the share with an unknown outcome, which is part of it. */
   readonly errors: number;

@@ -59,7 +59,7 @@ export function* reduce<Item>(items: readonly Item[]): Generator<readonly Item[]
   }
 }
 
-/** For each block of `size` items, everything except that block. */
+/** Yields the list once for each block of `size` items, with that block left out. */
 function* complements<Item>(items: readonly Item[], size: number): Generator<readonly Item[]> {
   for (let start = 0; start < items.length; start += size)
     yield [...items.slice(0, start), ...items.slice(start + size)];

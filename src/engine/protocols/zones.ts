@@ -6,7 +6,9 @@ import { MILLISECOND } from '../sim/time.ts';
 
 export const ZONE_LETTERS = ['A', 'B', 'C'] as const;
 
-/** Far slower than a data center's network, so that a request's hops and a failover can be watched at one speed. */
+/**
+ * This network is far slower than a data center's, so that a request's hops and a failover can be watched at one speed.
+ */
 const NETWORK: NetworkSpec = { latency: { kind: 'constant', value: 10 * MILLISECOND }, loss: 0, duplication: 0 };
 
 export interface LabeledNode<Message> extends NodeSpec<Message> {

@@ -84,7 +84,7 @@ function inOrder(events: readonly TraceEvent[]): readonly TraceEvent[] {
   return events.map((event, index) => ({ ...event, time: index }));
 }
 
-/** Like `checkSequential`, but without the reason. */
+/** Checks sequential consistency like `checkSequential`, but gives no reason. */
 function isSequential<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,

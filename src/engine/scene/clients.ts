@@ -40,7 +40,7 @@ const PART_UNSEEN = 20;
 
 interface Verdict {
   readonly truth: Truth;
-  /** At the time of the verdict: the number of events in the history, and of completed operations. */
+  /** The number of events in the history, and of completed operations, at the time of the verdict. */
   readonly events: number;
   readonly completed: number;
   /** With fewer events than this, the verdict can't change. */

@@ -10,7 +10,7 @@ export interface SceneFailure {
   /** The claim's text or the property's id; empty for a statement. */
   readonly what: string;
   readonly why: string;
-  /** For a property: what happened, such as "A confirmed write was lost"; missing if it has no such sentence. */
+  /** What happened, such as "A confirmed write was lost", if the violated property has such a sentence. */
   readonly headline?: string;
   /** The values behind the verdict on a claim, in a sentence; missing if there are none. */
   readonly seen?: string;

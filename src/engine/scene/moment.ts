@@ -29,7 +29,7 @@ export interface Answer {
   /** The nodes for which the condition holds, or on which it happened; empty if it isn't about nodes. */
   readonly nodes: readonly NodeId[];
   /**
-   * Set if the answer depends on a role that no node has, or on a node that hasn't started yet. Then neither the
+   * Whether the answer depends on a role that no node has, or on a node that hasn't started yet. Then neither the
    * condition nor its opposite holds.
    */
   readonly vacuous?: VacuousCondition | undefined;

@@ -244,7 +244,7 @@ export class SceneRun<Message> implements Director {
 
   // After each step
 
-  /** After each step: counts its events, checks the claims, and tells strands whether their conditions hold. */
+  /** Counts the last step's events, checks the claims, and tells strands whether their conditions hold. */
   private look(): void {
     this.takeIn();
     this.watched = this.watched.filter(

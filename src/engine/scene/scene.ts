@@ -58,7 +58,7 @@ export interface Scene {
   /** Everything else that happens. All strands start at the same time. */
   readonly strands: readonly Strand[];
   readonly claims: readonly Claim[];
-  /** At most two parameters to vary. Every combination of their values runs with every seed. */
+  /** The parameters to vary, at most two. Every combination of their values runs with every seed. */
   readonly sweeps: readonly Sweep[];
   /** Values to measure at the end of each run. */
   readonly plots: readonly Plot[];
@@ -147,7 +147,7 @@ export interface Puzzle {
     readonly label: string;
     readonly parameters: Move['parameters'];
     readonly explanation: string;
-    /** Set if the moves repair an incident. The fixed system then faces the incident without them. */
+    /** Whether the moves repair an incident. The fixed system then faces the incident without them. */
     readonly isPreventive?: true;
   } | null;
 }

@@ -1,7 +1,7 @@
 /** Contexts that wrap other contexts. */
 import type { Context } from './process.ts';
 
-/** The same context with some members replaced. */
+/** Returns the context with some members replaced. */
 export function withOverrides<Message, Note>(
   context: Context<Message, Note>,
   changes: Partial<Context<Message, Note>>,

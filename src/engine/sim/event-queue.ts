@@ -130,7 +130,7 @@ export class EventQueue<Item> {
     return waiting;
   }
 
-  /** Like `waiting().find`, without the list. */
+  /** Finds a waiting item without building the list that `waiting()` returns. */
   find(isSought: (item: Item) => boolean): Item | undefined {
     for (let position = 0; position < this.length; position++) {
       const item = this.items[this.slots[position]!]!;

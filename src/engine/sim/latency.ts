@@ -8,13 +8,13 @@ export type Latency =
   | { readonly kind: 'constant'; readonly value: Micros }
   /** Every integer from minimum to maximum is equally likely. */
   | { readonly kind: 'uniform'; readonly minimum: Micros; readonly maximum: Micros }
-  /** minimum + Exp(mean) */
+  /** The latency is minimum + Exp(mean). */
   | { readonly kind: 'exponential'; readonly minimum: Micros; readonly mean: Micros }
   /** Negative values become 0. */
   | { readonly kind: 'normal'; readonly mean: Micros; readonly deviation: Micros }
-  /** exp(N(0, sigma)) times the median. */
+  /** The latency is exp(N(0, sigma)) times the median. */
   | { readonly kind: 'lognormal'; readonly median: Micros; readonly sigma: number }
-  /** minimum / U^(1/alpha): the heavy tail of real networks. */
+  /** The latency is minimum / U^(1/alpha): the heavy tail of real networks. */
   | { readonly kind: 'pareto'; readonly minimum: Micros; readonly alpha: number }
   /** For each message, one of several distributions is picked by weight. Weights needn't add up to 1. */
   | { readonly kind: 'mixture'; readonly parts: readonly { readonly weight: number; readonly latency: Latency }[] }

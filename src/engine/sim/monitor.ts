@@ -3,7 +3,7 @@ import type { NodeId } from './process.ts';
 import type { Simulator } from './simulator.ts';
 
 export interface Violation {
-  /** Id of the violated property. */
+  /** The id of the violated property. */
   readonly property: string;
   /** The step that violated it. */
   readonly step: number;

@@ -80,7 +80,7 @@ export class Node<Message> {
   /** Number of starts and restarts so far. */
   lives = 0;
   slowdowns = FULL_SPEED;
-  /** Until when the node is busy with the last input. */
+  /** The time until which the node is busy with the last input. */
   busyUntil: Micros = 0;
 
   private readonly simulator: NodeEnvironment<Message>;

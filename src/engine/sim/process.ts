@@ -19,8 +19,8 @@ export type Plain = null | boolean | number | string | readonly Plain[] | { read
  */
 export interface Process<Message> {
   /**
-   * Set if `onStart` writes what every later life needs on the disk. If a crash at time 0 comes before the first start,
-   * the restart then calls `onStart`, so that a new node isn't mistaken for one that has lost its disk.
+   * Whether `onStart` writes what every later life needs on the disk. If a crash at time 0 comes before the first
+   * start, the restart then calls `onStart`, so that a new node isn't mistaken for one that has lost its disk.
    */
   readonly formatsDisk?: true;
   /** The node starts for the first time. */
@@ -63,7 +63,7 @@ export interface Process<Message> {
  */
 export interface Context<Message, Note = Plain> {
   readonly node: NodeId;
-  /** Number of nodes, including clients. */
+  /** The number of nodes, including clients. */
   readonly size: number;
   /** The time by this node's clock. */
   now(): Micros;

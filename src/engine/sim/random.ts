@@ -71,7 +71,7 @@ export class Random {
     return minimum + this.integer(maximum - minimum + 1);
   }
 
-  /** True with this probability. A probability of 0 draws no number. */
+  /** Returns true with this probability. A probability of 0 draws no number. */
   chance(probability: number): boolean {
     return probability > 0 && this.next() < probability;
   }

@@ -19,7 +19,7 @@ export type Effect =
 
 /** How a process reacted to one input. */
 export interface Turn {
-  /** Its effects, under the key that run files have. */
+  /** The turn's effects, under the key that run files have. */
   readonly deeds: readonly Effect[];
   /** The state that the process showed afterwards; left out if it hasn't changed. */
   readonly shown?: unknown;

@@ -15,7 +15,8 @@ export function isSyncTimer(name: string): boolean {
 export class Timer {
   readonly name: string;
   /**
-   * False after it has fired or was cancelled, or after its node has crashed. Then its entry in the queue is ignored.
+   * Whether the timer is pending. After it has fired or was cancelled, or after its node has crashed, its entry in the
+   * queue is ignored.
    */
   isSet = false;
   setAt: Micros = 0;

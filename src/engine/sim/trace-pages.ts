@@ -17,7 +17,7 @@ const BYTES_PER_EVENT = 8 + 8 + 4 + 4 + 4 + 1;
 
 export class Page {
   readonly times: Float64Array;
-  /** For a message that is sent or duplicated: when it arrives, and where. */
+  /** The arrival time and the receiver of each message that is sent or duplicated. */
   readonly arrivals: Float64Array;
   readonly targets: Int32Array;
   readonly nodes: Int32Array;

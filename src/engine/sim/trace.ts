@@ -83,7 +83,7 @@ export interface TraceEvent {
 /** An event's columns, for code that reads very many events: this creates no objects. */
 export interface EventRow {
   time: Micros;
-  /** One of EVENT_CODES. */
+  /** The event's kind, as one of EVENT_CODES. */
   code: number;
   /** The event's node; -1 if there is none. */
   node: number;
@@ -92,7 +92,7 @@ export interface EventRow {
    * The message, if it is sent or duplicated. Nothing for later events of a message. For all other events, the payload.
    */
   detail: unknown;
-  /** For a message that is sent or duplicated: the node that it goes to. */
+  /** The receiver of a message that is sent or duplicated. */
   target: number;
   /** The arrival time of a message that is sent, duplicated or delayed. */
   arrivesAt: Micros;
@@ -111,7 +111,7 @@ export interface Noted<Note> {
 
 /** Read access to a run's events. */
 export interface TraceView extends Iterable<TraceEvent> {
-  /** Number of events. */
+  /** The number of events. */
   readonly length: number;
   /** Number of steps. Steps count from 1. Step 0 is the state before anything happened. */
   readonly steps: number;

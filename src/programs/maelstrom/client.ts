@@ -6,7 +6,7 @@ import type { Moment, Operation } from './operation.ts';
 import { isDefinite, type Body } from './protocol.ts';
 import type { Script } from './workloads/workload.ts';
 
-/** The same timeout as that of Maelstrom's clients. */
+/** A client's timeout, which is the same as in Maelstrom. */
 const PATIENCE: Micros = 5 * SECOND;
 
 export interface ClientPlan {

@@ -41,7 +41,7 @@ export class Instances {
   private readonly connections: Connection[];
   private readonly startedAt: Micros[];
   private readonly logged: LoggedState[] = [];
-  /** For each node, since when it has fields that the run doesn't show. */
+  /** The time since which each node has had fields that the run doesn't show. */
   private readonly unshownSince = new Map<NodeId, Micros>();
   /** The source of randomness for the services' answers before the run begins. */
   private readonly random: Random;

@@ -39,7 +39,7 @@ export class FaultAudit {
   private readonly servers: readonly NodeId[];
   private readonly pairs: readonly Pair[];
   private readonly crashed = new Set<NodeId>();
-  /** For each paused node, `Links.sends` at the last inspection, and how often the node was heard. */
+  /** The value of `Links.sends` at each paused node's last inspection, and how often the node was heard. */
   private readonly paused = new Map<NodeId, { since: number; heard: number }>();
   /** Counts the actions. For each link, `openUntil` has the last count at which it was open. */
   private epoch = 0;

@@ -33,7 +33,7 @@ export class Links {
   private readonly servers: readonly NodeId[];
   private readonly network: () => Network;
   private readonly random: Random;
-  /** For each link with a bandwidth, when it has sent everything that it was given. */
+  /** The time at which each link with a bandwidth has sent everything that it was given. */
   private readonly freeAt = new Map<string, Micros>();
   private readonly traffic = new Map<string, Traffic>();
 

@@ -42,7 +42,7 @@ export class Owners {
   }
 }
 
-/** For each process in or below one of the groups, that group. */
+/** Maps each process in or below one of the groups to that group. */
 function groupsByProcess(groups: readonly number[]): ReadonlyMap<number, number> {
   const table = readProcessTable();
   return new Map(groups.flatMap((group) => findProcessTree([group], table).map(({ pid }) => [pid, group] as const)));

@@ -32,7 +32,7 @@ export interface ProcessPlan {
   readonly program: Program;
   /** Which of the processes this is. */
   readonly id: number;
-  /** Its own port, and those through which it reaches the others, in order. */
+  /** The process's own port, and those through which it reaches the others, in order. */
   readonly ports: readonly number[];
   readonly folder: string;
   log(line: string): void;

@@ -23,7 +23,7 @@ export function prepareReaper(): void {
 }
 
 /**
- * Has a process group killed when our process ends. Not for Windows.
+ * Has a process group killed when our process ends. It doesn't work on Windows.
  * @returns a function to call once the group has ended, because the system will reuse its id
  */
 export function reapAfterUs(group: number): () => void {

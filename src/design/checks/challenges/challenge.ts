@@ -88,7 +88,7 @@ export interface RaceBoxes {
 /** A challenge that searches the scenario's flow. */
 export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing, RaceBoxes {
   readonly kind: 'race';
-  /** The drills on the same idea as each operation, written as "topic/question". */
+  /** The flow questions on the same idea as each operation, written as "topic/question". */
   readonly drills?: Readonly<Record<string, readonly string[]>>;
   /** The remedy for a flow that never makes its call after a crash. */
   readonly skippedCall?: Remedy;
@@ -109,7 +109,7 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   /** Whether the command line passes a drawing without an answer to it, because the question was once asked without it. */
   readonly optional?: boolean;
   readonly situation: string;
-  /** Where "Something else" leads. */
+  /** The deep dive that "Something else" leads to. */
   readonly dive?: string;
   /** The question of the same pack that Practice asks after a failure. */
   readonly practice?: QuestionRef;

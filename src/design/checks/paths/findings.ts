@@ -14,7 +14,7 @@ interface Wording {
   readonly area: Area;
   /** One sentence that says what is wrong. */
   readonly headline: string;
-  /** Why, or what users notice. */
+  /** The finding's cause, or what users notice. */
   readonly details?: string;
   readonly followUp: string;
   readonly remedy: string;

@@ -45,7 +45,7 @@ export function isReducible({ operations, facts, faults, defersAnswers }: Progra
 export class Reduction {
   private readonly explorer: Explorer;
   private readonly segments: readonly (readonly (Segment | undefined)[])[];
-  /** For each step, whether it only answers and ends, or only updates one row by its key. */
+  /** Whether each step only answers and ends, or only updates one row by its key. */
   private readonly kinds: readonly (readonly ('ending' | 'update' | undefined)[])[];
   /** What the "always" invariants read. */
   private readonly visible: number;

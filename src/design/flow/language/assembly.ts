@@ -93,7 +93,7 @@ export class Assembly {
   readonly enums = new Map<string, readonly string[]>();
   /** The columns of each unique constraint that has a name. */
   readonly constraints = new Map<string, readonly number[]>();
-  /** MySQL's "on update current_timestamp". */
+  /** The assignments of MySQL's "on update current_timestamp". */
   readonly touched: { readonly table: Table; readonly assignment: Assignment }[] = [];
   /** The tables whose first rows have IDs that their sequences haven't generated. */
   readonly aheadOfSequence = new Set<Table>();

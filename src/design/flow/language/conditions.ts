@@ -53,7 +53,10 @@ const PHRASES: readonly (readonly [RegExp, meaning: string, catches: readonly Fa
 
 const MYSQL_SERIALIZATION: (typeof PHRASES)[number] = [PHRASES[0]![0], "(_error = 'deadlock')", ['deadlock']];
 
-/** As in `e.name === "…"`, `e.code == '…'` and boto3's `e.response["Error"]["Code"] == "…"`. */
+/**
+ * Matches a test of an error's code, such as `e.name === "…"`, `e.code == '…'` and boto3's `e.response["Error"]["Code"]
+ * == "…"`.
+ */
 const CODE_TEST =
   /\b(?:e|err|error|ex|exc)\.(?:name|type|code|pgcode|sqlstate|response\[['"]Error['"]\]\[['"]Code['"]\]) ?(!?)=+ ?['"](\w+)['"]/g;
 const CODES = new Map<string, Failure>([

@@ -76,7 +76,7 @@ export class Definition {
     else table.indexes.push({ columns, isUnique: kind !== 'index', lowered, where });
   }
 
-  /** MySQL's options after the columns. */
+  /** Reads one of MySQL's options after the columns. */
   private readOption(): void {
     const { parser, table, out } = this;
     const { tokens } = parser;

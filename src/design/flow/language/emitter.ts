@@ -37,7 +37,7 @@ export class Emitter implements Names {
   readonly known = new Set<string>();
   /** The statement that is being compiled. */
   source: SourceLine = { text: '', line: undefined };
-  /** Where an error leads. */
+  /** The label that an error jumps to. */
   handler: Label | undefined = undefined;
   /** The box of a script or a transaction that runs as one request. */
   atomicIn: string | undefined = undefined;

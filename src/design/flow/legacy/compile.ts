@@ -134,7 +134,7 @@ class HandlerCompiler {
   private readonly origins: Map<Marker, Origin>;
   private readonly out: Emitter;
   private readonly steps: readonly Placed[];
-  /** Where the normal path ends. */
+  /** The index of the step at which the normal path ends. */
   private readonly end: number;
 
   constructor(layout: Layout, flow: Flow, handler: Handler, origins: Map<Marker, Origin>) {

@@ -101,8 +101,8 @@ function tightest(limits: readonly Limit[]): Limit | undefined {
 }
 
 /**
- * By what factor the load has to change to reach a limit. That takes a binary search where traffic doesn't grow in step
- * with the load: behind a write-behind cache, and behind a rate limit that may be refusing requests.
+ * The factor by which the load has to change to reach a limit. That takes a binary search where traffic doesn't grow in
+ * step with the load: behind a write-behind cache, and behind a rate limit that may be refusing requests.
  */
 function factorAt(plan: Plan, id: string, limit: Limit): number {
   const isReached = limit.utilization >= 1;

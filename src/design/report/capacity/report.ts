@@ -31,7 +31,7 @@ export interface PartCapacity {
    * The utilization of the box's tightest limit, if it has a limit, also as a text such as `46%`. Above 1 is overload.
    */
   readonly utilization?: { readonly share: number; readonly text: string; readonly statement: string };
-  /** By what factor the load can grow: `2.1×`, `none`, `no limit`, `unknown` or `idle`. */
+  /** The factor by which the load can grow: `2.1×`, `none`, `no limit`, `unknown` or `idle`. */
   readonly headroom: string;
   /** How fast the data grows, such as `8.6 GB a day`. The text is empty unless the box is a store that gets writes. */
   readonly storageGrowth: string;

@@ -12,8 +12,7 @@ export class Choices {
   /** The last choice for each variable, which is tried first next time. */
   private readonly chosen: Int32Array;
   /**
-   * Per variable, given the choices for earlier variables: the values that are excluded, and the variables that exclude
-   * them.
+   * The excluded values of each variable, given the choices for earlier variables, and the variables that exclude them.
    */
   private readonly blocked: Set<number>[];
   private readonly blame: Set<number>[];

@@ -11,7 +11,7 @@ export interface Counterfactual<Message> {
   readonly system: System<Message>;
   readonly seed: number;
   readonly done: PastActions;
-  /** When to stop. */
+  /** The time at which the run stops. */
   readonly until: Micros;
   /** Called after each step. @returns what went wrong, if anything; the run then ends */
   watch(simulator: Simulator<Message>): string | undefined;

@@ -43,7 +43,7 @@ export class EdnSet {
   }
 }
 
-/** `#tag value`, such as `#jepsen.history.Op{…}`. */
+/** A tagged element, `#tag value`, such as `#jepsen.history.Op{…}`. */
 export class Tagged {
   readonly tag: string;
   readonly value: Edn;

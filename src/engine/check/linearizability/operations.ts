@@ -11,8 +11,8 @@ export interface Operations {
   /** Whether an operation never changes the state. */
   observes(operation: number): boolean;
   /**
-   * For an operation of unknown outcome: an earlier one of unknown outcome that does the same, or `NONE`. The two are
-   * interchangeable.
+   * The twin of an operation of unknown outcome: an earlier one of unknown outcome that does the same, or `NONE`. The
+   * two are interchangeable.
    */
   twinOf(operation: number): number;
   /** Whether the memory for states is used up, so the search can't continue. */

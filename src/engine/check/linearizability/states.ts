@@ -23,7 +23,7 @@ export class States<State, Input, Output> implements Operations {
   private refused = false;
   private readonly twins: Int32Array;
   private readonly observing: Uint8Array;
-  /** For each operation that always leaves the same state, that state; `NONE` if unknown. */
+  /** The state that each operation leaves, if it always leaves the same one; `NONE` if that is unknown. */
   private readonly written: Int32Array;
 
   /**

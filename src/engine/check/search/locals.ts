@@ -30,8 +30,8 @@ interface Local {
   /** The process's captured state, or what it shows if it can't be captured. */
   readonly captured: unknown;
   /**
-   * For a process that can't be captured: its last input and the state before it, because nothing else is known about
-   * its memory.
+   * The last input of a process that can't be captured, and the state before that input. Nothing else is known about
+   * such a process's memory.
    */
   readonly came: { readonly from: number; readonly input: Input } | null;
   readonly disk: DiskState;
@@ -158,7 +158,7 @@ export class Locals<Message> {
   }
 
   /**
-   * The same state on another node.
+   * Returns the number of the same state on another node.
    * @throws TypeError for a process that can't be captured, because its state can't be renamed
    */
   renamed(local: number, node: NodeId, rename: RenameValue): number {

@@ -20,7 +20,7 @@ export interface RunSize {
   readonly faults: number;
   readonly commands: number;
   readonly nodes: number;
-  /** Time until the violation. */
+  /** The time until the violation. */
   readonly time: Micros;
   readonly steps: number;
 }

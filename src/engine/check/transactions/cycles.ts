@@ -59,11 +59,11 @@ class Queue {
 export class CycleSearch {
   private readonly graph: Graph;
   private readonly budget: Budget;
-  /** For each place: the last search that reached it, the place before it, and the edge between them. */
+  /** The last search that reached each state, the state before it, and the edge between them. */
   private readonly seen: Int32Array;
   private readonly before: Int32Array;
   private readonly via: Int32Array;
-  /** For each relay: the last search that found a way from it back to the start, and the last edge of that way. */
+  /** The last search that found a way from each relay back to the start, and the last edge of that way. */
   private readonly returns: Int32Array;
   private readonly returnEdge: Int32Array;
   /** The places at the current distance, and those at the next. */

@@ -8,7 +8,7 @@ export interface OwnRead {
   readonly operation: number;
   /** Whether the transaction hadn't written the key before, so it read a write of another transaction. */
   readonly isExternal: boolean;
-  /** If the read contradicts the transaction itself: what it had done before, as in "read x = 1". */
+  /** What the transaction had done before, as in "read x = 1", if the read contradicts that. */
   readonly disagreement?: string;
 }
 

@@ -61,7 +61,7 @@ interface VolatileState {
   options: ChangeableOptions;
   /** The servers it knows, in ascending order. */
   servers: readonly NodeId[];
-  /** The completed seconds. */
+  /** The measurements of each completed second. */
   traffic: Past<TrafficSecond> | null;
   ring: Ring;
   last: NodeId;

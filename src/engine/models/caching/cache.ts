@@ -43,7 +43,7 @@ export interface LookupSecond {
 interface VolatileState {
   options: CacheOptions;
   entries: Map<Key, Entry>;
-  /** The completed seconds. */
+  /** The measurements of each completed second. */
   past: Past<LookupSecond> | null;
   leases: Map<Key, GrantedLease>;
   /** The keys of forwarded writes that the database hasn't confirmed yet. */

@@ -14,9 +14,9 @@ export const TICK = 50 * MILLISECOND;
 
 export interface ClientOptions {
   readonly keys: readonly Key[];
-  /** Reads per second. */
+  /** The number of reads per second. */
   readonly load: number;
-  /** Writes per second. */
+  /** The number of writes per second. */
   readonly writes: number;
 }
 

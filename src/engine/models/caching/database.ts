@@ -39,7 +39,7 @@ export interface QuerySecond {
 
 interface VolatileState {
   options: DatabaseOptions;
-  /** The completed seconds. */
+  /** The measurements of each completed second. */
   past: Past<QuerySecond> | null;
   /** Keys that had a stampede since the database was last idle. */
   stampedes: ReadonlySet<Key>;

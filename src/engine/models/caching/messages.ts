@@ -25,7 +25,7 @@ export interface Read {
   /** When the web server received the read. */
   readonly since: Micros;
   readonly lease: Lease | null;
-  /** Set once its lookup has timed out. The row then goes to the client, but not into the cache. */
+  /** Whether the read's lookup has timed out. The row then goes to the client, but not into the cache. */
   readonly bypassesCache?: true;
 }
 

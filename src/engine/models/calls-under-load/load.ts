@@ -10,7 +10,7 @@ import { SECOND, type Micros } from '../../sim/time.ts';
 export type LoadKind = 'open' | 'closed';
 
 export interface LoadState {
-  /** For an open load: the fraction of the next call that has accumulated, in millionths. */
+  /** The fraction of an open load's next call that has accumulated, in millionths. */
   readonly begun: number;
   /** The number of users of a closed load. */
   readonly users: number;

@@ -26,7 +26,7 @@ export interface ServiceOptions {
   /** What a full queue rejects: the newest call, or a waiting page if that makes room for a payment. */
   readonly shedding: 'latest' | 'pages';
   readonly rateLimit: RateLimitKind;
-  /** Calls per second. */
+  /** The rate limit, in calls per second. */
   readonly rate: number;
   /** How long a worker waits for the dependency. */
   readonly timeout: Micros;
@@ -47,7 +47,7 @@ interface Work {
   readonly attempt: number;
   /** When the worker is done, measured in working time. */
   readonly until: Micros;
-  /** For a worker that waits for the dependency: the breaker's generation when it admitted the request. */
+  /** The breaker's generation when it admitted the request, if the worker is waiting for the dependency. */
   readonly asked: Generation | null;
 }
 

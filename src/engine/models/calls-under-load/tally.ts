@@ -36,7 +36,7 @@ const RECOVERED = 0.9;
 
 export interface TallyState {
   readonly present: Second;
-  /** The completed seconds. */
+  /** The measurements of each completed second. */
   readonly past: Past<Second> | null;
   readonly hasCollapsed: boolean;
   /** Calls that were abandoned for good. */

@@ -23,7 +23,7 @@ interface VolatileState {
 export class Backfill extends Actor<MigrationMessage, MigrationNote> {
   state: VolatileState = { waiting: [], copied: 0 };
   private readonly tables: Readonly<Record<TableName, NodeId>>;
-  /** Rows per second. */
+  /** How many rows the backfill copies per second. */
   private readonly pace: number;
 
   constructor(

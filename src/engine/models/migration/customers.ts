@@ -16,9 +16,9 @@ import type { Change, Key, MigrationMessage, MigrationNote, Page, PageRequest, V
 const TICK = 100 * MILLISECOND;
 
 export interface CustomerOptions {
-  /** Pages per second. */
+  /** The number of pages per second. */
   readonly load: number;
-  /** Changes per second. */
+  /** The number of changes per second. */
   readonly changes: number;
 }
 
@@ -73,7 +73,7 @@ interface Known {
 
 interface VolatileState {
   options: CustomerOptions;
-  /** The completed seconds. */
+  /** The measurements of each completed second. */
   past: Past<PagesSecond> | null;
   total: Pages;
   firstWrong: FirstWrong;

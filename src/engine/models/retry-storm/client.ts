@@ -10,7 +10,7 @@ import type { QueryMessage, QueryNote } from './messages.ts';
 import { TokenBucket, type BucketOptions } from '../../queueing/token-bucket.ts';
 
 export interface ClientOptions {
-  /** Queries per second. */
+  /** The number of queries per second. */
   readonly load: number;
   /** How long an attempt may take. */
   readonly timeout: Micros;

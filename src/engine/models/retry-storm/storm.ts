@@ -26,7 +26,7 @@ export interface StormSetting extends ClientOptions {
   readonly outage: { readonly at: Micros; readonly duration: Micros };
   /** Changes the load at some point. */
   readonly cut?: { readonly at: Micros; readonly load: number };
-  /** When to stop. */
+  /** The time at which the run stops. */
   readonly until: Micros;
 }
 

@@ -21,9 +21,9 @@ export const CONNECTIONS = 200;
 const TIMEOUT = 5 * SECOND;
 
 export interface ClientOptions {
-  /** Writes per second. */
+  /** The number of writes per second. */
   readonly writes: number;
-  /** Reads per second. */
+  /** The number of reads per second. */
   readonly reads: number;
 }
 
@@ -41,7 +41,7 @@ export const readClientCommand = clientCommandReader(CLIENT_SETTINGS, 'Row', (di
 
 export interface ClientSecond {
   readonly at: Micros;
-  /** Confirmed writes. */
+  /** The number of confirmed writes. */
   readonly written: number;
   readonly turnedAway: number;
   /** The longest time that a client has waited for a confirmation. */
@@ -69,7 +69,7 @@ interface DealingsState {
   confirmed: Map<Key, Version>;
   lastRead: Row | null;
   stale: StaleRead | null;
-  /** The completed seconds. */
+  /** The measurements of each completed second. */
   past: Past<ClientSecond> | null;
   open: Map<number, Open>;
   present: Omit<ClientSecond, 'at'>;

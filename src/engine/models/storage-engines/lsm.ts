@@ -51,7 +51,7 @@ interface Compacting {
 }
 
 interface LsmState {
-  /** The newest rows. */
+  /** The memtable, which holds the newest rows. */
   table: Table;
   flush: Flush | null;
   compacting: Compacting | null;

@@ -24,17 +24,17 @@ export interface Result {
 }
 
 export type StreamMessage =
-  // Between a phone and the log. An app sends its clicks every few seconds.
+  // Messages between a phone and the log. An app sends its clicks every few seconds.
   | { readonly type: 'clicks'; readonly clicks: readonly Click[] }
   | { readonly type: 'stored'; readonly last: string }
-  // Between the log and the job. A fetch has one position per partition.
+  // Messages between the log and the job. A fetch has one position per partition.
   | { readonly type: 'fetch'; readonly positions: readonly number[] }
   | {
       readonly type: 'records';
       readonly positions: readonly number[];
       readonly partitions: readonly (readonly Click[])[];
     }
-  // Between the job and the bill.
+  // Messages between the job and the bill.
   | ({ readonly type: 'result' } & Result)
   /** `isRefused`: the transaction had already been aborted. */
   | { readonly type: 'received'; readonly round: Round; readonly number: number; readonly isRefused: boolean }

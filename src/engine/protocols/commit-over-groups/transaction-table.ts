@@ -9,7 +9,7 @@ import type { GroupRecord, GroupTransaction } from './messages.ts';
 export interface TransactionState extends GroupTransaction {
   readonly hasPrepared: boolean;
   readonly decision: Decision | null;
-  /** For a commit that this group has decided: whether all other groups have it in their logs. */
+  /** Whether all other groups have logged a commit that this group has decided. */
   readonly hasEnded: boolean;
 }
 

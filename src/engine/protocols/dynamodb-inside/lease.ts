@@ -15,7 +15,7 @@ interface LeaseState {
   phase: 'none' | 'waiting' | 'acquiring' | 'held' | 'expired';
   /** When the wait or the lease ends, by this node's clock. */
   until: Micros;
-  /** For each follower, when the latest heartbeat that it answered was sent. */
+  /** The send time of the latest heartbeat that each follower has answered. */
   grants: Map<NodeId, Micros>;
 }
 

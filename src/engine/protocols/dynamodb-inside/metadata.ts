@@ -28,7 +28,7 @@ interface VolatileState {
   route: Route | null;
   /** Each router's lookups in its latest second. */
   rates: Map<NodeId, { readonly count: number; readonly at: Micros }>;
-  /** Until when membership requests keep it too busy for an operator's request. */
+  /** The time until which membership requests keep the service too busy for an operator's request. */
   busyUntil: Micros;
 }
 

@@ -34,7 +34,7 @@ type Finding = Omit<Violation, 'step'>;
 interface Memory {
   /** For each key, the newest item that an application was told of. */
   newest: Map<string, Item>;
-  /** For each application, that item when it sent its latest request. */
+  /** The newest known item at the time of each application's latest request. */
   expected: Map<NodeId, Item | undefined>;
   acknowledged: readonly Answer[];
 }

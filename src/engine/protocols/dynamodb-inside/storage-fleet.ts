@@ -23,7 +23,7 @@ export interface FleetOptions {
 
 export const MAX_FLEET = 1_000;
 
-/** Of this many servers, so many have no table with a global secondary index. */
+/** The share of servers that have no table with a global secondary index. */
 const MIX = { servers: 20, withoutIndexes: 9 };
 
 export interface FleetSecond {

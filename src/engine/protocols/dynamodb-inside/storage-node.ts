@@ -30,12 +30,12 @@ export interface StorageOptions extends MemberOptions {
 }
 
 interface VolatileState {
-  /** At the leader: for how many seconds each follower has been silent. */
+  /** The leader's count of the seconds for which each follower has been silent. */
   silences: Map<NodeId, number>;
   copy: { readonly of: Contents; readonly partsLeft: number; readonly idleSeconds: number } | null;
-  /** At a log replica: for how many more seconds it counts on the offer of the replica that it replaced. */
+  /** How many more seconds a log replica counts on the offer of the replica that it replaced. */
   offerLasts: number;
-  /** At the leader: the same for each log replica that has asked to hand its place back. */
+  /** The leader's countdown of that offer for each log replica that has asked to hand its place back. */
   handingBack: Map<NodeId, number>;
   hasMembership: boolean;
 }

@@ -20,7 +20,7 @@ export interface InsideParameters extends Omit<StorageOptions, 'replicas' | 'ser
 /** Lookups per second. MemDS is sized for every request, and its predecessor generously for the usual misses. */
 const CAPACITY = { memDs: 75_000, before: 4_000 };
 
-/** Far longer than a real hop, so that one can watch a request and a recovery at the same speed. */
+/** A hop's latency is far longer than in reality, so that a request and a recovery can be watched at one speed. */
 export const HOP = 80 * MILLISECOND;
 
 export function dynamoInsideSystem({

@@ -33,7 +33,7 @@ const NOTICED = 0.01;
 
 interface VolatileState {
   workload: Workload;
-  /** The completed seconds. */
+  /** The measurements of each completed second. */
   past: Past<Second> | null;
   /** The number of completed seconds. */
   count: number;

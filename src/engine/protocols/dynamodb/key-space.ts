@@ -20,7 +20,7 @@ export interface Flow extends Span {
 
 export const ALL_KEYS: Span = { from: 0, to: KEYS };
 
-/** Equal parts of a range. */
+/** Splits a range into equal parts. */
 export function partsOf({ from, to }: Span, count: number): readonly Span[] {
   const border = (index: number): number => Math.round(from + (index * (to - from)) / count);
   return Array.from({ length: count }, (_, index) => ({ from: border(index), to: border(index + 1) }));

@@ -21,7 +21,8 @@ export const SPLIT = { busy: 0.9, busyMinutes: 2, minutes: 3, mostInOneHalf: 0.9
 export interface Range extends Span {
   readonly name: string;
   /**
-   * Its own throughput, if each partition manages a share of the table's; null if the table's is counted in one place.
+   * The partition's own throughput, if each partition manages a share of the table's; null if the table's is counted in
+   * one place.
    */
   readonly share: Throughput | null;
 }

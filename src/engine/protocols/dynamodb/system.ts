@@ -28,7 +28,7 @@ export interface DynamoParameters extends Omit<ClientOptions, 'routers'>, Partit
    * first version (ATC 2022, section 4).
    */
   readonly admission: 'global' | 'per-partition';
-  /** As in `IndexOptions`. */
+  /** Whether all entries of the index have the same key, and so go to a single partition. */
   readonly isIndexHot: boolean;
   /**
    * How routers find partitions; null if they know them all. `capacity` is how many lookups the metadata service

@@ -11,7 +11,7 @@ export type Pattern = 'even' | 'one-item' | 'one-collection' | 'in-order';
 export const PATTERNS: readonly Pattern[] = ['even', 'one-item', 'one-collection', 'in-order'];
 
 export interface Workload {
-  /** Requests per second. */
+  /** The number of requests per second. */
   readonly rate: number;
   readonly pattern: Pattern;
 }

@@ -2,10 +2,11 @@
 import type { Account, AccountEvent, AccountName, Command, CommandId, Position, Recorded } from './account.ts';
 
 export type BankMessage =
-  // Between clients and command handlers. Every command causes one event, and is done when that event is stored.
+  // Messages between clients and command handlers. Every command causes one event, and is done when that event is
+  // stored.
   | ({ readonly type: 'command' } & Command)
   | { readonly type: 'done'; readonly recorded: Recorded }
-  // Between command handlers and the event store.
+  // Messages between command handlers and the event store.
   | { readonly type: 'load'; readonly id: CommandId; readonly account: AccountName }
   | {
       readonly type: 'stream';
@@ -23,10 +24,10 @@ export type BankMessage =
   | { readonly type: 'appended'; readonly id: CommandId; readonly recorded: Recorded }
   | { readonly type: 'conflict'; readonly id: CommandId; readonly account: AccountName }
   | { readonly type: 'snapshot'; readonly account: AccountName; readonly state: Account }
-  // Between the read model and the event store.
+  // Messages between the read model and the event store.
   | { readonly type: 'read'; readonly table: number; readonly from: Position }
   | { readonly type: 'events'; readonly table: number; readonly from: Position; readonly events: readonly Recorded[] }
-  // Between clients and the read model. A token is the position of the last event that the client knows about.
+  // Messages between clients and the read model. A token is the position of the last event that the client knows about.
   | { readonly type: 'query'; readonly serial: number; readonly account: AccountName; readonly token: Position | null }
   | {
       readonly type: 'answer';

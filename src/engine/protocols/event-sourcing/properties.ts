@@ -193,7 +193,10 @@ export class BankSafety extends Stateful implements Monitor<BankMessage> {
   }
 }
 
-/** The same checks for every world of a search, except those about what clients saw, because a world has no history. */
+/**
+ * The properties as invariants for every world of a search, except those about what clients saw, because a world has no
+ * history.
+ */
 export const BANK_INVARIANTS = [
   BANK_PROPERTIES.overdraft,
   BANK_PROPERTIES.once,

@@ -100,7 +100,7 @@ export class FixedTimeout extends HeartbeatDetector {
   }
 }
 
-/** Akka's default. */
+/** The lower bound for the standard deviation of heartbeat intervals. The value is Akka's default. */
 export const MINIMUM_DEVIATION = 100 * MILLISECOND;
 
 export class PhiAccrual extends HeartbeatDetector {

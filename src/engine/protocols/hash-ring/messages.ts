@@ -11,7 +11,7 @@ export interface NumberedRing {
 }
 
 export type RingMessage =
-  // Between the operator and everyone else.
+  // Messages between the operator and everyone else.
   /** Asks a server to fetch what it will own in the next ring from the present owners. */
   | { readonly type: 'prepare'; readonly current: NumberedRing; readonly next: NumberedRing }
   /**
@@ -27,10 +27,10 @@ export type RingMessage =
   /** This ring is valid from now on. */
   | ({ readonly type: 'ring' } & NumberedRing)
   | { readonly type: 'which-ring' }
-  // Between servers.
+  // Messages between servers.
   | { readonly type: 'fetch'; readonly keys: readonly number[] }
   | { readonly type: 'copies'; readonly keys: readonly number[] }
-  // Between the client and a server.
+  // Messages between the client and a server.
   | { readonly type: 'read'; readonly id: number; readonly key: number }
   | { readonly type: 'value'; readonly id: number; readonly found: boolean };
 

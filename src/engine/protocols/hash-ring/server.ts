@@ -30,7 +30,7 @@ interface VolatileState {
   isInTouch: boolean;
   /** The server that it has asked last; null if a timeout would prove nothing about that server. */
   asked: NodeId | null;
-  /** By server, the timeouts since its last copies. */
+  /** The number of timeouts since each server last sent copies. */
   timeouts: Readonly<Record<NodeId, number>>;
 }
 

@@ -23,7 +23,7 @@ import {
 
 /** What a leader keeps track of during its epoch. */
 interface Leadership {
-  /** For each follower, where its log ends, and for how long it has been behind. */
+  /** Where each follower's log ends, and how long the follower has been behind. */
   offsets: Map<NodeId, number>;
   lags: Map<NodeId, Micros>;
   /** Where the leader's log ended at the last heartbeat. A follower that has come this far is keeping up. */

@@ -9,9 +9,9 @@ export const PRODUCER: NodeId = 4;
 
 /** A tenth of Kafka's defaults for `broker.heartbeat.interval.ms`, and of those below. */
 export const HEARTBEAT_INTERVAL: Micros = 200 * MILLISECOND;
-/** `broker.session.timeout.ms` */
+/** How long the controller waits for a broker's heartbeat: Kafka's `broker.session.timeout.ms`. */
 export const SESSION_TIMEOUT: Micros = 900 * MILLISECOND;
-/** `replica.lag.time.max.ms` */
+/** How long a follower may lag before it leaves the in-sync replicas: Kafka's `replica.lag.time.max.ms`. */
 export const MAXIMUM_LAG: Micros = 3_000 * MILLISECOND;
 
 export interface KafkaSettings {

@@ -70,7 +70,7 @@ export class StateMachine extends Stateful {
     return [...this.state.sessions.keys()];
   }
 
-  /** Its whole state as records, for a snapshot. */
+  /** Returns the whole state as records, for a snapshot. */
   toRecords(): StateRecord[] {
     return [
       ...Array.from(this.state.values, ([key, value]): StateRecord => ({ key, value })),

@@ -36,7 +36,7 @@ export type KinesisMessage =
   /** Answers for `count` records of the request that left at `sentAt`, with those of them that failed. */
   | { readonly type: 'put-result'; readonly sentAt: Micros; readonly count: number; readonly failed: readonly Flow[] }
   | ({ readonly type: 'get-records'; readonly application: number } & Position)
-  /** With enhanced fan-out: from now on, records are sent as they arrive. */
+  /** Subscribes with enhanced fan-out, so the stream sends records as they arrive. */
   | ({ readonly type: 'subscribe'; readonly application: number } & Position)
   | ({
       readonly type: 'records';
@@ -59,7 +59,7 @@ export type KinesisMessage =
       readonly type: 'heartbeat';
       readonly application: number;
       readonly checkpoints: readonly (Position & { readonly isEnd: boolean; readonly successors: Succession | null })[];
-      /** Set if the table's answers have stopped coming, so that the worker would never learn of a new lease. */
+      /** Whether the table's answers have stopped coming, so that the worker would never learn of a new lease. */
       readonly isUnanswered?: true;
     }
   | { readonly type: 'leases'; readonly leases: readonly Position[] }

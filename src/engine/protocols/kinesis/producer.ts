@@ -17,7 +17,7 @@ export type Pattern = 'even' | 'one-key';
 export const PATTERNS: readonly Pattern[] = ['even', 'one-key'];
 
 export interface ProducerOptions {
-  /** Records per second. */
+  /** The number of records per second. */
   readonly rate: number;
   readonly pattern: Pattern;
   /** Whether failed records are sent again with the next batch. */

@@ -26,7 +26,10 @@ const HEARTBEAT = 3;
 /** A subscription ends after five minutes, so it is renewed earlier. */
 const SUBSCRIPTION = 4 * MINUTE;
 
-/** After this many ticks without records it subscribes again, because the stream may have crashed and forgotten it. */
+/**
+ * After this many ticks without records, a worker subscribes again, because the stream may have crashed and forgotten
+ * it.
+ */
 const SILENCE = 5;
 
 interface Task extends Position {

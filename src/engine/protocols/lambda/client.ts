@@ -8,7 +8,7 @@ import { TICK } from './limits.ts';
 import type { InvocationResults, LambdaMessage, LambdaNote } from './messages.ts';
 
 export interface ClientOptions {
-  /** Requests per second. */
+  /** The number of requests per second. */
   readonly rate: number;
   /** The node that gets the requests. */
   readonly target: NodeId;

@@ -23,7 +23,7 @@ export interface Second {
   /** The most busy environments, and how many there were in total. */
   readonly taken: number;
   readonly environments: number;
-  /** For the invocations that ended last, including initialization; null if none ended. */
+  /** The duration of the invocations that ended last, including initialization; null if none ended. */
   readonly duration: Micros | null;
 }
 

@@ -4,7 +4,7 @@
 export type Token = number;
 
 export type LeaseMessage =
-  // Between clients and the lock service.
+  // Messages between clients and the lock service.
   | { readonly type: 'request'; readonly serial: number }
   /** Answers the request with this number. While another client holds the lock, there is no answer. */
   | { readonly type: 'grant'; readonly serial: number; readonly token: Token }
@@ -12,7 +12,7 @@ export type LeaseMessage =
   | { readonly type: 'renew'; readonly token: Token; readonly round: number }
   | { readonly type: 'renewed'; readonly token: Token; readonly round: number }
   | { readonly type: 'release'; readonly token: Token }
-  // Between clients and the store.
+  // Messages between clients and the store.
   | { readonly type: 'read'; readonly token: Token }
   | { readonly type: 'value'; readonly token: Token; readonly value: number }
   | { readonly type: 'write'; readonly token: Token; readonly value: number }

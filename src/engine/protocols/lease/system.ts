@@ -17,11 +17,11 @@ export interface LeaseParameters {
   /** How much any clock may run fast or slow, in parts per million. */
   readonly maximumDrift: number;
   readonly retryTimeout: Micros;
-  /** As in `ClientOptions`. */
+  /** How long a client's work between its read and its write takes. */
   readonly workTime: Micros;
   readonly lastLook: ClientOptions['lastLook'];
   readonly renews: boolean;
-  /** As in `LockServiceOptions`. */
+  /** Whether a lease ends at a time of day, so that setting the clock moves its end. */
   readonly expiresByWallClock?: boolean;
   readonly latency: Latency;
   readonly loss: number;

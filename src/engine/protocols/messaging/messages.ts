@@ -21,10 +21,10 @@ export interface Delivery {
 }
 
 export type MessagingMessage =
-  // Between the producer and a broker.
+  // Messages between the producer and a broker.
   | { readonly type: 'publish'; readonly order: Order }
   | { readonly type: 'published'; readonly order: OrderId }
-  // Between a consumer and its broker.
+  // Messages between a consumer and its broker.
   | { readonly type: 'poll'; readonly group: number }
   | ({ readonly type: 'delivery' } & Delivery)
   /** `isReady`: the consumer also asks for more. */
@@ -35,7 +35,7 @@ export type MessagingMessage =
       readonly group: number;
       readonly isReady: boolean;
     }
-  // Between a consumer and the database.
+  // Messages between a consumer and the database.
   | { readonly type: 'result'; readonly order: OrderId; readonly group: number }
   | { readonly type: 'saved'; readonly order: OrderId };
 

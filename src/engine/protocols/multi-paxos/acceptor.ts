@@ -57,7 +57,7 @@ export class Acceptor extends Stateful {
     server.context.send(candidate, { type: 'Promise', ballot, snapshot, entries });
   }
 
-  /** Phase 2b. */
+  /** Handles a leader's request to accept a value (phase 2b). */
   onAccept(leader: NodeId, { ballot, slot, value, chosen }: Accept): void {
     const { server } = this;
     if (!this.mayTakePart(ballot)) return server.preempt(leader);

@@ -33,7 +33,7 @@ export class Candidacy extends Stateful {
     context.setTimer('election', context.random.between(options.electionTimeoutMin, options.electionTimeoutMax));
   }
 
-  /** Phase 1a. */
+  /** Starts a new ballot (phase 1a). */
   begin(): void {
     const { server, state } = this;
     const ballot = this.nextBallot();

@@ -101,7 +101,7 @@ interface Executed {
 export class Chosen {
   private readonly values = new Map<Slot, Value>();
   private readonly machine = new StateMachine();
-  /** After each slot: the state as text, and the value of each key. */
+  /** The state after each slot, both as text and as the value of each key. */
   private readonly states: string[] = [textOf([])];
   private readonly contents: ReadonlyMap<string, number>[] = [new Map()];
   private readonly executed = new Map<string, Executed>();

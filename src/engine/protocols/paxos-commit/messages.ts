@@ -67,7 +67,7 @@ export type PaxosCommitNote =
       readonly note: 'ballot';
       readonly transaction: TransactionId;
       readonly ballot: Ballot;
-      /** Its own earlier ballot has timed out, or a resource manager in doubt has asked. */
+      /** The leader's own earlier ballot has timed out, or a resource manager in doubt has asked. */
       readonly why: 'timeout' | 'inquiry';
     }
   | { readonly note: 'promised'; readonly transaction: TransactionId; readonly ballot: Ballot }

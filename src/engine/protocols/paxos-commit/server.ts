@@ -58,8 +58,8 @@ export class CommitServer extends Actor<PaxosCommitMessage, PaxosCommitNote, Ser
   onStart(): void {}
 
   /**
-   * Its promises and accepted values are on disk. If a node still needs an outcome that this leader was working on, it
-   * will ask again.
+   * The server's promises and accepted values are on disk. If a node still needs an outcome that this leader was
+   * working on, it will ask again.
    */
   onRestart(): void {}
 

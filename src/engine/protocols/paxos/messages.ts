@@ -36,9 +36,9 @@ export type Promised = { readonly from: NodeId; readonly accepted: Proposal | nu
 /** Why a proposer begins a ballot. */
 export type BallotReason =
   | { readonly kind: 'wish' | 'restart' }
-  /** Its previous ballot lacks the answers of these acceptors. */
+  /** The proposer's previous ballot lacks the answers of these acceptors. */
   | { readonly kind: 'timeout'; readonly ballot: Ballot; readonly phase: 1 | 2; readonly missing: readonly NodeId[] }
-  /** Its previous ballot was refused for a higher one. */
+  /** The proposer's previous ballot was refused for a higher one. */
   | { readonly kind: 'preempted'; readonly ballot: Ballot; readonly by: Ballot; readonly hasWaited: boolean };
 
 /** The events that the paper talks about. They are recorded in the trace as notes. */

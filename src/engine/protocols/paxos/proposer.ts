@@ -20,7 +20,7 @@ export interface ProposerOptions {
    * How long it waits for answers before it starts another ballot. A ballot takes four messages, one after the other.
    */
   readonly retryTimeout: Micros;
-  /** After a refusal it waits for a random time up to this. With 0 it starts again at once. */
+  /** The longest random time that the proposer waits after a refusal. With 0, it starts again at once. */
   readonly backOff: Micros;
   /**
    * The paper's distinguished proposer. After a refusal it starts again at once, and the others wait for a whole

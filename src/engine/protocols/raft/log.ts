@@ -102,7 +102,7 @@ export class RaftLog extends Stateful {
     return index < this.state.baseIndex || (index <= this.lastIndex && this.termAt(index) === term);
   }
 
-  /** At most `count` entries, from an index on. */
+  /** Returns at most `count` entries, from an index on. */
   entriesFrom(first: Index, count: number): readonly Entry[] {
     const last = Math.min(this.lastIndex, first + count - 1);
     if (last < first) return NO_ENTRIES;

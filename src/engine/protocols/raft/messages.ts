@@ -269,7 +269,7 @@ export type LeaderEvidence = 'leads' | 'heard' | 'restarted';
 /** `retry` is the timeout of a candidate, whose previous election had no result. */
 export type ElectionReason = 'timeout' | 'retry' | 'pre-vote' | 'transfer';
 
-/** Whose message makes a server step down. Only a leader's proves that its term has been won. */
+/** The role of the sender whose message makes a server step down. Only a leader's proves that its term has been won. */
 export type TermSource = 'leader' | 'candidate' | 'reply';
 
 export type VoteReason = 'granted' | 'stale-term' | 'already-voted' | 'log-behind' | 'has-leader';

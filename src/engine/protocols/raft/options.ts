@@ -1,7 +1,7 @@
 /** The configuration of a Raft server. */
 import type { Micros } from '../../sim/time.ts';
 
-/** Durations in microseconds. */
+/** Raft's timeouts, in microseconds. */
 interface RaftTimeouts {
   readonly electionTimeoutMin: Micros;
   readonly electionTimeoutMax: Micros;
@@ -46,7 +46,7 @@ export interface RaftOptions extends RaftTimeouts {
    */
   readonly leaderStickiness: boolean;
   readonly reads: ReadMode;
-  /** For lease reads: how much a server's clock may run fast or slow, in parts per million. */
+  /** How much lease reads allow a server's clock to run fast or slow, in parts per million. */
   readonly clockDriftBound: number;
   /**
    * How many entries a server executes between two snapshots; 0 if it only takes one when told to (extended paper,

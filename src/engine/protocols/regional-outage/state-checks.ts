@@ -14,13 +14,13 @@ const CHECK_TIMEOUT: Micros = 5 * MINUTE;
 /** A lease is renewed when this much time is left. */
 const RENEWED_BEFORE: Micros = 10 * MINUTE;
 
-/** As many checks as can be finished within half of their timeout. */
+/** The number of admitted checks: as many as can be finished within half of their timeout. */
 const ADMITTED = (CHECKS_PER_MINUTE * CHECK_TIMEOUT) / MINUTE / 2;
 
 /** Hosts with the same history. */
 interface Group {
   readonly hosts: number;
-  /** When their leases end. */
+  /** When the hosts' leases end. */
   readonly until: Micros;
 }
 

@@ -29,7 +29,7 @@ interface Campaign {
 }
 
 export interface AsynchronousState extends ReplicaState {
-  /** False once the leader has been silent for too long. */
+  /** Whether the replica has heard from the leader recently enough. */
   hearsLeader: boolean;
   /** Whether its log is known to be a prefix of the leader's. */
   isInStep: boolean;

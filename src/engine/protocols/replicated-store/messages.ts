@@ -31,11 +31,11 @@ export interface Versioned {
 }
 
 export type StoreMessage =
-  // Between a client and the replica in its region.
+  // Messages between a client and the replica in its region.
   | { readonly type: 'request'; readonly serial: number; readonly command: StoreCommand }
   | { readonly type: 'reply'; readonly serial: number; readonly value: Value }
   | { readonly type: 'failure'; readonly serial: number; readonly why: Failure }
-  // Between replicas with an asynchronous leader.
+  // Messages between replicas with an asynchronous leader.
   | ({ readonly type: 'forward'; readonly command: WriteCommand } & OperationId)
   | ({ readonly type: 'accepted' } & OperationId)
   /** The leader's writes from a position on; without any, it is a heartbeat. */
@@ -50,9 +50,9 @@ export type StoreMessage =
   | { readonly type: 'campaign'; readonly epoch: number; readonly lastEpoch: number; readonly length: number }
   /** A vote, with the highest epoch in which the voter has voted. */
   | { readonly type: 'vote'; readonly epoch: number; readonly granted: boolean }
-  /** To a synchronous leader: how much of its log is on the sender's disk. */
+  /** Tells a synchronous leader how much of its log is on the sender's disk. */
   | { readonly type: 'confirm'; readonly epoch: number; readonly length: number }
-  // Between replicas without a leader.
+  // Messages between replicas without a leader.
   | ({ readonly type: 'query'; readonly key: string } & OperationId)
   | ({ readonly type: 'found' } & OperationId & Versioned)
   | ({ readonly type: 'store'; readonly key: string } & OperationId & Versioned)
@@ -71,7 +71,7 @@ export type StoreMessage =
   | ({ readonly type: 'checked'; readonly isLatest: boolean } & OperationId)
   /** Asks a node to keep a write for a replica that doesn't answer, and to deliver it later. */
   | ({ readonly type: 'stand-in'; readonly key: string; readonly home: NodeId } & OperationId & Versioned)
-  // Between replicas that are all leaders.
+  // Messages between replicas that are all leaders.
   /**
    * The sender's states of some keys. In a comparison, these are all its keys, and the receiver answers with the states
    * that the sender lacks.

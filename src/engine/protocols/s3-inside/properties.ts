@@ -16,7 +16,7 @@ type Finding = Omit<Violation, 'step'>;
 interface Memory {
   /** For each key, the newest entry that an application has written or read. */
   newest: Map<string, Entry>;
-  /** For each application, that entry when it sent its latest request. */
+  /** The newest known entry at the time of each application's latest request. */
   expected: Map<NodeId, Entry | undefined>;
 }
 

@@ -47,7 +47,7 @@ interface VolatileState {
   removed: number;
   /** The share of each cell's metadata that has been checked; null for a cell that has stopped. */
   cells: readonly (number | null)[];
-  /** At placement: the index's latest availability. */
+  /** The index's latest availability, which the placement subsystem keeps track of. */
   ofIndex: number;
   past: Past<SubsystemSecond> | null;
 }

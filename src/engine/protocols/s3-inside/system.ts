@@ -31,7 +31,7 @@ const PLACEMENT_SIZE = 0.25;
 /** Applications and disks are those of the bucket's model, and send only messages that both models have. */
 type Create = (context: Context<unknown, unknown>) => Process<unknown>;
 
-/** Far longer than a real hop, so that one can watch a request and a recovery at the same speed. */
+/** A hop's latency is far longer than in reality, so that a request and a recovery can be watched at one speed. */
 export const HOP = 40 * MILLISECOND;
 
 export function s3InsideSystem(parameters: InsideParameters): System<InsideMessage> {

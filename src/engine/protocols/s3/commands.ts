@@ -16,7 +16,7 @@ const WITH_VALUE = /^(put|create|replace) (\S{1,40}) (\S{1,40})$/;
 const UPLOAD = /^upload (\S{1,40}) (\d+)(MiB|GiB) in (\d+)MiB$/;
 const WITH_KEY = /^(get|add) (\S{1,40})$/;
 
-/** More than S3 accepts, so S3 itself can refuse it. */
+/** This limit is higher than S3's, so that S3 itself can refuse a value. */
 const LARGEST = 1_000_000;
 
 /**

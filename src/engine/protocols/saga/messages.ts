@@ -20,11 +20,11 @@ export type Refusal = 'card-declined' | 'out-of-stock' | 'unknown-address' | 'ti
 export type SagaOutcome = 'completed' | 'cancelled';
 
 export type SagaMessage =
-  // Between customers and the orchestrator.
+  // Messages between customers and the orchestrator.
   | ({ readonly type: 'order'; readonly order: OrderId } & Details)
   | { readonly type: 'accepted'; readonly order: OrderId }
   | { readonly type: 'outcome'; readonly order: OrderId; readonly outcome: SagaOutcome }
-  // Between the orchestrator and the services.
+  // Messages between the orchestrator and the services.
   | Command
   | { readonly type: 'done'; readonly order: OrderId; readonly action: Action }
   | { readonly type: 'refused'; readonly order: OrderId; readonly action: Action; readonly why: Refusal };

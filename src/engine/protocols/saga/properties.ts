@@ -157,7 +157,7 @@ function booksFrom(read: (node: NodeId) => readonly unknown[]): Books {
   };
 }
 
-/** The same checks for every world of a search. */
+/** The properties as invariants for every world of a search. */
 export const SAGA_INVARIANTS = [SAGA_PROPERTIES.charge, SAGA_PROPERTIES.stock, SAGA_PROPERTIES.paid].map(
   ({ id, meaning }): Invariant<SagaMessage> => ({
     id,

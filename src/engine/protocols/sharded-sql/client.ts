@@ -8,7 +8,7 @@ import type { SqlMessage, SqlNote } from './messages.ts';
 import { CUSTOMERS, ORDERS_AT_FIRST, type Order, type Query } from './orders.ts';
 
 export interface ClientOptions extends Layout {
-  /** Random queries a second. */
+  /** The number of random queries per second. */
   readonly rate: number;
 }
 

@@ -11,7 +11,7 @@ type QueryMessage =
   | { readonly type: 'shard-query'; readonly id: number; readonly shard: number; readonly query: Query }
   | { readonly type: 'shard-result'; readonly id: number; readonly shard: number; readonly rows: number }
   | { readonly type: 'not-here'; readonly id: number; readonly shard: number }
-  /** With a customer it adds an entry to the global index, and without one it only reads. */
+  /** With a customer, this query adds an entry to the global index, and without one it only reads. */
   | { readonly type: 'index-query'; readonly id: number; readonly order: number; readonly customer: number | null }
   | { readonly type: 'index-result'; readonly id: number; readonly customer: number | null }
   | { readonly type: 'get-map' }

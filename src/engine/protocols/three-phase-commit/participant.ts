@@ -22,7 +22,8 @@ export interface Participating {
   readonly participants: readonly NodeId[];
   readonly state: 'uncertain' | 'precommitted';
   /**
-   * If it leads the termination protocol: the answers so far, and then the participants that still have to acknowledge.
+   * The progress of the termination protocol, if this participant leads it: the answers so far, and then the
+   * participants that still have to acknowledge.
    */
   readonly leading:
     | { readonly states: ReadonlyMap<NodeId, State> }

@@ -86,7 +86,7 @@ export abstract class Site<Active> extends LoggingNode<
   /** Called when an expected message didn't come, so its sender must have crashed. */
   protected abstract onSilence(kind: string, transaction: TransactionId): void;
 
-  /** Its state in a transaction that is in progress. */
+  /** This site's state in a transaction that is in progress. */
   protected abstract stateIn(active: Active): State;
 
   /** Decides a transaction that it knows nothing about. */

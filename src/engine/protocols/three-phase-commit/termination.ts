@@ -6,12 +6,12 @@ import type { Decision } from '../atomic-commitment/transaction.ts';
 
 /** A node's state in a transaction. */
 export type State =
-  /** It has voted yes, but it or the coordinator may not know the other votes yet. */
+  /** The participant has voted yes, but it or the coordinator may not know the other votes yet. */
   | 'uncertain'
   | 'precommitted'
   | 'committed'
   | 'aborted'
-  /** It has crashed since it voted, and doesn't know the outcome. */
+  /** The participant has crashed since it voted, and doesn't know the outcome. */
   | 'recovering';
 
 /**
