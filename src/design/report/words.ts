@@ -29,10 +29,10 @@ type Placed = { readonly id: string; readonly region?: string | undefined; reado
 
 /** What tells a box from its namesakes: its region, its zone, or else its id. */
 export function distinctionOf(box: Placed, namesakes: readonly Placed[]): string {
-  const index = (['region', 'zone'] as const).find(
+  const field = (['region', 'zone'] as const).find(
     (each) => box[each] !== undefined && namesakes.every((other) => other[each] !== box[each]),
   );
-  return index ? box[index]! : box.id;
+  return field ? box[field]! : box.id;
 }
 
 export function about(value: number, digits = 2): string {

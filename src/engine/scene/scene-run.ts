@@ -62,7 +62,7 @@ const NO_NAMES: Scope = new Map();
 /** A claim that hasn't been broken. */
 interface Watched {
   readonly claim: Claim;
-  readonly position: number;
+  readonly index: number;
   readonly watch: ClaimWatch;
 }
 
@@ -107,9 +107,9 @@ export class SceneRun<Message> implements Director {
       monitor: () => stage.monitor(),
     });
     this.expected = new Set(scene.claims.flatMap(({ claim }) => (claim.kind === 'violated' ? [claim.property] : [])));
-    this.watched = scene.claims.flatMap((claim, position) => {
+    this.watched = scene.claims.flatMap((claim, index) => {
       const watch = createClaimWatch(claim);
-      return watch ? [{ claim, position, watch }] : [];
+      return watch ? [{ claim, index, watch }] : [];
     });
     this.strands = scene.strands.map((strand) => new Progressing(strand, this));
   }
@@ -177,10 +177,10 @@ export class SceneRun<Message> implements Director {
     const { run, scene, stage } = this;
     const counts = tryOrUndefined(() => this.clients.counts()) ?? {};
     const taken = run.schedule.filter(({ at }) => at <= this.time);
-    const claims = this.watched.flatMap(({ claim, position, watch }): Untested[] => {
+    const claims = this.watched.flatMap(({ claim, index, watch }): Untested[] => {
       const why = watch.whyUntested ?? lackOfOperations(claim, counts);
-      if (why === undefined || this.failures.some((failure) => failure.claim === position)) return [];
-      return [{ kind: 'claim', text: withReason(claim.text, why), claim: position }];
+      if (why === undefined || this.failures.some((failure) => failure.claim === index)) return [];
+      return [{ kind: 'claim', text: withReason(claim.text, why), claim: index }];
     });
     const goals = stage.watched.filter(
       ({ id, due = -1 }) =>
@@ -316,7 +316,7 @@ export class SceneRun<Message> implements Director {
     this.clients.complete();
     for (const { watch, ...claim } of this.watched) {
       if (!this.isBroken(claim, () => watch.end(this.asked)) && watch.isDoubtful)
-        this.doubts.push({ ...this.here(), what: claim.claim.text, claim: claim.position });
+        this.doubts.push({ ...this.here(), what: claim.claim.text, claim: claim.index });
     }
     this.requireOperations();
     const violated = new Set(this.run.violations.map(({ property }) => property));
@@ -336,10 +336,10 @@ export class SceneRun<Message> implements Director {
           claim: null,
         });
     }
-    for (const [position, claim] of this.scene.claims.entries()) {
+    for (const [index, claim] of this.scene.claims.entries()) {
       if (claim.claim.kind !== 'violated' || violated.has(claim.claim.property)) continue;
       const { property } = claim.claim;
-      this.isBroken({ claim, position }, () =>
+      this.isBroken({ claim, index }, () =>
         this.stage.watched.some(({ id }) => id === property)
           ? 'It is not violated.'
           : 'It is not checked in this run. Progress is only checked after random faults, which the parameter "faults" turns on.',
@@ -379,7 +379,7 @@ export class SceneRun<Message> implements Director {
    * @param judge returns why the claim is broken, if it is. A claim that refers to something that doesn't exist counts
    * as broken
    */
-  private isBroken({ claim, position }: Omit<Watched, 'watch'>, judge: () => string | undefined): boolean {
+  private isBroken({ claim, index }: Omit<Watched, 'watch'>, judge: () => string | undefined): boolean {
     const why = reasonOf(judge);
     if (why === undefined) return false;
     const condition = conditionOf(claim);
@@ -394,7 +394,7 @@ export class SceneRun<Message> implements Director {
       what: claim.text,
       why,
       ...(facts.length > 0 && { seen: `Seen: ${facts.join('; ')}.` }),
-      claim: position,
+      claim: index,
     });
     return true;
   }

@@ -116,24 +116,24 @@ export class EventQueue<Item> {
    */
   replace(item: Item, time: Micros, tag: number, by: Item): void {
     const { times, orders, tags, items } = this.capture((each) => each);
-    const position = items.indexOf(item);
-    if (position < 0) throw new RangeError('Only what waits in the queue can be replaced.');
-    times[position] = time;
-    tags[position] = tag;
-    this.restore({ times, orders, tags, items: items.with(position, by) }, (each) => each);
+    const index = items.indexOf(item);
+    if (index < 0) throw new RangeError('Only what waits in the queue can be replaced.');
+    times[index] = time;
+    tags[index] = tag;
+    this.restore({ times, orders, tags, items: items.with(index, by) }, (each) => each);
   }
 
   /** Everything that waits, in no particular order. */
   waiting(): readonly Item[] {
     const waiting: Item[] = [];
-    for (let position = 0; position < this.length; position++) waiting.push(this.items[this.slots[position]!]!);
+    for (let index = 0; index < this.length; index++) waiting.push(this.items[this.slots[index]!]!);
     return waiting;
   }
 
   /** Finds a waiting item without building the list that `waiting()` returns. */
   find(isSought: (item: Item) => boolean): Item | undefined {
-    for (let position = 0; position < this.length; position++) {
-      const item = this.items[this.slots[position]!]!;
+    for (let index = 0; index < this.length; index++) {
+      const item = this.items[this.slots[index]!]!;
       if (isSought(item)) return item;
     }
     return undefined;
@@ -145,10 +145,10 @@ export class EventQueue<Item> {
     const orders = new Float64Array(length);
     const tags = new Int32Array(length);
     const items: Saved[] = [];
-    for (let position = 0; position < length; position++) {
-      const slot = slots[position]!;
-      orders[position] = this.orders[slot]!;
-      tags[position] = this.tags[slot]!;
+    for (let index = 0; index < length; index++) {
+      const slot = slots[index]!;
+      orders[index] = this.orders[slot]!;
+      tags[index] = this.tags[slot]!;
       items.push(save(this.items[slot]!));
     }
     return { times: this.times.slice(0, length), orders, tags, items };

@@ -71,8 +71,8 @@ export class Addresses {
 
   /** The server that a port leads to; undefined if it isn't a port of this run. */
   serverAt(port: number): NodeId | undefined {
-    const position = [this.listening, ...this.routes].flat().indexOf(port);
-    return position < 0 ? undefined : position % this.settings.nodes;
+    const index = [this.listening, ...this.routes].flat().indexOf(port);
+    return index < 0 ? undefined : index % this.settings.nodes;
   }
 
   /** Refuses connections to crashed nodes and across cuts, so that a TCP health check fails. @throws ProgramError */

@@ -15,7 +15,7 @@ export function singular(word: string): string {
 }
 
 /** The letter for an index: A for 0, B for 1, and so on. */
-export const letterAt = (position: number): string => String.fromCodePoint(65 + position);
+export const letterAt = (index: number): string => String.fromCodePoint(65 + index);
 
 /** A text through the end of its first sentence or line. A period between quotes ends nothing. */
 export function firstSentence(text: string): string {

@@ -31,7 +31,7 @@ describe('a command that changes a setting', () => {
 describe('a command to DNS', () => {
   it('adds or removes a server that exists', () => {
     const read = (command: string) => readDnsCommand(command, ['s1', 's2']);
-    assert.deepEqual(read(' add s1 '), { verb: 'add', place: 0 });
+    assert.deepEqual(read(' add s1 '), { verb: 'add', index: 0 });
     assert.throws(() => read('add s3'), { message: 'There is no server "s3"; there are s1, s2.' });
     assert.throws(() => read('drop s2'), { message: 'DNS understands "remove s1" and "add s1", not "drop s2".' });
   });

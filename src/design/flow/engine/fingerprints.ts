@@ -28,7 +28,7 @@ export class Fingerprints {
     const [high, low] = [this.high | 0, this.low];
     this.high = 0;
     this.low = 0;
-    const at = this.placeOf(high, low);
+    const at = this.findSlot(high, low);
     const known = this.table[at + 2]!;
     if (known > 0 && known <= faults + 1) return false;
     this.put(at, high, low, faults + 1);
@@ -36,7 +36,7 @@ export class Fingerprints {
     return true;
   }
 
-  private placeOf(high: number, low: number): number {
+  private findSlot(high: number, low: number): number {
     const { table } = this;
     const mask = table.length / WIDTH - 1;
     for (let index = high & mask; ; index = (index + 1) & mask) {
@@ -55,6 +55,6 @@ export class Fingerprints {
     const old = this.table;
     this.table = new Int32Array(2 * old.length);
     for (let at = 0; at < old.length; at += WIDTH)
-      if (old[at + 2]) this.put(this.placeOf(old[at]!, old[at + 1]!), old[at]!, old[at + 1]!, old[at + 2]!);
+      if (old[at + 2]) this.put(this.findSlot(old[at]!, old[at + 1]!), old[at]!, old[at + 1]!, old[at + 2]!);
   }
 }

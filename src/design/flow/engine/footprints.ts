@@ -74,12 +74,12 @@ export function buildSegments({ instructions }: Operation, locksReads: boolean):
     const reached = new Set([2 * start + 1]);
     const found = new Set<Instruction>();
     for (const entry of reached) {
-      const [position, leads] = [entry >> 1, entry % 2 === 1];
-      const instruction = instructions[position]!;
+      const [index, leads] = [entry >> 1, entry % 2 === 1];
+      const instruction = instructions[index]!;
       if (isOneMove && instruction.kind === 'step' && instruction.pauses && !leads) continue;
       found.add(instruction);
       const isStep = instruction.kind === 'step';
-      const next = isOneMove && instruction.kind === 'restart' ? [] : successorsOf(instruction, position);
+      const next = isOneMove && instruction.kind === 'restart' ? [] : successorsOf(instruction, index);
       for (const each of [...next, ...(isStep && instruction.onError ? [instruction.onError.at] : [])])
         reached.add(2 * each + Number(isStep ? instruction.leads === true : leads));
     }

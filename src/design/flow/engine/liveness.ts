@@ -76,13 +76,13 @@ export function findLiveVariables(
   });
   for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
-    for (let position = instructions.length - 1; position >= 0; position--) {
-      const [instruction, own] = [instructions[position]!, live[position]!];
+    for (let instructionIndex = instructions.length - 1; instructionIndex >= 0; instructionIndex--) {
+      const [instruction, own] = [instructions[instructionIndex]!, live[instructionIndex]!];
       const { size } = own;
       const inherit = (from: number, assigned: readonly number[]): void => {
         for (const index of live[from]!) if (!assigned.includes(index)) own.add(index);
       };
-      for (const successor of successorsOf(instruction, position)) inherit(successor, assignedBy(instruction));
+      for (const successor of successorsOf(instruction, instructionIndex)) inherit(successor, assignedBy(instruction));
       if (instruction.kind === 'step' && instruction.onError) inherit(instruction.onError.at, [ROWS, ERROR]);
       if (instruction.kind === 'step' && trigger.kind === 'spawn') inherit(0, []);
       hasGrown ||= own.size > size;

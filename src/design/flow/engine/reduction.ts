@@ -125,8 +125,8 @@ export class Reduction {
 
   /** Goes on with the steps that have one outcome, and that nobody else can notice. The states in between aren't kept. */
   settle(reached: Reached, mayFail: boolean): Reached {
-    const position = reached.before?.move.attempt ?? -1;
-    const attempt = reached.world.attempts[position];
+    const attemptIndex = reached.before?.move.attempt ?? -1;
+    const attempt = reached.world.attempts[attemptIndex];
     if (
       !attempt ||
       !(this.kinds[attempt.operation]![attempt.next] === 'update'
@@ -137,13 +137,13 @@ export class Reduction {
     const outcomes: Reached[] = [];
     this.explorer.take(
       reached,
-      { attempt: position, make: (env) => advance(env, ownAttempt(env.world, position)) },
+      { attempt: attemptIndex, make: (env) => advance(env, ownAttempt(env.world, attemptIndex)) },
       outcomes,
     );
     const [next] = outcomes;
     if (!next || outcomes.length > 1) return reached;
     const [before] = attempt.transactions;
-    const { id, transactions: [now] = [] } = next.world.attempts[position] ?? {};
+    const { id, transactions: [now] = [] } = next.world.attempts[attemptIndex] ?? {};
     // The row was locked already, and a crash before the write has the same effect as one after it.
     const isBuffered =
       id === attempt.id && now?.locks === before?.locks && now?.writes !== before?.writes && !now?.level.watchesReads;

@@ -77,7 +77,7 @@ export class Execution extends RowAccess {
         'Select each row by its key, or use an aggregate.',
       );
     attempt.variables[ROWS] = this.count ?? (query.isAggregate ? 1 : found.length);
-    for (let position = 0; position < into.length; position++) attempt.variables[into[position]!] = outputs[position]!;
+    for (let index = 0; index < into.length; index++) attempt.variables[into[index]!] = outputs[index]!;
     return !transaction.isImplicit || commit(env, attempt, transaction) ? undefined : 'serialization';
   }
 

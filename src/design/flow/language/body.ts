@@ -371,11 +371,11 @@ export class Body {
   /** A "finally:" is compiled once for each way out of its "try:". Only a crash skips it. */
   private tryWithCleanup(children: readonly Sentence[], rest: Sentence[]): void {
     const { out, cleanups } = this;
-    const position = rest.findIndex(({ text }) => !CATCH.test(text));
-    if (!FINALLY.test(rest[position]?.text ?? '')) return this.tryBlock(children, rest);
+    const index = rest.findIndex(({ text }) => !CATCH.test(text));
+    if (!FINALLY.test(rest[index]?.text ?? '')) return this.tryBlock(children, rest);
     if (cleanups.length === MAX_CLEANUPS)
       throw new UserError(`"finally" nests at most ${MAX_CLEANUPS} deep.`, 'Merge the blocks.');
-    const { children: sentences } = rest.splice(position, 1)[0]!;
+    const { children: sentences } = rest.splice(index, 1)[0]!;
     const [outer, handler, after] = [out.handler, out.label(), out.label()];
     [out.handler, this.cleanups] = [handler, [...cleanups, { sentences, handler: outer }]];
     this.tryBlock(children, rest);

@@ -40,11 +40,11 @@ const VARIABLES = ['requests', 'held', 'closed', 'version', 'fence', 'token', 'n
  * @param units what is left of a limited stock
  */
 export function compileShorthand({ flow: written, effect, lines }: WrittenFlow, boxes: Boxes, units = 1): Shorthand {
-  const flow = written.map((handler, position) => ({
+  const flow = written.map((handler, handlerIndex) => ({
     ...handler,
     steps: handler.steps.map((step, index): Placed => ({
       ...resolveStep(step, boxes),
-      line: lines[position]!.steps[index],
+      line: lines[handlerIndex]!.steps[index],
     })),
   }));
   const assembly = new Assembly(boxes);
@@ -155,9 +155,9 @@ class HandlerCompiler {
       for (const field of ['requests', 'closed', 'version']) out.define(layout.memoryOf({ subject: name }, field));
     if (handler.trigger === 'workflow') this.compileRecovery();
     if (end === 0) out.step(undefined, true);
-    for (let position = 0; position < end; position++) this.compileStep(position);
+    for (let index = 0; index < end; index++) this.compileStep(index);
     this.expand('stop');
-    for (let position = end; position < steps.length; position++) this.compileStep(position);
+    for (let index = end; index < steps.length; index++) this.compileStep(index);
     // The refusal is a step of its own, because a crash can come between the compensation and the answer.
     if (steps.length > end) {
       this.checkpoint(steps.length);

@@ -31,9 +31,9 @@ export function readFlow(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect)
       const heading = parseHeading(head, boxes);
       if (heading) {
         const replacesFirst = heading.trigger === 'request' && handlers[0] === first && first.steps.length === 0;
-        const position = replacesFirst ? 0 : handlers.length;
-        handlers[position] = { ...heading, steps: [] };
-        places[position] = { heading: line, steps: [] };
+        const index = replacesFirst ? 0 : handlers.length;
+        handlers[index] = { ...heading, steps: [] };
+        places[index] = { heading: line, steps: [] };
       }
       const written = (heading ? tail.join(':') : part).trim();
       const { service, steps } = handlers.at(-1)!;

@@ -46,14 +46,14 @@ export function problemsOf(
   effect: IntendedEffect,
   boxes: Boxes,
 ): readonly { message: string; spot: Spot }[] {
-  return flow.flatMap((handler, position) => {
+  return flow.flatMap((handler, handlerIndex) => {
     const context = { flow, effect, boxes, handler };
     const own = firstOf(HANDLER_RULES, context);
-    if (own) return { message: own, spot: { handler: position } };
+    if (own) return { message: own, spot: { handler: handlerIndex } };
     return handler.steps.flatMap((step, index) => {
       const before = handler.steps.slice(0, index);
       const message = firstOf(STEP_RULES, { ...context, step, before, begin: openTransaction(before) });
-      return message ? { message, spot: { handler: position, step: index } } : [];
+      return message ? { message, spot: { handler: handlerIndex, step: index } } : [];
     });
   });
 }

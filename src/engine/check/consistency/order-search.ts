@@ -156,7 +156,7 @@ export class OrderSearch {
     this.positionsBefore.push(this.configuration[process]!);
     this.statesBefore.push(this.stateOf(id));
     this.set(process, position + 1);
-    this.set(this.placeOf(id), after);
+    this.set(this.stateIndexOf(id), after);
     if (this.plan.isOwed(id)) this.owed--;
     for (const guide of this.plan.guides) guide.take(id);
     this.meter.spend(1);
@@ -166,7 +166,7 @@ export class OrderSearch {
     while (this.order.length > depth) {
       const id = this.order.pop()!;
       this.set(this.processes.pop()!, this.positionsBefore.pop()!);
-      this.set(this.placeOf(id), this.statesBefore.pop()!);
+      this.set(this.stateIndexOf(id), this.statesBefore.pop()!);
       if (this.plan.isOwed(id)) this.owed++;
       for (const guide of this.plan.guides) guide.putBack(id);
     }
@@ -177,12 +177,12 @@ export class OrderSearch {
     this.configuration[index] = value;
   }
 
-  private placeOf(id: number): number {
+  private stateIndexOf(id: number): number {
     return this.plan.sessions.length + this.parts.partOf(id);
   }
 
   private stateOf(id: number): number {
-    return this.configuration[this.placeOf(id)]!;
+    return this.configuration[this.stateIndexOf(id)]!;
   }
 
   private after(id: number): number {

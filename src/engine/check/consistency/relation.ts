@@ -81,31 +81,31 @@ export class Relation {
 
   /** Session order is transitive, so consecutive session arrows count as one step. */
   private shortest(from: number, to: number, below: number): Way | undefined {
-    // A place is an event plus whether a session arrow led to it.
+    // A state of the search is an event plus whether a session arrow led to it.
     const reached = new Int32Array(2 * this.size).fill(NONE);
     const arrowTo = new Int32Array(2 * this.size);
-    const placeBefore = new Int32Array(2 * this.size);
-    let places = [2 * from];
-    for (let length = 1; places.length > 0; length++) {
+    const stateBefore = new Int32Array(2 * this.size);
+    let states = [2 * from];
+    for (let length = 1; states.length > 0; length++) {
       const next: number[] = [];
-      // `places` grows during the loop: session arrows add places at the same distance.
-      for (const place of places) {
-        if (length > 1 && place >> 1 === to)
-          return { length: length - 1, arrows: tracePath(place, 2 * from, arrowTo, placeBefore) };
-        for (let arrow = this.last[place >> 1]!; arrow !== NONE; arrow = this.before[arrow]!) {
+      // `states` grows during the loop: session arrows add states at the same distance.
+      for (const state of states) {
+        if (length > 1 && state >> 1 === to)
+          return { length: length - 1, arrows: tracePath(state, 2 * from, arrowTo, stateBefore) };
+        for (let arrow = this.last[state >> 1]!; arrow !== NONE; arrow = this.before[arrow]!) {
           if (arrow >= below) continue;
           const isSession = this.arrows[arrow]!.kind === 'session';
           const end = 2 * this.arrows[arrow]!.to + (isSession ? 1 : 0);
-          const isSameLength = isSession && (place & 1) === 1;
+          const isSameLength = isSession && (state & 1) === 1;
           const endLength = isSameLength ? length - 1 : length;
           if (reached[end] !== NONE && reached[end]! <= endLength) continue;
           reached[end] = endLength;
           arrowTo[end] = arrow;
-          placeBefore[end] = place;
-          (isSameLength ? places : next).push(end);
+          stateBefore[end] = state;
+          (isSameLength ? states : next).push(end);
         }
       }
-      places = next.filter((place) => reached[place] === length);
+      states = next.filter((state) => reached[state] === length);
     }
     return undefined;
   }
@@ -163,13 +163,13 @@ interface Way {
   readonly arrows: readonly number[];
 }
 
-/** The arrows that lead to a place. */
-function tracePath(end: number, start: number, arrowTo: Int32Array, placeBefore: Int32Array): number[] {
+/** The arrows that lead to a state. */
+function tracePath(end: number, start: number, arrowTo: Int32Array, stateBefore: Int32Array): number[] {
   const arrows: number[] = [];
-  let place = end;
+  let state = end;
   do {
-    arrows.push(arrowTo[place]!);
-    place = placeBefore[place]!;
-  } while (place !== start);
+    arrows.push(arrowTo[state]!);
+    state = stateBefore[state]!;
+  } while (state !== start);
   return arrows.reverse();
 }

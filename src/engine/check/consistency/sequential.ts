@@ -100,12 +100,12 @@ function partsOf<State, Input, Output>(
   allowance: Allowance,
 ): Parts {
   const part = new Int32Array(history.length);
-  const position = new Int32Array(history.length);
+  const indexInPart = new Int32Array(history.length);
   const states = [...groupBy(history.keys(), (id) => model.partOf?.(history[id]!.input) ?? '').values()].map(
     (ids, number) => {
       ids.forEach((id, index) => {
         part[id] = number;
-        position[id] = index;
+        indexInPart[id] = index;
       });
       const ofPart = ids.map((id) => history[id]!);
       return new States(model.compact ? { ...model, ...model.compact(ofPart) } : model, ofPart, allowance);
@@ -117,8 +117,8 @@ function partsOf<State, Input, Output>(
       return states.some(({ isFull }) => isFull);
     },
     partOf: (id) => part[id]!,
-    observes: (id) => states[part[id]!]!.observes(position[id]!),
-    after: (state, id) => states[part[id]!]!.after(state, position[id]!),
+    observes: (id) => states[part[id]!]!.observes(indexInPart[id]!),
+    after: (state, id) => states[part[id]!]!.after(state, indexInPart[id]!),
   };
 }
 

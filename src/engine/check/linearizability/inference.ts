@@ -41,8 +41,7 @@ export function inferListOrder<Input, Value>(
     if (length > 0) order.add(appends.get(list[length - 1]!), id);
     if (length < list.length) order.add(id, appends.get(list[length]!));
   }
-  for (let position = 1; position < list.length; position++)
-    order.add(appends.get(list[position - 1]!), appends.get(list[position]!));
+  for (let index = 1; index < list.length; index++) order.add(appends.get(list[index - 1]!), appends.get(list[index]!));
   const seen = new Set(list);
   for (const [value, append] of appends) if (!seen.has(value)) order.add(longest, append);
   return order;

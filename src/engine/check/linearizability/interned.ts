@@ -66,18 +66,18 @@ export class Arrays {
     return this.height * BYTES_OF_A_PAIR;
   }
 
-  at(array: number, position: number): number {
+  at(array: number, index: number): number {
     let node = array;
-    for (let level = this.height - 1; level >= 0; level--) node = this.pairs.half(node, (position >>> level) & 1);
+    for (let level = this.height - 1; level >= 0; level--) node = this.pairs.half(node, (index >>> level) & 1);
     return node;
   }
 
-  with(array: number, position: number, item: number, level = this.height - 1): number {
+  with(array: number, index: number, item: number, level = this.height - 1): number {
     if (level < 0) return item;
     const left = this.pairs.half(array, 0);
     const right = this.pairs.half(array, 1);
-    return (position >>> level) & 1
-      ? this.pairs.of(left, this.with(right, position, item, level - 1))
-      : this.pairs.of(this.with(left, position, item, level - 1), right);
+    return (index >>> level) & 1
+      ? this.pairs.of(left, this.with(right, index, item, level - 1))
+      : this.pairs.of(this.with(left, index, item, level - 1), right);
   }
 }

@@ -12,7 +12,7 @@ const MAX_MOVES = 500_000;
 const SLICE = 4096;
 
 /**
- * Finds the return that ends the shortest prefix known to have no order, as a position among the events. Pauses now and
+ * Finds the return that ends the shortest prefix known to have no order, as an index among the events. Pauses now and
  * then, and yields the moves since the last pause.
  * @param events of a history that has no valid order
  */
@@ -23,7 +23,7 @@ export function* findShortestPrefix<State, Input, Output>(
   states: States<unknown, Input, Output>,
   allowance: Allowance,
 ): Generator<number, number> {
-  const returns = [...events.keys()].filter((position) => events[position]! < 0);
+  const returns = [...events.keys()].filter((index) => events[index]! < 0);
   let explained = -1;
   let blocked = returns.length - 1;
   while (blocked - explained > 1) {
@@ -65,7 +65,7 @@ function truncateHistory<Input, Output>(
   last: number,
 ): History<Input, Output> {
   const returned = new Set<number>();
-  for (let position = 0; position <= last; position++) if (events[position]! < 0) returned.add(-events[position]! - 1);
+  for (let index = 0; index <= last; index++) if (events[index]! < 0) returned.add(-events[index]! - 1);
   return history.map((operation, id) =>
     returned.has(id) ? operation : { ...operation, returned: Infinity, output: undefined },
   );

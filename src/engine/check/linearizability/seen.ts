@@ -10,7 +10,7 @@ const HEADER = 4;
 export class SeenConfigurations {
   private readonly effects: Effects;
   private count = 0;
-  /** Open addressing: a slot holds the position of an entry in `entries` plus 1, or 0 if it is empty. */
+  /** Open addressing: a slot holds the index of an entry in `entries` plus 1, or 0 if it is empty. */
   private readonly slots: GrowingArray;
   private readonly entries: GrowingArray;
   private end = 0;

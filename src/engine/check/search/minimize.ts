@@ -88,8 +88,8 @@ class StandIns<Message> {
    */
   find(wanted: number, open: IntegerList): number | undefined {
     const shape = this.shapeOf(wanted);
-    for (let position = open.length - 1; shape !== undefined && position >= 0; position--) {
-      if (this.shapeOf(open.at(position)) === shape) return open.at(position);
+    for (let index = open.length - 1; shape !== undefined && index >= 0; index--) {
+      if (this.shapeOf(open.at(index)) === shape) return open.at(index);
     }
     return undefined;
   }

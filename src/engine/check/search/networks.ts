@@ -21,13 +21,13 @@ export class Networks {
     return this.lists.lengthOf(network);
   }
 
-  at(network: number, position: number): number {
-    return this.lists.at(network, position);
+  at(network: number, index: number): number {
+    return this.lists.at(network, index);
   }
 
   members(network: number): Int32Array {
     const members = new Int32Array(this.lengthOf(network));
-    for (let position = 0; position < members.length; position++) members[position] = this.at(network, position);
+    for (let index = 0; index < members.length; index++) members[index] = this.at(network, index);
     return members;
   }
 
@@ -51,8 +51,8 @@ export class Networks {
     const { scratch } = this;
     scratch.clear();
     let isTaken = false;
-    for (let position = 0; position < this.lengthOf(network); position++) {
-      const member = this.at(network, position);
+    for (let index = 0; index < this.lengthOf(network); index++) {
+      const member = this.at(network, index);
       if (isTaken || member !== message) scratch.push(member);
       else isTaken = true;
     }

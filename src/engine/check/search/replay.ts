@@ -61,11 +61,11 @@ function runTo<Message>(system: System<Message>, schedule: Schedule, seed: numbe
 }
 
 /** Whether the path delivers this message again. A set keeps its messages, so the run has to duplicate this one. */
-function isNeededAgain(choices: readonly Choice[], position: number): boolean {
-  const choice = choices[position];
+function isNeededAgain(choices: readonly Choice[], index: number): boolean {
+  const choice = choices[index];
   return (
     choice?.kind === 'deliver' &&
-    choices.slice(position + 1).some((later) => later.kind === 'deliver' && later.message === choice.message)
+    choices.slice(index + 1).some((later) => later.kind === 'deliver' && later.message === choice.message)
   );
 }
 

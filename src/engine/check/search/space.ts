@@ -97,8 +97,8 @@ export class Space<Message> {
       synchronous = false,
     } = bounds;
     const timersMayFire = world[this.fired]! < timers && (!synchronous || size === 0);
-    for (let position = 0, last = -1; position < size; position++) {
-      const message = this.networks.at(network, position);
+    for (let index = 0, last = -1; index < size; index++) {
+      const message = this.networks.at(network, index);
       if (message === last) continue;
       last = message;
       into.push(8 * message + DELIVER);
@@ -232,8 +232,8 @@ export class Space<Message> {
       nodes,
       get messages() {
         const inFlight = [];
-        for (let position = 0; position < networks.lengthOf(network); position++)
-          inFlight.push(messages.at(networks.at(network, position)));
+        for (let index = 0; index < networks.lengthOf(network); index++)
+          inFlight.push(messages.at(networks.at(network, index)));
         return inFlight;
       },
     };

@@ -70,12 +70,12 @@ export class Symmetries<Message> {
    */
   standFor(world: Int32Array): void {
     const { keys, sorted } = this;
-    for (let position = 0; position < sorted.length; position++) {
-      this.describe(world, this.symmetry.nodes[position]!, keys[position]!);
-      let sortedIndex = position;
-      for (; sortedIndex > 0 && isLess(keys[position]!, keys[sorted[sortedIndex - 1]!]!); sortedIndex--)
+    for (let index = 0; index < sorted.length; index++) {
+      this.describe(world, this.symmetry.nodes[index]!, keys[index]!);
+      let sortedIndex = index;
+      for (; sortedIndex > 0 && isLess(keys[index]!, keys[sorted[sortedIndex - 1]!]!); sortedIndex--)
         sorted[sortedIndex] = sorted[sortedIndex - 1]!;
-      sorted[sortedIndex] = position;
+      sorted[sortedIndex] = index;
     }
     // Runs even if the nodes are in order already, because sets stored as lists may not be sorted.
     this.reorder(world, sorted);
@@ -110,7 +110,7 @@ export class Symmetries<Message> {
   private computeTargets(sorted: Int32Array): Int32Array {
     const { nodes } = this.symmetry;
     const targets = Int32Array.from({ length: this.size }, (_, node) => node);
-    sorted.forEach((position, sortedIndex) => (targets[nodes[position]!] = nodes[sortedIndex]!));
+    sorted.forEach((index, sortedIndex) => (targets[nodes[index]!] = nodes[sortedIndex]!));
     return targets;
   }
 
@@ -198,9 +198,9 @@ function lookUp(table: PairTable, a: number, b: number, make: () => number): num
 }
 
 function isLess(one: Int32Array, other: Int32Array): boolean {
-  let position = 0;
-  while (position < one.length && one[position] === other[position]) position++;
-  return position < one.length && one[position]! < other[position]!;
+  let index = 0;
+  while (index < one.length && one[index] === other[index]) index++;
+  return index < one.length && one[index]! < other[index]!;
 }
 
 function ordersOf(items: readonly number[]): readonly (readonly number[])[] {

@@ -117,8 +117,8 @@ export class ListTable {
     return this.ends.at(number) - this.startOf(number);
   }
 
-  at(number: number, position: number): number {
-    return this.items.at(this.startOf(number) + position);
+  at(number: number, index: number): number {
+    return this.items.at(this.startOf(number) + index);
   }
 
   /** Adds a list if it is new, and returns its number. A new list gets the `size` before the call. */
@@ -130,7 +130,7 @@ export class ListTable {
       if (this.equals(entry, list)) return entry;
       slot = (slot + 1) & mask;
     }
-    for (let position = 0; position < list.length; position++) this.items.push(list.at(position));
+    for (let index = 0; index < list.length; index++) this.items.push(list.at(index));
     this.ends.push(this.items.length);
     slots[slot] = this.size - 1;
     if (2 * this.size > slots.length) this.rehash();
@@ -144,8 +144,7 @@ export class ListTable {
   private equals(number: number, list: IntegerList): boolean {
     const start = this.startOf(number);
     if (this.ends.at(number) - start !== list.length) return false;
-    for (let position = 0; position < list.length; position++)
-      if (this.items.at(start + position) !== list.at(position)) return false;
+    for (let index = 0; index < list.length; index++) if (this.items.at(start + index) !== list.at(index)) return false;
     return true;
   }
 
@@ -183,16 +182,16 @@ export class IntegerList {
     this.values[this.count++] = value;
   }
 
-  at(position: number): number {
-    return this.values[position]!;
+  at(index: number): number {
+    return this.values[index]!;
   }
 
-  set(position: number, value: number): void {
-    this.values[position] = value;
+  set(index: number, value: number): void {
+    this.values[index] = value;
   }
 
   includes(value: number): boolean {
-    for (let position = 0; position < this.count; position++) if (this.values[position] === value) return true;
+    for (let index = 0; index < this.count; index++) if (this.values[index] === value) return true;
     return false;
   }
 }
@@ -211,8 +210,8 @@ function mix(a: number, b: number): number {
 
 function hashOfList(list: IntegerList, start: number, end: number): number {
   let hash = 0;
-  for (let position = start; position < end; position++) {
-    hash = Math.imul(hash ^ list.at(position), 0x85ebca6b);
+  for (let index = start; index < end; index++) {
+    hash = Math.imul(hash ^ list.at(index), 0x85ebca6b);
     hash ^= hash >>> 13;
   }
   hash = Math.imul(hash, 0xc2b2ae35);

@@ -98,9 +98,9 @@ export class Walk<Message> {
   private takeFrom(choices: IntegerList): 'changed' | 'threw' | undefined {
     const { space, world, next, random } = this;
     for (let left = choices.length; left > 0; left--) {
-      const position = random.integer(left);
-      const code = choices.at(position);
-      choices.set(position, choices.at(left - 1));
+      const index = random.integer(left);
+      const code = choices.at(index);
+      choices.set(index, choices.at(left - 1));
       if (choices !== this.putOff && this.isPutOff(code)) {
         this.putOff.push(code);
         continue;

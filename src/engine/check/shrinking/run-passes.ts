@@ -72,10 +72,10 @@ function plainTimes<Parameters>(): RunPass<Parameters> {
         const candidate = { ...present, script };
         if (yield candidate) present = candidate;
       }
-      for (let position = 0; position < present.script.length; position++) {
+      for (let index = 0; index < present.script.length; index++) {
         for (const delay of [0, 1]) {
-          const item = present.script[position]!;
-          const script = present.script.with(position, freed(item, delay));
+          const item = present.script[index]!;
+          const script = present.script.with(index, freed(item, delay));
           if (item.after === undefined || !isInOrder(script)) continue;
           const candidate = { ...present, script };
           if (yield candidate) present = candidate;
@@ -155,12 +155,12 @@ function weakerFaults<Parameters>(): RunPass<Parameters> {
     name: 'faults',
     *propose(start) {
       let present = start;
-      for (let position = 0; position < present.script.length; position++) {
+      for (let index = 0; index < present.script.length; index++) {
         for (let found = true; found;) {
           found = false;
-          const item = present.script[position]!;
+          const item = present.script[index]!;
           for (const action of weakerActions(item.action)) {
-            const candidate = { ...present, script: present.script.with(position, { ...item, action }) };
+            const candidate = { ...present, script: present.script.with(index, { ...item, action }) };
             if (!(yield candidate)) continue;
             present = candidate;
             found = true;
@@ -197,11 +197,11 @@ function lessTime<Parameters>(): RunPass<Parameters> {
         return true;
       };
       if (end < present.until) yield* attempt(present.script);
-      for (let position = 0; position < present.script.length; position++) {
-        for (const earlier of proposeEarlierTimes(present.script, position)) {
+      for (let index = 0; index < present.script.length; index++) {
+        for (const earlier of proposeEarlierTimes(present.script, index)) {
           if (yield* attempt(earlier)) break;
         }
-        for (const script of proposeRounderTimes(present.script, position)) {
+        for (const script of proposeRounderTimes(present.script, index)) {
           if (yield* attempt(script)) break;
         }
       }
@@ -213,19 +213,19 @@ function lessTime<Parameters>(): RunPass<Parameters> {
 /**
  * Moves an item and everything after it forward by a fraction of the gap before it: all of it, half of it, and so on.
  */
-function* proposeEarlierTimes(script: Script, position: number): Generator<Script> {
-  const { at } = script[position]!;
-  for (let gap = at - (script[position - 1]?.at ?? 0); gap >= MILLISECOND; gap = Math.floor(gap / 2)) {
-    yield script.map((item, each) => (each < position ? item : { ...item, at: item.at - gap }));
+function* proposeEarlierTimes(script: Script, index: number): Generator<Script> {
+  const { at } = script[index]!;
+  for (let gap = at - (script[index - 1]?.at ?? 0); gap >= MILLISECOND; gap = Math.floor(gap / 2)) {
+    yield script.map((item, each) => (each < index ? item : { ...item, at: item.at - gap }));
   }
 }
 
 /** Moves a single item to a rounder time, the roundest first, but not ahead of the item before it. */
-function* proposeRounderTimes(script: Script, position: number): Generator<Script> {
-  const item = script[position]!;
-  const earliest = script[position - 1]?.at ?? 0;
+function* proposeRounderTimes(script: Script, index: number): Generator<Script> {
+  const item = script[index]!;
+  const earliest = script[index - 1]?.at ?? 0;
   for (const unit of [100 * MILLISECOND, 10 * MILLISECOND, MILLISECOND]) {
     const at = item.at - (item.at % unit);
-    if (at < item.at && at >= earliest) yield script.with(position, { ...item, at });
+    if (at < item.at && at >= earliest) yield script.with(index, { ...item, at });
   }
 }

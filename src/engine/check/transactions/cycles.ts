@@ -1,7 +1,7 @@
 /** Finds the shortest cycle of a kind within a strongly connected component. */
 import type { Budget } from './budget.ts';
 import type { Components } from './components.ts';
-import { follow, NOWHERE, type Graph, type Place } from './graph.ts';
+import { follow, NOWHERE, type Graph, type WalkState } from './graph.ts';
 
 /** One dependency of a cycle, no matter how many relays it passes through. */
 export interface Link {
@@ -30,25 +30,25 @@ export type CycleResult =
 
 const NONE: CycleResult = { kind: 'none' };
 
-/** A queue of places, in the order in which they were added. */
+/** A queue of states, in the order in which they were added. */
 class Queue {
-  private readonly places: Int32Array;
+  private readonly states: Int32Array;
   private count = 0;
 
   constructor(most: number) {
-    this.places = new Int32Array(most);
+    this.states = new Int32Array(most);
   }
 
   get size(): number {
     return this.count;
   }
 
-  at(position: number): Place {
-    return this.places[position]!;
+  at(index: number): WalkState {
+    return this.states[index]!;
   }
 
-  push(place: Place): void {
-    this.places[this.count++] = place;
+  push(state: WalkState): void {
+    this.states[this.count++] = state;
   }
 
   clear(): void {
@@ -66,7 +66,7 @@ export class CycleSearch {
   /** The last search that found a way from each relay back to the start, and the last edge of that way. */
   private readonly returns: Int32Array;
   private readonly returnEdge: Int32Array;
-  /** The places at the current distance, and those at the next. */
+  /** The states at the current distance, and those at the next. */
   private current: Queue;
   private next: Queue;
   private searches = 0;
@@ -74,16 +74,16 @@ export class CycleSearch {
   private wasCutShort = false;
 
   constructor(graph: Graph, budget: Budget) {
-    const places = 2 * graph.vertices;
+    const states = 2 * graph.vertices;
     this.graph = graph;
     this.budget = budget;
-    this.seen = new Int32Array(places);
-    this.before = new Int32Array(places);
-    this.via = new Int32Array(places);
-    this.returns = new Int32Array(places);
-    this.returnEdge = new Int32Array(places);
-    this.current = new Queue(places);
-    this.next = new Queue(places);
+    this.seen = new Int32Array(states);
+    this.before = new Int32Array(states);
+    this.via = new Int32Array(states);
+    this.returns = new Int32Array(states);
+    this.returnEdge = new Int32Array(states);
+    this.current = new Queue(states);
+    this.next = new Queue(states);
   }
 
   /**
@@ -95,7 +95,7 @@ export class CycleSearch {
     const longest = Math.min(sought.longest ?? Infinity, members.length);
     // This search uses half of what is left, so a hard component leaves something for the others.
     const stopAt = this.budget.spent + this.budget.remaining / 2;
-    const all = members.filter((place) => this.canBegin(components, place, sought));
+    const all = members.filter((state) => this.canBegin(components, state, sought));
     let open: Iterable<number> = all;
     let best: Link[] | undefined;
     for (let bound = 2; ; bound *= 2) {
@@ -129,20 +129,20 @@ export class CycleSearch {
     return NONE;
   }
 
-  private canBegin(components: Components, place: Place, { first }: Sought): boolean {
+  private canBegin(components: Components, state: WalkState, { first }: Sought): boolean {
     const { graph } = this;
-    const vertex = place >> 1;
-    if (vertex >= graph.transactions || (place & 1) === 1) return false;
+    const vertex = state >> 1;
+    if (vertex >= graph.transactions || (state & 1) === 1) return false;
     for (let edge = graph.first[vertex]!; edge < graph.first[vertex + 1]!; edge++) {
       if ((graph.kind[edge]! & first) === 0) continue;
-      const next = follow(graph, components.walk, place, edge);
-      if (next !== NOWHERE && components.of[next] === components.of[place]) return true;
+      const next = follow(graph, components.walk, state, edge);
+      if (next !== NOWHERE && components.of[next] === components.of[state]) return true;
     }
     return false;
   }
 
   /** Breadth-first search for a shortest cycle through `start` with at most `bound` dependencies. */
-  private search(components: Components, start: Place, { first, rest }: Sought, bound: number): Link[] | undefined {
+  private search(components: Components, start: WalkState, { first, rest }: Sought, bound: number): Link[] | undefined {
     const { transactions } = this.graph;
     this.searches++;
     this.wasCutShort = false;
@@ -152,7 +152,7 @@ export class CycleSearch {
       const { current, next } = this;
       const kinds = length === 0 ? first : rest;
       next.clear();
-      // Leaving a relay adds no dependency, so the next places have the same distance and join the current queue.
+      // Leaving a relay adds no dependency, so the next states have the same distance and join the current queue.
       for (let i = 0; i < current.size; i++) {
         const links =
           current.at(i) >> 1 >= transactions
@@ -174,57 +174,57 @@ export class CycleSearch {
   }
 
   /**
-   * Adds all unvisited places that a place leads to.
-   * @param length the distance of those places, in dependencies
+   * Adds all unvisited states that a state leads to.
+   * @param length the distance of those states, in dependencies
    * @returns the cycle that this closes, if any
    */
   private expand(
     components: Components,
-    start: Place,
-    place: Place,
+    start: WalkState,
+    state: WalkState,
     kinds: number,
     length: number,
     into: Queue,
   ): Link[] | undefined {
     const { graph, seen, returns, searches } = this;
-    const vertex = place >> 1;
+    const vertex = state >> 1;
     const last = graph.first[vertex + 1]!;
     this.budget.spend(last - graph.first[vertex]! + 1);
     for (let edge = graph.first[vertex]!; edge < last; edge++) {
       if (vertex < graph.transactions && (graph.kind[edge]! & kinds) === 0) continue;
-      const next = follow(graph, components.walk, place, edge);
+      const next = follow(graph, components.walk, state, edge);
       if (next === NOWHERE || components.of[next] !== components.of[start]) continue;
       if (length === 1 && next >> 1 === start >> 1) {
         // Through a relay, a transaction can lead straight back to itself. Only other transactions may use that way to
         // close a cycle.
-        if (next === start) this.markReturn(start, place, edge);
+        if (next === start) this.markReturn(start, state, edge);
         continue;
       }
       const isReturn = length > 1 && returns[next] === searches;
-      if (next === start || isReturn) return this.linksTo(start, place, edge, isReturn ? this.returnEdge[next]! : edge);
+      if (next === start || isReturn) return this.linksTo(start, state, edge, isReturn ? this.returnEdge[next]! : edge);
       if (seen[next] === searches) continue;
       seen[next] = searches;
-      this.before[next] = place;
+      this.before[next] = state;
       this.via[next] = edge;
       into.push(next);
     }
     return undefined;
   }
 
-  private markReturn(start: Place, relay: Place, edge: number): void {
-    for (let place = relay; place !== start; place = this.before[place]!) {
-      this.returns[place] = this.searches;
-      this.returnEdge[place] = edge;
+  private markReturn(start: WalkState, relay: WalkState, edge: number): void {
+    for (let state = relay; state !== start; state = this.before[state]!) {
+      this.returns[state] = this.searches;
+      this.returnEdge[state] = edge;
     }
   }
 
-  /** The dependencies from `start` to `place`, then through `edge` back to `start`, ending with `lastEdge`. */
-  private linksTo(start: Place, place: Place, edge: number, lastEdge: number): Link[] {
+  /** The dependencies from `start` to `state`, then through `edge` back to `start`, ending with `lastEdge`. */
+  private linksTo(start: WalkState, state: WalkState, edge: number, lastEdge: number): Link[] {
     const { graph } = this;
     const links: Link[] = [];
     let to = start >> 1;
     let arrival = lastEdge;
-    for (let at = place, by = edge; ; by = this.via[at]!, at = this.before[at]!) {
+    for (let at = state, by = edge; ; by = this.via[at]!, at = this.before[at]!) {
       const vertex = at >> 1;
       if (vertex >= graph.transactions) continue;
       links.push({

@@ -103,18 +103,18 @@ export interface Walk {
   readonly separated: boolean;
 }
 
-/** The position of a walk: twice the vertex, plus one if a separated walk arrived through an anti-dependency. */
-export type Place = number;
+/** The state of a walk: twice the vertex, plus one if a separated walk arrived through an anti-dependency. */
+export type WalkState = number;
 
 export const NOWHERE = -1;
 
-/** The place that an edge leads to, or `NOWHERE` if the walk may not take it. */
-export function follow(graph: Graph, walk: Walk, place: Place, edge: number): Place {
-  const vertex = place >> 1;
+/** The state that an edge leads to, or `NOWHERE` if the walk may not take it. */
+export function follow(graph: Graph, walk: Walk, state: WalkState, edge: number): WalkState {
+  const vertex = state >> 1;
   const next = graph.target[edge]! << 1;
-  if (vertex >= graph.transactions) return next | (place & 1);
+  if (vertex >= graph.transactions) return next | (state & 1);
   const kind = graph.kind[edge]!;
   if ((kind & walk.kinds) === 0) return NOWHERE;
   if (!walk.separated || kind !== RW) return next;
-  return (place & 1) === 1 ? NOWHERE : next | 1;
+  return (state & 1) === 1 ? NOWHERE : next | 1;
 }

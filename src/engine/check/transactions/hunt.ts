@@ -96,7 +96,7 @@ class Hunt {
     const all = this.components({ kinds: ALL, separated: false }, 'cursor-stability');
     if (sure) this.reportEach(sure, { first: WW, rest: WW, isCertain: true });
     if (writes)
-      this.reportEach(writes, { first: WRITES, rest: WRITES, isCertain: true }, (places) => !isAnyIn(places, sure));
+      this.reportEach(writes, { first: WRITES, rest: WRITES, isCertain: true }, (states) => !isAnyIn(states, sure));
     if (data) this.reportEach(data, { first: WR, rest: DATA, isCertain: true });
     if (snapshots) this.searchSnapshots(snapshots, data);
     if (all) this.searchSerial(all, snapshots);
@@ -104,20 +104,20 @@ class Hunt {
 
   /** Looks for cycles with one anti-dependency, or else with several, no two in a row. */
   private searchSnapshots(snapshots: Components, data: Components | undefined): void {
-    snapshots.members.forEach((places, component) => {
+    snapshots.members.forEach((states, component) => {
       const single = this.report(snapshots, component, { first: RW, rest: DATA, isCertain: false });
       if (single === 'unfinished') this.undecided.push('consistent-view');
       // If the component has a cycle of writes and reads, a walk could use it to separate any two anti-dependencies.
-      if (single !== 'found' && !isAnyIn(places, data))
+      if (single !== 'found' && !isAnyIn(states, data))
         this.report(snapshots, component, { first: RW, rest: ALL, isCertain: true });
     });
   }
 
   /** Looks for write skew between two transactions, or else for any cycle if no more specific kind was found. */
   private searchSerial(all: Components, snapshots: Components | undefined): void {
-    all.members.forEach((places, component) => {
+    all.members.forEach((states, component) => {
       const pair = this.report(all, component, { first: RW, rest: RW, longest: 2, isCertain: false });
-      if (pair !== 'found' && !isAnyIn(places, snapshots))
+      if (pair !== 'found' && !isAnyIn(states, snapshots))
         this.report(all, component, { first: RW, rest: ALL, isCertain: true });
     });
   }
@@ -139,10 +139,10 @@ class Hunt {
   private reportEach(
     components: Components,
     sought: Sought,
-    isOfInterest: (places: Int32Array) => boolean = () => true,
+    isOfInterest: (states: Int32Array) => boolean = () => true,
   ): void {
-    components.members.forEach((places, component) => {
-      if (isOfInterest(places)) this.report(components, component, sought);
+    components.members.forEach((states, component) => {
+      if (isOfInterest(states)) this.report(components, component, sought);
     });
   }
 
@@ -180,10 +180,10 @@ class Hunt {
   }
 }
 
-function isAnyIn(places: Int32Array, components: Components | undefined): boolean {
+function isAnyIn(states: Int32Array, components: Components | undefined): boolean {
   return (
     components !== undefined &&
-    places.some((place) => components.of[place & ~1] !== NOWHERE || components.of[place | 1] !== NOWHERE)
+    states.some((state) => components.of[state & ~1] !== NOWHERE || components.of[state | 1] !== NOWHERE)
   );
 }
 

@@ -43,11 +43,11 @@ export function withoutAborted(record: KeyRecord, inference: Inference): readonl
 
 function committedAfter(
   { value }: ListRead,
-  position: number,
+  index: number,
   { writerOf }: KeyRecord,
   { statuses }: Inference,
 ): WriteSite | undefined {
-  for (let next = position + 1; next < value.length; next++) {
+  for (let next = index + 1; next < value.length; next++) {
     const site = writerOf.get(value[next]!);
     if (site && statuses.isCommitted(site.transaction)) return site;
   }
@@ -83,7 +83,7 @@ export function reportFlaws(
 /** A value that shouldn't be where it is. */
 interface Flaw {
   readonly value: Value;
-  readonly position: number;
+  readonly index: number;
 }
 
 interface Flaws {
@@ -95,9 +95,9 @@ function findFlaws(values: readonly Value[], { writerOf }: KeyRecord): Flaws {
   const seen = new Set<Value>();
   const garbage: Flaw[] = [];
   const duplicates: Flaw[] = [];
-  values.forEach((value, position) => {
-    if (!writerOf.has(value)) garbage.push({ value, position });
-    else if (seen.has(value)) duplicates.push({ value, position });
+  values.forEach((value, index) => {
+    if (!writerOf.has(value)) garbage.push({ value, index });
+    else if (seen.has(value)) duplicates.push({ value, index });
     seen.add(value);
   });
   return { garbage, duplicates };
@@ -105,7 +105,7 @@ function findFlaws(values: readonly Value[], { writerOf }: KeyRecord): Flaws {
 
 function beginningOf({ garbage, duplicates }: Flaws, length: number): Flaws {
   if (garbage.length === 0 && duplicates.length === 0) return { garbage, duplicates };
-  const isWithin = ({ position }: Flaw) => position < length;
+  const isWithin = ({ index }: Flaw) => index < length;
   return { garbage: garbage.filter(isWithin), duplicates: duplicates.filter(isWithin) };
 }
 
@@ -117,14 +117,14 @@ function valuesOf(flaws: readonly Flaw[]): readonly Value[] {
 export function reportReversals(
   { writes }: KeyRecord,
   longest: ListRead,
-  positionOf: ReadonlyMap<Value, number>,
+  firstIndexOf: ReadonlyMap<Value, number>,
   inference: Inference,
 ): void {
   writes.forEach((site, i) => {
     const before = writes[i - 1];
     if (before?.transaction !== site.transaction || !inference.statuses.counts(site.transaction)) return;
-    const position = positionOf.get(site.value);
-    if (position !== undefined && (positionOf.get(before.value) ?? Infinity) > position)
+    const index = firstIndexOf.get(site.value);
+    if (index !== undefined && (firstIndexOf.get(before.value) ?? Infinity) > index)
       reportReversal(inference, longest, before, site);
   });
 }

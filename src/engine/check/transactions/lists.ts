@@ -23,7 +23,7 @@ export function relateList(record: KeyRecord, inference: Inference): void {
 /** The versions of a list in order, as far as reads show it. */
 interface Versions {
   /** The first index of each value in the longest read. */
-  readonly positionOf: ReadonlyMap<Value, number>;
+  readonly firstIndexOf: ReadonlyMap<Value, number>;
   /** Reads that contradict the longest read, so it can't say what comes after them. */
   readonly contradictions: ReadonlySet<ListRead>;
   /**
@@ -44,24 +44,24 @@ function inferListVersions(record: KeyRecord, reads: readonly ListRead[], infere
     undefined,
   );
   const values = longest?.value ?? [];
-  const positionOf = new Map<Value, number>();
+  const firstIndexOf = new Map<Value, number>();
   const order: WriteSite[] = [];
   const countBefore = new Int32Array(values.length + 1);
   values.forEach((value, index) => {
     const site = record.writerOf.get(value);
-    if (site && !positionOf.has(value)) order.push(site);
-    if (!positionOf.has(value)) positionOf.set(value, index);
+    if (site && !firstIndexOf.has(value)) order.push(site);
+    if (!firstIndexOf.has(value)) firstIndexOf.set(value, index);
     countBefore[index + 1] = order.length;
   });
   const contradictions = longest ? reportFlaws(record, reads, longest, inference) : new Set<ListRead>();
-  if (longest) reportReversals(record, longest, positionOf, inference);
+  if (longest) reportReversals(record, longest, firstIndexOf, inference);
   const isDisputed =
     contradictions.size > 0 || (longest !== undefined && !inference.statuses.isCommitted(longest.transaction));
   const unread = record.writes.filter(
-    ({ transaction, value }) => !positionOf.has(value) && inference.statuses.counts(transaction),
+    ({ transaction, value }) => !firstIndexOf.has(value) && inference.statuses.counts(transaction),
   );
   const late = unread.filter(({ transaction }, i) => unread[i - 1]?.transaction !== transaction);
-  return { positionOf, contradictions, isDisputed, order, countBefore, late };
+  return { firstIndexOf, contradictions, isDisputed, order, countBefore, late };
 }
 
 function relateWrites({ order, late, isDisputed }: Versions, { graph, statuses }: Inference): void {
@@ -145,7 +145,7 @@ function findLostUpdates(
   versions: Versions,
   inference: Inference,
 ): void {
-  const { positionOf } = versions;
+  const { firstIndexOf } = versions;
   const firstAppendOf = new Map<number, WriteSite>();
   for (const site of record.writes) if (!firstAppendOf.has(site.transaction)) firstAppendOf.set(site.transaction, site);
   /** Each transaction's last read before its own first append. */
@@ -155,10 +155,10 @@ function findLostUpdates(
     const write = firstAppendOf.get(transaction);
     const next = write && nextAfter(read, versions);
     if (!next || next === 'unknown') continue;
-    const position = positionOf.get(write.value) ?? Infinity;
+    const index = firstIndexOf.get(write.value) ?? Infinity;
     if (next === 'late') {
-      if (position === Infinity) late.push({ read, write });
-    } else if (next.transaction !== transaction && position > positionOf.get(next.value)!)
+      if (index === Infinity) late.push({ read, write });
+    } else if (next.transaction !== transaction && index > firstIndexOf.get(next.value)!)
       reportOverwrite(inference, read, next, write);
   }
   const [one, other] = late;

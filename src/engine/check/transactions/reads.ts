@@ -59,10 +59,10 @@ function agrees({ known, appended }: View, content: Content): boolean {
 }
 
 /** Describes what a transaction last knew about the key that it reads at an index, and its appends since then. */
-function doneBefore(operations: readonly MicroOperation[], position: number): string {
-  const { key } = operations[position]!;
+function doneBefore(operations: readonly MicroOperation[], index: number): string {
+  const { key } = operations[index]!;
   const before = operations
-    .slice(0, position)
+    .slice(0, index)
     .filter((operation) => operation.key === key && operation.value !== undefined);
   const known = before.findLastIndex(({ op }) => op !== 'append');
   return before.slice(Math.max(0, known)).map(describeOperation).join(', then ');

@@ -27,8 +27,8 @@ export function findVersionCycles(
   const graph = buildVersionGraph(versions, isInTime, inference);
   const components = findComponents(graph, ALL);
   const cycleOf = new Map<Version, number>();
-  components.members.forEach((places, component) => {
-    for (const place of places) if (place >> 1 < versions.length) cycleOf.set(versions[place >> 1]!, component);
+  components.members.forEach((states, component) => {
+    for (const state of states) if (state >> 1 < versions.length) cycleOf.set(versions[state >> 1]!, component);
     const cycle = new CycleSearch(graph, budget).shortest(components, component, {
       first: WW,
       rest: WW,

@@ -37,8 +37,8 @@ export class Dns extends Actor<BalancingMessage> {
 
   /** Handles `add s2` or `remove s2`. @throws UserError for anything else, or for an unknown server */
   onCommand(command: string): void {
-    const { verb, place } = readDnsCommand(command, this.names);
-    const server = this.first[place]!;
+    const { verb, index } = readDnsCommand(command, this.names);
+    const server = this.first[index]!;
     const others = this.servers.filter((each) => each !== server);
     this.context.store.set('servers', verb === 'add' ? [...others, server].sort((one, other) => one - other) : others);
     this.context.store.sync();
@@ -53,17 +53,17 @@ export class Dns extends Actor<BalancingMessage> {
 /**
  * Parses a command that adds a server to DNS or removes it.
  * @param names the names of all servers
- * @returns the server's position among them
+ * @returns the server's index among them
  * @throws UserError for anything but `add s2` or `remove s2`, or for an unknown server
  */
 export function readDnsCommand(
   command: string,
   names: readonly string[],
-): { readonly verb: 'add' | 'remove'; readonly place: number } {
+): { readonly verb: 'add' | 'remove'; readonly index: number } {
   const [, verb, name = ''] = /^(add|remove) (\S+)$/.exec(command.trim()) ?? [];
   if (verb !== 'add' && verb !== 'remove')
     throw new UserError(`DNS understands "remove ${names[0]}" and "add ${names[0]}", not "${command}".`);
   const index = names.indexOf(name);
   if (index < 0) throw new UserError(`There is no server "${name}"; there are ${names.join(', ')}.`);
-  return { verb, place: index };
+  return { verb, index };
 }

@@ -67,7 +67,7 @@ interface BTreeState {
 const EMPTY: Rows = Array.from({ length: ROWS_PER_PAGE }, () => 0);
 
 export const pageOf = (key: Key): PageNumber => Math.floor((key - 1) / ROWS_PER_PAGE) + 1;
-const placeOf = (key: Key): number => (key - 1) % ROWS_PER_PAGE;
+const indexInPage = (key: Key): number => (key - 1) % ROWS_PER_PAGE;
 /** The page's cell on disk. */
 export const cellOf = (page: PageNumber): string => `page ${page}`;
 
@@ -77,11 +77,11 @@ const pageIn = (store: DurableStore, page: PageNumber): Rows | null =>
 
 /** The row's version in its page on disk, even if the engine is down. */
 export const versionInPages = (store: DurableStore, key: Key): Version | null =>
-  pageIn(store, pageOf(key))?.[placeOf(key)] ?? null;
+  pageIn(store, pageOf(key))?.[indexInPage(key)] ?? null;
 
 /** The row's version in a record of the log: in the change itself, or in the copy of the page. */
 export const versionInRecord = ({ key: changed, version, page }: Logged, key: Key): Version | undefined =>
-  changed === key ? version : pageOf(changed) === pageOf(key) ? page?.[placeOf(key)] : undefined;
+  changed === key ? version : pageOf(changed) === pageOf(key) ? page?.[indexInPage(key)] : undefined;
 
 export class BTreeEngine extends StorageEngine<BTreeOptions, BTreeState> {
   constructor(context: Context<StorageMessage, StorageNote>, options: BTreeOptions) {
@@ -122,7 +122,7 @@ export class BTreeEngine extends StorageEngine<BTreeOptions, BTreeState> {
 
   /** The row's version in memory; undefined if the row's page isn't in memory, or can't be read. */
   versionInMemory(key: Key): Version | undefined {
-    return this.state.pages.get(pageOf(key))?.rows?.[placeOf(key)];
+    return this.state.pages.get(pageOf(key))?.rows?.[indexInPage(key)];
   }
 
   get dirtyPages(): number {
@@ -223,7 +223,7 @@ export class BTreeEngine extends StorageEngine<BTreeOptions, BTreeState> {
     if (before)
       this.state.pages = new Map([
         ...this.state.pages,
-        [number, { rows: before.with(placeOf(key), version), isDirty: true }],
+        [number, { rows: before.with(indexInPage(key), version), isDirty: true }],
       ]);
   }
 

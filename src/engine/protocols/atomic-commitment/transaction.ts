@@ -14,20 +14,20 @@ export interface Transaction {
 }
 
 /** Names nodes by a letter and their index: p1, p2 and so on. */
-export function createNamer(letter: string): (position: number) => string {
-  return (position) => `${letter}${position + 1}`;
+export function createNamer(letter: string): (index: number) => string {
+  return (index) => `${letter}${index + 1}`;
 }
 
 /**
  * Reads a command as users type it: `T1` for a transaction with all participants, `T1 1 2` for nodes 1 and 2, `T1 p1
  * p3` for the first and third participant.
- * @param nameAt names the participant at a position
+ * @param nameAt names the participant at an index
  * @throws UserError that says what was expected
  */
 export function parseTransaction(
   text: string,
   participants: readonly NodeId[],
-  nameAt: (position: number) => string = createNamer('p'),
+  nameAt: (index: number) => string = createNamer('p'),
 ): Transaction {
   const [transaction, ...names] = text.trim().split(/\s+/);
   const expected = `A command is a new transaction's name, and its participants where not all have a part in it, such as "T1 ${nameAt(0)} ${nameAt(1)}"`;

@@ -222,6 +222,6 @@ export abstract class FrontEnd extends Actor<TransactionMessage, TransactionNote
   }
 }
 
-export function refused(place: number, reason: Reason): ItemResult {
-  return { place, reason, value: null, version: 0 };
+export function refused(index: number, reason: Reason): ItemResult {
+  return { place: index, reason, value: null, version: 0 };
 }

@@ -19,7 +19,7 @@ export function resourceManagersAlike(resourceManagers: readonly NodeId[]): Symm
 function renameNodes(value: unknown, rename: Rename): unknown {
   if (typeof value === 'number') return rename(value);
   if (Array.isArray(value))
-    return value.map((item) => renameNodes(item, rename)).sort((one, other) => placeOf(one) - placeOf(other));
+    return value.map((item) => renameNodes(item, rename)).sort((one, other) => sortKeyOf(one) - sortKeyOf(other));
   if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, renameNodes(item, rename)]));
   if (typeof value === 'object' && value !== null)
     return Object.fromEntries(
@@ -29,7 +29,7 @@ function renameNodes(value: unknown, rename: Rename): unknown {
 }
 
 /** Lists contain nodes or statements about instances, and are sorted by those. Anything else keeps its order. */
-function placeOf(item: unknown): number {
+function sortKeyOf(item: unknown): number {
   if (typeof item === 'number') return item;
   return typeof item === 'object' && item !== null && 'instance' in item ? Number(item.instance) : 0;
 }

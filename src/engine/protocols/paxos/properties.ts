@@ -132,9 +132,9 @@ interface Chosen extends Proposal {
 function listAccepted({ acceptances }: Account): readonly Chosen[] {
   const proposals: Chosen[] = [];
   for (const { by, ballot, value } of acceptances) {
-    const position = proposals.findIndex((each) => each.ballot === ballot && each.value === value);
-    if (position < 0) proposals.push({ ballot, value, acceptors: [by] });
-    else proposals[position] = { ballot, value, acceptors: [...proposals[position]!.acceptors, by] };
+    const index = proposals.findIndex((each) => each.ballot === ballot && each.value === value);
+    if (index < 0) proposals.push({ ballot, value, acceptors: [by] });
+    else proposals[index] = { ballot, value, acceptors: [...proposals[index]!.acceptors, by] };
   }
   return proposals.sort(inOrder);
 }

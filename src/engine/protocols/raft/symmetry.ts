@@ -48,9 +48,9 @@ function renamedGroup(group: readonly NodeId[], rename: Rename): readonly NodeId
  * sorted among themselves.
  */
 function inNewOrder(items: readonly unknown[], rename: Rename): readonly unknown[] {
-  const placed = items.map((item, node) => ({ item: renameNodes(item, rename, ''), place: rename(node) }));
-  return placed
-    .sort((one, other) => one.place - other.place || compareTexts(canonical(one.item), canonical(other.item)))
+  const renamed = items.map((item, node) => ({ item: renameNodes(item, rename, ''), newNode: rename(node) }));
+  return renamed
+    .sort((one, other) => one.newNode - other.newNode || compareTexts(canonical(one.item), canonical(other.item)))
     .map(({ item }) => item);
 }
 

@@ -14,7 +14,7 @@ const CHECK_TIMEOUT: Micros = 5 * MINUTE;
 /** A lease is renewed when this much time is left. */
 const RENEWED_BEFORE: Micros = 10 * MINUTE;
 
-/** The number of admitted checks: as many as can be finished within half of their timeout. */
+/** Throttling admits only as many checks as can be finished within half of their timeout. */
 const ADMITTED = (CHECKS_PER_MINUTE * CHECK_TIMEOUT) / MINUTE / 2;
 
 /** Hosts with the same history. */

@@ -39,10 +39,10 @@ export function withNote(
   if (note.note !== 'completed' && note.note !== 'failed') return operations;
   const outcome: Outcome =
     note.note === 'completed' ? { kind: 'completed', at, value: note.value } : { kind: 'failed', at, why: note.why };
-  const position = operations.findLastIndex(
+  const index = operations.findLastIndex(
     (operation) => operation.client === client && operation.serial === note.serial,
   );
-  return position < 0 ? operations : operations.with(position, { ...operations[position]!, outcome });
+  return index < 0 ? operations : operations.with(index, { ...operations[index]!, outcome });
 }
 
 /**

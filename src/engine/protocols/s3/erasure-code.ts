@@ -24,8 +24,8 @@ const PADDING = PRIME - 1;
 
 export function encode(text: string, { shards, needed }: Code): readonly Shard[] {
   const length = Math.max(1, Math.ceil(text.length / needed));
-  const symbolsAt = (place: number): number[] =>
-    Array.from({ length }, (_, column) => text.charCodeAt(place * length + column)).map((symbol) =>
+  const symbolsAt = (index: number): number[] =>
+    Array.from({ length }, (_, column) => text.charCodeAt(index * length + column)).map((symbol) =>
       Number.isNaN(symbol) ? PADDING : symbol,
     );
   const pieces = Array.from({ length: needed }, (_, index): Shard => ({ place: index, symbols: symbolsAt(index) }));
@@ -45,21 +45,21 @@ export function decode(shards: readonly Shard[]): string {
 }
 
 /** Computes one shard from others, by Lagrange interpolation modulo the prime. */
-export function interpolateShard(place: number, shards: readonly Shard[]): Shard {
+export function interpolateShard(index: number, shards: readonly Shard[]): Shard {
   const weights = shards.map((one) => {
     let [above, below] = [1, 1];
     for (const other of shards) {
       if (other === one) continue;
-      above = modulo(above * modulo(place - other.place));
+      above = modulo(above * modulo(index - other.place));
       below = modulo(below * modulo(one.place - other.place));
     }
     return modulo(above * inverse(below));
   });
   const columns = shards[0]!.symbols.map((_, column) => column);
   return {
-    place,
+    place: index,
     symbols: columns.map((column) =>
-      shards.reduce((sum, { symbols }, index) => modulo(sum + symbols[column]! * weights[index]!), 0),
+      shards.reduce((sum, { symbols }, shardIndex) => modulo(sum + symbols[column]! * weights[shardIndex]!), 0),
     ),
   };
 }

@@ -94,13 +94,15 @@ export function s3System(parameters: S3Parameters, factory: Partial<S3Factory> =
             ),
           ]
         : []),
-      ...frontEndIds.map((_, place) =>
-        spec(`front${place + 1}`, (context) => make.frontEnd(context, { code, index, witness, stores })),
+      ...frontEndIds.map((_, frontEndIndex) =>
+        spec(`front${frontEndIndex + 1}`, (context) => make.frontEnd(context, { code, index, witness, stores })),
       ),
       spec('index', (context) => make.index(context, witness, prefixes)),
       ...(hasWitness ? [spec('witness', make.witness)] : []),
-      ...stores.map((_, place) =>
-        spec(storeName(place, code), (context) => make.store(context, { code, index: [index], stores, diskWrites })),
+      ...stores.map((_, storeIndex) =>
+        spec(storeName(storeIndex, code), (context) =>
+          make.store(context, { code, index: [index], stores, diskWrites }),
+        ),
       ),
     ],
     // Traffic arrives in whole seconds, so its latency must be constant to keep rates even.

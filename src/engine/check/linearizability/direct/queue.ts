@@ -64,7 +64,7 @@ export function decideQueue<Input, Value>(
 /**
  * Decides the queue's history for one matching of dequeues with enqueues. All lists of operations are in order of
  * invocation.
- * @param values each dequeue of a value takes the enqueue at the same position
+ * @param values each dequeue of a value takes the enqueue at the same index
  * @param unknown the dequeues of unknown outcome
  * @param empty the dequeues that found nothing
  */
