@@ -81,7 +81,7 @@ interface Work {
   readonly json: string;
 }
 
-/** @returns what has to come back */
+/** Handles a group's messages in order, and returns the ones that have to be redelivered. */
 async function workThrough(line: readonly Work[], context: Context): Promise<BatchResponse['batchItemFailures']> {
   const [first, ...rest] = line;
   if (!first) return [];

@@ -50,12 +50,12 @@ export interface BatchResponse {
   readonly batchItemFailures: readonly { readonly itemIdentifier: string }[];
 }
 
-/** Time for one more call of the table, and for the answer. */
+/** The milliseconds to reserve for one more call to the table, and for returning the response. */
 const RESERVE = 100;
 
 export async function handler({ Records }: SQSEvent, context: Context): Promise<BatchResponse> {
   const failures: { readonly itemIdentifier: string }[] = [];
-  /** Groups in which a message has to come back: those behind it have to come back as well. */
+  /** The groups with a failed message. Their later messages have to be redelivered too, to stay in order. */
   const blocked = new Set<string | undefined>();
   for (const record of Records) {
     const { messageId, attributes } = record;
@@ -68,7 +68,7 @@ export async function handler({ Records }: SQSEvent, context: Context): Promise<
   return { batchItemFailures: failures };
 }
 
-/** A shard has one line: nothing behind a failure may be handled before it. */
+/** A shard is ordered as a whole, so the handler stops at the first record that fails. */
 export async function streamHandler({ Records }: KinesisEvent, context: Context): Promise<BatchResponse> {
   for (const { kinesis } of Records) {
     if (context.getRemainingTimeInMillis() > RESERVE && (await isHandled(kinesis.data))) continue;
@@ -82,7 +82,7 @@ async function isHandled(json: string): Promise<boolean> {
     await addPoints(JSON.parse(json) as Order);
     return true;
   } catch (error) {
-    // An earlier delivery has counted it. That is what we want.
+    // A failed condition means that an earlier delivery counted the order, so it's a success.
     return (error as Error).name === 'ConditionalCheckFailedException';
   }
 }

@@ -1,4 +1,4 @@
-/** Broken, repeated, throttled and slow orders in one batch. Queue and Shard check every invocation. */
+/** Tests broken, repeated, throttled and slow orders in one batch. Queue and Shard check every invocation. */
 import type { Grading } from 'dsim/grading';
 import { BAD_BODIES, messageOf, Queue, Shard } from './lambda.ts';
 import { orderOf, type Fate } from './table.ts';

@@ -8,9 +8,9 @@ const PLENTY = 430;
 export interface Entry {
   readonly name: string;
   readonly body: string;
-  /** Missing if the body isn't an order. */
+  /** The order's name, or undefined if the body isn't an order. */
   readonly order: string | undefined;
-  /** What it has to stay in order with: its FIFO group or its shard. */
+  /** The FIFO group or shard within which the entry has to stay in order. */
   readonly group: string | undefined;
   readonly deliveries: number;
 }
@@ -18,7 +18,7 @@ export interface Entry {
 export interface Invocation {
   readonly isStream: boolean;
   readonly batch: readonly Entry[];
-  /** What Lambda will deliver again. */
+  /** The entries that Lambda will deliver again. */
   readonly returning: readonly Entry[];
   readonly attempts: readonly Attempt[];
   /** All orders that the table has counted, in order. */
@@ -114,7 +114,7 @@ function skipHint({ deliveries }: Entry): string {
     : 'What makes the function skip this order? Only addPoints knows whether it is counted.';
 }
 
-/** A message that comes back, though it hasn't failed and doesn't have to wait. */
+/** Finds a message that comes back, though it hasn't failed and doesn't have to wait. */
 export function findFalseFailure(run: Invocation): Mistake | undefined {
   const hasTime = timeLeft(run) >= PLENTY;
   for (const entry of run.isStream ? run.returning.slice(0, 1) : run.returning) {

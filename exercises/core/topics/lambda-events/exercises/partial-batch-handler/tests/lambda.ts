@@ -12,10 +12,10 @@ import {
 } from './invocation.ts';
 import { orderIn, orderOf, Table, type Fate, type Order } from './table.ts';
 
-/** How long a function may run. */
+/** How long a function may run, in milliseconds. */
 const LIMIT = 500;
 const BATCH = 10;
-/** Enough for everything that is sent in a test. */
+/** This many invocations are enough for everything that a test sends. */
 const INVOCATIONS = 60;
 
 type Response =
@@ -54,7 +54,7 @@ abstract class EventSource {
   /** Calls the handler with the next batch. */
   abstract invoke(): unknown;
 
-  /** Until nothing is left. */
+  /** Invokes the handler until the source is empty, or the limit on invocations is reached. */
   drain(): void {
     for (let invocation = 0; invocation < INVOCATIONS && !this.isEmpty; invocation++) this.invoke();
   }
@@ -141,13 +141,13 @@ abstract class EventSource {
 export interface Message {
   readonly id: string;
   readonly body: string;
-  /** Of a FIFO queue. */
+  /** The message group, which only messages of a FIFO queue have. */
   readonly group?: string;
-  /** How often it has been delivered before. */
+  /** How often the message has been delivered before. */
   readonly receives?: number;
 }
 
-/** After so many deliveries a message is a dead letter. */
+/** After this many deliveries, a message becomes a dead letter. */
 const RECEIVES = 8;
 
 export class Queue extends EventSource {
@@ -214,9 +214,9 @@ export function brokenOf(customer: string, serial: number): Message {
 /** Sequence numbers have 56 digits, more than fit into a number. */
 const SEQUENCE = '4959033827149025660855969253836157109592157598913658';
 
-/** Of a Kinesis stream. Lambda reads on from the lowest sequence number that was reported. */
+/** A shard of a Kinesis stream. Lambda resumes from the lowest sequence number that was reported. */
 export class Shard extends EventSource {
-  /** Where Lambda goes on. */
+  /** The position in the shard from which Lambda reads the next batch. */
   position = 0;
   protected readonly handler = 'streamHandler';
   /** How often each record was delivered, by position. */

@@ -1,20 +1,20 @@
-/** Two disturbances in one batch, with plenty of time and with too little. */
+/** Tests two disturbances in one batch, with plenty of time and with too little. */
 import type { Disturb, Grading } from 'dsim/grading';
 import { messageOf, Queue, Shard, type Message } from './lambda.ts';
 import { orderOf, type Fate, type Order } from './table.ts';
 
 export type Source = 'standard' | 'FIFO' | 'stream';
 
-/** At 80 ms for each, the function can't handle them all. */
+/** The customer of each message. At 80 ms per message, the function can't handle them all. */
 const CUSTOMERS = ['ann', 'bob', 'ann', 'ann', 'bob', 'ann', 'ann', 'ann', 'ann'];
-/** An earlier batch has counted it. */
+/** An order that an earlier batch has already counted. */
 const OLD = orderOf('old', 1);
 const BODIES = { broken: '{"order": ', 'no order': 'null', repeated: JSON.stringify(OLD) };
 const FLAWS = { broken: 'can’t be read', 'no order': 'is JSON, but no order', repeated: 'repeats an old order' };
 
 interface Sent extends Message {
   readonly flaw: keyof typeof BODIES | undefined;
-  /** Its order, if it has no flaw. */
+  /** The name of the order that the message holds, unless it has a flaw. */
   readonly order: string;
 }
 

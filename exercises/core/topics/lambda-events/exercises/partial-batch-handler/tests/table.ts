@@ -11,7 +11,7 @@ export interface Order {
 export type Fate = 'counted' | 'throttled' | 'slow to throttle' | 'slow' | number;
 
 const QUICK = 5;
-/** As long as it can take. */
+/** The longest that a call to the table can take, in milliseconds. */
 const SLOW = 80;
 const DURATIONS = { counted: QUICK, throttled: QUICK, slow: SLOW, 'slow to throttle': SLOW };
 const ERRORS = {
@@ -42,7 +42,7 @@ export class Table {
     this.connect();
   }
 
-  /** The learner's code is new after each start, and knows no table yet. */
+  /** Passes the table to the learner's code, which needs it again after each start. */
   connect(): void {
     const { t } = this;
     const addPoints = (order: Order): Ref => {
@@ -81,7 +81,7 @@ export function orderIn(body: string): string | undefined {
   }
 }
 
-/** `ann-1`: an order of 5 points. */
+/** Creates an order of 5 points, with a name such as `ann-1`. */
 export function orderOf(customer: string, serial: number): Order {
   return { order: `${customer}-${serial}`, customer, points: 5 };
 }

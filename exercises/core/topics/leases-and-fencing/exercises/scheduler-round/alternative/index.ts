@@ -15,7 +15,7 @@ interface Table {
 
 const MAX_ATTEMPTS = 4;
 const LEASE_MS = 20_000;
-/** Beyond this, a timer fires at once. */
+/** A timer with a longer delay than this fires at once. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
 export class Scheduler {
@@ -69,7 +69,7 @@ export class Scheduler {
     }
   }
 
-  /** One loop for each slot, so a worker never claims more than it can run. */
+  /** Each slot runs one of these loops, so a worker never claims more jobs than it can run. */
   private async work(table: Table): Promise<void> {
     for (;;) {
       const [job] = await table.list();

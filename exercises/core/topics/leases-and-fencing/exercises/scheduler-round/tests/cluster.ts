@@ -20,9 +20,12 @@ const ROUNDING = 2;
 export type Hints = Partial<Record<'early' | 'late' | 'twice' | 'again' | 'crowded' | 'order' | 'canceled', string>>;
 
 interface Behavior {
-  /** With 0, a failing attempt throws at once. With `Infinity`, it runs until `failDuringUpdate`. */
+  /**
+   * How long an attempt takes. With 0, a failing attempt throws at once. With `Infinity`, it runs until
+   * `failDuringUpdate`.
+   */
   readonly takes?: number;
-  /** How many of its first attempts fail. */
+  /** How many of the job's first attempts fail. */
   readonly fails?: number;
   /** The worker that gets the call. */
   readonly on?: number;
@@ -30,14 +33,14 @@ interface Behavior {
 
 interface Job extends Required<Behavior> {
   readonly id: string;
-  /** When its next attempt is due; undefined if there is none to come. */
+  /** When the job's next attempt is due, or undefined if no attempt is left. */
   dueAt: number | undefined;
   failures: number;
   attempt?: { readonly worker: number; readonly endsAt: number } | undefined;
-  /** The end of an attempt that takes forever. */
+  /** Lets the test end an attempt that would otherwise run forever. */
   end?: Deferred;
   isCanceled?: boolean;
-  /** Whether its worker has crashed. It may then start at any time before its deadline. */
+  /** Whether the job's worker has crashed. The job may then start at any time before its deadline. */
   isOrphan?: boolean;
   /** The events that a failure may cite. */
   scheduling?: Found;
@@ -55,10 +58,10 @@ export class Cluster {
   private readonly tolerance: number;
   private violation: Required<Explanation> | undefined;
   private lastCrash: Found;
-  /** Since when some worker has had a free slot. */
+  /** The time since which some worker has had a free slot. */
   private freeSince = 0;
 
-  /** @param size 1 for a scheduler without a table */
+  /** @param size the number of workers. A single worker has no table. */
   constructor(
     private readonly t: Grading,
     private readonly concurrency: number,

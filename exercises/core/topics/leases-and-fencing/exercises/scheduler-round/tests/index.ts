@@ -246,12 +246,12 @@ export default cases({
 
 type Play = (cluster: Cluster) => unknown;
 
-/** An example with one scheduler. Each plays on a machine of its own. */
+/** Plays an example with one scheduler, on a machine of its own. */
 function alone(t: Grading, concurrency: number, hints: Hints, play: Play): void {
   t.seeds(1, (t) => play(new Cluster(t, concurrency, 1, hints)));
 }
 
-/** An example with three workers and a table. */
+/** Plays an example with three workers and a table. */
 function together(t: Grading, concurrency: number, hints: Hints, play: Play): void {
   t.seeds(1, (t) => play(new Cluster(t, concurrency, 3, hints)));
 }

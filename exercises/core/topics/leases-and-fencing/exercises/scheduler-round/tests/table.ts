@@ -2,7 +2,7 @@
 import type { Evidence, Grading, RecordedEvent, Ref } from 'dsim/grading';
 
 const LATENCY = 5;
-/** With the pause between two calls of `deliver`, this stays within half a second. */
+/** How long an update is delayed. Even with the pause between calls of `deliver`, it takes at most half a second. */
 const DELAY = 400;
 
 interface Row {
@@ -16,7 +16,7 @@ interface Write {
   readonly id: string;
   readonly worker: number;
   readonly request: RecordedEvent;
-  /** What came of it, as a remark. */
+  /** The write's outcome, worded as a remark for a failure's evidence. */
   outcome: string;
 }
 

@@ -5,7 +5,7 @@ export type Call = (server: string, request: string) => Promise<string>;
 
 type Health = 'well' | 'out' | 'on trial';
 
-/** Knows its own health, and lets a timer bring it back. */
+/** A server that tracks its own health. A timer ends its ejection. */
 class Backend {
   readonly name: string;
   readonly requests = new Set<Promise<string>>();
@@ -52,7 +52,7 @@ export class Balancer {
     const all = [...this.#backends.values()];
     const out = all.filter(({ health }) => health === 'out');
     const usable = out.length > all.length / 2 ? all : all.filter((backend) => !out.includes(backend));
-    // The last of the idlest ones, for a change.
+    // Any of the least busy servers will do, and this picks the last one.
     const [backend] = usable.toReversed().toSorted((one, other) => one.requests.size - other.requests.size);
     if (!backend) return Promise.reject(new Error('Nobody is there to answer.'));
     const answer = this.#call(backend.name, request);

@@ -8,11 +8,11 @@ const TIME_OUT = 10_000;
 
 interface Server {
   readonly name: string;
-  /** Requests that haven't come back yet. */
+  /** The number of requests in flight. */
   open: number;
-  /** Errors since its last success. */
+  /** The number of errors since the server's last success. */
   errors: number;
-  /** When it gets requests again. */
+  /** When the server's ejection ends. */
   backAt: number;
 }
 
@@ -50,7 +50,7 @@ export class Balancer {
 
   #choose(): Server {
     const healthy = this.#servers.filter(({ backAt }) => Date.now() >= backAt);
-    // If most of them seem to be sick, they probably aren't.
+    // If most servers look unhealthy, the cause is probably elsewhere, so use them all.
     const candidates = 2 * healthy.length >= this.#servers.length ? healthy : this.#servers;
     const [first, ...others] = candidates;
     if (!first) throw new Error('There is no server.');
@@ -59,7 +59,7 @@ export class Balancer {
 
   #learn(server: Server, hasFailed: boolean): void {
     if (Date.now() < server.backAt) return;
-    // After its time is over, a server still has its errors. So the next one sends it away again.
+    // A server keeps its error count when its ejection ends, so one more error ejects it again.
     server.errors = hasFailed ? server.errors + 1 : 0;
     if (server.errors >= ERRORS_IN_A_ROW) server.backAt = Date.now() + TIME_OUT;
   }

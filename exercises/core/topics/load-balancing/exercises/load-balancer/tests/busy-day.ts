@@ -59,7 +59,7 @@ function run(t: Grading, history: History): void {
     pauses: [10_100, 4_000, 700, 9_900],
     grain: GRAIN,
   });
-  // Where these go shows what the balancer believes about each server.
+  // Where these requests go shows what the balancer believes about each server.
   t.advance(GRAIN - (t.now % GRAIN));
   send(members.length + 1);
 }

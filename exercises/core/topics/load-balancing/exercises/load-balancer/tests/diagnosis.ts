@@ -8,7 +8,7 @@ export interface Server {
   readonly name: string;
   open: number;
   errors: number;
-  /** The end of its latest ejection; 0 if there was none. */
+  /** The end of the server's latest ejection; 0 if there was none. */
   backAt: number;
 }
 
@@ -18,10 +18,10 @@ export type Symptom = 'used' | 'avoided' | 'miscounted';
 export interface Evidence {
   readonly now: number;
   readonly servers: readonly Server[];
-  /** Those that may get requests. */
+  /** The servers that may get requests. */
   readonly usable: readonly Server[];
   readonly chosen: Server;
-  /** Those that got any of many further requests. */
+  /** The names of the servers that got at least one of many further requests. */
   readonly reached: ReadonlySet<string>;
   readonly hasSeenErrors: boolean;
 }

@@ -1,10 +1,10 @@
-/** When a server is out, and when it is back. */
+/** Examples of when a server is ejected, and when its ejection ends. */
 import type { Grading } from 'dsim/grading';
 import { example } from './example.ts';
 import { failure, success } from './fleet.ts';
 
 const A_DAY = 86_400_000;
-/** Just before and just after the end of an ejection. */
+/** The times just before and just after the end of an ejection. */
 const [ALMOST, OVER] = [9_990, 10_010];
 
 export function failsFast(t: Grading): void {

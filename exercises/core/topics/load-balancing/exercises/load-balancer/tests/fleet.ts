@@ -4,18 +4,18 @@ import { diagnose, ERRORS_IN_A_ROW, TIME_OUT, USE_ALL, type Server, type Symptom
 
 const at = 'Balancer.send';
 
-/** What a directed example makes of each symptom. */
+/** The hint that a directed example gives for each symptom. */
 export type Hints = Partial<Record<Symptom, string>> & { readonly at?: string };
 
 export interface Treatment {
   readonly fails: boolean;
-  /** In milliseconds. */
+  /** How long a call takes, in milliseconds. */
   readonly takes: number;
 }
 
 export const success = (takes = 10): Treatment => ({ fails: false, takes });
 export const failure = (takes = 10): Treatment => ({ fails: true, takes });
-/** Stays open for longer than any test runs. */
+/** A request with this treatment stays open for longer than any test runs. */
 const HANGS = success(10 * 86_400_000);
 
 interface Result {
@@ -23,7 +23,7 @@ interface Result {
   readonly server: Server;
   readonly hasFailed: boolean;
   readonly request: string;
-  /** Its place among all requests, since several may have the same text. */
+  /** The request's index among all requests, since several may have the same text. */
   readonly place: number;
 }
 
@@ -32,18 +32,18 @@ export class Fleet {
   treat: (server: string) => Treatment = () => success();
   /** Where each request went. */
   private readonly calls: string[] = [];
-  /** Those that the balancer has sent on. */
+  /** The requests that the balancer has forwarded. */
   private readonly requests = new Set<string>();
-  /** The call of send() for each request, by its place. */
+  /** The call of send() for each request, by its index. */
   private readonly sends = new Map<number, Call>();
   private hints: Hints = {};
   private hasSeenErrors = false;
-  /** The first wrong choice. The books stop there. */
+  /** The first server that the balancer chose wrongly. Later requests are no longer checked. */
   private mistake: Server | undefined;
   private readonly t: Grading;
   private readonly balancer: LearnerObject;
   private servers: readonly Server[] = [];
-  /** Those that haven't come back yet. */
+  /** The results of the requests that are still in flight. */
   private results: readonly Result[] = [];
 
   constructor(t: Grading, servers: readonly string[]) {
@@ -152,7 +152,7 @@ export class Fleet {
     return fails ? t.failAfter(takes, `${name} is broken`) : t.after(takes, `${name} answers ${request}.`);
   }
 
-  /** What has come back by now. */
+  /** Updates each server's state with the results that have arrived by now. */
   private settle(): void {
     const { now } = this.t;
     for (const { at, server, hasFailed } of this.results.filter((result) => result.at <= now)) {

@@ -1,4 +1,4 @@
-/** What a new list keeps, and what it forgets. */
+/** Examples of what the balancer keeps and forgets when it gets a new list of servers. */
 import type { Grading } from 'dsim/grading';
 import { example } from './example.ts';
 import { failure, success } from './fleet.ts';

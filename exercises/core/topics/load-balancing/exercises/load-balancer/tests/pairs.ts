@@ -1,4 +1,4 @@
-/** Two disturbances at once, while a server breaks, is out twice, and recovers. */
+/** Tests two disturbances at once, while a server breaks, is out twice, and recovers. */
 import type { Grading } from 'dsim/grading';
 import { Fleet } from './fleet.ts';
 
@@ -27,7 +27,7 @@ export function disturbInPairs(t: Grading): void {
           const delay = disturb.pick('slow', 'back while it is out', 'back after that');
           return { fails, takes: delay ? TAKES[delay] : 1 };
         };
-        // Enough for each server to get one, even if it has an old one open.
+        // Four requests are enough for each server to get one, even if it still has an old one open.
         for (let request = 0; request < 4; request++) fleet.send();
         t.advance(round === round.toUpperCase() ? 20 : 10_100);
       }

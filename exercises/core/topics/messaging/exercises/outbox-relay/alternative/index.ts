@@ -1,4 +1,4 @@
-/** A relay that polls: it looks into the outbox again and again, whoever has put the messages there. */
+/** A relay that polls the outbox, so it also finds the messages from before a restart. */
 import { sleep, type Store } from 'dsim';
 
 export interface Order {
@@ -31,7 +31,7 @@ export class OrderService {
 
   async start(): Promise<void> {
     for (;;) {
-      // Orders that are placed during the sync aren't on the disk with it.
+      // This sync doesn't cover the orders that are placed while it runs.
       const count = this.count();
       await this.store.sync();
       for (const [place, { message, state }] of this.rows().slice(0, count).entries()) {

@@ -36,7 +36,7 @@ export class OrderService {
     for (const { order } of this.#outbox) void this.#relay(order.customer);
   }
 
-  /** One sync for both: the order and its message are on the disk together, or neither is. */
+  /** Saves the order and its message with one sync, so either both are on disk or neither is. */
   async place(order: Order): Promise<void> {
     this.#store.set(`order ${order.id}`, order);
     this.#store.set('outbox', [...this.#outbox, { id: `placed ${order.id}`, order }]);
@@ -59,7 +59,7 @@ export class OrderService {
     for (;;) {
       const message = this.#outbox.find(({ order }) => order.customer === customer);
       if (!message) break;
-      // The outbox may hold an order that is still on its way to the disk. Nobody must hear of it before it is there.
+      // The outbox may hold an order that isn't on disk yet. The broker must not get it until it is.
       await this.#store.sync();
       const answer = await this.#insist(message);
       if (answer === 'refused') this.#store.set('dead', [...this.#dead, message.order.id]);

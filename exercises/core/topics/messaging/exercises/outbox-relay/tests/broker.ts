@@ -35,9 +35,9 @@ const DURATIONS = {
   lost: TIMEOUT,
   down: LONG_TIMEOUT,
 };
-/** Long enough for what is waiting, with a few retries. */
+/** The milliseconds that a relay gets to publish the waiting messages, including a few retries. */
 export const PATIENCE = 400;
-/** A second, and a little more for a sync. */
+/** The deadline for the first retry: one second, and a little more for a sync. */
 const FIRST_RETRY = 1_050;
 const SYNC_FIRST = 'place() has to set the order and its message, then call sync(), and wait for that sync.';
 
@@ -70,14 +70,14 @@ export class Broker {
     return this.ledger.entries.every((entry) => this.has(entry));
   }
 
-  /** The learner's service in a new life. */
+  /** Starts a new instance of the learner's service. */
   open(): LearnerObject {
     const service = this.t.learner.create('OrderService', this.publish(), this.t.learner.store);
     service.start('start').whenReturned(() => {});
     return service;
   }
 
-  /** @param downtime until the restart */
+  /** @param downtime the milliseconds between the crash and the restart */
   crash(downtime = 0): LearnerObject {
     const later = this.t.now - this.lastEvent;
     for (const story of this.stories.values()) story.push(`the process crashes ${later} ms later`);
@@ -140,7 +140,7 @@ export class Broker {
     return call;
   }
 
-  /** The orders of all other customers have reached the broker. */
+  /** Checks that the orders of all other customers have reached the broker. */
   expectPublishedWithout(customer: string): void {
     for (const entry of this.ledger.entries)
       if (entry.order.customer !== customer && entry.call?.state === 'returned' && !this.has(entry))
@@ -150,7 +150,7 @@ export class Broker {
         });
   }
 
-  /** What is saved is published, and nothing else; an order that `place` has returned for is saved. */
+  /** Checks that exactly the saved orders are published, and that an order is saved once `place` has returned. */
   expectWhole(service: LearnerObject): void {
     const { t, ledger } = this;
     const asked = this.askForDeadLetters(service);

@@ -1,4 +1,6 @@
-/** Orders, lookups and crashes, each while the service waits for its disk or for a broker that loses and refuses. */
+/**
+ * Tests orders, lookups and crashes, each while the service waits for its disk or for a broker that loses and refuses.
+ */
 import type { Call, Grading, History } from 'dsim/grading';
 import { Broker, PATIENCE, type Fate } from './broker.ts';
 

@@ -4,7 +4,7 @@ import { isRefused, type Attempt, type Entry, type Ledger } from './ledger.ts';
 export interface Finding {
   readonly message: string;
   readonly hint: string;
-  /** `start` by default. */
+  /** The method at fault, which is `start` by default. */
   readonly method?: 'place' | 'find' | 'deadLetters';
 }
 
@@ -214,7 +214,7 @@ export function explainMissingDeadLetter(ledger: Ledger, { order, attempts }: En
   };
 }
 
-/** A hint, if one of the customer's messages was in flight twice at once. */
+/** Returns a hint if one of the customer's messages was in flight twice at once. */
 function secondRelay(ledger: Ledger, { order }: Entry): string | undefined {
   const doubled = ledger
     .of(order.customer)

@@ -27,11 +27,11 @@ export interface Entry {
 
 /** Nothing that is written reaches the disk in less than this many milliseconds. */
 export const SYNC = 0.999;
-/** So long after an answer, the service has written it down. */
+/** The service must have saved an answer this many milliseconds after it arrived. */
 const WRITTEN_AFTER = 20;
 
 export class Ledger {
-  /** In the order in which they were placed. */
+  /** The orders, oldest first. */
   readonly entries: Entry[] = [];
   /** When each life of the process ended. */
   readonly crashes: number[] = [];
@@ -54,7 +54,7 @@ export class Ledger {
     return Math.max(at, this.crashes.at(-1) ?? 0, ...ends);
   }
 
-  /** Whether a crash came before its answer had to be on the disk. */
+  /** Whether a crash came before the attempt's answer had to be on the disk. */
   mayBeForgotten({ life, endsAt }: Attempt): boolean {
     return endsAt > (this.crashes[life] ?? Infinity) - WRITTEN_AFTER;
   }

@@ -1,4 +1,4 @@
-/** Two disturbances at once, at the places where the service waits. */
+/** Tests two disturbances at once, at the points where the service waits. */
 import type { Grading } from 'dsim/grading';
 import { Broker, PATIENCE, type Fate } from './broker.ts';
 

@@ -60,7 +60,7 @@ export class RateLimiter {
     return true;
   }
 
-  /** Undefined if the store doesn't help. Every request sets the expiry, off the critical path. */
+  /** Returns the shared count, or undefined if the store fails. The expiry is set off the critical path. */
   private count(store: Counters, client: string): Promise<number | undefined> {
     const key = `${Math.floor(Date.now() / this.windowMs)}/${client}`;
     const counting = store.increment(key);

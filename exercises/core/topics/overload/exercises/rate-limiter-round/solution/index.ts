@@ -3,7 +3,7 @@ interface Counters {
   expire(key: string, ms: number): Promise<void>;
 }
 
-/** Leaves some of the 100 ms for the fallback. */
+/** This timeout leaves part of the 100 ms deadline for the fallback. */
 const STORE_TIMEOUT_MS = 80;
 
 export class RateLimiter {

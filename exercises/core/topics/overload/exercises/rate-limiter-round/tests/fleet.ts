@@ -19,7 +19,7 @@ export const HEALTHY: Fate = { takes: 4 };
 
 export class Fleet {
   fateOf: (command: Command) => Fate = () => HEALTHY;
-  /** For a request that misses its deadline. */
+  /** The hint for a request that misses its deadline. */
   lateHint = 'The store is healthy. Do requests wait for each other, or make many calls in a row?';
   private readonly servers: readonly LearnerObject[];
   private readonly entries = new Map<string, { count: number; expiresAt: number }>();
@@ -169,12 +169,12 @@ export function citeDecision(t: Grading, calls: readonly Call[], expected: numbe
   ];
 }
 
-/** The servers for this many requests, round robin. */
+/** Lists the servers for this many requests, round robin. */
 export function spread(requests: number): readonly number[] {
   return Array.from({ length: requests }, (_, index) => index);
 }
 
-/** This many requests, all to the first server. */
+/** Lists the servers for this many requests, which all go to the first server. */
 export function sticky(requests: number): readonly number[] {
   return Array.from({ length: requests }, () => 0);
 }

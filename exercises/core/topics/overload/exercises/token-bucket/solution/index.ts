@@ -9,14 +9,14 @@ export interface Limit {
 
 interface Bucket {
   readonly tokens: number;
-  /** When it held them. */
+  /** The time at which the bucket held these tokens. */
   readonly at: number;
 }
 
 export class RateLimiter {
   readonly #limit: Limit;
   readonly #now: () => number;
-  /** Those that were changed last stand last. Whoever is missing has a full one. */
+  /** The buckets, least recently changed first. A missing client has a full bucket. */
   readonly #buckets = new Map<string, Bucket>();
   #time = -Infinity;
 
@@ -33,11 +33,11 @@ export class RateLimiter {
    */
   take(client: string, cost: number): number {
     const { rate, burst } = this.#limit;
-    // While the clock is behind what it said before, time stands still.
+    // If the clock goes back, time stands still until the clock has caught up.
     this.#time = Math.max(this.#time, this.#now());
     this.#forgetFullBuckets();
     const { tokens, at } = this.#buckets.get(client) ?? { tokens: burst, at: this.#time };
-    // Nothing has to run in the background: what has come in since is worked out when somebody asks.
+    // Each request computes the refill since the last change, so no background timer is needed.
     const present = Math.min(burst, tokens + ((this.#time - at) * rate) / 1000);
     if (present < cost) return Math.ceil(((cost - present) * 1000) / rate);
     this.#buckets.delete(client);
@@ -50,7 +50,7 @@ export class RateLimiter {
     return this.#buckets.size;
   }
 
-  /** However empty it was, a bucket is full again after this time. */
+  /** Evicts the buckets that have been idle long enough to refill, even from empty. */
   #forgetFullBuckets(): void {
     const untilFull = (this.#limit.burst * 1000) / this.#limit.rate;
     for (const [client, { at }] of this.#buckets) {

@@ -7,7 +7,7 @@ interface Bucket {
   at: number;
 }
 
-/** For the errors of floating-point numbers, in milliseconds. */
+/** The tolerance for floating-point errors, in milliseconds. */
 const TINY = 0.02;
 const at = 'RateLimiter.take';
 /** A measurement stops after this many requests. */
@@ -65,7 +65,7 @@ export class Books {
     const before = this.buckets.get(client)?.tokens ?? burst;
     const bucket = this.bucketOf(client);
     const wait = this.ask(client, cost);
-    // How long until there are enough, and less than nothing if there are.
+    // This is the time until the bucket has enough tokens. It's negative if there are more than enough already.
     const right = ((cost - bucket.tokens) * 1000) / rate;
     const balance = `The bucket should hold ${sayTokens(bucket.tokens)} and gets ${Number(rate.toFixed(4))} a second`;
     if (wait === 0) {
@@ -150,7 +150,7 @@ export class Books {
     this.take(client, this.burst, hint).take(client, 1, hint);
   }
 
-  /** Right after a request: a limiter may wait for the next one before it forgets anybody. */
+  /** Checks the limiter's size. Call it right after a request, since a limiter may evict clients only then. */
   expectSize(hint = 'Does every request evict all idle clients, wherever they are in your collection?'): this {
     const buckets = [...this.buckets.values()];
     const used = buckets.filter((bucket) => this.time - bucket.at <= this.untilFull * 1.05 + 1).length;
@@ -202,8 +202,8 @@ export class Books {
   }
 
   /**
-   * A hint if the limiter had too few buckets at a request. That request has hidden the gap with a new bucket, so
-   * another limiter gets the same requests, the last one from a stranger.
+   * Returns a hint if the limiter had too few buckets at a request. That request has hidden the gap with a new bucket,
+   * so another limiter gets the same requests, the last one from a stranger.
    */
   private hintForEviction(last = this.requests.length - 1): string | undefined {
     return this.t.untold(() => {
@@ -218,7 +218,7 @@ export class Books {
     });
   }
 
-  /** What it holds now. */
+  /** Returns the client's bucket, refilled up to now. */
   private bucketOf(client: string): Bucket {
     this.time = Math.max(this.time, this.clock);
     const bucket = this.buckets.get(client) ?? { tokens: this.burst, at: this.time };

@@ -1,4 +1,4 @@
-/** A clock that goes back, or starts at an unusual time. */
+/** Examples with a clock that goes back, or starts at an unusual time. */
 import type { Grading } from 'dsim/grading';
 import { Books } from './books.ts';
 import { example } from './example.ts';

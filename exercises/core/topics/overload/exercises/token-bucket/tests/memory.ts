@@ -1,4 +1,4 @@
-/** Which buckets are evicted, and when. */
+/** Examples of which buckets are evicted, and when. */
 import type { Grading } from 'dsim/grading';
 import { Books } from './books.ts';
 import { example } from './example.ts';

@@ -1,4 +1,4 @@
-/** Two disturbances between the requests of one client. */
+/** Tests two disturbances between the requests of one client. */
 import type { Grading } from 'dsim/grading';
 import { Books } from './books.ts';
 
@@ -9,7 +9,8 @@ export function disturbInPairs(t: Grading): void {
       const books = new Books(t, 10, 4);
       let strangers = 0;
       for (const cost of [3, 2, 1, 3, 1]) {
-        // Her request comes right before each jump, so a limiter with a clock for each client has seen the latest time.
+        // Ann's request comes right before each jump, so a limiter with a clock for each client has seen the latest
+        // time.
         books.take('ann', cost);
         const what = disturb.pick(
           'small correction',

@@ -5,24 +5,27 @@ interface Setting {
   readonly rate: number;
   readonly burst: number;
   readonly start: number;
-  /** With several clients, whose time goes on when the clock has gone back is up to the limiter. */
+  /** Whether the clock is set back. With several clients, the limiter may then choose whose time goes on. */
   readonly isCorrected: boolean;
 }
 
 interface Step {
   readonly client: string;
   readonly requests: number;
-  /** A share of the burst. */
+  /** The cost of a request, as a share of the burst. */
   readonly cost: number;
-  /** So many others make one request each. */
+  /** The number of other clients that make one request each. */
   readonly crowd: number;
-  /** A pause in milliseconds, and in hundredths of the time that an empty bucket takes to fill up. */
+  /** The pause has two parts: `pause` in milliseconds, and `rest` in percent of the time to refill an empty bucket. */
   readonly pause: number;
   readonly rest: number;
   readonly correction: number;
 }
 
-/** Clients that come back and crowds that don't, with limits from one request in ten minutes to thousands a second. */
+/**
+ * Tests clients that come back and crowds that don't, with limits from one request in ten minutes to thousands a
+ * second.
+ */
 export function expectTheBooksToBalance(t: Grading): void {
   t.steps({
     runs: 100,

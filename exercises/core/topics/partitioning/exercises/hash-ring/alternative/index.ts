@@ -11,7 +11,7 @@ export class HashRing {
   }
 
   ownersOf(key: string, count: number): string[] {
-    // With this formula, a server wins as often as its weight says.
+    // With this formula, a server wins in proportion to its weight.
     const bids = [...this.weights].map(([server, weight]) => ({
       server,
       bid: -weight / Math.log((hash(`${server}/${key}`) + 0.5) / 2 ** 32),

@@ -1,7 +1,7 @@
 /** Decides which servers store a key, and moves few keys when servers come and go. */
 export class HashRing {
   private readonly tokens: number;
-  /** In the order of their positions. */
+  /** The tokens, sorted by position. */
   private ring: { readonly at: number; readonly server: string }[] = [];
 
   /** @param tokens how many positions a server of weight 1 takes on the ring */
@@ -15,7 +15,7 @@ export class HashRing {
       at: hash(`${server} ${token}`),
       server,
     }));
-    // Two servers may have the same position. Then the names decide, not who came first.
+    // Two servers may have the same position. Their names break the tie, so join order doesn't matter.
     this.ring = [...this.ring, ...added].sort(
       (one, other) => one.at - other.at || (one.server < other.server ? -1 : 1),
     );
@@ -35,7 +35,7 @@ export class HashRing {
     return [...owners];
   }
 
-  /** Where the first token at or after a position is; behind the last one it is the length of the ring. */
+  /** Finds the index of the first token at or after a position, or the ring's length if there is none. */
   private firstFrom(position: number): number {
     let low = 0;
     let high = this.ring.length;

@@ -1,4 +1,4 @@
-/** The same servers give the same ring, whatever happened before. */
+/** Checks that the same servers give the same ring, whatever happened before. */
 import type { Grading } from 'dsim/grading';
 import { ADD, KEYS, list, REMOVE, Ring } from './ring.ts';
 
@@ -17,7 +17,7 @@ const COLLISIONS = {
     '25813/70511 18046/55923 20031/70284 61361/99534 82421/90925 49995/98011 43501/77224 46833/49473 38059/91562 103036/110820 176758/191281 24989/59940 74981/103132 23258/83002 71591/111267 36747/80431 37013/66447 36963/54843 46530/67394 1088/60431 29159/34164',
 };
 
-/** A Thue-Morse word and its complement. In FNV-1a, these two collide whatever stands before and after them. */
+/** Builds a Thue-Morse word and its complement. In FNV-1a, these two collide whatever stands before and after them. */
 function alwaysColliding(): readonly string[] {
   let [one, other] = ['b', 'd'];
   while (one.length < 256) [one, other] = [one + other, other + one];
@@ -91,7 +91,7 @@ export function clientsAgree(t: Grading): void {
     setting: (random) => KEYS[random.integer(KEYS.length)]!,
     step: (random): News => ({
       kind: random.pick(['joins', 'joins', 'leaves', 'asks']),
-      // Numbers from 1 to 14, so that one name can be the beginning of another.
+      // The numbers run from 1 to 14, so that one name can be a prefix of another.
       server: `cache-${random.between(1, 14)}`,
       ...random.optional({ weight: random.pick([1, 3]) }),
     }),
@@ -99,7 +99,7 @@ export function clientsAgree(t: Grading): void {
   });
 }
 
-/** What clients hear, some of it twice. In between, a caller asks for as many owners as `weight` says. */
+/** A membership change, which a client may hear twice, or a lookup of as many owners as `weight` says. */
 interface News {
   readonly kind: 'joins' | 'leaves' | 'asks';
   readonly server: string;

@@ -1,4 +1,4 @@
-/** Which keys move when a server joins or leaves. */
+/** Checks which keys move when a server joins or leaves. */
 import type { Details, Grading } from 'dsim/grading';
 import { ADD, KEYS, list, REMOVE, Ring, serversOf } from './ring.ts';
 

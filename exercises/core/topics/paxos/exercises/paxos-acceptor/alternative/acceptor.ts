@@ -1,4 +1,4 @@
-/** Keeps no state of its own. The store answers at once, and a crash loses what wasn't synced together with the process. */
+/** This acceptor keeps all state in the store, which reads at once and loses unsynced writes in a crash. */
 import type { Store } from 'dsim';
 
 export interface Proposal {

@@ -13,7 +13,7 @@ export type Answer = { readonly isPromised: true; readonly accepted: Proposal | 
 
 export class Acceptor {
   readonly #store: Store;
-  /** It accepts nothing below this ballot. */
+  /** The acceptor accepts no proposal below this ballot. */
   #promised: number;
   #accepted: Proposal | null;
 
@@ -36,14 +36,14 @@ export class Acceptor {
   /** Phase 2: a proposer asks the acceptor to accept its proposal. @returns whether it has */
   async accept(proposal: Proposal): Promise<boolean> {
     if (proposal.ballot < this.#promised) return false;
-    // It may never have been asked for this promise, but it has to keep it from now on.
+    // Accepting a ballot also promises it, even if its prepare request never arrived.
     this.#promised = proposal.ballot;
     this.#accepted = proposal;
     await this.#save();
     return true;
   }
 
-  /** Nobody hears of it before it is on the disk. */
+  /** Saves the state. No proposer may hear of a change before it is on disk. */
   async #save(): Promise<void> {
     this.#store.set('promised', this.#promised);
     this.#store.set('accepted', this.#accepted);

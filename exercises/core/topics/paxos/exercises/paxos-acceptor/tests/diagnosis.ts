@@ -12,7 +12,7 @@ export interface Diagnosis {
   readonly writer?: Asked;
 }
 
-/** A call that takes less, in milliseconds, can't have waited for a whole sync. */
+/** A call that takes fewer milliseconds than this can't have waited for a whole sync. */
 const SYNC = 0.999;
 
 export function nameOf({ method, proposal }: Request): string {
@@ -40,7 +40,7 @@ export function explainRace(acceptance: Asked, promise: Asked): Diagnosis {
   };
 }
 
-/** @param granted said yes, which the answer to `witness` disregards */
+/** @param granted a request that was granted, which the answer to `witness` disregards */
 export function explainForgetting(all: readonly Asked[], granted: Asked, witness: Asked): Diagnosis {
   const at = `Acceptor.${granted.method}`;
   const hasCrashed = granted.crashes < witness.crashes;

@@ -11,11 +11,11 @@ export interface Loss {
   readonly before: readonly Step[];
   /** The call whose effect was lost. */
   readonly call: Invocation;
-  /** What followed, up to the call that revealed the loss. */
+  /** The steps that followed, up to the call that revealed the loss. */
   readonly after: readonly Step[];
   /** What had to survive, such as "counter 7". */
   readonly what: string;
-  /** The number in it. A store that has saved it probably holds this one or a larger one. */
+  /** The number in `what`. A store that has saved it probably holds this number or a larger one. */
   readonly number: number;
   /** Whether the call had nothing else to save, so that finding the number on the disk clears the call. */
   readonly isOnlyNumber: boolean;
@@ -26,10 +26,10 @@ export interface Cause {
   readonly at: string;
 }
 
-/** In milliseconds, as on the real store. */
+/** How long a sync takes, in milliseconds. The real store takes as long. */
 const SYNC = 1;
 
-/** Only for a test that is about to fail: it crashes the machine. */
+/** Finds the cause of a loss. It crashes the machine, so only a test that is about to fail may call it. */
 export function explainLoss(t: Grading, loss: Loss): Cause {
   return t.untold(() => {
     let cause: Cause = {
@@ -157,7 +157,7 @@ class RecordingDisk {
       delete: t.callback(write),
       sync: t.callback(() => {
         this.syncs++;
-        // Half a sync early, so that rounding can't make a finished one look unfinished.
+        // Writes count as durable half a sync early, so that rounding can't make a finished sync look unfinished.
         for (const each of writes) each.durableAt = Math.min(each.durableAt, t.now + SYNC / 2);
         return t.after(SYNC);
       }),

@@ -1,6 +1,6 @@
 import type { Evidence, Grading, RecordedEvent } from 'dsim/grading';
 
-/** What a call has written, and the crash that came after it. Empty if there was none. */
+/** Cites a call's writes and the crash that came after it. Returns an empty list if there was no crash. */
 export function writesAndCrash(t: Grading, call: RecordedEvent | undefined): readonly Evidence[] {
   const later = t.events.filter(({ index }) => call && index > call.index);
   const crash = later.find(({ kind }) => kind === 'crash');

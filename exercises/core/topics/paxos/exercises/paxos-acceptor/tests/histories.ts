@@ -3,7 +3,7 @@ import type { Grading, History } from 'dsim/grading';
 import { Transcript, type Proposal } from './transcript.ts';
 
 const BALLOTS = [9, 10, 20, 21, 100] as const;
-/** Higher than all others: its answer shows what the acceptor has accepted. */
+/** A ballot above all others, so the answer to it shows what the acceptor has accepted. */
 const LAST = 900;
 
 export function askAtRandom(t: Grading): void {
@@ -27,7 +27,7 @@ function run(t: Grading, history: History): void {
     },
     check: () => transcript.look(),
   });
-  // From the lowest ballot up, the answers show what it has promised.
+  // From the lowest ballot up, the answers show what the acceptor has promised.
   for (const ballot of [...BALLOTS, LAST]) {
     ask('prepare', ballot);
     transcript.awaitAnswers();

@@ -17,13 +17,13 @@ const REQUESTS: readonly Request[] = [LOW, HIGH].flatMap((proposal) => [
   { method: 'prepare', proposal },
   { method: 'accept', proposal },
 ]);
-/** Higher than all others: its answer shows what the acceptor has accepted. */
+/** A ballot above all others, so the answer to it shows what the acceptor has accepted. */
 const LAST = 90;
 
-/** A sync takes a millisecond. Who needs two or three has something between them that a crash can leave half done. */
+/** A sync takes a millisecond. If an acceptor needs two or three, a crash between them can leave its work half done. */
 const CRASHES: readonly Gap[] = ['answer and crash', 0.5, 1.5, 2.5];
 
-/** All histories of so many requests, the last of which is answered. */
+/** Lists all histories of `length` requests, the last of which is answered. */
 function histories(length: number, gaps: readonly Gap[]): readonly History[] {
   if (length === 1) return REQUESTS.map((request) => [[request, 'answer']]);
   return histories(length - 1, gaps).flatMap((rest) =>
@@ -31,7 +31,10 @@ function histories(length: number, gaps: readonly Gap[]): readonly History[] {
   );
 }
 
-/** The simplest first, so that a failure shows only what it needs: those without overlap, and short before long. */
+/**
+ * Lists the histories of up to three requests. The simplest come first, so that a failure shows only what it needs:
+ * those without overlap, and short before long.
+ */
 function upToThree(gaps: readonly Gap[]): readonly History[] {
   const all = [1, 2, 3].flatMap((length) => histories(length, gaps));
   const overlaps = (history: History): boolean => history.some(([, gap]) => gap === 'at once');

@@ -1,4 +1,4 @@
-/** Two more requests or crashes, in the middle of the syncs of two requests that overlap. */
+/** Tests two more requests or crashes, in the middle of the syncs of two requests that overlap. */
 import type { Disturb, Grading } from 'dsim/grading';
 import { Transcript, type Proposal } from './transcript.ts';
 
@@ -35,7 +35,7 @@ function overlap(t: Grading, disturb: Disturb, first: Method, second: Method): v
     prepare: () => ask('prepare', HIGH),
     accept: () => ask('accept', HIGH),
   });
-  // The answers show what it has promised and accepted.
+  // The answers show what the acceptor has promised and accepted.
   for (const [method, proposal] of [
     ['accept', LOW],
     ['prepare', MIDDLE],

@@ -59,7 +59,7 @@ function play(t: Grading, { steps, hint, at }: Example): void {
   }
 }
 
-/** An example is short, so all of its calls are shown. */
+/** Cites all calls of an example, since examples are short. */
 function evidenceOf(
   t: Grading,
   calls: ReadonlyMap<Request, RecordedEvent | undefined>,

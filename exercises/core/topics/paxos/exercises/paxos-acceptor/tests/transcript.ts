@@ -15,18 +15,18 @@ export interface Request {
   readonly proposal: Proposal;
 }
 
-/** A request, and what it was told. */
+/** A request, and the acceptor's answer to it. */
 export interface Asked extends Request {
   readonly call: Call;
-  /** The granted request with the highest ballot when it began. */
+  /** The granted request with the highest ballot when this request began. */
   readonly promised: Asked | undefined;
-  /** How many crashes came before it. */
+  /** How many crashes came before this request. */
   readonly crashes: number;
-  /** The requests that were still waiting when it began. */
+  /** The requests that were still waiting when this request began. */
   readonly during: readonly Asked[];
-  /** How many proposals it had accepted by then. */
+  /** How many proposals the acceptor had accepted when this request began. */
   readonly accepted: number;
-  /** Milliseconds until it returned. */
+  /** How long the call took, in milliseconds. */
   duration: number;
   isGranted?: boolean;
   isInterrupted?: boolean;
@@ -68,7 +68,7 @@ export class Transcript {
     return call;
   }
 
-  /** Nobody waits any longer for what has not been answered. */
+  /** Crashes the acceptor, which abandons the requests that it hasn't answered. */
   crash(): void {
     this.look();
     for (const asked of this.open) asked.isInterrupted = true;

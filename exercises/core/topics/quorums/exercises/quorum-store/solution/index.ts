@@ -80,7 +80,7 @@ export class QuorumStore {
     );
   }
 
-  /** Asks all replicas. Fulfilled as soon as enough have answered, rejected as soon as enough can't anymore. */
+  /** Asks all replicas. Resolves as soon as a quorum has answered, and rejects once that is impossible. */
   #ask(needed: number, ask: (replica: number) => Promise<void>): Promise<void> {
     const { n } = this.#quorums;
     return new Promise((resolve, reject) => {
@@ -94,7 +94,7 @@ export class QuorumStore {
     });
   }
 
-  /** Sends the latest versions to whoever has answered without them. Nobody waits for it. */
+  /** Read repair: sends the latest versions to each stale replica, in the background. */
   #repair(key: string, answers: Map<number, readonly Version[]>): void {
     const latest = latestOf(answers);
     for (const [replica, versions] of answers) {
@@ -105,7 +105,7 @@ export class QuorumStore {
   }
 }
 
-/** Each version once, without those that another one replaces. */
+/** Returns the distinct versions that no other version replaces. */
 function latestOf(answers: ReadonlyMap<number, readonly Version[]>): readonly Version[] {
   let latest: readonly Version[] = [];
   for (const version of [...answers.values()].flat()) {
@@ -119,7 +119,7 @@ function knows(one: Clock, other: Clock): boolean {
   return Object.entries(other).every(([client, writes]) => (one[client] ?? 0) >= writes);
 }
 
-/** Of each client, the highest count in any of the versions. */
+/** Merges the versions' clocks, by taking each client's highest count. */
 function highest(versions: readonly Version[]): Clock {
   const clock: Record<string, number> = {};
   for (const version of versions)

@@ -24,12 +24,12 @@ export interface Put {
   /** What had become of the previous put() of this key when this one began. */
   readonly previousState: Call['state'] | undefined;
   call?: Call;
-  /** As it was first sent. */
+  /** The version as the client first sent it. */
   version?: Version;
 }
 
 const PATIENCE = 60_000;
-/** In milliseconds. No call to a replica takes longer. */
+/** The longest that a call to a replica can take, in milliseconds. */
 const ROUND_TRIP = 100;
 
 export class Client {
@@ -50,7 +50,7 @@ export class Client {
       this.requests.push({ kind, replica, key, versions, from: t.now, until: t.now + delay, fails });
       return reply;
     };
-    // Stories of failures call them by these names.
+    // A failure's story refers to these callbacks by their names.
     const read = (replica: number, key: string) => send('read', replica, key, []);
     const write = (replica: number, key: string, versions: unknown) => {
       const written = versionsIn(t, versions, 'write() takes a list of versions.');
@@ -90,7 +90,10 @@ export class Client {
     return this.resultOf(call, key, from);
   }
 
-  /** What the README calls "now and then". Whether the call waits for replicas, or fails with them, is up to the learner. */
+  /**
+   * Calls handOff(), which the README says happens "now and then". Whether the call waits for replicas, or fails with
+   * them, is up to the learner.
+   */
   handOff(): void {
     const call = this.startHandOff();
     for (let waited = 0; call.state === 'pending' && waited < PATIENCE; waited += ROUND_TRIP)
@@ -118,7 +121,7 @@ export class Client {
     return this.requests.filter((each) => each.kind === 'write' && each.replica === replica && each.key === key);
   }
 
-  /** All versions of a key that it has read or sent. */
+  /** All versions of a key that the client has read or sent. */
   private known(key: string): readonly Version[] {
     return this.requests.filter((each) => each.key === key).flatMap(({ versions }) => versions);
   }

@@ -28,7 +28,7 @@ function recover(t: Grading, replicas: Replicas): void {
   replicas.delays.fill(10);
 }
 
-/** A write that has timed out at replica 2 by the time this returns. */
+/** Makes a write that has timed out at replica 2 by the time this returns. */
 function miss(t: Grading, client: Client, ...write: Parameters<Client['put']>): void {
   client.put(...write);
   t.advance(200);

@@ -12,10 +12,10 @@ const VERSIONS: readonly Version[] = [
   { value: 'milk and eggs', clock: { ada: 1, bob: 1 } },
   { value: 'tea', clock: { ada: 2, bob: 2 } },
 ];
-/** Between two answers. Whoever looks every few milliseconds is quick enough. */
+/** The milliseconds between two answers. Code that polls every few milliseconds is quick enough. */
 const GAP = 20;
 
-/** They answer, or fail, in the order of their ranks. */
+/** Replicas answer, or fail, in the order of their ranks. */
 interface Replica {
   readonly rank: number;
   readonly fails: boolean;

@@ -1,11 +1,11 @@
-/** Two disturbances at once, while a replica that has missed a write comes back. */
+/** Tests two disturbances at once, while a replica that has missed a write comes back. */
 import type { Disturb, Grading } from 'dsim/grading';
 import { Round } from './round.ts';
 
 const [ADA, BOB, EVE] = [0, 1, 2];
 
 export function disturbInPairs(t: Grading): void {
-  // Read repair hides a lost hint, so nobody reads the first time.
+  // Read repair hides a lost hint, so the first pass has no reads.
   for (const reads of [false, true]) t.pairs({ runs: 450, run: (t, disturb) => comeBack(t, disturb, reads) });
 }
 

@@ -1,4 +1,4 @@
-/** Reads, writes and handoffs, each while any other one waits, and while replicas come and go. */
+/** Tests reads, writes and handoffs, each while any other one waits, and while replicas come and go. */
 import type { Grading, History } from 'dsim/grading';
 import { Round } from './round.ts';
 

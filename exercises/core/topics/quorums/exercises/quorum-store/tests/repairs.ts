@@ -116,7 +116,7 @@ function survivesFailedRepairs(t: Grading): void {
   const client = replicas.open('eve');
   const get = client.startGet('cart');
   t.advance(9);
-  // They answer, and can't be reached when the repairs come.
+  // The replicas answer, and can't be reached when the repairs come.
   replicas.delays.fill(null);
   t.advance(1_000);
   t.expect.ok(get.state === 'returned', 'All replicas answered, but their repairs failed, and get() didn’t succeed.', {

@@ -9,11 +9,11 @@ export interface Quorums {
   readonly w: number;
 }
 
-/** After so many milliseconds a caller stops waiting. */
+/** After this many milliseconds, a caller stops waiting. */
 const TIMEOUT = 100;
 
 export class Replicas {
-  /** Milliseconds until each replica answers; null for one that nobody can reach. */
+  /** The milliseconds until each replica answers, or null for an unreachable replica. */
   readonly delays: (number | null)[];
   /** Replicas that do their work, and whose answers are lost. */
   readonly silent = new Set<number>();
@@ -36,7 +36,7 @@ export class Replicas {
     this.copies = delays.map(() => new Map<string, readonly Version[]>());
   }
 
-  /** A client of its own. */
+  /** Creates a new client of these replicas. */
   open(name: string): Client {
     return new Client(this.t, this, name);
   }

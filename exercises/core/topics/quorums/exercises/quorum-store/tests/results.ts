@@ -1,4 +1,4 @@
-/** What get() may make of the answers that it has got. */
+/** Checks the result of get() against the answers that the client received. */
 import { covers, isSame, knows, latestOf, show, type Version } from './versions.ts';
 
 export interface Mistake {
@@ -6,7 +6,10 @@ export interface Mistake {
   readonly hint: string;
 }
 
-/** @param answers in the order of their arrival @param known all versions of the key that the client has seen */
+/**
+ * @param answers the replicas' answers, in the order of their arrival
+ * @param known all versions of the key that the client has seen
+ */
 export function mistakeIn(
   result: readonly Version[],
   answers: readonly (readonly Version[])[],

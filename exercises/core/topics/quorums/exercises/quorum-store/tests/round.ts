@@ -5,7 +5,7 @@ import { expectDelivered } from './delivery.ts';
 import { Replicas } from './replicas.ts';
 import { covers, latestOf, valuesOf, type Version } from './versions.ts';
 
-/** A replica answers after so many milliseconds, or nobody can reach it, or its answers are lost. */
+/** A replica answers after this many milliseconds, is unreachable (`none`), or loses its answers (`silent`). */
 export type Reach = number | 'none' | 'silent';
 
 const NAMES = ['ada', 'bob', 'eve'];

@@ -8,11 +8,11 @@ export type Method = 'get' | 'put';
 interface Options {
   /** How many milliseconds late the call may end, for code that polls. */
   readonly slack?: number;
-  /** For an example in which only one thing can be at fault. */
+  /** The hint for an example in which only one thing can be at fault. */
   readonly hint?: string;
 }
 
-/** A call when it ended, or when the test stopped waiting. */
+/** The state of a call when it ended, or when the test stopped waiting. */
 interface Ending {
   readonly state: Call['state'];
   readonly answers: number;

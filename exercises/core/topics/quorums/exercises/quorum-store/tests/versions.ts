@@ -18,7 +18,7 @@ export function versionsIn(t: Grading, actual: unknown, message: string): readon
   return actual.map((each) => t.expect.shape<Version>(each, { value: 'string', clock: 'object' }, message));
 }
 
-/** Each version once, without those that another one replaces. */
+/** Returns the distinct versions that no other version replaces. */
 export function latestOf(versions: readonly Version[]): readonly Version[] {
   const distinct = versions.filter((version, place) => versions.findIndex((other) => isSame(other, version)) === place);
   return distinct.filter(
@@ -30,7 +30,7 @@ export function knows(one: Clock, other: Clock): boolean {
   return Object.entries(other).every(([client, writes]) => (one[client] ?? 0) >= writes);
 }
 
-/** Two versions with one clock and different values are a mistake, and must not hide it by passing for one. */
+/** Compares values as well as clocks, so that two versions that wrongly share a clock don't pass for one. */
 export function isSame(one: Version, other: Version): boolean {
   return one.value === other.value && knows(one.clock, other.clock) && knows(other.clock, one.clock);
 }

@@ -23,7 +23,7 @@ export class RaftServer implements Process<Message> {
   onMessage = (from: number, message: Message) => this.afterwards(() => this.take(from, message));
   onCommand = () => this.afterwards(() => this.save({ log: [...this.state.log, this.state.term] }));
 
-  /** A server's life: it waits, and runs for election if it has heard nothing in the meantime. */
+  /** The main loop waits, and starts an election if the server has heard nothing in the meantime. */
   private async live(): Promise<void> {
     for (;;) {
       const { heard } = this.state;

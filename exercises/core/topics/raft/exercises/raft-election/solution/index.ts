@@ -91,7 +91,7 @@ export class RaftServer implements Process<Message> {
     for (const peer of peers) this.#context.send(peer, request);
   }
 
-  /** One vote a term, for the first candidate whose log is good enough, and on disk before the answer leaves. */
+  /** Votes once per term, for the first candidate with an up-to-date log, and saves the vote before answering. */
   async #answer(candidate: NodeId, request: VoteRequest): Promise<void> {
     const { term } = request;
     const isFree = this.#votedFor === null || this.#votedFor === candidate;

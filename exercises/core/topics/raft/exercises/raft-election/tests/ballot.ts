@@ -8,11 +8,14 @@ import { textOf } from './messages.ts';
 /** @returns the term in which this message votes for its receiver, or undefined if it isn't certain to be a vote */
 export type Ballot = (sent: Sending) => number | undefined;
 
-/** With fewer, a number could match a term or a server by chance. */
+/** With fewer terms than this, a number could match a term or a server by chance. */
 const ENOUGH_TERMS = 4;
 const NUMBER = /\d+/g;
 
-/** @returns undefined if the votes have no term, or differ in a way that the term and the two servers don't explain */
+/**
+ * Infers what a vote looks like from the elections that were won with a single answer.
+ * @returns undefined if the votes have no term, or differ in a way that the term and the two servers don't explain
+ */
 export function ballotOf(elections: readonly Election[]): Ballot | undefined {
   const samples = elections.flatMap(({ term, answers: [answer, other] }) =>
     answer && !other ? [{ term, ...read(answer.sent) }] : [],

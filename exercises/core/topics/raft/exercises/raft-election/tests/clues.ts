@@ -16,7 +16,7 @@ export function wins(election: Election, remark: string, role?: Role): Clue {
   return change(election, `becomes leader of term ${election.term}`, remark, role);
 }
 
-/** The role and the term in which a turn leaves its server. */
+/** Cites the role and the term in which a turn leaves its server. */
 export function becomes(turn: Turn, remark: string, role?: Role): Clue {
   const { before, after } = turn;
   const verb = before ? 'becomes' : `${turn.cause === 'restart' ? 'restarts' : 'starts'} as`;

@@ -12,10 +12,10 @@ export interface Run {
   readonly until: number;
   readonly faults?: readonly Fault[];
   readonly network?: SimulationOptions<unknown>['network'];
-  /** How long a disk takes. */
+  /** How long a sync takes, in milliseconds. */
   readonly sync?: readonly [number, number];
   readonly check?: Check;
-  /** With it, every vote is checked. Otherwise, only those that decide an election are. */
+  /** Recognizes votes, so that every vote is checked. Without it, only those that decide an election are. */
   readonly ballot?: Ballot | undefined;
   /** Whether the case comes before the step that saves votes and compares logs. */
   readonly isEarly?: boolean;

@@ -4,9 +4,12 @@ import { becomes, change, failWith, gets, sends, timesOut } from './clues.ts';
 import type { History, Turn } from './history.ts';
 import { say, termOf } from './messages.ts';
 
-/** In milliseconds: several election timeouts. */
+/** A silence of this many milliseconds spans several election timeouts. */
 export const LONG_SILENCE = 1_000;
-/** A little less than the shortest election timeout, because a server may show its new term only after a sync. */
+/**
+ * This wait is a little less than the shortest election timeout, because a server may show its new term only after a
+ * sync.
+ */
 export const SHORTEST_WAIT = 145;
 
 export function checkTurn(t: Grading, turn: Turn, history: History): void {

@@ -1,4 +1,4 @@
-/** What a server has counted, if it leads without a majority. */
+/** Explains what a server has counted, if it leads without a majority. */
 import { becomes, gets, sends, type Clues } from './clues.ts';
 import { majorityOf, named } from './servers.ts';
 import type { Delivery, Election, History } from './history.ts';
@@ -105,7 +105,7 @@ function copyCounted(copy: Delivery, votes: readonly Delivery[]): Finding {
   };
 }
 
-/** A vote that answers no request of this term. */
+/** Explains a vote that answers no request of this term. */
 function explainInvalid({ node, term, began }: Election, vote: Delivery, history: History): Finding {
   const { sent } = vote;
   if (termOf(sent) < term)

@@ -1,4 +1,4 @@
-/** Why a server's first vote in a term didn't keep it from giving a second one. */
+/** Explains why a server's first vote in a term didn't keep it from giving a second one. */
 import { change, gets, sends } from './clues.ts';
 import type { Finding } from './counting.ts';
 import type { Crash, Happening, History, Sending, Turn } from './history.ts';
@@ -7,7 +7,7 @@ import { say, termOf } from './messages.ts';
 /** In whose favor a server has voted, and when. */
 export interface Vote extends Happening {
   readonly candidate: number;
-  /** The message that says so; a candidate needs none for its own vote. */
+  /** The message that carries the vote. A candidate needs none for its own vote. */
   readonly sent?: Sending | undefined;
 }
 
@@ -60,7 +60,7 @@ export function explainSecondVote(first: Vote, second: Vote, term: number, histo
   };
 }
 
-/** Why a vote was gone after a crash. */
+/** Explains why a vote was gone after a crash. */
 export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[], history: History): Finding {
   const { node, sent: answer } = vote;
   const lost = crashes.flatMap((crash) => crash.lost);

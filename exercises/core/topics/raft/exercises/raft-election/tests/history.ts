@@ -8,21 +8,21 @@ import type { Server } from './servers.ts';
 import { isRefusal, shapeOf } from './messages.ts';
 
 export interface Happening extends Occasion {
-  /** Counts the turns of all servers. */
+  /** The number of the turn, counted across all servers. */
   readonly step: number;
 }
 
-/** A message, when it was sent. */
+/** A message at the moment when it was sent. */
 export interface Sending extends Happening {
   readonly message: SimulatedMessage;
   /** The term of the sender. */
   readonly term: number;
 }
 
-/** A message, when it was delivered. */
+/** A message at the moment when it was delivered. */
 export interface Delivery extends Happening {
   readonly sent: Sending;
-  /** The term of the receiver, by now. */
+  /** The receiver's term as of this delivery. */
   readonly term: number;
 }
 
@@ -42,11 +42,14 @@ export interface Turn extends Happening {
 /** A server that has become the leader. */
 export interface Election extends Happening {
   readonly term: number;
-  /** When it entered this term. */
+  /** When the server entered this term. */
   readonly began: Happening;
-  /** What it has got since then. */
+  /** The messages that the server has received since it entered the term. */
   readonly got: readonly Delivery[];
-  /** Those of them that answer something that it has sent in this term, and that arrived no later than that. */
+  /**
+   * The messages in `got` whose sender had already received, in this term or an earlier one, something that the server
+   * sent in this term.
+   */
   readonly answers: readonly Delivery[];
 }
 
@@ -64,7 +67,7 @@ export class History {
   private request: string | undefined;
   private heartbeat: string | undefined;
 
-  /** @param events those of one step at this server */
+  /** @param events the events of one step at this server */
   add(occasion: Occasion, events: readonly SimulationEvent[], after: Server | undefined): Turn {
     const { node } = occasion;
     const happening = { ...occasion, step: ++this.step };
@@ -121,7 +124,7 @@ export class History {
     return turn.after?.role === 'leader' && turn.sent.length > 1;
   }
 
-  /** A guess, which is good for explaining a failure but not for deciding on one. */
+  /** Guesses whether a message is a vote. The guess may explain a failure, but must not decide on one. */
   isVote(sent: Sending): boolean {
     const { got } = this.turnOf(sent);
     return !this.isRequest(sent) && !this.isHeartbeat(sent) && !isRefusal(sent) && !(got && this.isHeartbeat(got.sent));
@@ -132,7 +135,7 @@ export class History {
     return this.deliveries.findLast(({ step, node, sent }) => step <= before && node === to && sent.node === from);
   }
 
-  /** How many messages from one server to another arrived in a time. */
+  /** How many messages from one server to another arrived between `begin` and `end`. */
   heardBetween(from: number, to: number, begin: number, end: number): number {
     return this.deliveries.filter(
       ({ now, node, sent }) => node === to && sent.node === from && now >= begin && now < end,

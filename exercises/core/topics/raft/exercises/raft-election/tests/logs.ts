@@ -10,12 +10,12 @@ export function show(log: readonly number[]): string {
   return log.length === 0 ? 'an empty log' : `entries of the terms ${log.join(', ')}`;
 }
 
-/** What a voter compares. */
+/** Describes what a voter compares: the log's last term and its length. */
 export function summarize(log: readonly number[]): string {
   return `last term ${log.at(-1) ?? 0}, length ${log.length}`;
 }
 
-/** For a candidate that got a vote although its log is behind the voter's. */
+/** The hint for a candidate that got a vote although its log is behind the voter's. */
 export function comparisonHint(candidate: readonly number[], voter: readonly number[]): string {
   if (candidate.at(-1) === voter.at(-1))
     return 'Both logs end in the same term, so a voter has to refuse the shorter one. Does it compare the lengths then, and do both sides count them alike?';

@@ -10,7 +10,7 @@ export function textOf({ message }: Sending): string {
   return JSON.stringify(message.content ?? null);
 }
 
-/** The same for all messages of one kind. A number that names the kind is part of the shape. */
+/** A message's shape is the same for all messages of one kind. A number that names the kind is part of the shape. */
 export function shapeOf(sent: Sending): string {
   return textOf(sent).replace(/(?<!"(kind|type)":\d*)-?\d+|true|false|null/gi, '');
 }
@@ -21,7 +21,7 @@ export function termOf(sent: Sending): number {
   return typeof term === 'number' ? term : sent.term;
 }
 
-/** A guess, so it only serves to explain a failure. */
+/** Guesses whether a message is a refusal. The guess only serves to explain a failure. */
 export function isRefusal(sent: Sending): boolean {
   const text = textOf(sent);
   return (

@@ -38,7 +38,7 @@ export function expectElections(t: Grading, seeds: number, runCluster: (t: Gradi
   });
 }
 
-/** At each deadline somebody leads, and a majority of the servers is in the leader's term. */
+/** Checks that at each deadline a server leads, and that a majority of the servers is in the leader's term. */
 export function leaderBy(t: Grading, servers: number, deadlines: readonly number[]): Check {
   const open = [...deadlines];
   return (up, now, history) => {
@@ -125,7 +125,7 @@ export function waitsForTimeouts(t: Grading, node: number): Check {
   };
 }
 
-/** Where nothing fails, a leader stays. */
+/** Checks that a leader stays in office while nothing fails. */
 export function keepsLeader(t: Grading, from: number): Check {
   let leader: Server | undefined;
   return (up, now, history) => {
@@ -136,7 +136,7 @@ export function keepsLeader(t: Grading, from: number): Check {
   };
 }
 
-/** Followers hear from their leader all the time. */
+/** Checks that followers hear from their leader all the time. */
 export function sendsHeartbeats(t: Grading, from: number, until: number): Check {
   let isOver = false;
   return (up, now, history) => {
@@ -166,7 +166,8 @@ export function sendsHeartbeats(t: Grading, from: number, until: number): Check 
 }
 
 /**
- * Whoever is elected after the last entry was appended has a log that is at least as up to date as those of a majority.
+ * A server that is elected after the last entry was appended has a log that is at least as up to date as those of a
+ * majority.
  */
 export function upToDateLeader(t: Grading, servers: number): Check {
   const latest = new Map<number, Server>();

@@ -5,7 +5,7 @@ export const AWAKE = 400;
 export const FIRST_TERM = 520;
 export const RIVAL_DELAY = 40;
 
-/** They don't hear of each other, and one of them asks later than the other. Server 2 crashes up to twice. */
+/** The rivals don't hear of each other, and one of them asks later than the other. Server 2 crashes up to twice. */
 export function rivals({ random }: Grading, crashes = 1 + random.integer(2)): readonly Fault[] {
   return [
     ...wakeUp(),
@@ -191,7 +191,7 @@ export function wakeUp(): readonly Fault[] {
   ];
 }
 
-/** Half of the messages arrive twice. */
+/** Sets a link's latency, and makes half of its messages arrive twice. */
 function link(from: number, to: number, latency: number): Fault {
   return { at: 1, kind: 'link', from, to, quality: { latency: [latency, latency], duplication: 0.5 } };
 }

@@ -1,13 +1,13 @@
 import type { History } from './history.ts';
 
-/** What a server shows of itself. */
+/** The state that a server exposes to the tests. */
 export interface Server {
   readonly node: number;
   readonly role: string;
   readonly term: number;
   /** The term of each log entry. */
   readonly log: readonly number[];
-  /** Servers don't have to show it, so it only serves to explain a failure. */
+  /** The server's vote. Servers don't have to expose it, so it only serves to explain a failure. */
   readonly votedFor: unknown;
 }
 
@@ -22,7 +22,7 @@ export function majorityOf(servers: number): number {
   return Math.floor(servers / 2) + 1;
 }
 
-/** Names for a message: "servers 0, 1 and 3". */
+/** Names servers in a message, as in "servers 0, 1 and 3". */
 export function named(servers: readonly { readonly node: number }[]): string {
   const names = servers.map(({ node }) => String(node));
   return names.length === 1 ? `server ${names[0]}` : `servers ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;

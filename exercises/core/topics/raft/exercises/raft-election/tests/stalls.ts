@@ -1,4 +1,7 @@
-/** Why no leader was elected. These checks run only once a deadline is missed, and fail if they find the reason. */
+/**
+ * Explains why no leader was elected. These checks run only once a deadline is missed, and fail if they find the
+ * reason.
+ */
 import type { Grading } from 'dsim/grading';
 import { becomes, change, failWith, gets, sends, timesOut, wins, type Clues } from './clues.ts';
 import { isLeader, majorityOf, type Server } from './servers.ts';
@@ -8,7 +11,7 @@ import { isAhead, show, summarize } from './logs.ts';
 import { isRefusal, say, termOf } from './messages.ts';
 
 const at = 'RaftServer.onMessage';
-/** In milliseconds: enough for a request, a sync and an answer. */
+/** This many milliseconds are enough for a request, a sync and an answer. */
 const ROUND_TRIP = 50;
 
 export function explainStall(t: Grading, servers: number, up: readonly Server[], now: number, history: History): void {
@@ -193,7 +196,7 @@ function refusalHint(
     : 'Does a server go on to answer the request after it has adopted the later term? An equal log is good enough for a vote.';
 }
 
-/** A server has begun a term although its leader is healthy. */
+/** Fails because a server has begun a term although its leader is healthy. */
 export function failForNewTerm(
   t: Grading,
   leader: Pick<Server, 'node' | 'term'>,

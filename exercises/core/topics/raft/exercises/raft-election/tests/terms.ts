@@ -9,7 +9,7 @@ const GRACE = 40;
 
 /** Makes a check to call after every turn. */
 export function adoptsLaterTerms(t: Grading, history: History): (turn: Turn) => void {
-  /** By server, a later term that it has yet to follow. */
+  /** For each server, this holds the delivery of a later term that the server has yet to adopt. */
   const news = new Map<number, Delivery>();
   return ({ node, now, before, after, got }) => {
     for (const [late, delivery] of news) {
@@ -35,7 +35,7 @@ export function adoptsLaterTerms(t: Grading, history: History): (turn: Turn) => 
     const carried = (Object(got?.sent.message.content) as { term?: unknown }).term;
     if (got && before && carried === got.sent.term && carried > before.term && !news.has(node)) news.set(node, got);
     const term = news.get(node)?.sent.term ?? 0;
-    // Its own timeout may end first, so that it runs for election in that term.
+    // The server's own timeout may end first, so that it runs for election in that term.
     const isOver =
       !after ||
       after.term > term ||

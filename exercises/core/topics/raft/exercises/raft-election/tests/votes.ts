@@ -1,4 +1,4 @@
-/** One vote for each server in each term, and a majority for each leader. What is wrong is told with the votes that show it. */
+/** Checks that each server votes once per term, and that each leader has a majority. A failure cites the votes. */
 import type { Grading } from 'dsim/grading';
 import { becomes, change, failWith, sends, wins, type Clue } from './clues.ts';
 import { explainCount, votersOf } from './counting.ts';
@@ -51,7 +51,7 @@ function expectMemory(t: Grading, servers: number, { node, term }: Server, histo
   );
 }
 
-/** Nobody can have voted who has not answered a request of this term. */
+/** Checks a leader's majority. A server can have voted only if it has answered a request of this term. */
 function expectMajority(
   t: Grading,
   servers: number,

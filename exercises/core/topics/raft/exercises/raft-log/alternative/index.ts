@@ -44,7 +44,7 @@ export class RaftServer implements Process<Message> {
   /** How many entries are committed. */
   #committed = 0;
   #votes = new Set<NodeId>();
-  /** Of a leader: after how many entries it goes on with each follower, and how many are known to match. */
+  /** For each follower, a leader tracks how many entries to skip when sending, and how many are known to match. */
   #next = new Map<NodeId, number>();
   #matching = new Map<NodeId, number>();
 
@@ -200,7 +200,7 @@ export class RaftServer implements Process<Message> {
     this.#next = new Map(this.#context.peers.map((peer) => [peer, this.#log.length]));
     this.#matching = new Map([[this.#context.id, this.#log.length]]);
     this.#context.cancelTimer('election');
-    // Once this one is committed, so is everything before it.
+    // Once this empty entry is committed, so is everything before it.
     void this.onCommand('');
   }
 

@@ -5,13 +5,13 @@ import type { Sending, Trace, Turn } from './trace.ts';
 
 export { change, failWith, input, type Clue, type Clues } from '../../../../../shared-tests/raft/evidence.ts';
 
-/** A server, up to a step. Without the step, up to now. */
+/** A server's history up to a step, or up to now if the step is left out. */
 interface Past {
   readonly node: number;
   readonly step?: number;
 }
 
-/** The message that a turn has handled. */
+/** Cites the message that a turn has handled. */
 export function gets(turn: Turn | undefined, remark: string, role?: Role): Clue | undefined {
   return turn?.got && arrival(turn, turn.got.message, remark, role);
 }
@@ -24,7 +24,7 @@ export function commits(turn: Turn, remark: string, role?: Role): Clue {
   return change(turn, `sets commitIndex to ${turn.after!.commitIndex}`, remark, role);
 }
 
-/** When a server last put an entry at an index. */
+/** Cites the turn in which a server last put an entry at an index. */
 export function appends(trace: Trace, past: Past, index: number, remark: string, role?: Role): Clue | undefined {
   const turn = lastTurn(trace, past, ({ before, after }) => {
     const entry = after?.log[index - 1];
@@ -33,7 +33,7 @@ export function appends(trace: Trace, past: Past, index: number, remark: string,
   return turn && change(turn, `puts ${say(turn.after!.log[index - 1]!)} at index ${index}`, remark, role);
 }
 
-/** When a server last changed its role or its term. */
+/** Cites the turn in which a server last changed its role or its term. */
 export function becomes(trace: Trace, past: Past, remark: string, role?: Role): Clue | undefined {
   const turn = lastTurn(trace, past, ({ cause, before, after }) =>
     before && after ? before.role !== after.role || before.term !== after.term : cause === 'restart',
@@ -43,7 +43,7 @@ export function becomes(trace: Trace, past: Past, remark: string, role?: Role): 
   return change(turn, `${verb} ${turn.after.role} in term ${turn.after.term}`, remark, role);
 }
 
-/** What a turn leaves at an index of the log. */
+/** Cites what a turn leaves at an index of the log. */
 export function holds(turn: Turn, index: number, remark: string, role?: Role): Clue {
   const entry = turn.after!.log[index - 1];
   const verb = turn.cause === 'restart' ? 'restarts with' : 'now has';

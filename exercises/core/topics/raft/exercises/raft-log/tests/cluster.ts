@@ -7,20 +7,20 @@ export interface Entry {
   readonly command: string;
 }
 
-/** What a server shows of itself. */
+/** The state that a server exposes to the tests. */
 export interface Server {
   readonly node: number;
   readonly role: string;
   readonly term: number;
   readonly log: readonly Entry[];
-  /** How many entries it knows to be committed. */
+  /** How many entries the server knows to be committed. */
   readonly commitIndex: number;
 }
 
 export interface Moment {
   readonly now: number;
   readonly up: readonly Server[];
-  /** What has just happened. */
+  /** The turns that have just happened. */
   readonly turns: readonly Turn[];
   readonly trace: Trace;
   /** How many commands of the story haven't arrived. A shortened run leaves some out. */
@@ -33,16 +33,16 @@ export type Check = (moment: Moment) => void;
 export const ALL = [0, 1, 2, 3, 4];
 
 export interface Run {
-  /** 5 unless it is given. */
+  /** The number of servers, which is 5 by default. */
   readonly servers?: number;
   readonly until: number;
-  /** The check looks from here on; from the beginning unless it is given. */
+  /** The time at which checking begins. By default, the whole run is checked. */
   readonly from?: number;
-  /** Whether the check has seen what it was looking for. To look costs more than to run. */
+  /** Whether the check has seen what it was looking for. Inspecting the servers costs more than running them. */
   readonly isOver?: () => boolean;
   readonly faults: readonly Fault[];
   readonly network?: SimulationOptions<unknown>['network'];
-  /** How long a disk takes. */
+  /** How long a sync takes, in milliseconds. */
   readonly sync?: NonNullable<SimulationOptions<unknown>['sync']>;
 }
 
@@ -114,7 +114,7 @@ export function isLeader({ role }: Server): boolean {
   return role === 'leader';
 }
 
-/** Clients ask all servers, and the leader takes it. */
+/** Sends a command to all of these servers. Only a leader takes it. */
 export function command(at: number, text: string, nodes: readonly number[] = ALL): Fault[] {
   return nodes.map((node) => ({ at, kind: 'command', node, command: text }));
 }

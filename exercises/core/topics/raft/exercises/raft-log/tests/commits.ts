@@ -1,4 +1,6 @@
-/** Why a committed entry isn't in the logs of a majority: it was counted wrongly, or a crash has taken a copy. */
+/**
+ * Explains why a committed entry isn't in the logs of a majority: it was counted wrongly, or a crash has taken a copy.
+ */
 import { appends, becomes, commits, gets, holds, sends } from './clues.ts';
 import { isLeader, type Entry, type Server } from './cluster.ts';
 import { isEqual, say } from './logs.ts';
@@ -124,7 +126,7 @@ function confirmedIndexes({ by, index }: Committed, servers: number, trace: Trac
   }).sort((one, other) => one - other);
 }
 
-/** @param node had the entry before its latest crash, and doesn't have it now */
+/** @param node a server that had the entry before its latest crash, and doesn't have it now */
 export function explainLoss(commit: Committed, node: number, trace: Trace): Finding {
   const { by, index } = commit;
   const turns = trace.of(node);

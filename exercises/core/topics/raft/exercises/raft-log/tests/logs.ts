@@ -6,7 +6,7 @@ export function isEqual(one: Entry, other: Entry | undefined): boolean {
 
 export const say = ({ term, command }: Entry): string => `"${command}" of term ${term}`;
 
-/** A long log differs from others at its end. */
+/** Describes a log. Only the end of a long log is shown, since that is where logs differ. */
 export function sayLog(log: readonly Entry[]): string {
   const hidden = Math.max(0, Math.floor(log.length / 20 - 1) * 20);
   const entries = log.slice(hidden).map(({ term, command }) => `${term}:${command}`);

@@ -196,7 +196,7 @@ function inMerging({ prevLogIndex, entries }: AppendEntries, turn: Turn, trace: 
   };
 }
 
-/** A follower confirms more than it has in common with the leader. */
+/** Detects a follower that confirms more than it has in common with the leader. */
 function inAnswer(answer: Sending, trace: Trace): Misstep {
   const {
     sender: { node, log, term },

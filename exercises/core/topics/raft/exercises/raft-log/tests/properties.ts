@@ -1,4 +1,4 @@
-/** What has to be committed by a deadline. */
+/** Checks what has to be committed by a deadline. */
 import type { Grading } from 'dsim/grading';
 import { becomes, change, failWith, input, type Clues } from './clues.ts';
 import { isLeader, type Check, type Entry, type Server } from './cluster.ts';
@@ -11,7 +11,7 @@ export function all(...checks: readonly Check[]): Check {
   return (moment) => checks.forEach((check) => check(moment));
 }
 
-/** At a moment, every server that is up has committed all that the leader has. */
+/** Checks that at the deadline, every server that is up has committed all that the leader has. */
 export function committedBy(t: Grading, deadline: number): Check {
   let isOver = false;
   return ({ up, now, trace }) => {
@@ -44,7 +44,7 @@ export function committedBy(t: Grading, deadline: number): Check {
   };
 }
 
-/** What a leader has appended by one moment is committed everywhere by another, unless it has been replaced. */
+/** Checks that what a leader has appended by `from` is committed everywhere by the deadline, unless it was replaced. */
 export function settlesBetween(t: Grading, from: number, deadline: number): Check {
   const isCommitted = committedBy(t, deadline);
   let leader: Server | null | undefined;
@@ -56,7 +56,7 @@ export function settlesBetween(t: Grading, from: number, deadline: number): Chec
   };
 }
 
-/** At a moment, every server that is up has committed exactly these commands. */
+/** Checks that at the deadline, every server that is up has committed exactly these commands. */
 export function allCommittedBy(t: Grading, deadline: number, commands: readonly string[]): Check {
   let isOver = false;
   return ({ up, now, trace, openCommands }) => {

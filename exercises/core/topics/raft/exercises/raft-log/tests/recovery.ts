@@ -7,7 +7,7 @@ import { Story } from './story.ts';
 
 const THREE = [0, 1, 2];
 const ALL_APART = { groups: THREE.map((node) => [node]) };
-/** In milliseconds. A heartbeat repeats an entry before its sync has finished. */
+/** A sync of this many milliseconds is so slow that a heartbeat repeats an entry before it is saved. */
 const SLOW_SYNC = 80;
 
 const othersOf = (server: number): readonly number[] => THREE.filter((node) => node !== server);
@@ -64,7 +64,7 @@ function replacesEntries(t: Grading, stale: number): Rehearsed {
   return overwrite(story, old);
 }
 
-/** The same for a follower that has acknowledged the stale entries. Their leader crashed before it had synced them. */
+/** A follower replaces stale entries that it has acknowledged. Their leader crashed before it had synced them. */
 function replacesAcknowledged(t: Grading): Rehearsed {
   const story = new Story(t, 3, [5, 5]);
   const { node } = story.until('A leader is elected', isLeader);
@@ -78,7 +78,7 @@ function replacesAcknowledged(t: Grading): Rehearsed {
   return overwrite(story, follower);
 }
 
-/** @param old is cut off with stale entries, and may be paused */
+/** @param old the server that is cut off with stale entries, and may be paused */
 function overwrite(story: Story, old: number): Rehearsed {
   const next = story.until('The others elect a leader', (server) => isLeader(server) && server.node !== old).node;
   story.then(ALL_APART, { command: 'y1', to: [next] }, { command: 'y2', to: [next] });

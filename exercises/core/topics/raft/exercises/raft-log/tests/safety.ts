@@ -15,7 +15,7 @@ const CUT_ON_DISK =
 const FOLLOWER_COMMIT =
   "A follower commits up to the smaller of the leader's commitIndex and the last index that the message covers. Its own log may go on with leftovers of an earlier term.";
 
-/** What the paper's Figure 3 promises, for a cluster of so many servers. */
+/** Checks the safety properties in Figure 3 of the Raft paper, for a cluster of this size. */
 export function safety(t: Grading, servers = 5): Check {
   let ledger: Ledger | undefined;
   return ({ turns, trace }) => {
@@ -29,10 +29,10 @@ class Ledger {
   private readonly servers: number;
   private readonly trace: Trace;
   private readonly committed: Committed[] = [];
-  /** The first server that was seen with an entry of a term at an index, by both. */
+  /** The first server that was seen with each entry, keyed by the entry's term and index. */
   private readonly holders = new Map<string, Server>();
   private readonly leaders = new Map<number, number>();
-  /** Including the servers that are down. */
+  /** The latest state of each server, including the servers that are down. */
   private readonly latest = new Map<number, Server>();
 
   constructor(t: Grading, servers: number, trace: Trace) {
@@ -324,7 +324,7 @@ class Ledger {
   }
 }
 
-/** For a commitIndex that is too high. */
+/** The hint for a commitIndex that is too high. */
 function commitHint(server: Server, before: Server | undefined): string {
   if (!before)
     return "It has just restarted, and its log alone can't tell what is committed. Start with a commitIndex of 0.";
@@ -333,7 +333,7 @@ function commitHint(server: Server, before: Server | undefined): string {
     : FOLLOWER_COMMIT;
 }
 
-/** Most events leave a server as it was. */
+/** Whether a server is unchanged, as it is after most events. */
 function isSame(server: Server, before: Server): boolean {
   return (
     server.commitIndex === before.commitIndex &&

@@ -1,11 +1,11 @@
-/** Where replication is stuck: at the election, the copying, the leader's commit, or a follower's. */
+/** Explains where replication is stuck: at the election, the copying, the leader's commit, or a follower's. */
 import { appends, becomes, change, gets, sends } from './clues.ts';
 import { isLeader, type Server } from './cluster.ts';
 import { commonLength } from './logs.ts';
 import { appendEntriesOf, confirmedBy, isRefusal, sayMessage } from './messages.ts';
 import type { Finding, Trace } from './trace.ts';
 
-/** In milliseconds: several heartbeats. */
+/** An event counts as recent for this many milliseconds, which is several heartbeats. */
 const RECENT = 200;
 const SHORTEST_TIMEOUT = 150;
 

@@ -2,7 +2,7 @@
 import type { Fault, Grading } from 'dsim/grading';
 import { ALL, command, type Run } from './cluster.ts';
 
-/** Before, a leader is elected. */
+/** When a storm begins, in milliseconds. This leaves time to elect a leader first. */
 const BEGIN = 400;
 
 export interface Storm {
@@ -10,9 +10,9 @@ export interface Storm {
   readonly until: number;
   /** Milliseconds between two commands. */
   readonly every: number;
-  /** Between two crashes, about; no crashes where it is left out. */
+  /** The approximate time between two crashes. Without it, no server crashes. */
   readonly crashes?: number;
-  /** Between two partitions, about. */
+  /** The approximate time between two partitions. */
   readonly partitions?: number;
 }
 

@@ -21,7 +21,7 @@ export class Story {
     this.sync = sync;
   }
 
-  /** The same story, to go on differently. */
+  /** Copies the story, so that the copy can go on differently. */
   copy(t: Grading): Story {
     const copy = new Story(t, this.servers, this.sync);
     copy.add(this.faults);
@@ -29,7 +29,7 @@ export class Story {
     return copy;
   }
 
-  /** Right after what happened last. */
+  /** Adds faults or commands right after what happened last. */
   then(
     ...kinds: readonly (
       | { readonly groups: readonly (readonly number[])[] }
@@ -52,8 +52,8 @@ export class Story {
   }
 
   /**
-   * Goes on to the first moment at which there is such a server.
-   * @param patience long enough for some elections without a winner
+   * Advances to the first moment at which a server matches `isMeant`.
+   * @param patience how long to wait. The default allows for some elections without a winner.
    */
   until(what: string, isMeant: (server: Server, up: readonly Server[]) => boolean, patience = 2_000): Server {
     const found = this.find(isMeant, patience);
@@ -71,7 +71,7 @@ export class Story {
     );
   }
 
-  /** The same, for what doesn't have to happen. */
+  /** Works like `until`, but returns undefined instead of failing if no server matches. */
   find(isMeant: (server: Server, up: readonly Server[]) => boolean, patience = 2_000): Server | undefined {
     const from = this.now;
     let found: Server | undefined;
@@ -84,13 +84,13 @@ export class Story {
     return found;
   }
 
-  /** The whole story, and some time after it. */
+  /** Runs and checks the whole story, and `after` more milliseconds. */
   tell(check: Check, after = 1_000): void {
     const { now, servers, faults, sync } = this;
     run(this.t, { servers, sync, until: now + after, faults }, check);
   }
 
-  /** The same, but the check looks only at what comes of it. */
+  /** Runs the whole story, but checks only the second half of the time after it. */
   tellEnd(check: Check, after: number): void {
     const { now, servers, faults } = this;
     run(this.t, { servers, from: now + after / 2, until: now + after, faults }, check);

@@ -32,7 +32,7 @@ export class Trace {
   readonly turns: Turn[] = [];
   private readonly sendings = new Map<number, Sending>();
 
-  /** @param events those of one step at one server */
+  /** @param events the events of one step at one server */
   add(
     occasion: Occasion,
     events: readonly SimulationEvent[],

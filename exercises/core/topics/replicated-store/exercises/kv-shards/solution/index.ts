@@ -43,7 +43,7 @@ export class KvServer implements Process<Message | Transfer> {
   async onMessage(from: NodeId, message: Message | Transfer): Promise<void> {
     if (message.kind !== 'handoff' && message.kind !== 'received') return this.#raft.onMessage(from, message);
     const isCommitted = await this.#raft.propose(JSON.stringify(message));
-    // The old owner deletes its copy when it gets this, so the shard has to be safe here first.
+    // The old owner deletes its copy when it gets the confirmation, so the shard has to be safe here first.
     if (isCommitted && message.kind === 'handoff')
       this.#context.send(from, { kind: 'received', shard: message.shard, epoch: message.epoch });
   }

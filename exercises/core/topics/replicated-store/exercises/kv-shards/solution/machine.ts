@@ -6,9 +6,9 @@ export interface Request {
   /** Grows with each new request of this client. A retry has the same number. */
   readonly seq: number;
   readonly key: string;
-  /** Empty for a get or a move. */
+  /** The value to write, which is empty for a get or a move. */
   readonly value: string;
-  /** Of a move: the group that gets the shard of this key. */
+  /** The group that gets this key's shard. Only a move has it. */
   readonly to?: number;
 }
 

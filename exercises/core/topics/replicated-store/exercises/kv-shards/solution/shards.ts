@@ -2,7 +2,7 @@
 import { shardOf, SHARDS } from './groups.ts';
 import { KvMachine, type Reply, type Request } from './machine.ts';
 
-/** Both travel between groups as messages, and the group that gets one puts it into its log. */
+/** A transfer travels between groups as a message, and the receiving group puts it into its log. */
 export type Transfer =
   /** A shard with its values and sessions. `epoch` counts its moves, including this one. */
   | { readonly kind: 'handoff'; readonly shard: number; readonly epoch: number; readonly state: string }
@@ -13,7 +13,7 @@ interface Shard {
   /** The latest move that this group took part in. It outlasts the data, to tell a delayed handoff from a new one. */
   epoch: number;
   data?: KvMachine;
-  /** The group that it's moving to. Meanwhile, the data is frozen. */
+  /** The group that the shard is moving to. Meanwhile, the data is frozen. */
   to?: number;
 }
 

@@ -12,7 +12,10 @@ const SECOND = [3, 4, 5];
 /** Only one client at a time moves shards, so the tests know where each should be. */
 export const OPERATOR = 4;
 
-/** Two groups, each with a leader. Group 1 has the shard of "b". @returns the leaders too */
+/**
+ * Starts two groups, each with a leader. Group 1 has the shard of "b".
+ * @returns the story and the two leaders
+ */
 function twoGroups(t: Grading): [Story, number, number] {
   const story = new Story(t, { groups: 2 });
   const source = story.do(1, append('a', 'a0'));
@@ -158,7 +161,10 @@ export function handsToDeposedLeader(t: Grading): void {
   story.finish('a');
 }
 
-/** The same, but that leader stays up and steps down. No handoff reaches its successor until later. */
+/**
+ * The new owner's leader gets the shard, but steps down before it can commit it. No handoff reaches its successor until
+ * later.
+ */
 export function stepsDownDuringInstall(t: Grading): void {
   const [story, , target] = twoGroups(t);
   story.isolate(target);
@@ -243,7 +249,7 @@ export function servesOtherShards(t: Grading): void {
   story.finish('a', 'b');
 }
 
-/** @param isUnconfirmed the first confirmations are lost */
+/** @param isUnconfirmed whether the first confirmations are lost */
 export function deletesWhatHasLeft(t: Grading, isUnconfirmed: boolean): void {
   const [story] = twoGroups(t);
   story.do(1, put('e', 'x'.repeat(21_000)), append('a', 'a1'));

@@ -35,7 +35,7 @@ export interface Request {
   readonly deadline: number;
 }
 
-/** The server has refused these without doing anything, and may accept them later. */
+/** These statuses mean that the server did nothing, and may accept the request later. */
 const REFUSED: readonly number[] = [429, 503];
 
 type Outcome = { readonly answer: Answer } | { readonly error: unknown };
@@ -67,13 +67,13 @@ export class Retrier {
     if (isServed) this.#tokens = Math.min(this.#options.tokens, this.#tokens + this.#options.perSuccess);
     if (isServed || ('error' in outcome && !isIdempotent)) return false;
     if (attempt >= this.#options.attempts || Date.now() + wait >= deadline) return false;
-    // Last of all, so that only retries that are made are paid for.
+    // The budget is checked last, so that only retries that are made cost tokens.
     if (this.#tokens < this.#options.perRetry) return false;
     this.#tokens -= this.#options.perRetry;
     return true;
   }
 
-  /** Full jitter: anything up to the backoff, but not less than the server asks for. */
+  /** Full jitter: waits a random time up to the backoff, but at least as long as the server asks. */
   #waitAfter(attempt: number, outcome: Outcome): number {
     const { base, cap } = this.#options;
     const backoff = Math.min(cap, base * 2 ** (attempt - 1));

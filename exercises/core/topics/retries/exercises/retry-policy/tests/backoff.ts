@@ -70,7 +70,7 @@ export function retryAfter(t: Grading): void {
   );
 }
 
-/** Calls that begin together. Their details would bury the story. */
+/** Makes many calls that begin together. They are left out of a failure's story, which their details would bury. */
 function sample(t: Grading, retrier: () => Retrier, fates: readonly Fate[]): readonly Tried[] {
   return t.untold(() =>
     Array.from({ length: CALLS }, () => new Tried(t, retrier(), fates)).map((call) => call.finish(1_000)),
@@ -93,7 +93,7 @@ function expectFullJitter(t: Grading, calls: readonly Tried[], retry: number, hi
   );
 }
 
-/** A hint for sorted waits that aren't uniform. The bounds are far beyond what chance does. */
+/** Returns a hint for sorted waits that aren't uniform. The bounds are far beyond what chance does. */
 function flawOf(waits: readonly number[], retry: number): string | undefined {
   const limit = limitOf(BACKOFF, retry);
   const [shortest, longest] = [waits[0]!, waits.at(-1)!];

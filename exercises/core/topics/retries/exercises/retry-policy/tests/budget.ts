@@ -17,7 +17,7 @@ interface Example {
   readonly left: number;
   /** What the last call keeps getting. */
   readonly fate?: Fate;
-  /** As a function, it gets the number of retries too many. */
+  /** The hint, or a function that builds it from the number of excess retries. */
   readonly hint: string | ((excess: number) => string);
 }
 

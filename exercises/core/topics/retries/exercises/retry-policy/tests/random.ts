@@ -7,7 +7,7 @@ import { FINAL, isFinal, PLENTY, sayFate, type Fate, type Options } from './term
 const MOST_BOOKS = 4;
 const HOUR = 3_600_000;
 
-/** Whoever makes calls with the same `Retrier`, one after the other, knows how many tokens there are. */
+/** Tracks the budget of one `Retrier`. Its calls come one after the other, so the number of tokens is known. */
 class Judge {
   private readonly options: Options;
   private tokens: number;
@@ -55,7 +55,9 @@ class Judge {
   }
 }
 
-/** Calls of every kind with the same `Retrier`: one after the other, so that the budget is known, or overlapping. */
+/**
+ * Makes calls of every kind with the same `Retrier`: one after the other, so that the budget is known, or overlapping.
+ */
 export function expectRulesOfRandomCalls(t: Grading): void {
   t.histories({ runs: 90, steps: 15, run: callAtRandom });
 }
@@ -69,7 +71,7 @@ function callAtRandom(t: Grading, history: History): void {
     cap: random.between(200, 2_000),
     tokens: isTight ? random.between(0, 30) : PLENTY,
     perRetry: random.between(0, 10) / 2,
-    // Quarters, so that no rounding decides.
+    // Quarters are exact in floating point, so rounding can't affect the result.
     perSuccess: random.between(0, 8) / 4,
   };
   const retrier = createRetrier(t, options);

@@ -15,14 +15,14 @@ import {
 
 /** Timers take whole milliseconds. */
 const ROUNDING = 1;
-/** For the errors of floating-point numbers. */
+/** The tolerance for floating-point errors. */
 const TINY = 1e-3;
 
 /** An attempt has ended, and the client decides whether to retry. */
 export interface Decision {
   readonly options: Options;
   readonly isIdempotent: boolean;
-  /** Counted from 1. */
+  /** The number of the attempt, counted from 1. */
   readonly attempt: number;
   readonly fate: Fate;
   readonly earlier: readonly Fate[];

@@ -13,17 +13,17 @@ import {
   type Violation,
 } from './terms.ts';
 
-/** Enough of everything, so that each case can look at one rule. */
+/** These options are generous, so that each case can test one rule. */
 const OPTIONS: Options = { attempts: 4, base: 100, cap: 1000, tokens: PLENTY, perRetry: 1, perSuccess: 0 };
 
-/** Far enough away for every wait. */
+/** This deadline is far enough away for every wait. */
 const LATER = 1_000_000_000;
-/** Of a call with more attempts, a failure shows the last ones. */
+/** A failure shows at most this many of a call's last attempts. */
 const MOST_SHOWN = 8;
 
 export interface Request {
   readonly isIdempotent?: boolean;
-  /** From the beginning of the call. */
+  /** The deadline, in milliseconds from the beginning of the call. */
   readonly deadline?: number;
 }
 
@@ -48,7 +48,7 @@ export class Tried {
   private readonly options: Options;
   private readonly fates: readonly Fate[];
 
-  /** @param fates of the attempts, one after the other; the last one is that of all further ones */
+  /** @param fates the fate of each attempt. The last one also applies to all further attempts. */
   constructor(
     t: Grading,
     retrier: Retrier,
@@ -65,7 +65,7 @@ export class Tried {
 
   /** Lets time pass until the call is over, and checks how it ends. */
   finish(step = STEP): this {
-    // Otherwise, the moment of its end is unknown.
+    // The moment of a call's end is known only if the call is still pending and time passes in fine steps.
     const isWatched = this.call.state === 'pending' && step === STEP;
     for (let steps = 0; this.call.state === 'pending'; steps++) {
       if (steps === 100_000) this.failStalled();
@@ -116,7 +116,7 @@ export class Tried {
     return this.t.now - this.attempts.at(-1)! - ATTEMPT;
   }
 
-  /** What attempt `index` met. */
+  /** Returns the fate of the attempt with this index. */
   fateOf(index: number): Fate {
     return this.fates[index] ?? this.fates.at(-1)!;
   }
@@ -135,7 +135,7 @@ export class Tried {
     });
   }
 
-  /** What happened, in order. */
+  /** Describes what happened, in order. */
   private story(): string {
     const since = (time: number): string => `${Math.round(time - this.startedAt)} ms`;
     const lines = this.attempts.map(

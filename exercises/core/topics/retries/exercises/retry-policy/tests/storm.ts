@@ -1,4 +1,4 @@
-/** A service that serves one request after the other, a hundred a second, and has no idea who still waits. */
+/** A service that handles requests one at a time, at 100 req/s, even if their callers have stopped waiting. */
 import type { Grading } from 'dsim/grading';
 import { clockOf, createRetrier } from './server.ts';
 
@@ -8,13 +8,13 @@ const SECOND = 1000;
 const PER_SECOND = 70;
 
 interface Storm {
-  /** Calls that got their answers in the last five seconds, as a share. */
+  /** The share of the calls in the last five seconds that got an answer. */
   readonly answered: number;
-  /** Attempts of these seconds for each call. */
+  /** The average number of attempts per call in those five seconds. */
   readonly attemptsPerCall: number;
 }
 
-/** 70 calls a second for half a minute. From second 5 to 8 the service stands still. */
+/** Makes 70 calls a second for half a minute. The service stalls from second 5 to second 8. */
 export function weather(t: Grading): Storm {
   const retrier = createRetrier(t, { attempts: 4, base: 50, cap: 400, tokens: 100, perRetry: 10, perSuccess: 1 });
   let free = 0;

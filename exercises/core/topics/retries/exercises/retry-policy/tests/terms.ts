@@ -1,4 +1,4 @@
-/** What the tests of the retry policy talk about. */
+/** The types and constants that the tests of the retry policy share. */
 
 export interface Options {
   readonly attempts: number;
@@ -19,14 +19,14 @@ export type Fate = Answer | 'no answer';
 
 export const OK: Fate = { status: 200 };
 export const BUSY: Fate = { status: 503 };
-/** Some of them would be worth a retry elsewhere, but not by the rules here. */
+/** The statuses that must not be retried. Some would be worth a retry elsewhere, but not by the rules here. */
 export const FINAL = [400, 403, 404, 500, 201, 304, 401, 408, 409, 425, 501, 502, 504] as const;
 
 /** How long an attempt takes, whatever comes of it. */
 export const ATTEMPT = 10;
 /** How finely the end of a call is measured. */
 export const STEP = 5;
-/** Tokens that no test uses up. */
+/** A number of tokens that no test uses up. */
 export const PLENTY = 1_000_000;
 
 /** What a call did wrong, and which decision to look at. */

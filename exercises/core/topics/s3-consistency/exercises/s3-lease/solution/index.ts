@@ -10,11 +10,11 @@ export interface LeaseOptions {
   readonly duration: number;
 }
 
-/** What the object says. It is never deleted, since the next token is made from the last one. */
+/** The content of the lock object. It is never deleted, since each token follows from the last one. */
 interface Lease {
   readonly owner: string;
   readonly token: number;
-  /** When it ends. A lock that was released has a lease that is over. */
+  /** When the lease ends. A released lock has an expired lease. */
   readonly until: number;
 }
 
@@ -86,7 +86,7 @@ export class S3Lease {
     }
   }
 
-  /** It counts from before the request: the response may take longer than the lease lasts. */
+  /** The lease counts from before the request, since the response may outlast it. */
   #leaseFromNow(token: number): Lease {
     const { owner, duration } = this.#options;
     return { owner, token, until: Date.now() + duration };
@@ -104,7 +104,7 @@ export class S3Lease {
     }
   }
 
-  /** @returns false where it may have failed, for whatever reason: then the object says what is the case */
+  /** Returns false if the write may have failed. Only reading the object then shows what happened. */
   async #write(lease: Lease, etag: string | undefined): Promise<boolean> {
     const condition = etag === undefined ? { IfNoneMatch: '*' as const } : { IfMatch: etag };
     try {

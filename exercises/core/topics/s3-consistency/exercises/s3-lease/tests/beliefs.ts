@@ -10,7 +10,7 @@ export function whyTwoHolders(evidence: Evidence, holders: readonly string[]): C
   return whyOverwritten(evidence, log.stored[position]!, log.stored[position + 1]!);
 }
 
-/** Why a worker has no lease to rely on, whatever the others have done. */
+/** Explains why a worker has no lease to rely on, whatever the others have done. */
 export function whyUnfounded(evidence: Evidence, worker: string): Cause | undefined {
   const { log, now, duration } = evidence;
   const release = log.releaseOf(worker);
@@ -94,7 +94,7 @@ function whyOverdue({ log, now, duration }: Evidence, lease: Request): Cause {
   };
 }
 
-/** Why a write has replaced a lease that was still running. */
+/** Explains why a write has replaced a lease that was still running. */
 export function whyOverwritten({ log, duration }: Evidence, lease: Request, write: Request): Cause {
   const method = methodOf(write) ?? 'acquire';
   const deed = `${method}() of ${write.owner} has overwritten the running lease of ${lease.owner}`;

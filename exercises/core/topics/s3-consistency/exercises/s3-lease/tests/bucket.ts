@@ -37,21 +37,21 @@ export class Bucket {
   readonly duration: number;
   /** How long a response takes. */
   latency: () => number = () => 20;
-  /** What becomes of a request that no plan is about. */
+  /** The fate of a request that no plan covers. */
   fateOf = (): Fate => 'answered';
-  /** What S3 refuses, and until when. It says that it is busy, unless they meet another fate. */
+  /** Which requests S3 refuses, and until when. It answers that it is busy, unless `fate` says otherwise. */
   outage: { readonly of: 'requests' | 'writes'; readonly until: number; readonly fate?: Fate } = {
     of: 'requests',
     until: 0,
   };
   private readonly t: Grading;
   private readonly objects = new Map<string, string>();
-  /** Until when another write of the key is under way. */
+  /** For each key, the time until which another write is under way. */
   private readonly busyUntil = new Map<string, number>();
   private readonly plans = new Map<string, { readonly requests: Fate[]; readonly writes: Fate[] }>();
-  /** Workers who have written. Nobody else can hold the lock. */
+  /** The workers that have written. No other worker can hold the lock. */
   private readonly writers = new Set<string>();
-  /** When workers will hear of their requests. */
+  /** The times at which the pending responses reach the workers. */
   private responses: number[] = [];
   /** Slow requests that haven't reached S3 yet, oldest first. */
   private readonly underWay: { readonly until: number; readonly arrive: () => void }[] = [];
@@ -62,7 +62,7 @@ export class Bucket {
     this.duration = duration;
   }
 
-  /** A worker's lock, in a process of its own. */
+  /** Creates a worker's lock, in a process of its own. */
   worker(owner: string): LearnerObject {
     return this.t.learner.create('S3Lease', this.send(owner), { key: KEY, owner, duration: this.duration });
   }
@@ -175,7 +175,7 @@ export class Bucket {
   }
 }
 
-/** What a failure tells of a request. */
+/** How a failure's story describes each fate of a request. */
 const FATES: Readonly<Record<Exclude<Fate, 'answered'>, string>> = {
   unanswered: 'is carried out, and its response is lost',
   lost: 'is lost',
@@ -185,7 +185,7 @@ const FATES: Readonly<Record<Exclude<Fate, 'answered'>, string>> = {
   late: `is carried out at once, and its response takes ${LATE} ms`,
 };
 
-/** Of the content, as S3's: equal contents have equal ETags. */
+/** Hashes the content, so that equal contents have equal ETags, as in S3. */
 function etagOf(content: string): string {
   let hash = 0;
   for (const character of content) hash = (hash * 31 + character.codePointAt(0)!) % 0xffffffffff;

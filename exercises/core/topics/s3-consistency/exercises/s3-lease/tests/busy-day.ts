@@ -9,15 +9,15 @@ const CERTAIN = LEASE / 2;
 
 /** What a worker was last told. */
 interface Job {
-  /** Its latest call, and the renewal that may still be going on beside a release. */
+  /** The worker's latest call, and the renewal that may still be going on beside a release. */
   calls: readonly { readonly method: string; readonly call: Call }[];
-  /** When the call began that last gave it the lease. */
+  /** When the call began that last gave the worker the lease. */
   since: number;
-  /** When its last acquire() or renew() ended. */
+  /** When the worker's last acquire() or renew() ended. */
   endedAt: number;
-  /** From the call of release() until the next acquire(). */
+  /** Whether the worker has called release() since its last acquire(). */
   isReleasing: boolean;
-  /** When it had left the lock free; infinity while it may have it. */
+  /** When the worker freed the lock, or infinity while it may hold the lock. */
   freedAt: number;
 }
 

@@ -26,7 +26,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   NoSuchKey: 'Without an object, the lock is free. Create the object on the condition that it doesn’t exist.',
 };
 
-/** A call whose last request, or else last write, has failed. */
+/** Explains a call whose last request, or else last write, has failed. */
 export function whyGivenUp({ log, now }: Evidence, operation: Operation): Cause | undefined {
   const { method, owner } = operation;
   const requests = log.requestsOf(operation).filter(({ answeredAt }) => answeredAt <= now);

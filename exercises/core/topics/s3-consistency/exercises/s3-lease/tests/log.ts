@@ -7,9 +7,9 @@ export interface Operation {
   readonly owner: string;
   readonly method: Method;
   readonly at: number;
-  /** How many requests came before it. */
+  /** How many requests came before this operation. */
   readonly from: number;
-  /** Missing until the method first waits. */
+  /** The call of the method, which is undefined until the method first waits. */
   call?: Call;
 }
 

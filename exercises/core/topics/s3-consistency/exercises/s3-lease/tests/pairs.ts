@@ -1,4 +1,4 @@
-/** Two disturbances at once, at the places where a worker waits for S3. */
+/** Tests two disturbances at once, at the points where a worker waits for S3. */
 import type { Call, Disturb, Events, Grading } from 'dsim/grading';
 import { Bucket, LEASE } from './bucket.ts';
 import { Workers } from './workers.ts';
@@ -40,7 +40,7 @@ class Job {
     workers.expectOneHolder();
   }
 
-  /** The holder renews when little time is left. Then it stalls, and somebody else keeps asking. */
+  /** The holder renews when little time is left. Then it stalls, and a rival keeps asking. */
   stall(): void {
     const { t, workers } = this;
     this.hold(LEASE - 250, {}, () => false);

@@ -1,4 +1,4 @@
-/** Everybody who takes part in a case, and what they were told. */
+/** The workers that take part in a case, and the results of their calls. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
 import { whyNotHeld, whyOverwritten, whyTwoHolders, whyUnfounded } from './beliefs.ts';
 import type { Bucket, Plan } from './bucket.ts';
@@ -13,7 +13,7 @@ import {
 } from './diagnosis.ts';
 import type { Method, Operation } from './log.ts';
 
-/** How finely somebody looks whether S3 has responded. */
+/** How often the tests check whether S3 has responded, in milliseconds. */
 const GLANCE = 5;
 const MINUTE = 60_000;
 /** A rival may leave this margin for clock skew after a lease has ended. */
@@ -93,7 +93,7 @@ export class Workers {
     this.bucket.plan(nameOf(worker), plan);
   }
 
-  /** S3 is busy for so many milliseconds. */
+  /** Makes S3 answer that it is busy for `duration` milliseconds. */
   refuse(of: 'requests' | 'writes', duration: number): void {
     this.bucket.outage = { of, until: this.t.now + duration };
   }
@@ -102,7 +102,7 @@ export class Workers {
     return this.t.untold(() => this.all[worker]!.call<boolean>('isHeld'));
   }
 
-  /** Lets time pass, and looks who believes that they hold the lock whenever S3 has responded to somebody. */
+  /** Lets time pass. After each response from S3, checks which workers believe that they hold the lock. */
   advance(milliseconds: number): void {
     for (let passed = 0; passed < milliseconds; passed += GLANCE) {
       this.bucket.receive();
@@ -124,7 +124,7 @@ export class Workers {
     return call.value;
   }
 
-  /** The lock is free, so the worker gets it, with a new token. */
+  /** Checks that the worker gets the free lock, with a new token. */
   expectAcquired(worker: number): void {
     const before = this.last;
     const token = this.acquire(worker);
@@ -142,7 +142,7 @@ export class Workers {
       );
   }
 
-  /** Another worker has the lock. */
+  /** Checks that the worker is refused, because another worker has the lock. */
   expectRefused(worker: number): void {
     const { stored } = this.bucket.log;
     const [position, from] = [stored.length, this.t.now];
@@ -162,7 +162,7 @@ export class Workers {
     );
   }
 
-  /** Of workers that ask at the same moment, one gets the lock, and the others don't wait for it. */
+  /** Checks that when workers ask at the same moment, one gets the lock, and the others don't wait for it. */
   expectOneWinner(): void {
     const from = this.t.now;
     const tokens = this.acquireTogether([...this.all.keys()]);

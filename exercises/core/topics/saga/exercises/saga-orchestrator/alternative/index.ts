@@ -8,7 +8,7 @@ type Action = 'charge' | 'refund' | 'reserve' | 'release' | 'ship' | 'deduct';
 type Call = (action: Action, order: string, key: string) => Promise<'done' | 'refused'>;
 type Outcome = 'completed' | 'cancelled';
 
-/** For each order: null while it goes forward, then the compensations that its cancellation takes, or that it is completed. */
+/** Each order's decision: null while it goes forward, and then 'completed' or the compensations that cancel it. */
 type Decisions = Record<string, null | readonly Action[] | 'completed'>;
 
 const UNDO: Partial<Record<Action, Action>> = { charge: 'refund', reserve: 'release' };

@@ -21,7 +21,7 @@ export type Call = (action: Action, order: string, key: string) => Promise<'done
 
 export type Outcome = 'completed' | 'cancelled';
 
-/** How far an order is: `done` steps are done and not undone. */
+/** An order's progress. `done` counts the steps that are done and not compensated. */
 interface Progress {
   readonly done: number;
   readonly direction: 'forward' | 'back';
@@ -32,7 +32,7 @@ const RETRY_AFTER = 20;
 export class Orchestrator {
   readonly #call: Call;
   readonly #store: Store;
-  /** Orders that this life is working on. */
+  /** The orders that this process is working on. */
   readonly #underWay = new Map<string, Promise<Outcome>>();
 
   constructor(call: Call, store: Store) {
@@ -72,14 +72,14 @@ export class Orchestrator {
     return progress.direction === 'forward' ? 'completed' : 'cancelled';
   }
 
-  /** On the disk before anything is done about it: a crash must not make it forget what it has set in motion. */
+  /** Saves progress before the orchestrator acts on it, so a crash can't hide what it has begun. */
   async #write(order: string, progress: Progress): Promise<Progress> {
     this.#store.set(`order ${order}`, progress);
     await this.#store.sync();
     return progress;
   }
 
-  /** Until there is an answer. The key is the same each time, also after a crash, so the service does it once. */
+  /** Retries until it gets an answer. The key is the same even after a crash, so the service acts once. */
   async #ask(action: Action, order: string): Promise<'done' | 'refused'> {
     for (;;) {
       try {

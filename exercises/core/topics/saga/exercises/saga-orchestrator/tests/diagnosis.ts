@@ -5,7 +5,7 @@ import { isCompensation, STEPS, UNDOES, type Action, type Attempt } from './orde
 import { hintAtEarlySave } from './recovery.ts';
 import { citeSavedState, type Finding, type Scene } from './scene.ts';
 
-/** The order's last call must not take effect. */
+/** Explains why the order's last call was made, although it must not take effect. */
 export function explainEffect(scene: Scene): Finding {
   const { order } = scene;
   const last = order.attempts.at(-1)!;
@@ -21,7 +21,7 @@ export function explainEffect(scene: Scene): Finding {
   );
 }
 
-/** `place` has returned an outcome that the order doesn't have. */
+/** Explains why `place` has returned an outcome that the order doesn't have. */
 export function explainOutcome(scene: Scene, outcome: string, call: Found): Finding {
   const { order, life } = scene;
   const returned = `place() returned ${typeof outcome === 'string' ? `"${outcome}"` : 'no outcome'}`;
@@ -61,7 +61,7 @@ export function explainOutcome(scene: Scene, outcome: string, call: Found): Find
   );
 }
 
-/** `place` doesn't return. */
+/** Explains why `place` doesn't return. */
 export function explainStall({ t, order, at }: Scene, call: Found): Finding {
   const [before, last] = [order.attempts.at(-2), order.attempts.at(-1)];
   const waiting = cite.plain(addNote(t, 'place() still hasn’t returned.'));

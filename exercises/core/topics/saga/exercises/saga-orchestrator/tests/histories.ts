@@ -1,4 +1,4 @@
-/** Orders, repeated orders, crashes and recoveries, each while any of the others waits. */
+/** Tests orders, repeated orders, crashes and recoveries, each while any of the others waits. */
 import type { Call, Grading, History } from 'dsim/grading';
 import { REFUSABLE } from './order.ts';
 import { Shop } from './shop.ts';
@@ -17,7 +17,7 @@ function run(t: Grading, history: History): void {
   });
   let orchestrator = shop.open();
   const orders: string[] = [];
-  /** Those of this life. */
+  /** These are the calls since the last restart. */
   let calls: Call[] = [];
   const place = (order: string): Call => {
     if (!orders.includes(order)) orders.push(order);
@@ -40,7 +40,7 @@ function run(t: Grading, history: History): void {
   });
   for (const call of calls) call.wait();
   for (const order of orders) shop.expectWhole(order);
-  // What each order has come to is on the disk.
+  // Each order's outcome has to be on disk by now.
   orchestrator = shop.recover();
   for (const order of orders) shop.finish(orchestrator, order);
 }

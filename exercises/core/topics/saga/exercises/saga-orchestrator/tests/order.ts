@@ -9,7 +9,7 @@ export const STEPS: readonly Action[] = ['charge', 'reserve', 'ship', 'deduct'];
 export const REFUSABLE = ['charge', 'reserve', 'ship'] as const;
 export const UNDOES: Partial<Record<Action, Action>> = { refund: 'charge', release: 'reserve' };
 
-/** What may take effect for an order, in this order: all of one line, once it has ended. */
+/** The valid sequences of effects. An order that has ended has gone through the whole of one sequence. */
 const WAYS: readonly (readonly Action[])[] = [
   STEPS,
   [],
@@ -45,7 +45,7 @@ export class Order {
   readonly name: string;
   readonly effects: Action[] = [];
   readonly attempts: Attempt[] = [];
-  /** The calls that may work on it. */
+  /** The calls that may work on this order. */
   readonly callers: Caller[] = [];
   /** What `place` returned first. */
   told: (Instant & { readonly outcome: Outcome; readonly event: RecordedEvent | undefined }) | undefined;

@@ -1,4 +1,4 @@
-/** Two disturbances at once, at the places where an order waits. */
+/** Tests two disturbances at once, at the points where an order waits. */
 import type { Call, Disturb, Grading } from 'dsim/grading';
 import { REFUSABLE } from './order.ts';
 import { Shop } from './shop.ts';
@@ -16,7 +16,7 @@ function order(t: Grading, disturb: Disturb, refused: string | undefined): void 
   });
   let orchestrator = shop.open();
   const orders = new Set<string>();
-  /** Those of this life. */
+  /** These are the calls since the last restart. */
   let calls: Call[] = [];
   const place = (name: string): void => {
     orders.add(name);
@@ -37,7 +37,7 @@ function order(t: Grading, disturb: Disturb, refused: string | undefined): void 
   });
   for (const call of calls) call.wait();
   for (const name of orders) shop.expectWhole(name);
-  // What each order has come to is on the disk.
+  // Each order's outcome has to be on disk by now.
   orchestrator = shop.recover();
   for (const name of orders) shop.finish(orchestrator, name);
 }

@@ -4,7 +4,7 @@ import { findAbandonedCall, findMisstep } from './missteps.ts';
 import type { Action } from './order.ts';
 import { citeSavedState, findRemoval, findWrites, type Finding, type Scene } from './scene.ts';
 
-/** `recover` has returned while the order was being worked on. */
+/** Explains why `recover` has returned while the order was being worked on. */
 export function explainEarlyRecovery({ t, order, life }: Scene): Finding {
   const placed = order.callers.find((each) => each.method === 'place' && each.life === life);
   return {
@@ -22,7 +22,7 @@ export function explainEarlyRecovery({ t, order, life }: Scene): Finding {
   };
 }
 
-/** The order is left half done after a restart. */
+/** Explains why the order is left half done after a restart. */
 export function explainHalfOrder(scene: Scene): Finding {
   const { t, order, life } = scene;
   const attempts = order.attemptsIn(life);

@@ -11,7 +11,7 @@ import {
 import type { Caller, Instant, Order } from './order.ts';
 
 export interface Finding extends Explanation {
-  /** `place` by default. */
+  /** The method at fault, which is `place` by default. */
   readonly method?: Caller['method'];
   readonly values?: { readonly expected: unknown; readonly actual: unknown };
 }

@@ -35,23 +35,23 @@ const DURATIONS = {
 
 /** A moment at which the process can crash. */
 interface Moment {
-  /** So many calls it has made since it started. */
+  /** How many calls the process has made since it started. */
   readonly calls: number;
-  /** Whether the last of them gets lost with it. */
+  /** Whether the last of those calls gets lost in the crash. */
   readonly isLost: boolean;
-  /** Milliseconds since then: on the way, or while the answer is being written down. */
+  /** The milliseconds since that call, which is then in flight or having its answer saved. */
   readonly after: number;
 }
 
 const CALLS = [0, 1, 2, 3, 4, 5];
 
-/** During each call and each sync of an order. */
+/** The moments to crash at: during each call and each sync of an order. */
 export const MOMENTS: readonly Moment[] = [
   ...[1, ANSWER_AFTER, ANSWER_AFTER + 1, ANSWER_AFTER + 2].flatMap((after) =>
     CALLS.map((calls) => ({ calls, isLost: false, after })),
   ),
   ...CALLS.map((calls) => ({ calls, isLost: true, after: 1 })),
-  // Whoever fails only here has made a call before the write that has to come first was on the disk.
+  // An orchestrator that fails only here has made a call before the write that has to come first was on the disk.
   ...CALLS.map((calls) => ({ calls, isLost: false, after: 0 })),
 ];
 
@@ -74,7 +74,7 @@ export class Shop {
     this.fateOf = fateOf;
   }
 
-  /** The learner's orchestrator in a new life. */
+  /** Starts a new instance of the learner's orchestrator. */
   open(): LearnerObject {
     this.lives += 1;
     this.calls = 0;
@@ -82,7 +82,10 @@ export class Shop {
     return this.t.learner.create('Orchestrator', this.call(), this.t.learner.store);
   }
 
-  /** The machine crashes. @returns the next life, in which nobody has called `recover()` yet */
+  /**
+   * Crashes the machine.
+   * @returns the new orchestrator, whose `recover()` hasn't been called yet
+   */
   crash(): LearnerObject {
     this.t.crash();
     for (const order of this.orders.values()) {
@@ -124,7 +127,7 @@ export class Shop {
     return call;
   }
 
-  /** Lets time pass until then, or until nothing comes anymore. */
+  /** Lets time pass until this moment, or until the orchestrator makes no more calls. */
   runTo({ calls, isLost, after }: Moment): void {
     if (isLost) this.lostCall = calls;
     for (let waited = 0; waited < 100 && this.calls < calls; waited++) this.t.advance(1);
@@ -144,7 +147,7 @@ export class Shop {
     return call;
   }
 
-  /** `charge, refund` */
+  /** Returns an order's effects in words, such as `charge, refund`. */
   effectsOf(name: string): string {
     return this.order(name).summary;
   }
@@ -160,7 +163,7 @@ export class Shop {
     if (expected && outcome !== expected) this.fail(explainOutcome(this.sceneOf(order), outcome, call.event));
   }
 
-  /** Every step is done, or every step that was done is undone. */
+  /** Checks that every step is done, or every step that was done is undone. */
   expectWhole(name: string): void {
     this.expectOrderWhole(this.order(name));
   }

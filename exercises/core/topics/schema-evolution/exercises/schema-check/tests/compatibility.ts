@@ -6,7 +6,7 @@ export interface Problem {
   readonly hint: string;
 }
 
-/** Why some release would read a wrong value, if one would. */
+/** Finds why some release would read a wrong value, if one would. */
 export function clashOf(history: readonly Schema[], next: Schema): Problem | undefined {
   const has = (schema: Schema, { number }: Field): boolean => schema.some((field) => field.number === number);
   const revived = next.find((field) => has(history.flat(), field) && !has(history.at(-1)!, field));
@@ -26,7 +26,7 @@ export function clashOf(history: readonly Schema[], next: Schema): Problem | und
   );
 }
 
-/** The problem with the latest version that has one. */
+/** Finds the problem with the latest version that has one. */
 export function latestProblem(
   history: readonly Schema[],
   find: (old: Schema, version: string) => Problem | undefined,
@@ -69,7 +69,10 @@ function clashBetween(old: Field, field: Field, version: string): Problem | unde
   };
 }
 
-/** What the writer does that makes the reader fail. @param who names both, and ends with the writer */
+/**
+ * Finds what the writer does that makes the reader fail.
+ * @param who names both, and ends with the writer
+ */
 export function obstacleTo(reader: Schema, writer: Schema, who: string): Problem | undefined {
   for (const field of reader.filter(isRequired)) {
     const required = `the required field "${field.name}"`;

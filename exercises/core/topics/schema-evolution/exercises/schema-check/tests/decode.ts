@@ -36,7 +36,7 @@ function expectError(t: Grading, unreadable: Schema, message: readonly Entry[], 
 
 function refuseError(t: Grading, schema: Schema, message: readonly Entry[], error: Thrown): never {
   const failed = `decode() failed with “${error.message}”`;
-  // Reading each field alone shows which one it stumbles over.
+  // Reading each field alone shows which one makes decode() fail.
   const fails = (fields: Schema, entries: readonly Entry[]) =>
     t.untold(() => t.learner.attempt('decode', fields, entries).error);
   const field = schema.find((each) =>

@@ -45,7 +45,7 @@ export function releaseAtRandom(t: Grading): void {
       /** Which value a writer gives each field. With 4, it leaves out an optional one. */
       written: USUAL.map(() => random.integer(5)),
       reader: random.integer(60),
-      /** Somebody deploys it, even if it reads wrong values. */
+      /** A forced release is deployed even if it reads wrong values. */
       isForced: random.chance(0.2),
     }),
     run(t, steps) {

@@ -3,7 +3,10 @@ import type { Grading } from 'dsim/grading';
 import { clashOf, latestProblem, obstacleTo } from './compatibility.ts';
 import type { Schema } from './schemas.ts';
 
-/** By whether the new version reads the earlier ones (backward), and whether they read it (forward). */
+/**
+ * The results of rollout(), indexed by whether the new version reads the earlier ones (backward), and whether they read
+ * it (forward).
+ */
 const RESULTS = [
   { name: 'any-order', isBackward: true, isForward: true },
   { name: 'readers-first', isBackward: true, isForward: false },

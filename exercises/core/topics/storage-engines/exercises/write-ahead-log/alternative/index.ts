@@ -37,7 +37,7 @@ export class Store {
     this.#size = text.length;
     for (const record of text.split('|')) {
       const [sum, length, ...parts] = record.split(':');
-      // Behind it, there may be the rest of a damaged one.
+      // The remains of a damaged record may follow this record's content.
       const content = parts.join(':').slice(0, Number(length));
       if (content !== '' && checksum(content) === sum) this.#add([JSON.parse(content)]);
     }
@@ -84,14 +84,14 @@ export class Store {
   }
 }
 
-/** A single record with all rows that are left. */
+/** Builds a snapshot: a single record with all rows that aren't deleted. */
 function shortOf(rows: Changes): string {
   return recordOf(Object.fromEntries(Object.entries(rows).filter(([, value]) => value !== null)));
 }
 
 const limitFor = (short: string): number => 3 * short.length + 1_000;
 
-/** No record contains the character that comes before each of them. */
+/** Escapes the separator that comes before each record, so that no record contains it. */
 const encode = (text: string): string => text.replaceAll('|', '\\u007c');
 
 function recordOf(changes: Changes): string {

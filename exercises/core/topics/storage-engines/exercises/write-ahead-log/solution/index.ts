@@ -18,7 +18,7 @@ export class Store {
   readonly #file: LogFile;
   readonly #rows = new Map<string, string>();
   #length = 0;
-  /** When the file is longer than this, it is replaced. It grows with the rows, so that replacing stays rare. */
+  /** The file is compacted beyond this length. The limit grows with the rows, so compaction stays rare. */
   #limit = 0;
   /** The latest write. The next one waits for it. */
   #last: Promise<void> = Promise.resolve();
@@ -32,7 +32,7 @@ export class Store {
     const lines = (await this.#file.read()).split('\n');
     for (const line of lines) {
       const text = line.slice(8);
-      // From here on, the crash has left nothing that was confirmed.
+      // No confirmed write can follow a damaged line, so recovery stops here.
       if (checksum(text) !== line.slice(0, 8)) break;
       this.#apply(JSON.parse(text) as Changes);
     }

@@ -1,4 +1,4 @@
-/** Writes, reads and power failures, each while any operation of the disk is going on. */
+/** Tests writes, reads and power failures, each while any operation of the disk is going on. */
 import type { Draw, Grading, History } from 'dsim/grading';
 import { expectShort } from './compaction.ts';
 import { Database } from './database.ts';

@@ -4,7 +4,7 @@ import type { Disk } from './disk.ts';
 import { quoted, type Finding, type Version } from './evidence.ts';
 
 const LONGEST = 5_000;
-/** Twice what the rows take, which leaves room for any usual format. */
+/** This length is twice what the rows take, which leaves room for any usual format. */
 const LARGE_SNAPSHOT = 1_000;
 
 export function expectShort(t: Grading, { versions }: Disk): void {

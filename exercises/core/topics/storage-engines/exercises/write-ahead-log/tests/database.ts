@@ -9,11 +9,11 @@ export class Database {
   readonly disk: Disk;
   private readonly t: Grading;
   private store!: LearnerObject;
-  /** What was there after the last start. Deleted rows are null. */
+  /** The rows as they were after the last start. Deleted rows are null. */
   private rows: Rows = new Map();
-  /** Since then, in the order of the calls. */
+  /** The writes since the last start, in the order of their calls. */
   private writes: readonly Write[] = [];
-  /** Including those before the last start. */
+  /** All writes, including those before the last start. */
   private readonly allWrites: Write[] = [];
 
   constructor(t: Grading) {
@@ -46,14 +46,14 @@ export class Database {
     return this.writes.filter(({ call }) => call.state === 'pending').length;
   }
 
-  /** That get() has every confirmed write, and of the others all changes or none. */
+  /** Checks that get() shows every confirmed write, and either all or none of each other write's changes. */
   check(): void {
     this.compare(this.possible(), 'Store.write', (row) =>
       row ? explainGet(row, this.isWriting, this.disk.versions) : PARTLY_VISIBLE,
     );
   }
 
-  /** Until all writes have ended, or the power has failed. */
+  /** Waits until all writes have ended, or the power has failed. */
   waitForAll(): void {
     for (const { call } of this.writes) this.disk.wait(call);
   }
@@ -64,7 +64,7 @@ export class Database {
 
   /**
    * The power fails, and the store opens again.
-   * @param outages during the next starts, one after the other
+   * @param outages the power failures during the next starts, one after the other
    */
   restart(damage?: Damage, outages: readonly Outage[] = []): void {
     const possible = this.possible();
@@ -133,7 +133,7 @@ export class Database {
     this.disk.caller = 'write';
   }
 
-  /** What another store finds in this text. */
+  /** Opens another store on a file with this text, and returns the rows that it finds. */
   private replay(text: string, keys = [...applied(new Map(), this.allWrites).keys()]): ReadonlyMap<string, unknown> {
     return this.t.untold(() => {
       const disk = new Disk(this.t, text);
@@ -143,7 +143,7 @@ export class Database {
     });
   }
 
-  /** What may be there after a crash: confirmed writes, and any of those that were going on. */
+  /** Lists the possible states after a crash: confirmed writes, and any of those that were going on. */
   private possible(): readonly Rows[] {
     const open = this.writes.filter(({ call }) => call.state === 'pending');
     return Array.from({ length: 2 ** open.length }, (_, chosen) =>
@@ -166,7 +166,7 @@ export class Database {
     this.t.expect.fail(message, { expected: texts.join(', or '), actual: textOf(shown, actual), at, ...details });
   }
 
-  /** There is none if only the combination of the values is wrong. */
+  /** Finds a row with an impossible value. There is none if only the combination of the values is wrong. */
   private wrongRow(possible: readonly Rows[], found: ReadonlyMap<string, unknown>): WrongRow | undefined {
     const wrong = [...found].flatMap(([key, actual]): WrongRow[] => {
       const allowed = possible.map((rows) => rows.get(key) ?? null);

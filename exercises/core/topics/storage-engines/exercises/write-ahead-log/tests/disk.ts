@@ -17,17 +17,17 @@ export const DAMAGES = [
 ] as const;
 export type Damage = (typeof DAMAGES)[number];
 
-/** In milliseconds. */
+/** How long a call takes, in milliseconds. */
 const TAKES = { read: 1, append: 1, sync: 3, replace: 5 } as const;
 const DELAY = 8;
 const NO_SYNC = { length: 0, covers: 0 };
 type Operation = keyof typeof TAKES;
 
 export interface Outage {
-  /** So many operations are still begun and finished. The next one is interrupted. */
+  /** The number of operations that still finish. The next one is interrupted. */
   readonly after: number;
   readonly damage: Damage;
-  /** Counts only these operations; all of them if left out. */
+  /** The kind of operation that `after` counts. By default, it counts all kinds. */
   readonly only?: Operation | undefined;
 }
 
@@ -38,7 +38,7 @@ interface Pending {
   readonly answer: Deferred;
 }
 
-/** In milliseconds. Nothing that the learner's code has to do takes nearly as long. */
+/** How long to wait for a call, in milliseconds. Nothing that the learner's code has to do takes nearly as long. */
 const PATIENCE = 1_000;
 
 export class Disk {
@@ -72,7 +72,7 @@ export class Disk {
     return { versions: this.versions.length, isReplacing, sync: this.latestSync };
   }
 
-  /** What the learner's code gets. */
+  /** The file object that the learner's code gets. */
   get file(): Readonly<Record<Operation, Ref>> {
     const { t } = this;
     const read = () => this.begin('read', () => this.text);
@@ -175,13 +175,13 @@ export class Disk {
     }
     if (!this.isDown)
       this.pending = [...this.pending, { operation, due: t.now + this.timeFor(operation), finish, answer }];
-    // The new text may be there, although nobody has been told.
+    // The new text may be there, although replace() hasn't returned.
     else if (operation === 'replace' && outage?.damage === 'kept') finish();
     return answer.promise;
   }
 
   private timeFor(operation: Operation): number {
-    // It doesn't overtake a slow one of its kind.
+    // An operation doesn't overtake a slow one of its kind.
     const behind = (this.pending.findLast((each) => each.operation === operation)?.due ?? 0) - this.t.now;
     if (operation === 'read' || operation === 'append' || !this.isSlow()) return Math.max(behind, TAKES[operation]);
     this.t.note(`This ${operation}() takes ${DELAY} ms longer than usual.`);

@@ -7,7 +7,7 @@ import { changeOf, quoted, type Finding, type Version, type WrongRow } from './e
 export interface Loss {
   readonly row: WrongRow;
   readonly versions: readonly Version[];
-  /** What a new store finds in a file with this text; for all keys by default. */
+  /** Returns what a new store finds in a file with this text. It reads all keys by default. */
   readonly replay: (text: string, keys?: string[]) => ReadonlyMap<string, unknown>;
 }
 
@@ -185,7 +185,7 @@ function neverReadable(loss: Loss, since: readonly Version[]): Finding {
   };
 }
 
-/** What is special about a change, if anything. */
+/** Returns a hint if a change is of a kind that is easy to encode wrongly. */
 function encodingHint({ key, expected }: WrongRow): string | undefined {
   if (expected === null) return 'Is a deletion saved, and does applying it remove the row?';
   if (expected === '') return 'The value is an empty string. Is that mistaken for a deletion?';

@@ -1,10 +1,10 @@
-/** Two disturbances at once, around the moment when the store replaces its file. */
+/** Tests two disturbances at once, around the moment when the store replaces its file. */
 import type { Disturb, Grading } from 'dsim/grading';
 import { Database } from './database.ts';
 import type { Damage } from './disk.ts';
 
 const OUTAGES = ['lost', 'kept', 'cut', 'garbled at the beginning'] as const;
-/** With this many, the file would be longer than it may be. */
+/** With this many writes, the file would be longer than it may be. */
 const MOST_WRITES = 50;
 const PATIENCE = 1_000;
 

@@ -9,12 +9,12 @@ export interface Click {
 
 export type Bill = (ad: string, minute: number, clicks: number) => Promise<void>;
 
-/** An ad in a minute. */
+/** The clicks on one ad in one minute. */
 interface Row {
   readonly ad: string;
   readonly minute: number;
   clicks: number;
-  /** What the bill says. */
+  /** The number of clicks that was last billed. */
   billed: number;
 }
 

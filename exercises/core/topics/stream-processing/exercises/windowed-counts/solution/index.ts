@@ -50,7 +50,7 @@ export class ClickCounter {
       const clicks = new Map(minutes.get(minute));
       clicks.set(ad, (clicks.get(ad) ?? 0) + 1);
       minutes.set(minute, clicks);
-      // The others have had their numbers already.
+      // A late click changes only this ad's count, so the other ads aren't billed again.
       if (isComplete(minute, before)) await this.#bill(ad, minute, clicks.get(ad)!);
     }
     for (const [minute, clicks] of minutes) {
@@ -61,7 +61,7 @@ export class ClickCounter {
     this.#state = { position: offset + 1, latest, minutes };
   }
 
-  /** Everything is one value, so no crash can come between the counts and the position that belongs to them. */
+  /** Saves the counts and their position as one value, so no crash can separate them. */
   async checkpoint(): Promise<void> {
     this.#store.set('state', this.#state);
     await this.#store.sync();

@@ -1,11 +1,11 @@
-/** Clicks in any order, checkpoints and crashes at random. */
+/** Tests clicks in any order, with random checkpoints and crashes. */
 import type { Grading } from 'dsim/grading';
 import { HOUR, MINUTE, SECOND } from './model.ts';
 import { Pipeline } from './pipeline.ts';
 
 interface Step {
   readonly ad: string;
-  /** How much later than the latest click so far it happens, or how much earlier. */
+  /** How much later than the latest click so far this click happens, or how much earlier. */
   readonly ahead: number;
   readonly behind: number;
   /** What comes before the next click. */

@@ -15,7 +15,7 @@ export interface Click {
   readonly latest: number;
 }
 
-/** An ad in a minute. */
+/** The clicks on one ad in one minute. */
 export interface Place {
   readonly ad: string;
   readonly minute: number;
@@ -24,7 +24,7 @@ export interface Place {
 /** A call of bill(). */
 export interface Entry extends Place {
   readonly clicks: number;
-  /** When it is on the bill. */
+  /** When the entry reaches the bill. */
   readonly at: number;
   /** The offset of the last click that the counter had been given. */
   readonly offset: number;
@@ -69,7 +69,7 @@ export function rowsOf(log: readonly Click[], entries: readonly Entry[]): readon
 
 export const isTooLate = ({ time, latest }: Click): boolean => time < latest - HOUR;
 
-/** `10:05`, `10:05:30` or `10:05:29.999` */
+/** Formats a time as `10:05`, `10:05:30` or `10:05:29.999`. */
 export function clock(time: number): string {
   const digits = (value: number, length: number): string => String(Math.floor(value)).padStart(length, '0');
   const seconds = time % MINUTE === 0 ? '' : `:${digits((time % MINUTE) / SECOND, 2)}`;

@@ -1,4 +1,4 @@
-/** Two disturbances at once, at the places where the job waits. */
+/** Tests two disturbances at once, at the points where the job waits. */
 import type { Call, Grading } from 'dsim/grading';
 import { HOUR, MINUTE, SECOND } from './model.ts';
 import { Pipeline } from './pipeline.ts';

@@ -10,7 +10,7 @@ const TEN_O_CLOCK = 10 * HOUR;
 export class Pipeline {
   /** How long it takes to bill something. */
   billTakes = 5;
-  /** How much longer the next number takes. Later ones wait for it. */
+  /** How much longer the next call of bill() takes. Later calls wait for it. */
   delayOfBill = (): number => 0;
   private readonly t: Grading;
   private readonly log: Click[] = [];
@@ -34,13 +34,16 @@ export class Pipeline {
     return this.t.learner.create('ClickCounter', this.t.callback(bill), this.t.learner.store);
   }
 
-  /** Somebody clicks, and the counter reads it. @param time in milliseconds after ten o'clock */
+  /**
+   * Appends a click to the log, and lets the counter read it.
+   * @param time the milliseconds since ten o'clock
+   */
   click(ad: string, time: number): void {
     this.append(ad, time);
     this.catchUp();
   }
 
-  /** Somebody clicks, and the counter hasn't read it yet. */
+  /** Appends a click to the log, without letting the counter read it yet. */
   append(ad: string, time: number): void {
     const latest = Math.max(this.log.at(-1)?.latest ?? 0, TEN_O_CLOCK + time);
     this.log.push({ offset: this.log.length, ad, time: TEN_O_CLOCK + time, latest });
@@ -72,7 +75,7 @@ export class Pipeline {
     this.startCheckpoint().wait();
   }
 
-  /** Crashes so many milliseconds after a checkpoint has begun. */
+  /** Crashes `after` milliseconds after a checkpoint has begun. */
   crashInCheckpoint(after: number): void {
     this.startCheckpoint();
     this.t.advance(after);
@@ -141,7 +144,7 @@ export class Pipeline {
       );
   }
 
-  /** The bill gets a number that it has. Either nothing has changed, or the counter has missed a click. */
+  /** Fails because the same count was billed again. Either nothing has changed, or the counter has missed a click. */
   private refuseRepetition({ ad, minute, clicks, offset }: Entry): never {
     const rows = rowsOf(this.log, this.entries);
     const row = rows.find((each) => each.ad === ad && each.minute === minute)!;
@@ -150,7 +153,7 @@ export class Pipeline {
     this.fail(explainRepetition(row, offset, this.log));
   }
 
-  /** The bill has the clicks of all complete minutes, and nothing else. */
+  /** Checks that the bill has the clicks of all complete minutes, and nothing else. */
   expectRight(): void {
     // A counter may bill without making count() wait.
     this.t.advance(2 * this.billTakes);

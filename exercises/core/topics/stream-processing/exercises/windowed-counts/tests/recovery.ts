@@ -8,9 +8,9 @@ export interface Checkpoint {
 }
 
 export interface Restart {
-  /** Where the new counter went on. */
+  /** The offset at which the new counter resumed. */
   readonly position: number;
-  /** How many clicks the old one had been given. */
+  /** How many clicks the old counter had been given. */
   readonly read: number;
   /** The position of the last checkpoint that had returned. */
   readonly confirmed: number;
@@ -59,7 +59,7 @@ export function explainPosition(position: number, checkpoint: Checkpoint, log: r
   };
 }
 
-/** There is no finding if the crashes have no evident part in the row. */
+/** Explains a wrong row by a crash. Returns undefined if the crashes have no evident part in it. */
 export function explainRecovery(row: Row, restarts: readonly Restart[]): Finding | undefined {
   const { counted, tooLate, completedBy, billed } = row;
   const restart = restarts.at(-1);

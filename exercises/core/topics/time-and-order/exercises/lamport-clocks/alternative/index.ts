@@ -19,7 +19,7 @@ export class LamportClock {
     private readonly store: Store,
   ) {
     this.reserved = store.get<number>('reserved') ?? 0;
-    // An earlier life may have handed out everything that it had reserved.
+    // Before a restart, the clock may have handed out every counter that it had reserved.
     this.last = this.reserved;
   }
 

@@ -4,7 +4,7 @@ import { explainLoss, type Cause, type Invocation, type Step } from './disk.ts';
 import { HINTS } from './hints.ts';
 import type { Event } from './life.ts';
 
-/** A call that takes less, in milliseconds, can't have waited for a whole sync. */
+/** A call that takes fewer milliseconds than this can't have waited for a whole sync. */
 const SYNC = 0.999;
 
 export function invocationOf({ kind, sent }: Pick<Event, 'kind' | 'sent'>): Invocation {
@@ -78,7 +78,7 @@ export function receiptHint(own: number, sent: number, actual: number): string {
   return `The message is ${sent - own} ahead, and the clock didn’t catch up. Start from the larger of the two numbers, however far apart they are.`;
 }
 
-/** @param lost returned a counter that the last event of the history doesn't exceed */
+/** @param lost an event that returned a counter that the last event of the history doesn't exceed */
 export function explainReuse(t: Grading, process: number, history: readonly (Event | 'restart')[], lost: Event): Cause {
   const { kind, during, from, until } = lost;
   if (during && until === from)

@@ -10,7 +10,7 @@ interface Step {
   readonly pause: number;
 }
 
-/** Such a clock could still count for years. */
+/** A clock that has reached this counter could still count for years. */
 const FARTHEST = 2 ** 50;
 
 /** Ticks, the counters of messages, and crashes. */
@@ -72,7 +72,7 @@ export function expectCounting(t: Grading, process: number, { crashes }: { reado
   });
 }
 
-/** Two more events or crashes, in the middle of the syncs of two events that overlap. */
+/** Tests two more events or crashes, in the middle of the syncs of two events that overlap. */
 export function disturbInPairs(t: Grading, process: number): void {
   t.pairs({
     runs: 150,

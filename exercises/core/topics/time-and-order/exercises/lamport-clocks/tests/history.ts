@@ -8,13 +8,13 @@ export interface Timestamp {
 export interface Happening {
   readonly process: number;
   readonly kind: 'tick' | 'receive';
-  /** When it began, in milliseconds. */
+  /** When the event began, in milliseconds. */
   readonly at: number;
-  /** The life of the process to which it belongs. */
+  /** The life of the process to which the event belongs. */
   readonly life: number;
-  /** Its vector clock: entry p counts the events of process p that happened before it, itself included. */
+  /** The event's vector clock: entry p counts the events of process p that happened before it, itself included. */
   readonly vector: readonly number[];
-  /** What the learner's clock gave it, and when; none where the process crashed before the clock had answered. */
+  /** The event's timestamp, and when the clock returned it. Both are missing if the process crashed first. */
   stamp?: Timestamp;
   stampedAt?: number;
 }
@@ -34,7 +34,7 @@ export class History {
     this.lives = new Array<number>(processes).fill(0);
   }
 
-  /** The next event of a process; the receipt of a message happens after its sending. */
+  /** Adds the next event of a process; the receipt of a message happens after its sending. */
   add(process: number, at: number, sending?: Happening): Happening {
     const vector = this.latest[process]!.map((count, other) => Math.max(count, sending?.vector[other] ?? 0));
     vector[process]! += 1;
@@ -44,14 +44,14 @@ export class History {
     return event;
   }
 
-  /** A process starts anew. What had no timestamp yet when it crashed was seen by nobody: it has not happened. */
+  /** Restarts a process. An event that had no timestamp at the crash was never seen, so it doesn't count. */
   restart(process: number): void {
     this.lives[process]! += 1;
     const last = this.events.findLast((event) => event.process === process && event.stamp !== undefined);
     this.latest[process] = this.latest.map((_, other) => last?.vector[other] ?? 0);
   }
 
-  /** An event that has no timestamp, although its process was still running so many milliseconds later. */
+  /** Finds an event that has no timestamp, although its process was still running `patience` milliseconds later. */
   overdue(patience: number): Happening | undefined {
     return this.events.find(
       (event) =>
@@ -63,8 +63,8 @@ export class History {
   }
 
   /**
-   * The first event whose timestamp isn't above that of an event before it, and the latest such event: nothing happened
-   * between the two.
+   * Finds the first event whose timestamp isn't above that of an event before it, and the latest such event: nothing
+   * happened between the two.
    */
   disorder(): readonly [Stamped, Stamped] | undefined {
     const stamped = this.events.filter((event): event is Stamped => event.stamp !== undefined);
@@ -82,7 +82,7 @@ function happenedBefore(a: Happening, b: Happening): boolean {
   return a.vector[a.process]! <= b.vector[a.process]!;
 }
 
-/** Checks the shape of what the learner's clock gives, and gives it. */
+/** Checks that the learner's clock has returned a timestamp, and returns it. */
 export function timestamp(t: Grading, value: unknown, method: string): Timestamp {
   return t.expect.shape<Timestamp>(
     value,

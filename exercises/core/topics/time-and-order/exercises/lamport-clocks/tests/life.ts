@@ -17,7 +17,7 @@ export interface Event {
 
 const PATIENCE = 100;
 
-/** A clock from a start to the next crash, and what it has to give. */
+/** A clock from a start to the next crash, and the timestamps that it has to return. */
 export class Life {
   private readonly clock: LearnerObject;
   private readonly events: Event[] = [];
@@ -46,7 +46,7 @@ export class Life {
     return call;
   }
 
-  /** An event that overlaps with no later one. */
+  /** Runs an event to its end, so that no later event overlaps with it. */
   complete(what: 'tick' | number): void {
     this.begin(what).wait();
     this.look();

@@ -4,15 +4,16 @@ import { History, timestamp, type Happening, type Timestamp } from './history.ts
 
 interface Message {
   readonly sent: Timestamp;
-  /** The position of the sending in the history. */
+  /** The index of the send event in the history. */
   readonly event: number;
 }
 
-/** Far longer than a disk takes, in milliseconds. */
+/** How long an event may wait for its timestamp, in milliseconds. A sync takes far less. */
 const PATIENCE = 60;
 
 /**
- * Processes that send each other messages at random times, over a network that delays, reorders, loses and duplicates.
+ * Runs processes that send each other messages at random times, over a network that delays, reorders, loses and
+ * duplicates.
  */
 export function runProcesses(t: Grading, processes: number, until: number, faults: readonly Fault[] = []): History {
   const history = new History(processes);
@@ -109,7 +110,7 @@ export function expectClockCondition(t: Grading, history: History): void {
   );
 }
 
-/** @param b has a counter that should be above that of `a` */
+/** @param b an event whose counter should be above that of `a` */
 function hintFor(a: Required<Happening>, b: Required<Happening>): string {
   if (a.process !== b.process) return HINTS.receive;
   if (a.life !== b.life) return HINTS.restart;

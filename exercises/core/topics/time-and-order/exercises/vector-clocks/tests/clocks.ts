@@ -1,4 +1,4 @@
-/** What vector clocks are by definition. */
+/** The reference implementation of vector clocks, which follows their definition. */
 
 export type VectorClock = Readonly<Record<string, number>>;
 
@@ -16,7 +16,7 @@ export function countOf(clock: VectorClock, name: string): number {
   return clock[name] ?? 0;
 }
 
-/** A process of which one clock knows more events than the other. */
+/** Finds a process of which one clock knows more events than the other. */
 export function leadOf(one: VectorClock, other: VectorClock): string | undefined {
   return Object.keys(one).find((name) => countOf(one, name) > countOf(other, name));
 }

@@ -4,15 +4,15 @@ import { show, type VectorClock } from './clocks.ts';
 import { Process } from './process.ts';
 
 export interface Happening {
-  /** Its place in the record. */
+  /** The event's index in the log. */
   readonly id: number;
-  /** Where it happened, and when. */
+  /** Where the event happened, and when. */
   readonly node: number;
   readonly at: number;
   readonly process: string;
   readonly what: string;
   readonly clock: VectorClock;
-  /** Everything that happened before it, by place. */
+  /** The indexes of all events that happened before this one. */
   readonly past: ReadonlySet<number>;
 }
 
@@ -20,7 +20,10 @@ export class Log {
   readonly events: Happening[] = [];
   private readonly latest = new Map<string, Happening>();
 
-  /** The next event of a process. @param sending of the message that arrives with it */
+  /**
+   * Adds the next event of a process.
+   * @param sending the send event of the message that this event receives
+   */
   add(
     { id: node, now: at }: SimulatedNode<Message>,
     process: string,
@@ -44,7 +47,7 @@ export class Log {
   }
 }
 
-/** What the messages say of two events. */
+/** Derives the causal relation of two events from the messages, without using clocks. */
 export function relationOf(a: Happening, b: Happening): string {
   if (a.id === b.id) return 'equal';
   if (b.past.has(a.id)) return 'before';
@@ -57,7 +60,7 @@ export function noteEvent(t: Grading, { node, at, process, what, clock }: Happen
 
 interface Message {
   readonly clock: VectorClock;
-  /** The place of its sending in the log. */
+  /** The index of the message's send event in the log. */
   readonly sending: number;
 }
 
@@ -97,7 +100,7 @@ function createProcess(t: Grading, log: Log, node: SimulatedNode<Message>, name:
 
 export const NAMES = ['ann', 'bob', 'cat', 'dan'];
 
-/** Who restarts takes a new name: `ann`, then `ann2`. */
+/** A process that restarts takes a new name: `ann`, then `ann2`. */
 export function namesOfLives(): (node: number) => string {
   const lives = new Map<number, number>();
   return (node) => {

@@ -6,7 +6,7 @@ import { Process } from './process.ts';
 
 export interface Edit {
   readonly text: string;
-  /** The texts that its author saw, and all that those had replaced. */
+  /** The texts that this edit's author saw, and all that those had replaced. */
   readonly replaces: ReadonlySet<string>;
 }
 
@@ -33,7 +33,7 @@ const UNTIL = 1500;
 export function runNotes(t: Grading, replicas: number): Notes {
   const edits: Edit[] = [];
   const keepings: Keeping[] = [];
-  // On disk, so a crash leaves it alone.
+  // The copies count as being on disk, so they survive a crash.
   const copies = Array.from({ length: replicas }, (): readonly Version[] => []);
   const nameOf = namesOfLives();
   t.simulate<readonly Version[]>({
@@ -66,7 +66,7 @@ function createReplica(
     const given = [...copies[id]!, ...more];
     const left = learner.call<Version[]>('reconcile', given);
     keepings.push({ node: id, at: node.now, given: textsOf(given), kept: textsOf(left) });
-    // What is kept twice doubles with each message.
+    // A version that is kept twice would double with each message.
     t.expect.ok(left.length <= edits.length, 'reconcile() keeps each version once.', {
       expected: `${edits.length} versions or fewer, since there were ${edits.length} edits`,
       actual: `${left.length} versions`,

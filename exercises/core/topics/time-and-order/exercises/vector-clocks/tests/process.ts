@@ -5,7 +5,7 @@ import { countOf, FEW, leadOf, show, type VectorClock } from './clocks.ts';
 interface Event {
   readonly method: 'tick' | 'receive';
   readonly before: VectorClock;
-  /** Empty for a tick. */
+  /** The clock of the received message, which is empty for a tick. */
   readonly sent: VectorClock;
 }
 
@@ -27,7 +27,7 @@ export class Process {
     this.clock = learner.create('ProcessClock', name);
   }
 
-  /** @param hint for an example in which only one thing can be at fault */
+  /** @param hint the hint for an example in which only one thing can be at fault */
   tick(hint?: string): VectorClock {
     return this.judge({ method: 'tick', before: this.known, sent: {} }, this.clock.call('tick'), hint);
   }

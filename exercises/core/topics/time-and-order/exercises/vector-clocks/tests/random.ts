@@ -5,19 +5,19 @@ import { Process } from './process.ts';
 import { expectRelation } from './relations.ts';
 import { expectReconciled } from './versions.ts';
 
-/** More processes than anybody would keep a fixed place for. */
+/** These are more processes than a solution would reserve fixed slots for. */
 const NAMES = ['ann', 'bob', 'cat', 'dan', ...Array.from({ length: 796 }, (_, place) => `ann${place + 2}`)];
 
 function drawClock(random: Draw, names: readonly string[], most: number): VectorClock {
   return Object.fromEntries(names.map((name) => [name, random.upTo(most)] as const).filter(([, count]) => count > 0));
 }
 
-/** One process among hundreds of others: no entry is ever forgotten. */
+/** Checks that one process among hundreds of others never forgets an entry. */
 export function expectClocks(t: Grading): void {
   t.steps({
     runs: 20,
     steps: 30,
-    // Messages from others, who know hundreds of processes; without a sender, an event of its own.
+    // A step is a message whose clock may have hundreds of entries, or null for a local event.
     step: (random) =>
       random.pick([
         null,
@@ -27,7 +27,7 @@ export function expectClocks(t: Grading): void {
       const ann = new Process(t, 'ann');
       for (const step of steps) {
         const names = step ? NAMES.slice(step.first, step.first + step.others + 1) : [];
-        // Nobody knows more events of ann than she does herself.
+        // No process knows more events of ann than she does herself.
         const sent = Object.fromEntries(names.filter((name) => name !== 'ann').map((name) => [name, step!.count]));
         if (step) ann.receive(sent);
         else ann.tick();
@@ -36,7 +36,7 @@ export function expectClocks(t: Grading): void {
   });
 }
 
-/** Clocks of many processes, of which most entries are equal. */
+/** Compares clocks of many processes, of which most entries are equal. */
 export function expectRelations(t: Grading): void {
   t.steps({
     runs: 20,
@@ -52,7 +52,7 @@ export function expectRelations(t: Grading): void {
   });
 }
 
-/** Up to twenty versions in any order, some of them several times. */
+/** Reconciles up to twenty versions in any order, some of them several times. */
 export function expectVersions(t: Grading): void {
   const names = ['ann', 'bob', 'cat'];
   t.steps({

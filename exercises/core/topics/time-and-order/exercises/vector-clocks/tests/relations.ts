@@ -62,7 +62,10 @@ export function expectRelation(
   });
 }
 
-/** The task doesn't require this, so it only serves to explain a wrong result of reconcile(). */
+/**
+ * Checks that compare() leaves its arguments unchanged. The task doesn't require this, so it only serves to explain a
+ * wrong result of reconcile().
+ */
 export function expectArgumentsUnchanged(t: Grading): void {
   const clocks: readonly VectorClock[] = [
     { ann: 2, bob: 1 },

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /** Lambda functions that give customers points for their orders: one behind an SQS queue, one behind a Kinesis stream. */
 class Solution {
-  /** Milliseconds for one more call of the table, and for the answer. */
+  /** The milliseconds to reserve for one more call to the table, and for returning the response. */
   private static final int RESERVE = 100;
 
   static BatchResponse handler(SQSEvent event, Context context) {

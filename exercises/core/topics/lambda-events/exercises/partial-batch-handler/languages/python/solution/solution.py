@@ -10,7 +10,7 @@ from typing import Any, Awaitable, Callable, Literal, Protocol
 from dsim import RemoteError
 
 RESERVE = 100
-"""Time for one more call of the table, and for the answer."""
+"""The milliseconds to reserve for one more call to the table, and for returning the response."""
 
 
 @dataclass(frozen=True)
@@ -34,7 +34,7 @@ class Context(Protocol):
 
 async def handler(event: dict[str, Any], context: Context) -> BatchResponse:
     failures: list[str] = []
-    # Groups in which a message has to come back: those behind it have to come back as well.
+    # The groups with a failed message. Their later messages have to be redelivered too, to stay in order.
     blocked: set[str] = set()
     for record in event["Records"]:
         group = record["attributes"].get("MessageGroupId")
@@ -47,7 +47,7 @@ async def handler(event: dict[str, Any], context: Context) -> BatchResponse:
 
 
 async def stream_handler(event: dict[str, Any], context: Context) -> BatchResponse:
-    """A shard has one line: nothing behind a failure may be handled before it."""
+    """A shard is ordered as a whole, so the handler stops at the first record that fails."""
     for record in event["Records"]:
         kinesis = record["kinesis"]
         if context.get_remaining_time_in_millis() <= RESERVE or not await is_handled(kinesis["data"]):
@@ -64,7 +64,7 @@ async def is_handled(text: str) -> bool:
         await add_points(Order(**json.loads(text)))
         return True
     except ClientError as error:
-        # An earlier delivery has counted it. That is what we want.
+        # A failed condition means that an earlier delivery counted the order, so it's a success.
         return error.response["Error"]["Code"] == "ConditionalCheckFailedException"
     except (ValueError, TypeError):  # This isn't an order.
         return False

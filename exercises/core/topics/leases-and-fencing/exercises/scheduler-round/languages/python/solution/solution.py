@@ -3,7 +3,7 @@ import time
 from dataclasses import dataclass
 from typing import Awaitable, Callable, Protocol, Sequence
 
-# In seconds, like the due times.
+# These durations are in seconds, like the due times.
 POLL = 0.25
 LEASE = 15
 BACKOFF = (1, 2, 4)

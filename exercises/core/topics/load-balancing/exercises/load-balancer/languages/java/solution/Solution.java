@@ -16,11 +16,11 @@ class Balancer {
 
   private static final class Server {
     final String name;
-    /** Requests that haven't come back yet. */
+    /** The number of requests in flight. */
     int open;
-    /** Errors since its last success. */
+    /** The number of errors since the server's last success. */
     int errors;
-    /** When it gets requests again. */
+    /** When the server's ejection ends. */
     long backAt;
 
     Server(String name) {
@@ -47,7 +47,7 @@ class Balancer {
     servers = next;
   }
 
-  /** The answer of one of the servers. No lock is held while it waits. */
+  /** Returns one server's answer. No lock is held while the request is in flight. */
   String send(String request) {
     Server server = choose();
     boolean hasFailed = true;
@@ -62,7 +62,7 @@ class Balancer {
 
   private synchronized Server choose() {
     List<Server> healthy = servers.values().stream().filter(server -> !server.isOut()).toList();
-    // If most of them seem to be sick, they probably aren't.
+    // If most servers look unhealthy, the cause is probably elsewhere, so use them all.
     Collection<Server> candidates = 2 * healthy.size() >= servers.size() ? healthy : servers.values();
     if (candidates.isEmpty()) throw new IllegalStateException("There is no server.");
     Server chosen = Collections.min(candidates, Comparator.comparingInt(server -> server.open));
@@ -73,7 +73,7 @@ class Balancer {
   private synchronized void learn(Server server, boolean hasFailed) {
     server.open--;
     if (server.isOut()) return;
-    // After its time is over, a server still has its errors. So the next one sends it away again.
+    // A server keeps its error count when its ejection ends, so one more error ejects it again.
     server.errors = hasFailed ? server.errors + 1 : 0;
     if (server.errors >= ERRORS_IN_A_ROW) server.backAt = System.currentTimeMillis() + TIME_OUT;
   }

@@ -15,9 +15,9 @@ TIME_OUT = 10_000
 @dataclass(eq=False)
 class Server:
     name: str
-    open: int = 0  # requests that haven't come back yet
-    errors: int = 0  # since its last success
-    back_at: int = 0  # when it gets requests again
+    open: int = 0  # The number of requests in flight.
+    errors: int = 0  # The number of errors since the server's last success.
+    back_at: int = 0  # When the server's ejection ends.
 
 
 class Balancer:
@@ -50,14 +50,14 @@ class Balancer:
         if not servers:
             raise LookupError("There is no server.")
         healthy = [server for server in servers if now() >= server.back_at]
-        # If most of them seem to be sick, they probably aren't.
+        # If most servers look unhealthy, the cause is probably elsewhere, so use them all.
         candidates = healthy if 2 * len(healthy) >= len(servers) else servers
         return min(candidates, key=lambda server: server.open)
 
     def _learn(self, server: Server, *, has_failed: bool) -> None:
         if now() < server.back_at:
             return
-        # After its time is over, a server still has its errors. So the next one sends it away again.
+        # A server keeps its error count when its ejection ends, so one more error ejects it again.
         server.errors = server.errors + 1 if has_failed else 0
         if server.errors >= ERRORS_IN_A_ROW:
             server.back_at = now() + TIME_OUT

@@ -31,7 +31,7 @@ class OrderService {
 
   /** Returns once the order is saved, whatever the broker does. */
   void place(Order order) {
-    // One sync for both: the order and its message are on the disk together, or neither is.
+    // Saves the order and its message with one sync, so either both are on disk or neither is.
     outbox.add(new Message("placed " + order.id(), order));
     store.set("order " + order.id(), order);
     store.set("outbox", outbox);
@@ -56,7 +56,7 @@ class OrderService {
   private void relay(String customer) {
     for (var next = oldestOf(customer); next.isPresent(); next = oldestOf(customer)) {
       Message message = next.get();
-      // Its order may still be on the way to the disk. The broker must not hear of it before it is there.
+      // The message's order may not be on disk yet. The broker must not get it until it is.
       store.sync();
       if (publishUntilAnswered(message) == Answer.REFUSED) {
         dead.add(message.order().id());

@@ -36,14 +36,14 @@ class OrderService:
         self._publish = publish
         self._store = store
         self._outbox = store.get("outbox", list[Message]) or []
-        self._relays: dict[str, asyncio.Task[None]] = {}  # by customer
+        self._relays: dict[str, asyncio.Task[None]] = {}  # Each customer's relay task.
 
     async def start(self) -> None:
         for message in self._outbox:
             self._relay(message.order.customer)
 
     async def place(self, order: Order) -> None:
-        # One sync for both: the order and its message are on the disk together, or neither is.
+        # Saves the order and its message with one sync, so either both are on disk or neither is.
         self._store.set(f"order {order.id}", order)
         self._outbox.append(Message(f"placed {order.id}", order))
         self._store.set("outbox", self._outbox)

@@ -8,7 +8,7 @@ interface Counters {
 }
 
 class RateLimiter {
-  /** Leaves some of the 100 ms for the fallback. */
+  /** This timeout leaves part of the 100 ms deadline for the fallback. */
   private static final long STORE_TIMEOUT_MS = 80;
 
   private final int defaultLimit;

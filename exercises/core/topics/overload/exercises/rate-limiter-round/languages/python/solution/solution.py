@@ -7,7 +7,7 @@ from typing import Protocol
 
 from dsim import RemoteError
 
-STORE_TIMEOUT = 0.08  # In seconds. It leaves some of the 100 ms for the fallback.
+STORE_TIMEOUT = 0.08  # This timeout, in seconds, leaves part of the 100 ms deadline for the fallback.
 
 
 class Counters(Protocol):

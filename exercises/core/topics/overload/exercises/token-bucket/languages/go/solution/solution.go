@@ -17,14 +17,14 @@ type Limit struct {
 type bucket struct {
 	client string
 	tokens float64
-	at     float64 // When it held them.
+	at     float64 // The time at which the bucket held these tokens.
 }
 
 type RateLimiter struct {
 	limit Limit
 	now   func() float64
 	time  float64
-	// Buckets, with the one that was changed last at the back. Whoever is missing has a full one.
+	// The buckets, least recently changed first. A missing client has a full bucket.
 	buckets  *list.List
 	byClient map[string]*list.Element
 }
@@ -43,7 +43,7 @@ func NewRateLimiter(limit Limit, now func() float64) *RateLimiter {
 // Take takes tokens from a client's bucket, if there are enough. The cost is at most as many as a bucket holds. It
 // returns 0 if the request may pass, otherwise in how many milliseconds it could.
 func (l *RateLimiter) Take(client string, cost float64) int {
-	// While the clock is behind what it said before, time stands still.
+	// If the clock goes back, time stands still until the clock has caught up.
 	l.time = math.Max(l.time, l.now())
 	l.forgetFullBuckets()
 	present := l.tokensOf(client)
@@ -62,7 +62,7 @@ func (l *RateLimiter) Size() int {
 	return l.buckets.Len()
 }
 
-// tokensOf works out what has come in since the last request, so nothing has to run in the background.
+// tokensOf computes the refill since the last change, so no background timer is needed.
 func (l *RateLimiter) tokensOf(client string) float64 {
 	element, ok := l.byClient[client]
 	if !ok {
@@ -72,7 +72,7 @@ func (l *RateLimiter) tokensOf(client string) float64 {
 	return math.Min(l.limit.Burst, last.tokens+(l.time-last.at)*l.limit.Rate/1000)
 }
 
-// forgetFullBuckets relies on this: however empty a bucket was, it is full again after the same time.
+// forgetFullBuckets evicts the buckets that have been idle long enough to refill, even from empty.
 func (l *RateLimiter) forgetFullBuckets() {
 	untilFull := l.limit.Burst * 1000 / l.limit.Rate
 	for oldest := l.buckets.Front(); oldest != nil; oldest = l.buckets.Front() {

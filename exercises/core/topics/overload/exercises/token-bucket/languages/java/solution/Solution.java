@@ -11,12 +11,12 @@ import java.util.function.LongSupplier;
 record Limit(double rate, double burst) {}
 
 class RateLimiter {
-  /** @param at when it held these tokens */
+  /** @param at when the bucket held these tokens */
   private record Bucket(double tokens, long at) {}
 
   private final Limit limit;
   private final LongSupplier now;
-  /** Those that were changed last stand last. Whoever is missing has a full one. */
+  /** The buckets, least recently changed first. A missing client has a full bucket. */
   private final Map<String, Bucket> buckets = new LinkedHashMap<>();
 
   private long time = Long.MIN_VALUE;
@@ -34,7 +34,7 @@ class RateLimiter {
    * @return 0 where the request may pass, else in how many milliseconds it could
    */
   long take(String client, double cost) {
-    // While the clock is behind what it said before, time stands still.
+    // If the clock goes back, time stands still until the clock has caught up.
     time = Math.max(time, now.getAsLong());
     forgetFullBuckets();
     double present = tokensOf(buckets.getOrDefault(client, new Bucket(limit.burst(), time)));
@@ -49,12 +49,12 @@ class RateLimiter {
     return buckets.size();
   }
 
-  /** Nothing has to run in the background: what has come in since is worked out when somebody asks. */
+  /** Each request computes the refill since the last change, so no background timer is needed. */
   private double tokensOf(Bucket bucket) {
     return Math.min(limit.burst(), bucket.tokens() + (time - bucket.at()) * limit.rate() / 1000);
   }
 
-  /** However empty it was, a bucket is full again after this time. */
+  /** Evicts the buckets that have been idle long enough to refill, even from empty. */
   private void forgetFullBuckets() {
     double untilFull = limit.burst() * 1000 / limit.rate();
     var oldest = buckets.values().iterator();

@@ -16,7 +16,7 @@ class Limit:
 
 class Bucket(NamedTuple):
     tokens: float
-    at: float  # when it held them
+    at: float  # The time at which the bucket held these tokens.
 
 
 class RateLimiter:
@@ -25,7 +25,7 @@ class RateLimiter:
         self._limit = limit
         self._now = now
         self._time = -math.inf
-        # Those that were changed last stand last. Whoever is missing has a full one.
+        # The buckets, least recently changed first. A missing client has a full bucket.
         self._buckets: OrderedDict[str, Bucket] = OrderedDict()
 
     def take(self, client: str, cost: float) -> int:
@@ -35,11 +35,11 @@ class RateLimiter:
         milliseconds it could.
         """
         rate, burst = self._limit.rate, self._limit.burst
-        # While the clock is behind what it said before, time stands still.
+        # If the clock goes back, time stands still until the clock has caught up.
         self._time = max(self._time, self._now())
         self._forget_full_buckets()
         tokens, at = self._buckets.get(client, Bucket(burst, self._time))
-        # Nothing has to run in the background: what has come in since is worked out when somebody asks.
+        # Each request computes the refill since the last change, so no background timer is needed.
         present = min(burst, tokens + (self._time - at) * rate / 1000)
         if present < cost:
             return math.ceil((cost - present) * 1000 / rate)
@@ -53,7 +53,7 @@ class RateLimiter:
         return len(self._buckets)
 
     def _forget_full_buckets(self) -> None:
-        """However empty it was, a bucket is full again after this time."""
+        """Evicts the buckets that have been idle long enough to refill, even from empty."""
         until_full = self._limit.burst * 1000 / self._limit.rate
         while self._buckets:
             oldest = next(iter(self._buckets.values()))

@@ -16,7 +16,7 @@ type token struct {
 // HashRing decides which servers store a key, and moves few keys when servers come and go.
 type HashRing struct {
 	tokens int
-	ring   []token // In the order of their positions.
+	ring   []token // The tokens, sorted by position.
 }
 
 // NewHashRing gets the number of positions that a server of weight 1 takes on the ring.
@@ -38,7 +38,7 @@ func (r *HashRing) Add(server string, weight int) {
 		if a.at != b.at {
 			return a.at < b.at
 		}
-		// Two servers may have the same position. Then the names decide, not who came first.
+		// Two servers may have the same position. Their names break the tie, so join order doesn't matter.
 		return a.server < b.server
 	})
 }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Decides which servers store a key, and moves few keys when servers come and go. */
 class HashRing {
-  /** A position on the ring. Two servers may have the same one: then the names decide, not who came first. */
+  /** A position on the ring. Server names break ties, so join order doesn't matter. */
   private record Token(long at, String server) implements Comparable<Token> {
     private static final Comparator<Token> ORDER = Comparator.comparingLong(Token::at).thenComparing(Token::server);
 

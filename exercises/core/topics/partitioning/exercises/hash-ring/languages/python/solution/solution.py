@@ -8,7 +8,7 @@ class HashRing:
     def __init__(self, tokens: int):
         """`tokens` says how many positions a server of weight 1 takes on the ring."""
         self._tokens = tokens
-        # Sorted by position. Two servers may have the same one: then the names decide, not who came first.
+        # The tokens, sorted by position. Server names break ties, so join order doesn't matter.
         self._ring: list[tuple[int, str]] = []
 
     def add(self, server: str, weight: int = 1) -> None:

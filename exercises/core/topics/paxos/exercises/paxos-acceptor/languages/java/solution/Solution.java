@@ -9,7 +9,7 @@ import java.util.Set;
 /** An acceptor of Paxos. Lamport: "Paxos Made Simple" (2001), section 2.2. */
 class Acceptor {
   private final Dsim.Store store;
-  /** It accepts nothing below this ballot. */
+  /** The acceptor accepts no proposal below this ballot. */
   private long promised;
 
   private Proposal accepted;
@@ -33,7 +33,7 @@ class Acceptor {
   /** Phase 2: a proposer asks the acceptor to accept its proposal. Returns whether it has. */
   boolean accept(Proposal proposal) {
     if (proposal.ballot() < promised) return false;
-    // It may never have been asked for this promise, but it has to keep it from now on.
+    // Accepting a ballot also promises it, even if its prepare request never arrived.
     promised = proposal.ballot();
     accepted = proposal;
     save();

@@ -20,14 +20,14 @@ class Answer:
 
     is_promised: bool
     accepted: Proposal | None = None
-    """With a promise: the proposal of the highest ballot that the acceptor has accepted."""
+    """A promise reports the proposal with the highest ballot that the acceptor has accepted."""
 
 
 class Acceptor:
     def __init__(self, store: Store):
         """Made when the process starts, and again after each crash."""
         self._store = store
-        self._promised: int = store.get("promised") or 0  # It accepts nothing below this ballot.
+        self._promised: int = store.get("promised") or 0  # The acceptor accepts no proposal below this ballot.
         self._accepted = store.get("accepted", Proposal)
 
     async def prepare(self, ballot: int) -> Answer:
@@ -43,14 +43,14 @@ class Acceptor:
         """Phase 2: a proposer asks the acceptor to accept its proposal. Returns whether it has."""
         if proposal.ballot < self._promised:
             return False
-        # It may never have been asked for this promise, but it has to keep it from now on.
+        # Accepting a ballot also promises it, even if its prepare request never arrived.
         self._promised = proposal.ballot
         self._accepted = proposal
         await self._save()
         return True
 
     async def _save(self) -> None:
-        """Nobody hears of it before it is on the disk."""
+        """Saves the state. No proposer may hear of a change before it is on disk."""
         self._store.set("promised", self._promised)
         self._store.set("accepted", self._accepted)
         await self._store.sync()

@@ -98,7 +98,7 @@ func (s *QuorumStore) deliver(missed hint) error {
 	return err
 }
 
-// askAll returns as soon as enough replicas have answered, or enough can't anymore.
+// askAll returns as soon as a quorum has answered, or once that is impossible.
 func (s *QuorumStore) askAll(needed int, ask func(replica int) error) error {
 	answered, failed := 0, 0
 	for replica := 0; replica < s.quorums.N; replica++ {
@@ -118,7 +118,7 @@ func (s *QuorumStore) askAll(needed int, ask func(replica int) error) error {
 	return nil
 }
 
-// repair sends the latest versions to whoever has answered without them. Nobody waits for it.
+// repair sends the latest versions to each stale replica, in the background.
 func (s *QuorumStore) repair(key string, answers []answer) {
 	latest := latestOf(answers)
 	for index, each := range answers {

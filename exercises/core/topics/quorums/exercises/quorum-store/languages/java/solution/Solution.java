@@ -93,7 +93,7 @@ class QuorumStore {
     int failed;
   }
 
-  /** Returns as soon as enough replicas have answered, and throws as soon as enough can't anymore. */
+  /** Returns as soon as a quorum has answered, and throws once that is impossible. */
   private void askAll(int needed, IntConsumer ask) {
     Tally tally = new Tally();
     for (int each = 0; each < quorums.n(); each++) {
@@ -112,7 +112,7 @@ class QuorumStore {
     if (tally.answered < needed) throw new Dsim.RemoteError("Too few replicas can answer.");
   }
 
-  /** Sends the latest versions to whoever has answered without them. Nobody waits for it. */
+  /** Read repair: sends the latest versions to each stale replica, in the background. */
   private void repair(String key, Map<Integer, List<Version>> answers) {
     List<Version> latest = latestOf(answers.values());
     answers.replaceAll(
@@ -123,7 +123,7 @@ class QuorumStore {
         });
   }
 
-  /** Each version once, without those that another one replaces. */
+  /** Returns the distinct versions that no other version replaces. */
   private static List<Version> latestOf(Collection<List<Version>> answers) {
     List<Version> latest = new ArrayList<>();
     for (List<Version> versions : answers)
@@ -144,7 +144,7 @@ class QuorumStore {
         .allMatch(entry -> one.clock().getOrDefault(entry.getKey(), 0) >= entry.getValue());
   }
 
-  /** Of each client, the highest count in any of the versions. */
+  /** Merges the versions' clocks, by taking each client's highest count. */
   private static Map<String, Integer> highest(List<Version> versions) {
     Map<String, Integer> clock = new HashMap<>();
     for (Version version : versions) version.clock().forEach((client, count) -> clock.merge(client, count, Math::max));

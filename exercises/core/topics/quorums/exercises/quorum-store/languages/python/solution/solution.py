@@ -87,7 +87,7 @@ class QuorumStore:
             raise
 
     async def _ask_all(self, needed: int, ask: Callable[[int], Coroutine[None, None, None]]) -> None:
-        """Returns as soon as enough replicas have answered, and raises as soon as enough can't anymore."""
+        """Returns as soon as a quorum has answered, and raises once that is impossible."""
         n = self._quorums.n
         answered = failed = 0
         for call in asyncio.as_completed([self._start(ask(replica)) for replica in range(n)]):
@@ -101,7 +101,7 @@ class QuorumStore:
                 raise RemoteError("Too few replicas can answer.")
 
     def _repair(self, key: str, answers: dict[int, list[Version]]) -> None:
-        """Sends the latest versions to whoever has answered without them. Nobody waits for it."""
+        """Read repair: sends the latest versions to each stale replica, in the background."""
         latest = latest_of(answers)
         for replica, versions in answers.items():
             if not all(any(knows(held.clock, version.clock) for held in versions) for version in latest):
@@ -109,7 +109,7 @@ class QuorumStore:
                 self._start(self._write(replica, key, latest))
 
     def _start(self, call: Awaitable[None]) -> asyncio.Task[bool]:
-        """Makes a call that goes on even if nobody waits for it. The task says whether it has succeeded."""
+        """Starts a call in the background. The task's result says whether the call succeeded."""
 
         async def run() -> bool:
             try:
@@ -119,14 +119,14 @@ class QuorumStore:
                 return False
 
         task = asyncio.create_task(run())
-        # The event loop keeps only a weak reference to it.
+        # The event loop keeps only a weak reference to a task.
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
         return task
 
 
 def latest_of(answers: dict[int, list[Version]]) -> list[Version]:
-    """Each version once, without those that another one replaces."""
+    """Returns the distinct versions that no other version replaces."""
     latest: list[Version] = []
     for versions in answers.values():
         for version in versions:
@@ -140,7 +140,7 @@ def knows(one: Clock, other: Clock) -> bool:
 
 
 def highest(versions: Iterable[Version]) -> Clock:
-    """Of each client, the highest count in any of the versions."""
+    """Merges the versions' clocks, by taking each client's highest count."""
     clock: Counter[str] = Counter()
     for version in versions:
         clock |= Counter(version.clock)

@@ -96,7 +96,7 @@ class RaftServer {
     for (int peer : context.peers()) context.send(peer, request);
   }
 
-  /** One vote a term, for the first candidate whose log is good enough, and on disk before the answer leaves. */
+  /** Votes once per term, for the first candidate with an up-to-date log, and saves the vote before answering. */
   private void answer(int candidate, Message.RequestVote request) {
     boolean isFree = votedFor == null || votedFor == candidate;
     if (request.term() < term || !isFree || !isUpToDate(request)) {

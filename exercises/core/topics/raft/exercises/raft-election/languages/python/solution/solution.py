@@ -91,7 +91,7 @@ class RaftServer:
             self._context.send(peer, RequestVote(term, self._last_log_term, len(self._log)))
 
     async def _answer(self, candidate: int, request: RequestVote) -> None:
-        """One vote a term, for the first candidate whose log is good enough, and on disk before the answer leaves."""
+        """Votes once per term, for the first candidate with an up-to-date log, and saves the vote before answering."""
         is_free = self._voted_for in (None, candidate)
         if request.term < self._term or not is_free or not self._is_up_to_date(request):
             self._context.send(candidate, Vote(self._term, granted=False))

@@ -188,7 +188,7 @@ func (s *RaftServer) beforeTermAt(length int) int {
 	return length
 }
 
-// acknowledge notes that so many entries are on a server's disk.
+// acknowledge notes that the first length entries are on a server's disk.
 func (s *RaftServer) acknowledge(server, length int) {
 	if length > s.matchIndex[server] {
 		s.matchIndex[server] = length

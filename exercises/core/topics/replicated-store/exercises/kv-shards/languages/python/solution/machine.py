@@ -11,8 +11,8 @@ class Request:
     client: str
     seq: int  # Grows with each new request of this client. A retry has the same number.
     key: str
-    value: str  # Empty for a get or a move.
-    to: int | None = None  # Of a move: the group that gets the shard of this key.
+    value: str  # The value to write, which is empty for a get or a move.
+    to: int | None = None  # The group that gets this key's shard. Only a move has it.
 
 
 @dataclass(frozen=True)

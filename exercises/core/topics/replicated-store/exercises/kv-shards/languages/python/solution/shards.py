@@ -34,7 +34,7 @@ def command_of(content: Request | Handoff | Received) -> str:
 class Shard:
     epoch: int  # The latest move that this group took part in. It outlasts the data, to recognize a delayed handoff.
     data: KvMachine | None = None
-    to: int | None = None  # The group that it's moving to. Meanwhile, the data is frozen.
+    to: int | None = None  # The group that the shard is moving to. Meanwhile, the data is frozen.
 
 
 class ShardedMachine:

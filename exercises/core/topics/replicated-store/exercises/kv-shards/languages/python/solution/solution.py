@@ -44,7 +44,7 @@ class KvServer:
             await self._raft.on_message(sender, message)
             return
         is_committed = await self._raft.propose(command_of(message))
-        # The old owner deletes its copy when it gets this, so the shard has to be safe here first.
+        # The old owner deletes its copy when it gets the confirmation, so the shard has to be safe here first.
         if is_committed and isinstance(message, Handoff):
             self._context.send(sender, Received(message.shard, message.epoch))
 

@@ -56,7 +56,7 @@ func (r *Retrier) Call(send Send, request Request) (Answer, error) {
 		if backoff > r.options.Cap {
 			backoff = r.options.Cap
 		}
-		// Full jitter: anything up to the backoff, but not less than the server asks for.
+		// Full jitter: waits a random time up to the backoff, but at least as long as the server asks.
 		wait := Random().Int63n(backoff + 1)
 		if wait < answer.RetryAfter {
 			wait = answer.RetryAfter

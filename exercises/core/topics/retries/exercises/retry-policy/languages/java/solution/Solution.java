@@ -33,10 +33,10 @@ interface Send {
 record Request(boolean isIdempotent, long deadline) {}
 
 class Retrier {
-  /** The server has refused these without doing anything, and may accept them later. */
+  /** These statuses mean that the server did nothing, and may accept the request later. */
   private static final Set<Integer> REFUSED = Set.of(429, 503);
 
-  /** Of the two, one is null. */
+  /** An attempt's outcome has either an answer or an error. The other is null. */
   private record Outcome(Answer answer, Dsim.RemoteError error) {
     boolean isServed() {
       return answer != null && !REFUSED.contains(answer.status());
@@ -82,13 +82,13 @@ class Retrier {
     }
     if (outcome.error() != null && !request.isIdempotent()) return false;
     if (attempt >= options.attempts() || Dsim.now() + wait >= request.deadline()) return false;
-    // Last of all, so that only retries that are made are paid for.
+    // The budget is checked last, so that only retries that are made cost tokens.
     if (tokens < options.perRetry()) return false;
     tokens -= options.perRetry();
     return true;
   }
 
-  /** Full jitter: anything up to the backoff, but not less than the server asks for. */
+  /** Full jitter: waits a random time up to the backoff, but at least as long as the server asks. */
   private long waitAfter(int attempt, Outcome outcome) {
     long backoff = (long) Math.min(options.cap(), options.base() * Math.pow(2, attempt - 1));
     boolean isAsked = outcome.answer() != null && outcome.answer().retryAfter() != null;

@@ -7,7 +7,7 @@ from typing import Awaitable, Callable
 from dsim import RemoteError, now, sleep
 
 REFUSED = (429, 503)
-"""The server has refused these without doing anything, and may accept them later."""
+"""These statuses mean that the server did nothing, and may accept the request later."""
 
 
 @dataclass(frozen=True)
@@ -79,14 +79,14 @@ class Retrier:
             return False
         if attempt >= self._options.attempts or now() + wait >= request.deadline:
             return False
-        # Last of all, so that only retries that are made are paid for.
+        # The budget is checked last, so that only retries that are made cost tokens.
         if self._tokens < self._options.per_retry:
             return False
         self._tokens -= self._options.per_retry
         return True
 
     def _wait_after(self, attempt: int, answer: Answer | None = None) -> float:
-        """Full jitter: anything up to the backoff, but not less than the server asks for."""
+        """Full jitter: waits a random time up to the backoff, but at least as long as the server asks."""
         backoff = min(self._options.cap, self._options.base * 2 ** (attempt - 1))
         asked = (answer and answer.retry_after) or 0
         return max(asked, random.uniform(0, backoff))

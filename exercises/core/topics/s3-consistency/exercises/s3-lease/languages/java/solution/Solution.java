@@ -3,7 +3,7 @@ import java.util.TreeMap;
 
 /** A lock for one of many workers, kept in an S3 object. */
 class S3Lease {
-  /** What the object says. It is never deleted, since the next token is made from the last one. */
+  /** The content of the lock object. It is never deleted, since each token follows from the last one. */
   private record Lease(String owner, long token, long until) {}
 
   /** A lease, and the condition under which it may be replaced. */
@@ -70,7 +70,7 @@ class S3Lease {
     }
   }
 
-  /** It counts from before the request: the response may take longer than the lease lasts. */
+  /** The lease counts from before the request, since the response may outlast it. */
   private Lease leaseFromNow(long token) {
     return new Lease(options.owner(), token, Dsim.now() + options.duration());
   }
@@ -88,7 +88,7 @@ class S3Lease {
     }
   }
 
-  /** Returns false if it may have failed, for whatever reason: then the object says what happened. */
+  /** Returns false if the write may have failed. Only reading the object then shows what happened. */
   private boolean write(Lease lease, Found before) {
     try {
       s3.putObject(options.key(), Dsim.toJson(lease), before.unchanged());

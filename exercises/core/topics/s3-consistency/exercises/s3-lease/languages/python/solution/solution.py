@@ -21,12 +21,12 @@ class LeaseOptions:
 
 @dataclass(frozen=True)
 class Lease:
-    """What the object says. It is never deleted, since the next token is made from the last one."""
+    """The content of the lock object. It is never deleted, since each token follows from the last one."""
 
     owner: str
     token: int
     until: int
-    """When it ends. A lock that was released has a lease that is over."""
+    """When the lease ends. A released lock has an expired lease."""
 
 
 PAUSE = 50
@@ -85,7 +85,7 @@ class S3Lease:
                 return
 
     def _lease_from_now(self, token: int) -> Lease:
-        """It counts from before the request: the response may take longer than the lease lasts."""
+        """The lease counts from before the request, since the response may outlast it."""
         return Lease(self._options.owner, token, until=now() + self._options.duration)
 
     async def _read(self) -> tuple[Lease | None, str | None]:
@@ -102,7 +102,7 @@ class S3Lease:
             await sleep(PAUSE)
 
     async def _write(self, lease: Lease, etag: str | None) -> bool:
-        """Returns False if it may have failed, for whatever reason: then the object says what is the case."""
+        """Returns False if the write may have failed. Only reading the object then shows what happened."""
         condition = {"IfMatch": etag} if etag else {"IfNoneMatch": "*"}
         try:
             await self._s3.put_object(Key=self._options.key, Body=json.dumps(asdict(lease)), **condition)

@@ -50,14 +50,14 @@ const retryAfter = 20
 
 // Progress is how far an order is. Its fields are exported because it goes to the disk.
 type Progress struct {
-	Done        int // So many steps are done and not undone.
+	Done        int // The number of steps that are done and not compensated.
 	IsGoingBack bool
 }
 
 type Orchestrator struct {
 	call  Call
 	store *Store
-	// The orders that this life works on, or has worked on. Those that are under way have no outcome yet.
+	// The orders that this process has begun to work on. Those that are under way have no outcome yet.
 	outcomes map[string]Outcome
 }
 
@@ -116,8 +116,8 @@ func (o *Orchestrator) run(order string) Outcome {
 	return Cancelled
 }
 
-// save returns once it's on the disk, before anything is done about it: a crash must not make the orchestrator forget
-// what it has set in motion.
+// save returns once the progress is on disk. The orchestrator acts on it only then, so a crash can't make it forget
+// what it has begun.
 func (o *Orchestrator) save(order string, progress Progress) {
 	o.store.Set("order "+order, progress)
 	o.store.Sync()

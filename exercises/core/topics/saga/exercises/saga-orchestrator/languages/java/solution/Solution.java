@@ -54,12 +54,12 @@ class Orchestrator {
     BACK
   }
 
-  /** How far an order is: so many steps are done and not undone. */
+  /** An order's progress. {@code done} counts the steps that are done and not compensated. */
   private record Progress(int done, Direction direction) {}
 
   private final Call call;
   private final Dsim.Store store;
-  /** Orders that this life is working on. */
+  /** The orders that this process is working on. */
   private final Map<String, Dsim.Pending<Outcome>> underWay = new HashMap<>();
 
   Orchestrator(Call call, Dsim.Store store) {
@@ -105,14 +105,14 @@ class Orchestrator {
     return progress.direction() == Direction.FORWARD ? Outcome.COMPLETED : Outcome.CANCELLED;
   }
 
-  /** On the disk before anything is done about it: a crash must not make it forget what it has set in motion. */
+  /** Saves progress before the orchestrator acts on it, so a crash can't hide what it has begun. */
   private Progress save(String order, Progress progress) {
     store.set("order " + order, progress);
     store.sync();
     return progress;
   }
 
-  /** Until there is an answer. The key is the same each time, also after a crash, so the service does it once. */
+  /** Retries until it gets an answer. The key is the same even after a crash, so the service acts once. */
   private Reply ask(Action action, String order) {
     while (true) {
       try {

@@ -34,7 +34,7 @@ when a service has carried out a command, it repeats its answer for the same key
 
 @dataclass(frozen=True)
 class Progress:
-    """How far an order is: `done` steps are done and not undone."""
+    """An order's progress. `done` counts the steps that are done and not compensated."""
 
     done: int = 0
     is_undoing: bool = False
@@ -47,7 +47,7 @@ class Orchestrator:
     def __init__(self, call: Call, store: Store):
         self._call = call
         self._store = store
-        self._under_way: dict[str, asyncio.Task[Outcome]] = {}  # orders that this life is working on
+        self._under_way: dict[str, asyncio.Task[Outcome]] = {}  # The orders that this process is working on.
 
     async def place(self, order: str) -> Outcome:
         """An order that is placed again is still one order."""
@@ -76,7 +76,7 @@ class Orchestrator:
         return "cancelled" if progress.is_undoing else "completed"
 
     async def _write(self, order: str, progress: Progress) -> Progress:
-        """On the disk before anything is done about it: a crash must not make it forget what it has set in motion."""
+        """Saves progress before the orchestrator acts on it, so a crash can't hide what it has begun."""
         self._store.set(f"order {order}", progress)
         await self._store.sync()
         return progress

@@ -21,11 +21,11 @@ interface LogFile {
 class Store {
   private final LogFile file;
   private final Map<String, String> rows = new LinkedHashMap<>();
-  /** Fair, so that writes take effect in the order of their calls. */
+  /** The lock is fair, so that writes take effect in the order of their calls. */
   private final Lock writing = new ReentrantLock(true);
 
   private int length;
-  /** When the file is longer than this, it is replaced. It grows with the rows, so that replacing stays rare. */
+  /** The file is compacted beyond this length. The limit grows with the rows, so compaction stays rare. */
   private int limit;
 
   /** One line of the file. */
@@ -38,7 +38,7 @@ class Store {
   /** Called once after each start of the machine, before anything else. */
   void open() {
     for (String line : file.read().split("\n")) {
-      // From here on, the crash has left nothing that was confirmed.
+      // No confirmed write can follow a damaged line, so recovery stops here.
       if (line.length() < 8 || !line.startsWith(checksum(line.substring(8)))) break;
       apply(Dsim.fromJson(line.substring(8), Batch.class).rows());
     }

@@ -32,15 +32,15 @@ class Store:
         self._file = file
         self._rows: dict[str, str] = {}
         self._length = 0
-        # When the file is longer than this, it is replaced. It grows with the rows, so that replacing stays rare.
+        # The file is compacted beyond this length. The limit grows with the rows, so compaction stays rare.
         self._limit = 0
-        self._lock = asyncio.Lock()  # It lets writes in one by one, in the order of their calls.
+        self._lock = asyncio.Lock()  # The lock admits writes one by one, in the order of their calls.
 
     async def open(self) -> None:
         """Called once after each start of the machine, before anything else."""
         for line in (await self._file.read()).split("\n"):
             text = line[8:]
-            # From here on, the crash has left nothing that was confirmed.
+            # No confirmed write can follow a damaged line, so recovery stops here.
             if checksum(text) != line[:8]:
                 break
             self._apply(json.loads(text))

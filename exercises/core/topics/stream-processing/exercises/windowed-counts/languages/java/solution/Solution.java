@@ -26,7 +26,7 @@ class ClickCounter {
   /** How long to wait for clicks after the end of a minute. */
   private static final long PATIENCE = 30_000;
 
-  /** One value, so no crash can separate the counts from their position. */
+  /** A checkpoint is one value, so no crash can separate the counts from their position. */
   private record Checkpoint(
       long position, long latest, Map<Long, Map<String, Long>> minutes) {}
 

@@ -53,7 +53,7 @@ class ClickCounter:
             minute = click.time - click.time % MINUTE
             clicks = state.minutes.setdefault(minute, {})
             clicks[click.ad] = clicks.get(click.ad, 0) + 1
-            # The others have had their numbers already.
+            # A late click changes only this ad's count, so the other ads aren't billed again.
             if is_complete(minute, before):
                 await self._bill(click.ad, minute, clicks[click.ad])
         for minute, clicks in list(state.minutes.items()):
@@ -65,7 +65,7 @@ class ClickCounter:
         state.position, state.latest = click.offset + 1, latest
 
     async def checkpoint(self) -> None:
-        """Everything is one value, so no crash can come between the counts and the position that belongs to them."""
+        """Saves the counts and their position as one value, so no crash can separate them."""
         self._store.set("state", self._state)
         await self._store.sync()
 

@@ -25,7 +25,7 @@ class ProcessClock:
         self._clock: VectorClock = {}
 
     def tick(self) -> VectorClock:
-        # A new dict for each event: others may keep the last one.
+        # Each event builds a new dict, because callers may keep the last one.
         self._clock = {**self._clock, self._name: self._clock.get(self._name, 0) + 1}
         return self._clock
 
