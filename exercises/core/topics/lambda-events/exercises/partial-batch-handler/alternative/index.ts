@@ -85,11 +85,11 @@ interface Work {
 async function workThrough(line: readonly Work[], context: Context): Promise<BatchResponse['batchItemFailures']> {
   const [first, ...rest] = line;
   if (!first) return [];
-  const isDone = context.getRemainingTimeInMillis() >= 90 && (await outcomeOf(first)) !== 'failed';
+  const isDone = context.getRemainingTimeInMillis() >= 90 && (await countOrder(first)) !== 'failed';
   return isDone ? workThrough(rest, context) : line.map(({ id }) => ({ itemIdentifier: id }));
 }
 
-function outcomeOf({ json }: Work): Promise<'counted' | 'counted before' | 'failed'> {
+function countOrder({ json }: Work): Promise<'counted' | 'counted before' | 'failed'> {
   return Promise.resolve(json)
     .then((text) => addPoints(JSON.parse(text) as Order))
     .then(

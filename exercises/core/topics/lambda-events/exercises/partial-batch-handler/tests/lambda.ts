@@ -10,7 +10,7 @@ import {
   type Invocation,
   type Mistake,
 } from './invocation.ts';
-import { orderIn, orderOf, Table, type Fate, type Order } from './table.ts';
+import { parseOrderName, orderOf, Table, type Fate, type Order } from './table.ts';
 
 /** How long a function may run, in milliseconds. */
 const LIMIT = 500;
@@ -97,7 +97,7 @@ abstract class EventSource {
     while (call.state === 'pending' && this.timeLeft > 0) t.advance(1);
     const reported = call.state === 'returned' ? this.identifiersIn(call.value, identifiers) : identifiers;
     const isStream = handler === 'streamHandler';
-    const listed = batch.filter((_, place) => reported.includes(identifiers[place]!));
+    const listed = batch.filter((_, index) => reported.includes(identifiers[index]!));
     const run: Invocation = {
       isStream,
       batch,
@@ -176,7 +176,7 @@ export class Queue extends EventSource {
     const entries = batch.map(({ id, body, group, receives }) => ({
       name: id,
       body,
-      order: orderIn(body),
+      order: parseOrderName(body),
       group,
       deliveries: receives,
     }));
@@ -234,15 +234,15 @@ export class Shard extends EventSource {
 
   invoke(size = BATCH): void {
     const batch = this.records.slice(this.position, this.position + size);
-    const numbers = batch.map((_, place) => `${SEQUENCE}${1_000 + this.position + place}`);
-    const records = batch.map(({ key, data }, place) => ({
-      eventID: `shard-0:${numbers[place]}`,
-      kinesis: { sequenceNumber: numbers[place], partitionKey: key, data },
+    const numbers = batch.map((_, index) => `${SEQUENCE}${1_000 + this.position + index}`);
+    const records = batch.map(({ key, data }, index) => ({
+      eventID: `shard-0:${numbers[index]}`,
+      kinesis: { sequenceNumber: numbers[index], partitionKey: key, data },
     }));
-    const entries = batch.map(({ data }, place): Entry => {
-      const deliveries = (this.deliveries[this.position + place] ?? 0) + 1;
-      this.deliveries[this.position + place] = deliveries;
-      return { name: `record ${place + 1}`, body: data, order: orderIn(data), group: 'shard', deliveries };
+    const entries = batch.map(({ data }, index): Entry => {
+      const deliveries = (this.deliveries[this.position + index] ?? 0) + 1;
+      this.deliveries[this.position + index] = deliveries;
+      return { name: `record ${index + 1}`, body: data, order: parseOrderName(data), group: 'shard', deliveries };
     });
     const reported = this.call(records, numbers, entries);
     const failed = numbers.findIndex((number) => reported.includes(number));

@@ -25,11 +25,11 @@ export function disturbInPairs(t: Grading): void {
 }
 
 function deliver(t: Grading, disturb: Disturb, kind: Source, pace: Fate): void {
-  const batch = CUSTOMERS.map((customer, place): Sent => {
-    const message = messageOf(customer, place + 1, kind === 'FIFO');
+  const batch = CUSTOMERS.map((customer, index): Sent => {
+    const message = messageOf(customer, index + 1, kind === 'FIFO');
     const flaw = disturb.pick('broken', 'no order', 'repeated');
-    if (flaw) t.note(`Message ${place + 1} of the batch, ${message.id}, ${FLAWS[flaw]}.`);
-    return { ...message, ...(flaw && { body: BODIES[flaw] }), flaw, order: orderOf(customer, place + 1).order };
+    if (flaw) t.note(`Message ${index + 1} of the batch, ${message.id}, ${FLAWS[flaw]}.`);
+    return { ...message, ...(flaw && { body: BODIES[flaw] }), flaw, order: orderOf(customer, index + 1).order };
   });
   let fateOf: (order: Order) => Fate = () => 'counted';
   const source = kind === 'stream' ? new Shard(t, (order) => fateOf(order)) : new Queue(t, (order) => fateOf(order));
@@ -66,7 +66,7 @@ function invoke(source: Queue | Shard, batch: readonly Message[]): readonly stri
     return source.invoke();
   }
   const start = source.position;
-  for (const [place, { body }] of batch.entries()) source.put(orderOf(CUSTOMERS[place]!, place + 1), body);
+  for (const [index, { body }] of batch.entries()) source.put(orderOf(CUSTOMERS[index]!, index + 1), body);
   source.invoke();
   return batch.slice(source.position - start).map(({ id }) => id);
 }

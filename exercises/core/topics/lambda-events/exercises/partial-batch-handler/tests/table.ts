@@ -72,7 +72,7 @@ function isOrder(value: Partial<Order> | null): value is Order {
 }
 
 /** The name of the order in a body, if it holds one. */
-export function orderIn(body: string): string | undefined {
+export function parseOrderName(body: string): string | undefined {
   try {
     const value = JSON.parse(body) as Partial<Order> | null;
     return isOrder(value) ? value.order : undefined;

@@ -8,19 +8,19 @@ const DAY = 86_400_000;
 export default cases({
   'on-time': (t) => {
     const once = 'Do you take a job out of your queue when it starts?';
-    alone(
+    playWithOneWorker(
       t,
       2,
       { early: UNITS, late: `Does anything wake up when a job is due? ${UNITS}`, again: once, twice: once },
       (cluster) => cluster.schedule('report', 2_000, { takes: 800 }).wait(5_000),
     );
-    alone(
+    playWithOneWorker(
       t,
       2,
       { late: 'This job was scheduled later, but is due sooner. Do you sleep until the first job that you knew of?' },
       (cluster) => cluster.schedule('backup', 5_000).wait(300).schedule('email', 1_000).wait(6_000),
     );
-    alone(
+    playWithOneWorker(
       t,
       3,
       {
@@ -29,7 +29,7 @@ export default cases({
       (cluster) =>
         cluster.schedule('a', 0).wait(2_000).schedule('b', 500).schedule('c', 500).schedule('d', 500).wait(2_000),
     );
-    alone(
+    playWithOneWorker(
       t,
       1,
       {
@@ -43,7 +43,7 @@ export default cases({
   slots: (t) => {
     const slow = { takes: 3_000 };
     const crowded = 'Do you take a slot before the job starts, and hold it until run() has ended?';
-    alone(
+    playWithOneWorker(
       t,
       2,
       { late: 'Do you wait for one job before you start the next, or for a whole batch?', crowded },
@@ -55,20 +55,24 @@ export default cases({
           .schedule('d', 600)
           .wait(7_000),
     );
-    alone(
+    playWithOneWorker(
       t,
       1,
       { late: 'Does a job take its slot before it is due?', order: 'Does a job take its slot before it is due?' },
       (cluster) => cluster.schedule('backup', 3_000).schedule('email', 500).wait(4_000),
     );
-    alone(t, 1, { order: 'Is your queue in the order of scheduling, instead of the due times?', crowded }, (cluster) =>
-      cluster.schedule('a', 0, slow).schedule('b', 2_000).schedule('c', 1_000).schedule('d', 1_500).wait(6_000),
+    playWithOneWorker(
+      t,
+      1,
+      { order: 'Is your queue in the order of scheduling, instead of the due times?', crowded },
+      (cluster) =>
+        cluster.schedule('a', 0, slow).schedule('b', 2_000).schedule('c', 1_000).schedule('d', 1_500).wait(6_000),
     );
   },
 
   retries: (t) => {
     const backoff = 'The delays are 1, 2 and 4 seconds, each from the end of the failed attempt.';
-    alone(
+    playWithOneWorker(
       t,
       2,
       {
@@ -78,32 +82,32 @@ export default cases({
       },
       (cluster) => cluster.schedule('email', 0, { fails: 2, takes: 700 }).wait(12_000),
     );
-    alone(
+    playWithOneWorker(
       t,
       2,
       { early: backoff, late: `${backoff} There are four attempts in all.`, again: 'There are four attempts in all.' },
       (cluster) => cluster.schedule('email', 0, { fails: ALWAYS }).wait(20_000),
     );
     const slot = 'Does a failed job keep its slot, during the backoff or forever?';
-    alone(t, 1, { late: slot, order: slot }, (cluster) =>
+    playWithOneWorker(t, 1, { late: slot, order: slot }, (cluster) =>
       cluster.schedule('email', 0, { fails: 3 }).wait(4_700).schedule('report', 0).wait(6_000),
     );
     const atOnce =
       'This job failed at once. Do you catch an error that run() throws before it has waited for anything, and free the slot?<!-- python: Do you catch that error too, and free the slot? -->';
-    alone(t, 1, { late: atOnce, early: backoff }, (cluster) =>
+    playWithOneWorker(t, 1, { late: atOnce, early: backoff }, (cluster) =>
       cluster.schedule('email', 0, { fails: 2, takes: 0 }).schedule('report', 600).wait(6_000),
     );
-    alone(t, 1, { crowded: 'A retry needs a free slot, like a first attempt.', late: slot }, (cluster) =>
+    playWithOneWorker(t, 1, { crowded: 'A retry needs a free slot, like a first attempt.', late: slot }, (cluster) =>
       cluster.schedule('email', 0, { fails: 1 }).schedule('backup', 400, { takes: 3_000 }).wait(6_000),
     );
     const own = 'Does each job have its own count of failures?';
-    alone(t, 2, { early: own, late: own }, (cluster) =>
+    playWithOneWorker(t, 2, { early: own, late: own }, (cluster) =>
       cluster.schedule('a', 0, { fails: 2 }).schedule('b', 1_500, { fails: 3 }).wait(12_000),
     );
   },
 
   cancels: (t) => {
-    alone(
+    playWithOneWorker(
       t,
       1,
       {
@@ -113,13 +117,13 @@ export default cases({
       (cluster) =>
         cluster.schedule('a', 1_000).schedule('b', 1_500).cancel('a').cancel('unknown').wait(3_000).cancel('b'),
     );
-    alone(
+    playWithOneWorker(
       t,
       1,
       { canceled: 'The job was due, and waiting for a slot. Do you check again once it gets one?' },
       (cluster) => cluster.schedule('a', 0, { takes: 3_000 }).schedule('b', 600).wait(1_500).cancel('b').wait(3_500),
     );
-    alone(t, 1, { canceled: 'The job was waiting for its retry. Can cancel() find it there?' }, (cluster) =>
+    playWithOneWorker(t, 1, { canceled: 'The job was waiting for its retry. Can cancel() find it there?' }, (cluster) =>
       cluster.schedule('a', 0, { fails: 1 }).wait(700).cancel('a').wait(3_000),
     );
     const running = {
@@ -127,7 +131,7 @@ export default cases({
       crowded: 'A canceled job that is still running keeps its slot.',
       late: 'Does a job that is canceled while it runs give back its slot?',
     };
-    alone(t, 1, running, (cluster) =>
+    playWithOneWorker(t, 1, running, (cluster) =>
       cluster.schedule('a', 0, { fails: 1, takes: 2_000 }).schedule('b', 800).wait(1_000).cancel('a').wait(5_000),
     );
   },
@@ -141,13 +145,13 @@ export default cases({
       late: 'Does every worker poll, even one that got no schedule()? Does a worker claim more jobs than it has free slots?',
       crowded: 'Claim a job only if this worker has a free slot.',
     };
-    together(t, 2, hints, (cluster) => cluster.schedule('report', 3_000, { takes: 1_500 }).wait(38_000));
-    together(t, 2, hints, (cluster) => {
+    playWithThreeWorkers(t, 2, hints, (cluster) => cluster.schedule('report', 3_000, { takes: 1_500 }).wait(38_000));
+    playWithThreeWorkers(t, 2, hints, (cluster) => {
       for (const id of 'abcdefgh') cluster.schedule(id, 1_000, { takes: 4_000 });
       cluster.wait(14_000);
     });
     const late = 'Other workers are idle. Does a worker claim a job before it has a free slot for it?';
-    together(t, 1, { ...hints, late }, (cluster) =>
+    playWithThreeWorkers(t, 1, { ...hints, late }, (cluster) =>
       cluster
         .schedule('backup', 1_000, { takes: 40_000 })
         .schedule('email', 1_000)
@@ -158,14 +162,14 @@ export default cases({
   },
 
   crash: (t) => {
-    together(
+    playWithThreeWorkers(
       t,
       1,
       { late: 'The job’s worker is gone. Do the others poll for jobs that they didn’t schedule?' },
       (cluster) => cluster.schedule('report', 3_000).crash(0).wait(6_000),
     );
     const late = 'A claim has to expire. Do you remove the row when the job starts, or is your lease too long?';
-    together(
+    playWithThreeWorkers(
       t,
       1,
       { late, twice: 'Two workers took the job over. A takeover needs the same conditional update as a claim.' },
@@ -174,7 +178,7 @@ export default cases({
         cluster.crash(worker).wait(33_000);
       },
     );
-    together(
+    playWithThreeWorkers(
       t,
       1,
       { late: 'The worker that took the job over has crashed, too. Does its claim expire like the first one?' },
@@ -192,13 +196,13 @@ export default cases({
         'The lease ran out while the job was running. Do you keep renewing it, each time with the row’s latest version?',
       late: 'The last renewal has to expire within 30 seconds, too.',
     };
-    together(t, 1, hints, (cluster) => {
+    playWithThreeWorkers(t, 1, hints, (cluster) => {
       const worker = cluster.schedule('backup', 0, { takes: 120_000 }).untilRunning('backup');
       cluster.wait(65_000).crash(worker).wait(31_000);
     });
     const twice =
       'A renewal was delayed, and the lease ran out first. Renew well before it expires, such as after a third.';
-    together(t, 1, { twice }, (cluster) => {
+    playWithThreeWorkers(t, 1, { twice }, (cluster) => {
       const worker = cluster.schedule('backup', 0, { takes: 120_000 }).untilRunning('backup');
       cluster.slowDown(worker).wait(32_000);
     });
@@ -206,10 +210,10 @@ export default cases({
 
   'shared-retries': (t) => {
     const count = 'Are the count of failures and the time of the retry in the row? A failure has to replace the lease.';
-    together(t, 1, { early: count, late: count, again: count }, (cluster) =>
+    playWithThreeWorkers(t, 1, { early: count, late: count, again: count }, (cluster) =>
       cluster.schedule('email', 0, { fails: ALWAYS }).wait(50_000),
     );
-    together(
+    playWithThreeWorkers(
       t,
       1,
       {
@@ -218,7 +222,7 @@ export default cases({
       },
       (cluster) => cluster.schedule('backup', 0, { fails: 1, takes: 31_000 }).wait(68_000),
     );
-    together(
+    playWithThreeWorkers(
       t,
       1,
       {
@@ -229,10 +233,10 @@ export default cases({
         cluster.slowDown(worker).failDuringUpdate('backup').wait(4_000);
       },
     );
-    together(t, 1, { canceled: 'Another worker got the cancel(). Does it reach the table?' }, (cluster) =>
+    playWithThreeWorkers(t, 1, { canceled: 'Another worker got the cancel(). Does it reach the table?' }, (cluster) =>
       cluster.schedule('report', 3_000).cancel('report', 1).wait(6_000),
     );
-    together(
+    playWithThreeWorkers(
       t,
       1,
       { canceled: 'The job was canceled on another worker while it ran. Does its retry bring the row back?' },
@@ -247,11 +251,11 @@ export default cases({
 type Play = (cluster: Cluster) => unknown;
 
 /** Plays an example with one scheduler, on a machine of its own. */
-function alone(t: Grading, concurrency: number, hints: Hints, play: Play): void {
+function playWithOneWorker(t: Grading, concurrency: number, hints: Hints, play: Play): void {
   t.seeds(1, (t) => play(new Cluster(t, concurrency, 1, hints)));
 }
 
 /** Plays an example with three workers and a table. */
-function together(t: Grading, concurrency: number, hints: Hints, play: Play): void {
+function playWithThreeWorkers(t: Grading, concurrency: number, hints: Hints, play: Play): void {
   t.seeds(1, (t) => play(new Cluster(t, concurrency, 3, hints)));
 }

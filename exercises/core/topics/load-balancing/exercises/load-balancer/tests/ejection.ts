@@ -1,6 +1,6 @@
 /** Examples of when a server is ejected, and when its ejection ends. */
 import type { Grading } from 'dsim/grading';
-import { example } from './example.ts';
+import { playExample } from './example.ts';
 import { failure, success } from './fleet.ts';
 
 const A_DAY = 86_400_000;
@@ -8,23 +8,23 @@ const A_DAY = 86_400_000;
 const [ALMOST, OVER] = [9_990, 10_010];
 
 export function failsFast(t: Grading): void {
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').verify({
       used: 'Count each server’s errors in a row, and skip ejected servers when you choose. Does the third error already eject it, or only the fourth?',
     }),
   );
   for (const name of 'ad')
-    example(t, 'abcd', (fleet) =>
+    playExample(t, 'abcd', (fleet) =>
       fleet.eject(name).verify({
         used: 'This server is at one end of the list. Does your search start with it, without checking whether it is out?',
       }),
     );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').wait(ALMOST).verify({
       used: 'It comes back too early. Does an ejection last 10,000 ms from the third error, in the unit of your clock?',
     }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .run('b', 'FF')
       .start('b', failure(3_000))
@@ -33,12 +33,12 @@ export function failsFast(t: Grading): void {
         used: 'The third request took 3,000 ms to fail. Do you count the ten seconds from when it was sent, instead of when it came back?',
       }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.start('b', failure(), failure(20), failure(30)).wait(30).verify({
       used: 'The three requests overlapped. Do you update the current count of errors, or a copy from before the wait?',
     }),
   );
-  example(t, 'abcdef', (fleet) => {
+  playExample(t, 'abcdef', (fleet) => {
     fleet.treat = (server) => (server === 'd' ? failure(2) : success(200));
     for (let request = 1; request <= 450; request++) {
       fleet.send();
@@ -47,20 +47,20 @@ export function failsFast(t: Grading): void {
   });
 }
 
-export function inARow(t: Grading): void {
-  example(t, 'abcd', (fleet) =>
+export function checkConsecutiveErrors(t: Grading): void {
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .run('b', 'FF')
       .verify({ avoided: 'It takes three errors in a row. Check your threshold, and that each error counts once.' }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .run('b', 'FFS')
       .suspect({ avoided: 'It had two errors before its last success. Does a success reset the count to 0?' })
       .run('b', 'FFSFF')
       .verify(),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .suspect({ avoided: 'Other servers have failed, too. Does each server have its own count of errors?' })
       .run('a', 'FF')
@@ -68,14 +68,14 @@ export function inARow(t: Grading): void {
       .run('c', 'FF')
       .verify(),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .run('b', 'FF')
       .run('a', 'S')
       .run('b', 'F')
       .verify({ used: 'Another server succeeded in between. Does that reset this server’s count?' }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .run('b', 'F')
       .wait(A_DAY)
@@ -86,8 +86,8 @@ export function inARow(t: Grading): void {
   );
 }
 
-export function secondChance(t: Grading): void {
-  example(t, 'abcd', (fleet) =>
+export function checkEndOfEjection(t: Grading): void {
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .eject('b')
       .wait(OVER)
@@ -103,7 +103,7 @@ export function secondChance(t: Grading): void {
           'It got one request, which is still open. Do you allow only a single trial request? It competes like any other server.',
       }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .eject('b')
       .wait(OVER)
@@ -118,7 +118,7 @@ export function secondChance(t: Grading): void {
       .run('b', 'F')
       .verify({ used: 'This was its second trial. Is a server on trial after every ejection?' }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .eject('b')
       .wait(OVER)
@@ -133,25 +133,25 @@ export function secondChance(t: Grading): void {
   );
   const first =
     'Two requests overlapped after its ejection. The first one that comes back decides, and only that one. Do you mark a request as the trial when you send it?';
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').wait(OVER).start('b', success(2_000), failure()).wait(20).verify({ used: first }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').wait(OVER).start('b', failure(50), success()).wait(60).verify({ avoided: first }),
   );
 }
 
-export function lateResults(t: Grading): void {
+export function checkLateResults(t: Grading): void {
   const miscounted =
     'A request was open when "b" was ejected, and came back while it was out. Does it still lower the count of open requests, exactly once?';
   const ignore = 'When a result arrives, do you first check whether its server is out at that moment?';
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.start('b', success(A_DAY), success(A_DAY)).eject('b').wait(OVER).verify({
       miscounted:
         'Requests from before the ejection of "b" are still open. Do you reset that count when an ejection begins or ends?',
     }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .start('b', failure(4_000), failure(4_000), failure(4_000))
       .eject('b')
@@ -164,7 +164,7 @@ export function lateResults(t: Grading): void {
       .wait(6_000)
       .verify({ used: `Errors came back during its previous ejection, and may have set a timer. ${ignore}` }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .start('b', success(4_000))
       .eject('b')
@@ -179,38 +179,38 @@ export function lateResults(t: Grading): void {
   );
   const old =
     'An old request came back just after the ten seconds, before any new one was sent, so it decides the trial. Do you check the clock when a result arrives, and count it whenever it was sent?';
-  example(t, 'abcd', (fleet) => fleet.start('b', failure(10_500)).eject('b').wait(11_000).verify({ used: old }));
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) => fleet.start('b', failure(10_500)).eject('b').wait(11_000).verify({ used: old }));
+  playExample(t, 'abcd', (fleet) =>
     fleet.start('b', success(10_500)).eject('b').wait(11_000).run('b', 'F').verify({ avoided: old }),
   );
 }
 
 export function mostAreOut(t: Grading): void {
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('a', 'b').verify({
       used: 'Exactly half isn’t more than half. Check the comparison that makes you fall back to all servers.',
     }),
   );
-  example(t, 'abc', (fleet) =>
+  playExample(t, 'abc', (fleet) =>
     fleet
       .eject('b')
       .verify({ used: 'One of three isn’t more than half. How do you round in the comparison for your fallback?' }),
   );
-  example(t, 'abcd', (fleet) => fleet.eject('a', 'b', 'c').verify());
-  example(t, 'abcde', (fleet) =>
+  playExample(t, 'abcd', (fleet) => fleet.eject('a', 'b', 'c').verify());
+  playExample(t, 'abcde', (fleet) =>
     fleet.eject('a', 'b', 'c').verify({
       avoided:
         'Three of five is more than half. Does rounding or integer division shift the threshold of your fallback?',
     }),
   );
-  example(t, 'ab', (fleet) => fleet.eject('a', 'b').verify());
-  example(t, 'a', (fleet) => fleet.eject('a').verify());
-  example(t, 'abc', (fleet) =>
+  playExample(t, 'ab', (fleet) => fleet.eject('a', 'b').verify());
+  playExample(t, 'a', (fleet) => fleet.eject('a').verify());
+  playExample(t, 'abc', (fleet) =>
     fleet.eject('a').wait(OVER).eject('b').verify({
       used: 'The ejection of "a" has ended. Do you still count it as out when you decide whether to use all servers?',
     }),
   );
-  example(t, 'abc', (fleet) =>
+  playExample(t, 'abc', (fleet) =>
     fleet.eject('a').wait(5_000).eject('b').verify().wait(5_000).verify({
       used: 'Most servers were out for a while, but no longer are. Does your fallback clear the ejections, or stay on?',
     }),
@@ -218,7 +218,7 @@ export function mostAreOut(t: Grading): void {
   const stillOut =
     'It got requests while most servers were out. Do you count their results? What comes back from an ejected server changes nothing, even then.';
   for (const script of ['S', 'FFF'])
-    example(t, 'abc', (fleet) =>
+    playExample(t, 'abc', (fleet) =>
       fleet
         .eject('a')
         .wait(5_000)
@@ -233,7 +233,7 @@ export function mostAreOut(t: Grading): void {
         .run('b', 'F')
         .verify(),
     );
-  example(t, 'abc', (fleet) =>
+  playExample(t, 'abc', (fleet) =>
     fleet.eject('a', 'b').wait(5_000).eject('c').wait(5_010).verify({
       used: 'It failed while most servers were out. Do you still count the errors of the other servers then?',
     }),

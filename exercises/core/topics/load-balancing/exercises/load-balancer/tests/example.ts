@@ -6,6 +6,6 @@ import { Fleet } from './fleet.ts';
  * hint can name that decision. So their order matters.
  * @param servers a letter for each. With four, one ejection is far from the rule about half of them.
  */
-export function example(t: Grading, servers: string, play: (fleet: Fleet) => unknown): void {
+export function playExample(t: Grading, servers: string, play: (fleet: Fleet) => unknown): void {
   t.seeds(1, (t) => void play(new Fleet(t, [...servers])));
 }

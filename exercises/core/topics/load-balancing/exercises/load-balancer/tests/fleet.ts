@@ -24,7 +24,7 @@ interface Result {
   readonly hasFailed: boolean;
   readonly request: string;
   /** The request's index among all requests, since several may have the same text. */
-  readonly place: number;
+  readonly index: number;
 }
 
 export class Fleet {
@@ -147,7 +147,7 @@ export class Fleet {
     }
     const { fails, takes } = this.treat(name);
     server.open++;
-    const result = { at: t.now + takes, server, hasFailed: fails, request, place: this.calls.length };
+    const result = { at: t.now + takes, server, hasFailed: fails, request, index: this.calls.length };
     this.results = [...this.results, result].sort((one, other) => one.at - other.at);
     return fails ? t.failAfter(takes, `${name} is broken`) : t.after(takes, `${name} answers ${request}.`);
   }
@@ -180,8 +180,8 @@ export class Fleet {
     return this.servers.reduce((sum, { open }) => sum + level - open, 0);
   }
 
-  private expectOutcome({ server, hasFailed, request, place }: Result): void {
-    const call = this.sends.get(place)!;
+  private expectOutcome({ server, hasFailed, request, index }: Result): void {
+    const call = this.sends.get(index)!;
     const isRight = hasFailed
       ? call.error?.message.includes(`${server.name} is broken`)
       : call.state === 'returned' && call.value === `${server.name} answers ${request}.`;

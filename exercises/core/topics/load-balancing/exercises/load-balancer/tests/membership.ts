@@ -1,6 +1,6 @@
 /** Examples of what the balancer keeps and forgets when it gets a new list of servers. */
 import type { Grading } from 'dsim/grading';
-import { example } from './example.ts';
+import { playExample } from './example.ts';
 import { failure, success } from './fleet.ts';
 
 const at = 'Balancer.update';
@@ -9,29 +9,29 @@ const WITHOUT_B = ['a', 'c', 'd'];
 const MORE = [...ALL, 'e'];
 
 export function comeAndGo(t: Grading): void {
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.update(['a', 'c', 'e']).verify({ at, avoided: 'Does update() add the servers that are new?' }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.verify().update(MORE).verify({
       at,
       miscounted:
         'The list has just changed. Does update() keep the open requests of the servers that stay, and start a new one at 0?',
     }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').update(MORE).verify({
       at,
       used: 'The list changed while it was out. Does update() keep the ejection of a server that stays?',
     }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.run('b', 'FF').update(MORE).run('b', 'F').verify({
       at,
       used: 'The list changed between its errors. Does update() keep the count of errors of a server that stays?',
     }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').update(MORE).wait(10_010).run('b', 'F').verify({
       at,
       used: 'The list changed while it was out. Does update() keep the fact that it is on trial afterward?',
@@ -40,7 +40,7 @@ export function comeAndGo(t: Grading): void {
   const stale =
     'The list changed while requests to "b" were open, and "b" stayed. Do their results still reach its record, or does update() replace that with a copy or a new generation?';
   for (const treatment of [success(), failure()])
-    example(t, 'abcd', (fleet) =>
+    playExample(t, 'abcd', (fleet) =>
       fleet
         .start('b', treatment, treatment, treatment)
         .update(MORE)
@@ -48,20 +48,22 @@ export function comeAndGo(t: Grading): void {
         .verify({ at, used: stale, miscounted: stale }),
     );
   const position = 'The list was reordered. Do you keep what you know by name, or by position?';
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').update(ALL.toReversed()).verify({ at, used: position, avoided: position, miscounted: position }),
   );
-  example(t, 'abcd', (fleet) => fleet.start('b', success(), failure()).update(WITHOUT_B).verify().wait(20).verify());
-  example(t, 'ab', (fleet) => {
+  playExample(t, 'abcd', (fleet) =>
+    fleet.start('b', success(), failure()).update(WITHOUT_B).verify().wait(20).verify(),
+  );
+  playExample(t, 'ab', (fleet) => {
     fleet.update([]).send();
     fleet.update(['e']).verify();
   });
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('a', 'b').update(['b', 'c', 'd']).verify({
       used: '"a" was out when it left the list. Do you still count it when you decide whether more than half are out?',
     }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .eject('a', 'b')
       .update(['a', 'b', 'c'])
@@ -72,7 +74,7 @@ export function comeAndGo(t: Grading): void {
 export function comesBack(t: Grading): void {
   const kept =
     '"b" left the list and came back, so it is a new server. Does update() drop everything about a server that leaves';
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .eject('b')
       .update(WITHOUT_B)
@@ -80,7 +82,7 @@ export function comesBack(t: Grading): void {
       .verify({ at, avoided: `${kept}, including its ejection?` }),
   );
   for (const script of ['FF', 'FFF'])
-    example(t, 'abcd', (fleet) =>
+    playExample(t, 'abcd', (fleet) =>
       fleet
         .run('b', script)
         .update(WITHOUT_B)
@@ -91,7 +93,7 @@ export function comesBack(t: Grading): void {
   const byName =
     'Requests from before "b" left and returned have come back. Do you look the server up by name when a request ends? Update the record that it was sent with.';
   for (const treatment of [success(), failure()])
-    example(t, 'abcd', (fleet) =>
+    playExample(t, 'abcd', (fleet) =>
       fleet
         .start('b', treatment, treatment, treatment)
         .update(WITHOUT_B)
@@ -100,7 +102,7 @@ export function comesBack(t: Grading): void {
         .wait(20)
         .verify({ miscounted: byName, avoided: byName }),
     );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet
       .start('b', success(100))
       .update(WITHOUT_B)
@@ -110,13 +112,13 @@ export function comesBack(t: Grading): void {
       .run('b', 'F')
       .verify({ used: byName }),
   );
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').wait(5_000).update(WITHOUT_B).update(ALL).eject('b').wait(6_000).verify({
       used: 'The earlier server of this name was out, too. Does its timer end the ejection of the new one?',
     }),
   );
   const empty = 'The list was empty in between, so all servers are new. Does an empty list make update() forget them?';
-  example(t, 'abcd', (fleet) =>
+  playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').update([]).update(ALL).verify({ at, avoided: empty, miscounted: empty }),
   );
 }

@@ -34,11 +34,11 @@ export class OrderService {
       // This sync doesn't cover the orders that are placed while it runs.
       const count = this.count();
       await this.store.sync();
-      for (const [place, { message, state }] of this.rows().slice(0, count).entries()) {
+      for (const [index, { message, state }] of this.rows().slice(0, count).entries()) {
         const { customer } = message.order;
         if (state !== 'waiting' || this.sending.has(customer)) continue;
         this.sending.add(customer);
-        void this.send(place, message).finally(() => this.sending.delete(customer));
+        void this.send(index, message).finally(() => this.sending.delete(customer));
       }
       await sleep(4);
     }
@@ -59,15 +59,15 @@ export class OrderService {
     return this.rows().flatMap(({ message, state }) => (state === 'refused' ? [message.order.id] : []));
   }
 
-  private async send(place: number, message: Message): Promise<void> {
+  private async send(index: number, message: Message): Promise<void> {
     const answer = await this.publish(message).catch(() => undefined);
     if (answer === undefined) return;
-    this.store.set(`row ${place}`, { message, state: answer === 'confirmed' ? 'published' : 'refused' } satisfies Row);
+    this.store.set(`row ${index}`, { message, state: answer === 'confirmed' ? 'published' : 'refused' } satisfies Row);
     await this.store.sync();
   }
 
   private rows(): readonly Row[] {
-    return Array.from({ length: this.count() }, (_, place) => this.store.get<Row>(`row ${place}`)!);
+    return Array.from({ length: this.count() }, (_, index) => this.store.get<Row>(`row ${index}`)!);
   }
 
   private count(): number {

@@ -124,10 +124,10 @@ export class Broker {
         actual: dead,
         hint: '',
       });
-      for (const [place, id] of dead.entries()) {
+      for (const [index, id] of dead.entries()) {
         const entry = this.entryOf(id);
         if (!entry || !isRefused(entry)) this.fail(entry, explainFalseDeadLetter(entry, id));
-        if (dead.indexOf(id) < place)
+        if (dead.indexOf(id) < index)
           this.fail(entry, {
             message: `deadLetters() names ${id} twice.`,
             hint:

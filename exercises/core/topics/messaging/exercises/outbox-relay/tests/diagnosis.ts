@@ -50,7 +50,7 @@ export function explainRepeat(ledger: Ledger, entry: Entry, answered: Attempt): 
   return {
     message,
     hint:
-      secondRelay(ledger, entry) ??
+      explainSecondRelay(ledger, entry) ??
       (ledger.entries.length > 1
         ? 'Is the outbox read before a wait and written or used after it? An outdated copy or index brings a finished message back.'
         : 'Does a confirmation end the retries, and take the message out of the outbox?'),
@@ -66,7 +66,7 @@ export function explainOvertaking(ledger: Ledger, entry: Entry, overtaking: Entr
     return {
       message: `${early} was sent while ${late} was still in flight, and has overtaken it. ${rule}`,
       hint:
-        secondRelay(ledger, entry) ??
+        explainSecondRelay(ledger, entry) ??
         'Run one relay for each customer, which waits for the answer to a message before it sends the next.',
     };
   if (before.some(({ answer }) => !answer))
@@ -137,7 +137,7 @@ export function explainUnpublished(ledger: Ledger, entry: Entry, remedy: Remedy)
   return {
     message: `${id} is saved, but its message was never sent, not even after a restart. Other orders were using the outbox, too.`,
     hint:
-      secondRelay(ledger, entry) ??
+      explainSecondRelay(ledger, entry) ??
       'The message was probably overwritten or removed. Is the outbox read before a wait, such as publish(), and written back after it? Read it again, and remove only the message that was answered.',
   };
 }
@@ -170,7 +170,7 @@ function explainNotResumed(ledger: Ledger, entry: Entry, remedy: Remedy): Findin
   return {
     message,
     hint:
-      secondRelay(ledger, entry) ??
+      explainSecondRelay(ledger, entry) ??
       'Is its message saved in the same sync as the order, and kept until the broker answers? start() has to find it in the store, without relying on memory or on a stored busy flag.',
   };
 }
@@ -215,12 +215,12 @@ export function explainMissingDeadLetter(ledger: Ledger, { order, attempts }: En
 }
 
 /** Returns a hint if one of the customer's messages was in flight twice at once. */
-function secondRelay(ledger: Ledger, { order }: Entry): string | undefined {
+function explainSecondRelay(ledger: Ledger, { order }: Entry): string | undefined {
   const doubled = ledger
     .of(order.customer)
     .find(({ attempts }) =>
       attempts.some(
-        ({ life, at }, place) => attempts[place - 1]?.life === life && attempts[place - 1]!.endsAt > at + 1e-6,
+        ({ life, at }, index) => attempts[index - 1]?.life === life && attempts[index - 1]!.endsAt > at + 1e-6,
       ),
     );
   return (

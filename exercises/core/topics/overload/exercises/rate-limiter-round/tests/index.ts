@@ -18,19 +18,19 @@ export default cases({
       })
       .send(4, { client: 'bob', strict: own, lenient: own })
       .send(1, { lenient: own });
-    example(t, (t) => new Server(t, 1, 1_000).send(2, { strict: first, lenient: first }));
-    example(t, (t) => new Server(t, 150, 60_000).send(151, { strict: first, lenient: first }));
+    playExample(t, (t) => new Server(t, 1, 1_000).send(2, { strict: first, lenient: first }));
+    playExample(t, (t) => new Server(t, 150, 60_000).send(151, { strict: first, lenient: first }));
   },
 
   sliding: (t) => {
     const units = 'Is the window in the same unit as your clock?';
-    example(t, (t) =>
+    playExample(t, (t) =>
       new Server(t, 3, 1_000)
         .send(3)
         .wait(990)
         .send(1, { lenient: `The window hasn’t passed yet, so nothing may be refilled or forgotten. ${units}` }),
     );
-    example(t, (t) =>
+    playExample(t, (t) =>
       new Server(t, 3, 1_000)
         .send(3)
         .wait(1_010)
@@ -39,14 +39,14 @@ export default cases({
           lenient: 'Do you record the first request after a pause?',
         }),
     );
-    example(t, (t) =>
+    playExample(t, (t) =>
       new Server(t, 3, 1_000).send(1).wait(900).send(2).wait(200).send(2, {
         strict: 'The first request has left the window, although later ones haven’t. Each has its own time.',
         lenient:
           'Recent requests were forgotten along with the oldest one. Do you reset a fixed window, or drop a whole history because of its first request?',
       }),
     );
-    example(t, (t) =>
+    playExample(t, (t) =>
       new Server(t, 2, 1_000)
         .send(2)
         .wait(600)
@@ -54,7 +54,7 @@ export default cases({
         .wait(600)
         .send(3, { strict: 'Only rejected requests are in the window. Do you record a request before you decide?' }),
     );
-    atRandom(t, [undefined]);
+    requestAtRandom(t, [undefined]);
   },
 
   plans: (t) => {
@@ -70,17 +70,17 @@ export default cases({
       strict: 'The client has changed its plan. Do you keep the limit that it had at its first request?',
       lenient: 'The client has changed its plan, and its earlier requests still count. Is the plan part of your key?',
     };
-    example(t, (t) =>
+    playExample(t, (t) =>
       server(t)
         .send(3)
         .send(3, { plan: 'pro', ...change }),
     );
-    example(t, (t) =>
+    playExample(t, (t) =>
       server(t)
         .send(3, { plan: 'pro' })
         .send(1, { lenient: `${change.lenient} Or do you only reject at exactly the limit?` }),
     );
-    atRandom(t, [undefined, 'pro']);
+    requestAtRandom(t, [undefined, 'pro']);
   },
 
   idle: (t) => {
@@ -95,7 +95,7 @@ export default cases({
       .wait(2_100)
       .send(1, { client: 'bob' })
       .expectSize(1, 1, 'The first eviction worked. Does it run again?');
-    example(t, (t) => {
+    playExample(t, (t) => {
       const busy = new Server(t, 2, 1_000).send(1).send(1, { client: 'bob' });
       const lenient = 'Was this client evicted? Judge a client by its latest request, not by its first.';
       for (let time = 0; time < 8; time++) busy.wait(6 * GRAIN).send(1, { lenient });
@@ -105,7 +105,7 @@ export default cases({
         'An older client is still active, and a newer one is idle. Do you evict only when a client is new, or stop at the first active one?',
       );
     });
-    example(t, (t) =>
+    playExample(t, (t) =>
       new Server(t, 2, 1_000)
         .addPlan('blocked', 0)
         .send(1)
@@ -114,7 +114,7 @@ export default cases({
         .send(1, { client: 'eve', plan: 'blocked' })
         .expectSize(0, 1, 'The last request was rejected. Do you evict only when you allow one?'),
     );
-    example(t, (t) => {
+    playExample(t, (t) => {
       const crowded = new Server(t, 1, 60_000).send(1);
       t.untold(() => spread(1_100).forEach((client) => crowded.send(1, { client: `client ${client}` })));
       t.note('1,100 other clients make one request each.');
@@ -138,7 +138,7 @@ export default cases({
     fleet.addPlan('pro', 15);
     const plan = 'Do you compare the store’s count with the limit of the request’s plan?';
     expectAllowed(t, fleet.inTurn(spread(17), 'dan', 'pro'), 15, '17 requests on a plan', { more: plan, fewer: plan });
-    example(t, (t) => {
+    playExample(t, (t) => {
       const upgraded = new Fleet(t, 3);
       upgraded.addPlan('pro', 5);
       upgraded.inTurn(spread(3), 'ann');
@@ -154,7 +154,7 @@ export default cases({
         },
       );
     });
-    example(t, (t) => {
+    playExample(t, (t) => {
       const patient = new Fleet(t, 12);
       patient.fateOf = () => ({ takes: 10 });
       expectAllowed(t, patient.inTurn(sticky(13), 'ann'), 12, '13 requests, while each call to the store took 10 ms', {
@@ -178,7 +178,7 @@ export default cases({
       fewer: 'The old count is still in use. Does it never expire, or does each request push its expiry back?',
     });
     fleet.expectNoKeys('', 'Each key needs an expiry.');
-    example(t, (t) => {
+    playExample(t, (t) => {
       const unlucky = new Fleet(t, 3);
       unlucky.fateOf = (command) => ({ ...HEALTHY, fails: command === 'expire' });
       unlucky.inTurn([0], 'ann');
@@ -240,7 +240,7 @@ export default cases({
       hints,
     );
     expectRecovery(t, fleet, 'eve', 'its second outage');
-    example(t, (t) => {
+    playExample(t, (t) => {
       const pair = new Fleet(t, 8, 2);
       pair.fateOf = () => down;
       const hint = 'Do you divide by the number that useStore() was given?';
@@ -255,7 +255,7 @@ export default cases({
         },
       );
     });
-    example(t, (t) => {
+    playExample(t, (t) => {
       const alone = new Fleet(t, 8, 1);
       alone.fateOf = () => down;
       for (const client of CLIENTS) alone.inTurn([0], client);
@@ -298,7 +298,7 @@ export default cases({
     );
     // The store is only back once its slow calls have ended, which a small pool of threads makes one after the other.
     expectRecovery(t, fleet, 'bob', 'being slow', WINDOW);
-    example(t, (t) => {
+    playExample(t, (t) => {
       const crowded = new Fleet(t, 20);
       crowded.fateOf = () => ({ takes: 3_000, fails: true });
       crowded.lateHint =
@@ -314,14 +314,14 @@ export default cases({
       t.advance(4_000);
     });
     for (const increment of [4, 20, 45, 70])
-      example(t, (t) => {
+      playExample(t, (t) => {
         const uneven = new Fleet(t, 20);
         uneven.fateOf = (command) => ({ takes: command === 'expire' ? 3_000 : increment });
         uneven.lateHint =
           'increment() has answered, but expire() hangs. One deadline has to cover all calls of a request.';
         expectAllowed(t, uneven.inTurn([0], 'ann'), 1, 'a client’s first request, while expire() was slow', hints);
       });
-    example(t, (t) => {
+    playExample(t, (t) => {
       const late = new Fleet(t, 20);
       late.fateOf = () => ({ takes: 3_000 });
       late.inTurn([0], 'ann');
@@ -334,11 +334,11 @@ export default cases({
 });
 
 /** Plays on a machine of its own, so a failure's account has nothing else in it. */
-function example(t: Grading, play: (t: Grading) => unknown): void {
+function playExample(t: Grading, play: (t: Grading) => unknown): void {
   t.seeds(1, play);
 }
 
-function atRandom(t: Grading, plans: readonly [undefined, ...string[]]): void {
+function requestAtRandom(t: Grading, plans: readonly [undefined, ...string[]]): void {
   const hint = 'Compare the times that you keep for this client with the allowed requests in the picture.';
   t.steps({
     runs: 20,

@@ -1,10 +1,10 @@
 /** Examples with a clock that goes back, or starts at an unusual time. */
 import type { Grading } from 'dsim/grading';
 import { Books } from './books.ts';
-import { example } from './example.ts';
+import { playExample } from './example.ts';
 
-export function clock(t: Grading): void {
-  example(t, {}, (books) =>
+export function checkClockChanges(t: Grading): void {
+  playExample(t, {}, (books) =>
     books.take('ann', 10).pass(-2_000).expectBalance('After the clock went back by 2,000 ms', {
       fewer: 'The elapsed time is negative here. Does that take tokens away, or reject the request? Treat it as 0.',
       more: 'The elapsed time is negative here. Do you take its absolute value, or reset the bucket? Treat it as 0.',
@@ -16,7 +16,7 @@ export function clock(t: Grading): void {
     [1, 'passed'],
     [20, 'was rejected'],
   ] as const)
-    example(t, {}, (books) =>
+    playExample(t, {}, (books) =>
       books
         .take('ann', 10)
         .pass(-2_000)
@@ -27,7 +27,7 @@ export function clock(t: Grading): void {
           'Only 600 ms are new. Does that request move the bucket’s timestamp back, so that the same time is credited twice?',
         ),
     );
-  example(t, {}, (books) =>
+  playExample(t, {}, (books) =>
     books
       .empty()
       .pass(2_100)
@@ -38,13 +38,13 @@ export function clock(t: Grading): void {
         'Tokens that had come in must stay. Do you remember the latest time at a rejected request, too?',
       ),
   );
-  example(t, { start: 0 }, (books) =>
+  playExample(t, { start: 0 }, (books) =>
     books
       .empty()
       .pass(2_100)
       .expectBalance('2,100 ms after it was emptied at time 0', 'Do you treat a timestamp of 0 as missing?'),
   );
-  example(t, { start: Date.UTC(2030, 0, 1) }, (books) =>
+  playExample(t, { start: Date.UTC(2030, 0, 1) }, (books) =>
     books
       .empty()
       .pass(2_100)
@@ -53,7 +53,7 @@ export function clock(t: Grading): void {
         'Do you keep the time in a type with too few digits?',
       ),
   );
-  example(t, {}, (books) =>
+  playExample(t, {}, (books) =>
     books
       .empty()
       .pass(-60_000)
@@ -63,7 +63,7 @@ export function clock(t: Grading): void {
         'Can another client’s request refill or evict this bucket while the clock is behind?',
       ),
   );
-  example(t, {}, (books) =>
+  playExample(t, {}, (books) =>
     books
       .empty()
       .pass(-60_000)

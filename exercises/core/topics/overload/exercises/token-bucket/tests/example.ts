@@ -5,7 +5,7 @@ import { Books } from './books.ts';
  * Plays a directed example on a machine of its own. Each one adds a single decision to those before it, which is why its
  * hint can name that decision. So their order matters.
  */
-export function example(
+export function playExample(
   t: Grading,
   { rate = 2, burst = 20, start = 1_000_000 },
   play: (books: Books) => unknown,

@@ -1,10 +1,10 @@
 /** Examples of which buckets are evicted, and when. */
 import type { Grading } from 'dsim/grading';
 import { Books } from './books.ts';
-import { example } from './example.ts';
+import { playExample } from './example.ts';
 
-export function memory(t: Grading): void {
-  example(t, {}, (books) =>
+export function checkEviction(t: Grading): void {
+  playExample(t, {}, (books) =>
     books
       .take()
       .pass(3_600_000)
@@ -13,7 +13,7 @@ export function memory(t: Grading): void {
         'Does every take() evict idle clients, also for a new caller? Judge them by the time since their last request, because a stored balance is out of date.',
       ),
   );
-  example(t, {}, (books) =>
+  playExample(t, {}, (books) =>
     books
       .take()
       .pass(11_000)
@@ -22,7 +22,7 @@ export function memory(t: Grading): void {
         'An idle client is gone after an hour, but not yet now. Is your limit 1000 × burst / rate milliseconds, and do you check it at every request?',
       ),
   );
-  example(t, {}, (books) =>
+  playExample(t, {}, (books) =>
     books
       .take()
       .pass(6_000)
@@ -31,7 +31,7 @@ export function memory(t: Grading): void {
       .take('cy')
       .expectSize('Do you sweep only now and then, or does a sweep renew the timestamps of other clients?'),
   );
-  example(t, {}, (books) =>
+  playExample(t, {}, (books) =>
     books
       .take()
       .pass(6_000)
@@ -40,7 +40,7 @@ export function memory(t: Grading): void {
       .take('bob')
       .expectSize('The last request came from a known client. Do you evict only when you add a new one?'),
   );
-  example(t, {}, (books) =>
+  playExample(t, {}, (books) =>
     books
       .take()
       .pass(6_000)
@@ -49,7 +49,7 @@ export function memory(t: Grading): void {
       .take('bob', 20)
       .expectSize('The last request was rejected. Do you return before you evict?'),
   );
-  example(t, {}, (books) =>
+  playExample(t, {}, (books) =>
     books
       .take()
       .pass(4_000)
@@ -61,7 +61,7 @@ export function memory(t: Grading): void {
       .expectSize('An earlier request did evict a client. Do you sweep only at intervals? Every request has to.'),
   );
   for (const cost of [16, 20])
-    example(t, {}, (books) =>
+    playExample(t, {}, (books) =>
       books
         .empty()
         .take('bob')
@@ -73,16 +73,16 @@ export function memory(t: Grading): void {
           `The oldest client came back${cost === 20 ? ' and was rejected' : ''}, and a newer one is idle. If your sweep stops at the first active client, do you move a client to the end whenever you update its timestamp?`,
         ),
     );
-  example(t, { rate: 3, burst: 10 }, (books) => books.empty().pass(3_332).take('bob').expectSize().take('ann', 10));
-  example(t, {}, (books) => books.empty().pass(9_100).take('ann', 18).pass(2_000).take('bob').expectSize());
-  example(t, { rate: 10, burst: 5 }, (books) => {
+  playExample(t, { rate: 3, burst: 10 }, (books) => books.empty().pass(3_332).take('bob').expectSize().take('ann', 10));
+  playExample(t, {}, (books) => books.empty().pass(9_100).take('ann', 18).pass(2_000).take('bob').expectSize());
+  playExample(t, { rate: 10, burst: 5 }, (books) => {
     for (let client = 0; client < 2_000; client++) books.pass(1).take(`10.0.${client >> 8}.${client & 255}`);
     books.expectSize('Is your limit exactly 1000 × burst / rate milliseconds, and do you check it at every request?');
     expectAllEvicted(books);
   });
 }
 
-export function crowd(t: Grading): void {
+export function checkManyClients(t: Grading): void {
   const books = new Books(t, 1, 10).empty();
   for (let client = 0; client < 2_500; client++) t.untold(() => books.take(`client-${client}`));
   t.note('2,500 other clients make one request each.');

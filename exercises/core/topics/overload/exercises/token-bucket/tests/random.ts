@@ -5,7 +5,7 @@ interface Setting {
   readonly rate: number;
   readonly burst: number;
   readonly start: number;
-  /** Whether the clock is set back. With several clients, the limiter may then choose whose time goes on. */
+  /** Whether the clock gets set back. Ann is then the only client, since a limiter may track time per client. */
   readonly isCorrected: boolean;
 }
 

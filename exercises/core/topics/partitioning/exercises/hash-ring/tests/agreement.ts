@@ -18,7 +18,7 @@ const COLLISIONS = {
 };
 
 /** Builds a Thue-Morse word and its complement. In FNV-1a, these two collide whatever stands before and after them. */
-function alwaysColliding(): readonly string[] {
+function buildCollidingNames(): readonly string[] {
   let [one, other] = ['b', 'd'];
   while (one.length < 256) [one, other] = [one + other, other + one];
   return [one, other];
@@ -84,7 +84,7 @@ export function clientsAgree(t: Grading): void {
         pair.split('/').map((number) => `server-${number}`),
       ),
     );
-  t.seeds(1, (t) => expectTieBroken(t, alwaysColliding()));
+  t.seeds(1, (t) => expectTieBroken(t, buildCollidingNames()));
   t.steps({
     runs: 250,
     steps: 20,

@@ -1,12 +1,12 @@
 /** Checks which keys move when a server joins or leaves. */
 import type { Details, Grading } from 'dsim/grading';
-import { ADD, KEYS, list, REMOVE, Ring, serversOf } from './ring.ts';
+import { ADD, KEYS, list, REMOVE, Ring, drawServerNames } from './ring.ts';
 
 export const SPREAD =
   'Does each server get as many different positions as tokens says? Hash its name together with each number, with the starter’s hash function, which you also use for keys.';
 
 export function expectFewKeysToMove(t: Grading): void {
-  const [added = '', ...servers] = serversOf(t, 6);
+  const [added = '', ...servers] = drawServerNames(t, 6);
   const ring = new Ring(t, 100, servers);
   const before = KEYS.map((key) => ring.ownersOf(key, 1)[0]);
   ring.add(added);
@@ -37,7 +37,7 @@ export function expectFewKeysToMove(t: Grading): void {
 export function expectNextToTakeOver(t: Grading): void {
   // With few tokens, many keys come after the last one. Weights come last, since they add a way to get remove() wrong.
   const tokens = t.seed % 2 === 0 ? 20 : 1;
-  const servers = serversOf(t, 6).map((name) => ({ name, weight: t.seed > 2 ? t.random.between(1, 4) : 1 }));
+  const servers = drawServerNames(t, 6).map((name) => ({ name, weight: t.seed > 2 ? t.random.between(1, 4) : 1 }));
   const build = (without?: string): Ring =>
     t.untold(() =>
       servers
@@ -54,7 +54,7 @@ export function expectNextToTakeOver(t: Grading): void {
     keys.forEach((key, index) => {
       const [old, now] = [before[index]!, after[index]!];
       const left = old.filter((owner) => owner !== gone);
-      if (left.every((owner, place) => now[place] === owner)) return;
+      if (left.every((owner, ownerIndex) => now[ownerIndex] === owner)) return;
       ring.fail(
         key,
         3,

@@ -144,7 +144,7 @@ export class Ring {
 }
 
 /** Draws server names that differ with each seed, so that no ring is lucky. */
-export function serversOf(t: Grading, count: number): readonly string[] {
+export function drawServerNames(t: Grading, count: number): readonly string[] {
   const rack = t.random.between(1, 99);
   // With equal lengths, no name is a prefix of another. That has an example of its own.
   return Array.from(

@@ -33,7 +33,7 @@ export function searchForTwoValues(t: Grading, crashes: number): void {
       nodes: NAMES.length,
       names: NAMES,
       process: 'PaxosNode',
-      commands: PROPOSERS.map((node, place) => ({ node, command: VALUES[place]! })),
+      commands: PROPOSERS.map((node, index) => ({ node, command: VALUES[index]! })),
       bounds: { timers: 0, crashes, crashable: ACCEPTORS, restarts: true },
       invariants: {
         'one value': ({ nodes }) => {

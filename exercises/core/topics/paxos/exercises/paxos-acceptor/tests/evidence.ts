@@ -1,7 +1,7 @@
 import type { Evidence, Grading, RecordedEvent } from 'dsim/grading';
 
 /** Cites a call's writes and the crash that came after it. Returns an empty list if there was no crash. */
-export function writesAndCrash(t: Grading, call: RecordedEvent | undefined): readonly Evidence[] {
+export function citeWritesAndCrash(t: Grading, call: RecordedEvent | undefined): readonly Evidence[] {
   const later = t.events.filter(({ index }) => call && index > call.index);
   const crash = later.find(({ kind }) => kind === 'crash');
   if (!crash) return [];

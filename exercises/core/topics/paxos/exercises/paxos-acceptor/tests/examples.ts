@@ -117,7 +117,7 @@ export const REPORTS: readonly Example[] = [
   },
 ];
 
-/** Examples with a restart. Most need no hint, since the store shows what went wrong. */
+/** Examples with a restart. For most of them, the store shows what went wrong. */
 export const RESTARTS: readonly Example[] = [
   { steps: [prepare(20), 'restart', accept(10, 'x')] },
   { steps: [prepare(20), prepare(40), 'restart', prepare(30)] },

@@ -35,16 +35,16 @@ function histories(length: number, gaps: readonly Gap[]): readonly History[] {
  * Lists the histories of up to three requests. The simplest come first, so that a failure shows only what it needs:
  * those without overlap, and short before long.
  */
-function upToThree(gaps: readonly Gap[]): readonly History[] {
+function listShortHistories(gaps: readonly Gap[]): readonly History[] {
   const all = [1, 2, 3].flatMap((length) => histories(length, gaps));
   const overlaps = (history: History): boolean => history.some(([, gap]) => gap === 'at once');
   return [...all.filter((history) => !overlaps(history)), ...all.filter(overlaps)];
 }
 
-const WITHOUT_CRASHES = upToThree(['answer', 'at once']);
+const WITHOUT_CRASHES = listShortHistories(['answer', 'at once']);
 /** When two requests begin at different times, their durations show whether each has waited for a sync of its own. */
 const STAGGERED = histories(3, ['midway', 'answer and crash']).filter(([first]) => first![1] === 'midway');
-const WITH_CRASHES = [...STAGGERED, ...upToThree(['answer', 'at once', ...CRASHES])].filter((history) =>
+const WITH_CRASHES = [...STAGGERED, ...listShortHistories(['answer', 'at once', ...CRASHES])].filter((history) =>
   history.some(([, gap]) => CRASHES.includes(gap)),
 );
 

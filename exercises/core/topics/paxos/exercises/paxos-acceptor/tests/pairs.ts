@@ -2,9 +2,9 @@
 import type { Disturb, Grading } from 'dsim/grading';
 import { Transcript, type Proposal } from './transcript.ts';
 
-const [LOW, MIDDLE, HIGH, LAST] = [900, 1_000, 2_000, 10_000].map((ballot, place): Proposal => ({
+const [LOW, MIDDLE, HIGH, LAST] = [900, 1_000, 2_000, 10_000].map((ballot, index): Proposal => ({
   ballot,
-  value: 'wxyz'[place]!,
+  value: 'wxyz'[index]!,
 })) as [Proposal, Proposal, Proposal, Proposal];
 
 const A_YEAR = 365 * 86_400_000;

@@ -1,7 +1,7 @@
 /** Requests that come one after the other, so that each has exactly one right answer. */
 import type { Evidence, Grading, RecordedEvent } from 'dsim/grading';
 import { explainLoss, type Step } from './disk.ts';
-import { writesAndCrash } from './evidence.ts';
+import { citeWritesAndCrash } from './evidence.ts';
 import type { Answer, Proposal } from './transcript.ts';
 
 export type Request = readonly ['prepare', number] | readonly ['accept', Proposal];
@@ -30,7 +30,7 @@ function play(t: Grading, { steps, hint, at }: Example): void {
   const model = new Model();
   const calls = new Map<Request, RecordedEvent | undefined>();
   let acceptor = open();
-  for (const [place, step] of steps.entries()) {
+  for (const [index, step] of steps.entries()) {
     if (step === 'restart') {
       t.crash();
       acceptor = open();
@@ -42,12 +42,12 @@ function play(t: Grading, { steps, hint, at }: Example): void {
     calls.set(step, call.event);
     const mistake = model.judge(step, answerOf(t, method, actual));
     if (!mistake) continue;
-    const done = steps.slice(0, place + 1);
+    const done = steps.slice(0, index + 1);
     const earlier = done.slice(0, -1).map(nameOf).join(', then ');
     const message = `${nameOf(step)} ${mistake.message} ${earlier ? `It came after ${earlier}` : 'The acceptor was new'}.`;
-    const evidence = evidenceOf(t, calls, step, mistake);
-    const cause = mistake.lost && causeOnDisk(t, done, mistake.lost.request, mistake.lost.what);
-    const isLast = place === steps.length - 1;
+    const evidence = citeCalls(t, calls, step, mistake);
+    const cause = mistake.lost && findCauseOnDisk(t, done, mistake.lost.request, mistake.lost.what);
+    const isLast = index === steps.length - 1;
     t.expect.fail(message, {
       actual,
       evidence,
@@ -60,7 +60,7 @@ function play(t: Grading, { steps, hint, at }: Example): void {
 }
 
 /** Cites all calls of an example, since examples are short. */
-function evidenceOf(
+function citeCalls(
   t: Grading,
   calls: ReadonlyMap<Request, RecordedEvent | undefined>,
   last: Request,
@@ -71,12 +71,12 @@ function evidenceOf(
       ? { event, remark, role: 'failure' }
       : { event, remark: request === lost?.request ? 'says yes' : undefined },
   );
-  return [...answers, ...writesAndCrash(t, lost && calls.get(lost.request))];
+  return [...answers, ...citeWritesAndCrash(t, lost && calls.get(lost.request))];
 }
 
-function causeOnDisk(t: Grading, steps: readonly Step[], call: Request, what: string) {
-  const place = steps.indexOf(call);
-  const [before, after] = [steps.slice(0, place), steps.slice(place + 1)];
+function findCauseOnDisk(t: Grading, steps: readonly Step[], call: Request, what: string) {
+  const index = steps.indexOf(call);
+  const [before, after] = [steps.slice(0, index), steps.slice(index + 1)];
   return after.includes('restart')
     ? explainLoss(t, {
         className: 'Acceptor',

@@ -1,7 +1,7 @@
 /** Judges the answers of one acceptor, while requests overlap and crashes interrupt them. */
 import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
 import { explainForgetting, explainInterruption, explainRace, nameOf, overlap, type Diagnosis } from './diagnosis.ts';
-import { writesAndCrash } from './evidence.ts';
+import { citeWritesAndCrash } from './evidence.ts';
 
 export interface Proposal {
   readonly ballot: number;
@@ -175,8 +175,8 @@ export class Transcript {
       );
     this.reports.push([asked, reported?.ballot ?? 0]);
     const missing = this.accepted.find(
-      ({ proposal }, place) =>
-        (proposal.ballot < ballot || place < asked.accepted) && proposal.ballot > (reported?.ballot ?? 0),
+      ({ proposal }, index) =>
+        (proposal.ballot < ballot || index < asked.accepted) && proposal.ballot > (reported?.ballot ?? 0),
     );
     if (!missing) return;
     if (overlap(missing, asked)) this.failForRace(missing, asked);
@@ -210,7 +210,7 @@ export class Transcript {
     const evidence: Evidence[] = [
       ...answers,
       { event: writer?.call.event },
-      ...writesAndCrash(this.t, writer?.call.event),
+      ...citeWritesAndCrash(this.t, writer?.call.event),
     ];
     if (race)
       evidence.push(

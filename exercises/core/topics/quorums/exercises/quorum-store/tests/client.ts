@@ -2,8 +2,8 @@
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
 import { expectNewClock, failForUnknownVersion } from './clocks.ts';
 import type { Replicas } from './replicas.ts';
-import { mistakeIn } from './results.ts';
-import { isSame, versionsIn, type Version } from './versions.ts';
+import { findMistake } from './results.ts';
+import { isSame, expectVersions, type Version } from './versions.ts';
 
 /** A call of read() or write(). Its outcome is decided when it is made. */
 export interface Request {
@@ -53,7 +53,7 @@ export class Client {
     // A failure's story refers to these callbacks by their names.
     const read = (replica: number, key: string) => send('read', replica, key, []);
     const write = (replica: number, key: string, versions: unknown) => {
-      const written = versionsIn(t, versions, 'write() takes a list of versions.');
+      const written = expectVersions(t, versions, 'write() takes a list of versions.');
       for (const version of written) this.judgeSent(key, version);
       return send('write', replica, key, written);
     };
@@ -104,10 +104,10 @@ export class Client {
   /** Checks what a get() has returned against the answers since it began. */
   resultOf(call: Call, key: string, from: number): readonly Version[] {
     const { t } = this;
-    const actual = versionsIn(t, call.value, 'get() has to return a list of versions.');
+    const actual = expectVersions(t, call.value, 'get() has to return a list of versions.');
     const reads = this.requests.filter((each) => each.kind === 'read' && each.key === key && !each.fails);
     const answers = reads.filter((each) => each.from >= from).toSorted((one, other) => one.until - other.until);
-    const mistake = mistakeIn(
+    const mistake = findMistake(
       actual,
       answers.map(({ versions }) => versions),
       this.replicas.quorums.r,

@@ -1,8 +1,8 @@
 /** Two replicas answer a read differently. Each example adds one difficulty to those before it. */
 import type { Grading } from 'dsim/grading';
 import { Replicas } from './replicas.ts';
-import { mistakeIn } from './results.ts';
-import { version, versionsIn, type Version } from './versions.ts';
+import { findMistake } from './results.ts';
+import { version, expectVersions, type Version } from './versions.ts';
 
 type Answer = readonly Version[];
 type Example = readonly [one: Answer, other: Answer, hint: string];
@@ -84,5 +84,5 @@ function read(t: Grading, answers: readonly Answer[]) {
   for (const [replica, versions] of answers.entries()) replicas.keep(replica, 'cart', versions);
   const call = replicas.open('eve').startGet('cart');
   call.wait();
-  return mistakeIn(versionsIn(t, call.value, 'get() has to return a list of versions.'), answers, 2);
+  return findMistake(expectVersions(t, call.value, 'get() has to return a list of versions.'), answers, 2);
 }

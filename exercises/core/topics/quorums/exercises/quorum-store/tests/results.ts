@@ -10,19 +10,19 @@ export interface Mistake {
  * @param answers the replicas' answers, in the order of their arrival
  * @param known all versions of the key that the client has seen
  */
-export function mistakeIn(
+export function findMistake(
   result: readonly Version[],
   answers: readonly (readonly Version[])[],
   r: number,
   known: readonly Version[] = answers.flat(),
 ): Mistake | undefined {
-  for (const [place, version] of result.entries()) {
+  for (const [index, version] of result.entries()) {
     if (!known.some((each) => isSame(each, version)))
       return {
         message: `get() returned ${show(version)}, which no replica has answered for this key.`,
         hint: 'Does get() merge or change clocks, or share its answers with another call? It only selects among its own answers.',
       };
-    if (result.slice(0, place).some((each) => isSame(each, version)))
+    if (result.slice(0, index).some((each) => isSame(each, version)))
       return {
         message: `get() returned ${show(version)} twice.`,
         hint: 'Several replicas can hold the same version. Of versions with equal clocks, keep one.',

@@ -13,14 +13,14 @@ export function version(value: string, clock: Clock): Version {
 }
 
 /** Checks the shape of what the learner's code has passed or returned. */
-export function versionsIn(t: Grading, actual: unknown, message: string): readonly Version[] {
+export function expectVersions(t: Grading, actual: unknown, message: string): readonly Version[] {
   if (!Array.isArray(actual)) return t.expect.fail(message, { actual, hint: '' });
   return actual.map((each) => t.expect.shape<Version>(each, { value: 'string', clock: 'object' }, message));
 }
 
 /** Returns the distinct versions that no other version replaces. */
 export function latestOf(versions: readonly Version[]): readonly Version[] {
-  const distinct = versions.filter((version, place) => versions.findIndex((other) => isSame(other, version)) === place);
+  const distinct = versions.filter((version, index) => versions.findIndex((other) => isSame(other, version)) === index);
   return distinct.filter(
     (version) => !distinct.some((other) => other !== version && knows(other.clock, version.clock)),
   );

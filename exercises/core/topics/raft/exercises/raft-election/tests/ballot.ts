@@ -16,7 +16,7 @@ const NUMBER = /\d+/g;
  * Infers what a vote looks like from the elections that were won with a single answer.
  * @returns undefined if the votes have no term, or differ in a way that the term and the two servers don't explain
  */
-export function ballotOf(elections: readonly Election[]): Ballot | undefined {
+export function inferBallot(elections: readonly Election[]): Ballot | undefined {
   const samples = elections.flatMap(({ term, answers: [answer, other] }) =>
     answer && !other ? [{ term, ...read(answer.sent) }] : [],
   );
@@ -24,9 +24,9 @@ export function ballotOf(elections: readonly Election[]): Ballot | undefined {
   type Sample = (typeof samples)[number];
   const { form, numbers } = samples[0]!;
   const byTerm = ({ term }: Sample): number => term;
-  const meanings = numbers.map((constant, place) =>
+  const meanings = numbers.map((constant, index) =>
     [byTerm, ({ from }: Sample) => from, ({ to }: Sample) => to, () => constant].filter((meaning) =>
-      samples.every((sample) => meaning(sample) === sample.numbers[place]),
+      samples.every((sample) => meaning(sample) === sample.numbers[index]),
     ),
   );
   const placeOfTerm = meanings.findIndex((each) => each.includes(byTerm));
@@ -36,7 +36,7 @@ export function ballotOf(elections: readonly Election[]): Ballot | undefined {
     const message = read(sent);
     if (message.form !== form) return undefined;
     const vote = { ...message, term: message.numbers[placeOfTerm]! };
-    const fits = meanings.every((each, place) => each.every((meaning) => meaning(vote) === vote.numbers[place]));
+    const fits = meanings.every((each, index) => each.every((meaning) => meaning(vote) === vote.numbers[index]));
     return fits ? vote.term : undefined;
   };
 }

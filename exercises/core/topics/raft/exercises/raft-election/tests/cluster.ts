@@ -1,5 +1,5 @@
 import type { Fault, Grading, SimulationOptions } from 'dsim/grading';
-import { ballotOf, type Ballot } from './ballot.ts';
+import { inferBallot, type Ballot } from './ballot.ts';
 import { checkSilence, checkTurn } from './conduct.ts';
 import { History } from './history.ts';
 import type { Check, Server } from './servers.ts';
@@ -74,7 +74,7 @@ export function learnBallot(t: Grading): Ballot | undefined {
     { at: 1 + round * each, kind: 'heal' },
     { at: 1 + round * each, kind: 'partition', groups: [[round % 3], [(round + 1) % 3, (round + 2) % 3]] },
   ]).flat();
-  return ballotOf(run(t, { servers: 3, faults, until: rounds * each }).elections);
+  return inferBallot(run(t, { servers: 3, faults, until: rounds * each }).elections);
 }
 
 function serverOf(t: Grading, node: number, shown: unknown): Server | undefined {

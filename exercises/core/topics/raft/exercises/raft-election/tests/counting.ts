@@ -1,6 +1,6 @@
 /** Explains what a server has counted, if it leads without a majority. */
 import { becomes, gets, sends, type Clues } from './clues.ts';
-import { majorityOf, named } from './servers.ts';
+import { majorityOf, nameServers } from './servers.ts';
 import type { Delivery, Election, History } from './history.ts';
 import { isRefusal, say, termOf } from './messages.ts';
 
@@ -41,21 +41,21 @@ export function explainCount(election: Election, servers: number, history: Histo
         becomes(history.turnOf(began), 'during the wait', 'cause'),
       ],
     };
-  if (last && isRefusal(last.sent)) return refusalCounted(last);
+  if (last && isRefusal(last.sent)) return explainCountedRefusal(last);
   const invalid = got.filter((each) => isVote(each) && (!votes.includes(each) || termOf(each.sent) < term));
   // A late vote is normal, but one for this term that the candidate hasn't asked for never is.
   const culprit = invalid.find((each) => each === last || termOf(each.sent) === term);
   if (culprit) return explainInvalid(election, culprit, history);
   // Several things may explain the missing votes. The one that the server has just reacted to goes first.
-  const copies = votes.filter((vote, place) => votes.findIndex(({ sent }) => sent.node === vote.sent.node) < place);
-  if (last && copies.includes(last)) return copyCounted(last, votes);
+  const copies = votes.filter((vote, index) => votes.findIndex(({ sent }) => sent.node === vote.sent.node) < index);
+  if (last && copies.includes(last)) return explainCountedCopy(last, votes);
   const refusal = answers.find(({ sent }) => isRefusal(sent));
   const tally = [
     becomes(history.turnOf(began), 'its own vote'),
     ...votes.filter((vote) => !copies.includes(vote)).map((vote, index) => gets(vote, `vote ${index + 2}`)),
   ];
   const suspects = [
-    copies[0] && votes.length + 1 === majorityOf(servers) && copyCounted(copies[0], votes),
+    copies[0] && votes.length + 1 === majorityOf(servers) && explainCountedCopy(copies[0], votes),
     invalid[0] && isEnough([...votes, ...invalid]) && explainInvalid(election, invalid[0], history),
     isEnough([...votes, ...earlier]) && {
       seen: 'Together with its votes from earlier terms, it would have one.',
@@ -68,7 +68,7 @@ export function explainCount(election: Election, servers: number, history: Histo
         ...tally.slice(0, 2),
       ],
     },
-    refusal && votersOf(election, votes).length * 2 !== servers && refusalCounted(refusal),
+    refusal && votersOf(election, votes).length * 2 !== servers && explainCountedRefusal(refusal),
   ].filter((each) => !!each);
   if (suspects.length > 0) {
     const [seen = '', hint = ''] = (['seen', 'hint'] as const).map((part) =>
@@ -80,13 +80,13 @@ export function explainCount(election: Election, servers: number, history: Histo
     return { seen, hint, clues: suspects[0]!.clues ?? [] };
   }
   return {
-    seen: `Only ${named(votersOf(election, votes).map((voter) => ({ node: voter })))} voted for it.`,
+    seen: `Only ${nameServers(votersOf(election, votes).map((voter) => ({ node: voter })))} voted for it.`,
     hint: `Check your threshold: a majority is more than half of all servers, so ${majorityOf(servers)} of ${servers}. The peers don't include the server itself, and its own vote counts once.`,
     clues: tally,
   };
 }
 
-function refusalCounted(refusal: Delivery): Finding {
+function explainCountedRefusal(refusal: Delivery): Finding {
   const { sent } = refusal;
   return {
     seen: `Server ${sent.node} had refused: ${say(sent)}.`,
@@ -95,7 +95,7 @@ function refusalCounted(refusal: Delivery): Finding {
   };
 }
 
-function copyCounted(copy: Delivery, votes: readonly Delivery[]): Finding {
+function explainCountedCopy(copy: Delivery, votes: readonly Delivery[]): Finding {
   const { sent } = copy;
   const first = votes.find((vote) => vote.sent.node === sent.node)!;
   return {

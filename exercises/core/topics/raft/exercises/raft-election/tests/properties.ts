@@ -8,7 +8,7 @@ import { run } from './cluster.ts';
 import { failToRun, SHORTEST_WAIT } from './conduct.ts';
 import type { History } from './history.ts';
 import { comparisonHint, isAhead, show, summarize } from './logs.ts';
-import { isLeader, majorityOf, named, type Check, type Server } from './servers.ts';
+import { isLeader, majorityOf, nameServers, type Check, type Server } from './servers.ts';
 import { explainStall, failForNewTerm } from './stalls.ts';
 
 const at = 'RaftServer';
@@ -200,7 +200,7 @@ export function upToDateLeader(t: Grading, servers: number): Check {
       if (servers - ahead.length >= majorityOf(servers)) continue;
       failWith(
         t,
-        `Server ${leader.node} leads term ${leader.term} with an outdated log. A majority has a log that is more up to date: ${named(ahead)}. Entries that they have committed would be lost.`,
+        `Server ${leader.node} leads term ${leader.term} with an outdated log. A majority has a log that is more up to date: ${nameServers(ahead)}. Entries that they have committed would be lost.`,
         {
           expected: `a log that is not behind ${show(ahead[0]!.log)}`,
           actual: show(leader.log),

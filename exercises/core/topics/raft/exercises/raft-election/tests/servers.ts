@@ -23,7 +23,7 @@ export function majorityOf(servers: number): number {
 }
 
 /** Names servers in a message, as in "servers 0, 1 and 3". */
-export function named(servers: readonly { readonly node: number }[]): string {
+export function nameServers(servers: readonly { readonly node: number }[]): string {
   const names = servers.map(({ node }) => String(node));
   return names.length === 1 ? `server ${names[0]}` : `servers ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }

@@ -43,7 +43,7 @@ function expectMemory(t: Grading, servers: number, { node, term }: Server, histo
       hint,
       at: 'RaftServer.onTimer',
       clues: [
-        request ?? voting(vote, election.term, 'has to survive a crash', 'cause'),
+        request ?? citeVote(vote, election.term, 'has to survive a crash', 'cause'),
         wins(election, 'counts its own vote'),
         becomes(history.turnsOf(node).at(-1)!, `term ${election.term} is forgotten`, 'failure'),
       ],
@@ -96,11 +96,11 @@ export function failForSecondVote(t: Grading, one: Vote, other: Vote, term: numb
     {
       hint,
       at: 'RaftServer.onMessage',
-      clues: [voting(one, term, 'first vote'), ...clues, voting(other, term, 'second vote', 'failure')],
+      clues: [citeVote(one, term, 'first vote'), ...clues, citeVote(other, term, 'second vote', 'failure')],
     },
   );
 }
 
-function voting(vote: Vote, term: number, remark: string, role?: Clue['role']): Clue {
+function citeVote(vote: Vote, term: number, remark: string, role?: Clue['role']): Clue {
   return vote.sent ? sends(vote.sent, remark, role) : change(vote, `votes for itself in term ${term}`, remark, role);
 }

@@ -26,7 +26,7 @@ export function commits(turn: Turn, remark: string, role?: Role): Clue {
 
 /** Cites the turn in which a server last put an entry at an index. */
 export function appends(trace: Trace, past: Past, index: number, remark: string, role?: Role): Clue | undefined {
-  const turn = lastTurn(trace, past, ({ before, after }) => {
+  const turn = findLastTurn(trace, past, ({ before, after }) => {
     const entry = after?.log[index - 1];
     return before !== undefined && entry !== undefined && !isEqual(entry, before.log[index - 1]);
   });
@@ -35,7 +35,7 @@ export function appends(trace: Trace, past: Past, index: number, remark: string,
 
 /** Cites the turn in which a server last changed its role or its term. */
 export function becomes(trace: Trace, past: Past, remark: string, role?: Role): Clue | undefined {
-  const turn = lastTurn(trace, past, ({ cause, before, after }) =>
+  const turn = findLastTurn(trace, past, ({ cause, before, after }) =>
     before && after ? before.role !== after.role || before.term !== after.term : cause === 'restart',
   );
   if (!turn?.after) return undefined;
@@ -54,6 +54,10 @@ export function justBefore({ node, step }: Turn): Past {
   return { node, step: step - 1 };
 }
 
-function lastTurn(trace: Trace, { node, step = Infinity }: Past, isMeant: (turn: Turn) => boolean): Turn | undefined {
+function findLastTurn(
+  trace: Trace,
+  { node, step = Infinity }: Past,
+  isMeant: (turn: Turn) => boolean,
+): Turn | undefined {
   return trace.of(node).findLast((turn) => turn.step <= step && isMeant(turn));
 }

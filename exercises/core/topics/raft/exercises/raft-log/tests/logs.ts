@@ -15,6 +15,6 @@ export function sayLog(log: readonly Entry[]): string {
 
 /** The index through which two logs are equal. */
 export function commonLength(one: readonly Entry[], other: readonly Entry[]): number {
-  const index = one.findIndex((entry, place) => !isEqual(entry, other[place]));
+  const index = one.findIndex((entry, entryIndex) => !isEqual(entry, other[entryIndex]));
   return index < 0 ? one.length : index;
 }

@@ -12,7 +12,8 @@ const at = 'RaftServer.onMessage';
 export function failAtCause(t: Grading, trace: Trace, message: string, { seen, ...details }: Details & Finding): never {
   for (const turn of countsFromOne(trace) ? trace.turns : []) {
     const found =
-      inHandling(turn, trace) ?? turn.sent.map((each) => inRequest(each, trace) ?? inAnswer(each, trace)).find(Boolean);
+      findHandlingMisstep(turn, trace) ??
+      turn.sent.map((each) => findRequestMisstep(each, trace) ?? findAnswerMisstep(each, trace)).find(Boolean);
     if (found) failWith(t, found.seen, { actual: message, hint: found.hint, clues: found.clues, at });
   }
   return failWith(t, seen ? `${message} ${seen}` : message, { at, ...details });
@@ -29,7 +30,7 @@ function countsFromOne({ turns }: Trace): boolean {
 
 type Misstep = Required<Finding> | undefined;
 
-function inRequest(sending: Sending, trace: Trace): Misstep {
+function findRequestMisstep(sending: Sending, trace: Trace): Misstep {
   const request = appendEntriesOf(sending);
   if (!request) return undefined;
   const {
@@ -49,14 +50,14 @@ function inRequest(sending: Sending, trace: Trace): Misstep {
         }
       : undefined;
   const wrong = (field: string): string => `Server ${node} sends a wrong ${field}. It sends`;
-  const place = first ? log.findIndex((entry) => isEqual(entry, first)) : -1;
-  if (first && place >= 0 && !isEqual(first, log[prevLogIndex]))
+  const entryIndex = first ? log.findIndex((entry) => isEqual(entry, first)) : -1;
+  if (first && entryIndex >= 0 && !isEqual(first, log[prevLogIndex]))
     return {
-      seen: `${wrong('prevLogIndex')} ${prevLogIndex}, but its entries begin at index ${place + 1}.`,
+      seen: `${wrong('prevLogIndex')} ${prevLogIndex}, but its entries begin at index ${entryIndex + 1}.`,
       hint: 'The entries begin at nextIndex, and prevLogIndex is one less. Indexes count from 1.',
       clues: [
-        appends(trace, turn, place + 1, 'the first entry to send'),
-        sends(sending, `prevLogIndex should be ${place}`, 'failure'),
+        appends(trace, turn, entryIndex + 1, 'the first entry to send'),
+        sends(sending, `prevLogIndex should be ${entryIndex}`, 'failure'),
       ],
     };
   if (prevLogIndex > log.length)
@@ -87,7 +88,7 @@ function inRequest(sending: Sending, trace: Trace): Misstep {
   return undefined;
 }
 
-function inHandling(turn: Turn, trace: Trace): Misstep {
+function findHandlingMisstep(turn: Turn, trace: Trace): Misstep {
   const { node, before, after, got, sent } = turn;
   const request = got && isLeader(got.sender) && appendEntriesOf(got);
   if (!request || !before || !after) return undefined;
@@ -141,7 +142,7 @@ function inHandling(turn: Turn, trace: Trace): Misstep {
         sends(sent.find(isRefusal), 'refuses anyway', 'failure'),
       ],
     };
-  const merged = hasWritten || hasCut || commitsLeftovers ? inMerging(request, turn, trace) : undefined;
+  const merged = hasWritten || hasCut || commitsLeftovers ? findMergeMisstep(request, turn, trace) : undefined;
   if (merged) return merged;
   const end = prevLogIndex + entries.length;
   if (!commitsLeftovers && !(hasCommitted && after.commitIndex > leaderCommit)) return undefined;
@@ -156,7 +157,7 @@ function inHandling(turn: Turn, trace: Trace): Misstep {
   };
 }
 
-function inMerging({ prevLogIndex, entries }: AppendEntries, turn: Turn, trace: Trace): Misstep {
+function findMergeMisstep({ prevLogIndex, entries }: AppendEntries, turn: Turn, trace: Trace): Misstep {
   const [before, { node, log }] = [turn.before!, turn.after!];
   const end = prevLogIndex + entries.length;
   const known = prevLogIndex + commonLength(entries, before.log.slice(prevLogIndex));
@@ -197,7 +198,7 @@ function inMerging({ prevLogIndex, entries }: AppendEntries, turn: Turn, trace: 
 }
 
 /** Detects a follower that confirms more than it has in common with the leader. */
-function inAnswer(answer: Sending, trace: Trace): Misstep {
+function findAnswerMisstep(answer: Sending, trace: Trace): Misstep {
   const {
     sender: { node, log, term },
     message: { to },

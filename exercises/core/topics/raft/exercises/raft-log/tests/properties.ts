@@ -25,7 +25,7 @@ export function committedBy(t: Grading, deadline: number): Check {
       const asked = trace.of(node).find(({ cause, after }) => cause === 'command' && after && isLeader(after));
       if (!asked) return;
       return failWith(t, `Server ${node} leads and was given commands, but its log is empty.`, {
-        clues: ignoring(asked, trace),
+        clues: citeIgnoredCommand(asked, trace),
         expected: 'an entry for each command',
         actual: sayLog(leader.log),
         hint: 'In onCommand(), a leader appends an entry with its term and the command, and sends it to the followers.',
@@ -73,7 +73,7 @@ export function allCommittedBy(t: Grading, deadline: number, commands: readonly 
       const finding = isCaughtUp
         ? {
             hint: 'Does the leader append every command once and in order, even if it equals an earlier one, arrives during a sync, or comes after a reelection?',
-            clues: ignored ? ignoring(ignored, trace) : [],
+            clues: ignored ? citeIgnoredCommand(ignored, trace) : [],
             at: 'RaftServer.onCommand',
           }
         : explainStall(up, trace);
@@ -89,7 +89,7 @@ export function allCommittedBy(t: Grading, deadline: number, commands: readonly 
   };
 }
 
-function ignoring(turn: Turn, trace: Trace): Clues {
+function citeIgnoredCommand(turn: Turn, trace: Trace): Clues {
   return [
     becomes(
       trace,

@@ -75,7 +75,7 @@ class Ledger {
   /** Leaders append entries of their own term, so terms never go back. */
   private expectOrder({ node, log }: Server, turn: Turn): void {
     const isRestart = !turn.before;
-    const index = log.findIndex(({ term }, place) => term < (log[place - 1]?.term ?? 0));
+    const index = log.findIndex(({ term }, entryIndex) => term < (log[entryIndex - 1]?.term ?? 0));
     if (index < 0) return;
     const cut = this.trace.of(node).findLast(({ before, after }) => before?.log[index] && after && !after.log[index]);
     this.fail(

@@ -141,7 +141,7 @@ function explainLag(leader: Server, { node, log }: Server, trace: Trace): Findin
       clues,
     };
   const tried = [...new Set(requests.map(({ prevLogIndex }) => prevLogIndex))].slice(-4);
-  if (tried.length > 3 && tried.every((index, place) => index === tried[0]! - place))
+  if (tried.length > 3 && tried.every((index, attempt) => index === tried[0]! - attempt))
     return {
       seen: `${lag} The leader goes back one entry at a time: prevLogIndex ${tried.join(', ')}.`,
       hint: "That is too slow. Let a refusal say where the follower's conflicting term begins, or where its log ends, and set nextIndex from that.",

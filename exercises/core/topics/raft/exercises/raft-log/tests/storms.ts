@@ -22,7 +22,7 @@ export function storm(
 ): Pick<Run, 'servers' | 'until' | 'faults'> {
   const nodes = Array.from({ length: servers }, (_, node) => node);
   const faults: Fault[] = [];
-  for (let at = BEGIN, place = 1; at < until; at += every, place++) faults.push(...command(at, `c${place}`, nodes));
+  for (let at = BEGIN, serial = 1; at < until; at += every, serial++) faults.push(...command(at, `c${serial}`, nodes));
   const repeat = (mean: number | undefined, fault: (at: number) => readonly Fault[]): void => {
     if (mean === undefined) return;
     for (let at = BEGIN; at < until; at += mean * (0.2 + 1.6 * random.next())) faults.push(...fault(at));

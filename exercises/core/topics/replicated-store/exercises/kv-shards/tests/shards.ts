@@ -16,7 +16,7 @@ export const OPERATOR = 4;
  * Starts two groups, each with a leader. Group 1 has the shard of "b".
  * @returns the story and the two leaders
  */
-function twoGroups(t: Grading): [Story, number, number] {
+function startTwoGroups(t: Grading): [Story, number, number] {
   const story = new Story(t, { groups: 2 });
   const source = story.do(1, append('a', 'a0'));
   return [story, source, story.do(OPERATOR, move('b', 1), append('b', 'b0'))];
@@ -73,7 +73,7 @@ export function retriesAtNewOwner(t: Grading): void {
 
 /** The new owner already has a later session of the same client, from another shard. */
 export function keepsNewerSession(t: Grading): void {
-  const [story] = twoGroups(t);
+  const [story] = startTwoGroups(t);
   loseReply(story, 'b');
   story.do(OPERATOR, move('a', 1), get('a'));
   story.suspects = {
@@ -87,7 +87,7 @@ export function keepsNewerSession(t: Grading): void {
 
 /** A copy of a move arrives after the shard has come back. */
 export function moveArrivesLate(t: Grading): void {
-  const [story, source] = twoGroups(t);
+  const [story, source] = startTwoGroups(t);
   story.suspects = {
     at: 'ShardedMachine.apply',
     disowned:
@@ -104,7 +104,7 @@ export function moveArrivesLate(t: Grading): void {
 
 /** A copy of a move to the owner itself reaches the next owner. It comes from a client that has written nothing since. */
 export function idleMoveArrivesLate(t: Grading): void {
-  const [story, , target] = twoGroups(t);
+  const [story, , target] = startTwoGroups(t);
   const arrived = story.now + 1_800;
   story.delay([story.nodeOf(3)], [target], 1_500);
   story.ask(3, { ...move('a', 0), first: target });
@@ -132,7 +132,7 @@ const RESUMING = {
 
 /** The first handoffs are lost, and then something happens to the old owner. */
 export function resumes(t: Grading, after: keyof typeof RESUMING): void {
-  const [story, source] = twoGroups(t);
+  const [story, source] = startTwoGroups(t);
   story.cut(FIRST, SECOND);
   story.do(OPERATOR, move('a', 1));
   story.pass(200);
@@ -149,7 +149,7 @@ export function resumes(t: Grading, after: keyof typeof RESUMING): void {
 
 /** The new owner's leader gets the shard, but can't commit it. */
 export function handsToDeposedLeader(t: Grading): void {
-  const [story, , target] = twoGroups(t);
+  const [story, , target] = startTwoGroups(t);
   story.isolate(target);
   story.do(OPERATOR, move('a', 1));
   story.pass(100);
@@ -166,7 +166,7 @@ export function handsToDeposedLeader(t: Grading): void {
  * later.
  */
 export function stepsDownDuringInstall(t: Grading): void {
-  const [story, , target] = twoGroups(t);
+  const [story, , target] = startTwoGroups(t);
   story.isolate(target);
   story.cut(FIRST, story.peersOf(target));
   story.do(OPERATOR, move('a', 1));
@@ -184,7 +184,7 @@ export function stepsDownDuringInstall(t: Grading): void {
 
 /** Right after a restart, the old owner's state machine hasn't seen the move yet. */
 export function readsAtOldOwner(t: Grading): void {
-  const [story] = twoGroups(t);
+  const [story] = startTwoGroups(t);
   story.do(OPERATOR, move('a', 1), append('a', 'a1'));
   story.suspects = {
     disowned:
@@ -209,7 +209,7 @@ function moveWithDelay(story: Story, senders: readonly number[], receivers: read
 }
 
 export function handoffArrivesLate(t: Grading, hasLeftAgain: boolean): void {
-  const [story, , target] = twoGroups(t);
+  const [story, , target] = startTwoGroups(t);
   const arrived = moveWithDelay(story, FIRST, SECOND);
   story.do(OPERATOR, append('a', 'a1'), ...(hasLeftAgain ? [move('a', 0), append('a', 'a2')] : []));
   const hint = hasLeftAgain
@@ -222,7 +222,7 @@ export function handoffArrivesLate(t: Grading, hasLeftAgain: boolean): void {
 
 /** The confirmation of the first move arrives while the shard is leaving for the second time. */
 export function confirmationArrivesLate(t: Grading): void {
-  const [story] = twoGroups(t);
+  const [story] = startTwoGroups(t);
   const arrived = moveWithDelay(story, SECOND, FIRST);
   story.do(OPERATOR, move('a', 0), append('a', 'a1'));
   story.cut(FIRST, SECOND);
@@ -236,7 +236,7 @@ export function confirmationArrivesLate(t: Grading): void {
 }
 
 export function servesOtherShards(t: Grading): void {
-  const [story] = twoGroups(t);
+  const [story] = startTwoGroups(t);
   story.crash(...SECOND);
   story.suspects = {
     stalled:
@@ -251,7 +251,7 @@ export function servesOtherShards(t: Grading): void {
 
 /** @param isUnconfirmed whether the first confirmations are lost */
 export function deletesWhatHasLeft(t: Grading, isUnconfirmed: boolean): void {
-  const [story] = twoGroups(t);
+  const [story] = startTwoGroups(t);
   story.do(1, put('e', 'x'.repeat(21_000)), append('a', 'a1'));
   if (isUnconfirmed) story.cut(SECOND, FIRST);
   story.do(OPERATOR, move('e', 1), get('a'));
@@ -273,7 +273,7 @@ export function deletesWhatHasLeft(t: Grading, isUnconfirmed: boolean): void {
 
 /** A shard moves while a client writes to it, and each group has just a majority. */
 export function movesWithBareMajorities(t: Grading): Rehearsed {
-  const [story, ...leaders] = twoGroups(t);
+  const [story, ...leaders] = startTwoGroups(t);
   const absent = leaders.map((leader) => story.peersOf(leader)[0]);
   story.crash(...absent);
   story.slowDisks(leaders, 20);
@@ -289,7 +289,7 @@ export function movesWithBareMajorities(t: Grading): Rehearsed {
 
 /** Both groups compact their logs and restart, so only their snapshots know of the moves when an old handoff arrives. */
 export function remembersMoves(t: Grading, hasLeftAgain: boolean): void {
-  const [story] = twoGroups(t);
+  const [story] = startTwoGroups(t);
   const arrived = moveWithDelay(story, FIRST, SECOND, 5_000);
   story.do(OPERATOR, append('a', 'a1'), ...(hasLeftAgain ? [move('a', 0), append('a', 'a2')] : []));
   askToFill(story, undefined, 'f');

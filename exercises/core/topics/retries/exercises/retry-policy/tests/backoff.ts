@@ -10,7 +10,7 @@ const BACKOFF = { base: 100, cap: 1_000 };
 const OVERFLOW =
   'The earlier waits were right, so the doubled number probably overflows. Stop doubling once it has reached cap.';
 
-export function backoff(t: Grading): void {
+export function checkBackoff(t: Grading): void {
   const calls = sample(t, () => createRetrier(t, { attempts: 8 }), [BUSY]);
   for (let retry = 1; retry < 8; retry++) expectFullJitter(t, calls, retry);
   const alike = calls.filter((call) => call.waitBefore(1) < 50 === call.waitBefore(2) < 100).length;
@@ -84,7 +84,7 @@ function longestBefore(calls: readonly Tried[], retry: number): number {
 function expectFullJitter(t: Grading, calls: readonly Tried[], retry: number, hint?: string): void {
   const limit = limitOf(BACKOFF, retry);
   const waits = calls.map((call) => call.waitBefore(retry)).sort((one, other) => one - other);
-  const flaw = flawOf(waits, retry);
+  const flaw = findJitterFlaw(waits, retry);
   if (!flaw) return;
   const [shortest, median, longest] = [0, CALLS / 2, CALLS - 1].map((index) => Math.round(waits[index]!));
   t.expect.fail(
@@ -94,7 +94,7 @@ function expectFullJitter(t: Grading, calls: readonly Tried[], retry: number, hi
 }
 
 /** Returns a hint for sorted waits that aren't uniform. The bounds are far beyond what chance does. */
-function flawOf(waits: readonly number[], retry: number): string | undefined {
+function findJitterFlaw(waits: readonly number[], retry: number): string | undefined {
   const limit = limitOf(BACKOFF, retry);
   const [shortest, longest] = [waits[0]!, waits.at(-1)!];
   const isCapped = limit === BACKOFF.cap;

@@ -25,7 +25,7 @@ const busy = (times: number): Fate[] => Array.from({ length: times }, () => BUSY
 /** Pays for retries without earning anything, and without finding the bucket empty. */
 const spend = (start: Start, retries: number): Tried => start([...busy(retries), 'no answer'], ONCE).finish();
 
-export function budget(t: Grading): void {
+export function checkBudget(t: Grading): void {
   expectLeft(t, {
     options: { tokens: 27 },
     when: 'At first',

@@ -15,7 +15,7 @@ interface Storm {
 }
 
 /** Makes 70 calls a second for half a minute. The service stalls from second 5 to second 8. */
-export function weather(t: Grading): Storm {
+export function runStorm(t: Grading): Storm {
   const retrier = createRetrier(t, { attempts: 4, base: 50, cap: 400, tokens: 100, perRetry: 10, perSuccess: 1 });
   let free = 0;
   let attempts = 0;

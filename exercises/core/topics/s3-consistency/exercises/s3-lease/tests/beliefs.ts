@@ -1,17 +1,17 @@
 /** Explains a wrong answer of isHeld(), by comparing it with what S3 has stored. */
-import { whyGivenUp, type Cause, type Evidence } from './diagnosis.ts';
+import { explainGivenUp, type Cause, type Evidence } from './diagnosis.ts';
 import { isWrite, methodOf, type Request } from './log.ts';
 
-export function whyTwoHolders(evidence: Evidence, holders: readonly string[]): Cause {
-  const unfounded = holders.map((holder) => whyUnfounded(evidence, holder)).find(Boolean);
+export function explainTwoHolders(evidence: Evidence, holders: readonly string[]): Cause {
+  const unfounded = holders.map((holder) => explainUnfounded(evidence, holder)).find(Boolean);
   if (unfounded) return unfounded;
   const { log } = evidence;
-  const position = Math.min(...holders.map((holder) => log.stored.indexOf(log.storedBy(holder)!)));
-  return whyOverwritten(evidence, log.stored[position]!, log.stored[position + 1]!);
+  const writeIndex = Math.min(...holders.map((holder) => log.stored.indexOf(log.storedBy(holder)!)));
+  return explainOverwritten(evidence, log.stored[writeIndex]!, log.stored[writeIndex + 1]!);
 }
 
 /** Explains why a worker has no lease to rely on, whatever the others have done. */
-export function whyUnfounded(evidence: Evidence, worker: string): Cause | undefined {
+export function explainUnfounded(evidence: Evidence, worker: string): Cause | undefined {
   const { log, now, duration } = evidence;
   const release = log.releaseOf(worker);
   if (release) {
@@ -36,8 +36,8 @@ export function whyUnfounded(evidence: Evidence, worker: string): Cause | undefi
   if (lease && now - lease.sentAt < duration) return undefined;
   const attempt = log.requests.findLast((each) => each.owner === worker && isWrite(each));
   const isSameCall = attempt?.during[0] === lease?.during[0];
-  if (attempt && attempt !== stored && !isSameCall) return whyUnconfirmed(evidence, attempt);
-  if (lease) return whyOverdue(evidence, lease);
+  if (attempt && attempt !== stored && !isSameCall) return explainUnconfirmed(evidence, attempt);
+  if (lease) return explainOverdue(evidence, lease);
   return {
     method: 'acquire',
     observed: `${worker} hasn’t written a lease.`,
@@ -45,7 +45,7 @@ export function whyUnfounded(evidence: Evidence, worker: string): Cause | undefi
   };
 }
 
-function whyUnconfirmed({ log, now }: Evidence, attempt: Request): Cause {
+function explainUnconfirmed({ log, now }: Evidence, attempt: Request): Cause {
   const method = methodOf(attempt) ?? 'acquire';
   const observed = `S3 hasn’t stored the write of ${attempt.owner} in ${method}()`;
   if (attempt.answeredAt > now || attempt.during.some(({ call }) => call?.state === 'pending'))
@@ -64,7 +64,7 @@ function whyUnconfirmed({ log, now }: Evidence, attempt: Request): Cause {
   };
 }
 
-function whyOverdue({ log, now, duration }: Evidence, lease: Request): Cause {
+function explainOverdue({ log, now, duration }: Evidence, lease: Request): Cause {
   const { owner, sentAt, answeredAt } = lease;
   const method = methodOf(lease) ?? 'acquire';
   const observed = `${owner} sent its last stored lease of ${duration} ms ${Math.round(now - sentAt)} ms ago, so that is over.`;
@@ -95,7 +95,7 @@ function whyOverdue({ log, now, duration }: Evidence, lease: Request): Cause {
 }
 
 /** Explains why a write has replaced a lease that was still running. */
-export function whyOverwritten({ log, duration }: Evidence, lease: Request, write: Request): Cause {
+export function explainOverwritten({ log, duration }: Evidence, lease: Request, write: Request): Cause {
   const method = methodOf(write) ?? 'acquire';
   const deed = `${method}() of ${write.owner} has overwritten the running lease of ${lease.owner}`;
   if (!write.condition)
@@ -134,7 +134,7 @@ export function whyOverwritten({ log, duration }: Evidence, lease: Request, writ
   };
 }
 
-export function whyNotHeld(evidence: Evidence, worker: string): Cause {
+export function explainNotHeld(evidence: Evidence, worker: string): Cause {
   const { log, now, duration } = evidence;
   const operation = log.last(worker, 'acquire', 'renew')!;
   const { method } = operation;
@@ -148,7 +148,7 @@ export function whyNotHeld(evidence: Evidence, worker: string): Cause {
   const lease = log.stored.findLast((write) => requests.includes(write));
   if (!lease)
     return (
-      whyGivenUp(evidence, operation) ?? {
+      explainGivenUp(evidence, operation) ?? {
         method,
         observed: `Its ${method}() has stored no new lease.`,
         hint: `Does ${method}() report success for an earlier lease of its own, without writing a new end?`,

@@ -27,7 +27,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
 };
 
 /** Explains a call whose last request, or else last write, has failed. */
-export function whyGivenUp({ log, now }: Evidence, operation: Operation): Cause | undefined {
+export function explainGivenUp({ log, now }: Evidence, operation: Operation): Cause | undefined {
   const { method, owner } = operation;
   const requests = log.requestsOf(operation).filter(({ answeredAt }) => answeredAt <= now);
   const last = requests.at(-1);
@@ -79,12 +79,12 @@ function ownChangeHint(write: Request, operation: Operation): string {
   return `Every write changes the ETag. Does ${methodOf(write) ?? 'acquire'}() remember the new one?`;
 }
 
-export function whyRefused(evidence: Evidence, worker: string): Cause {
+export function explainRefused(evidence: Evidence, worker: string): Cause {
   const { log, now, duration } = evidence;
   const method = 'acquire';
   const operation = log.last(worker, method)!;
   const current = log.stored.at(-1);
-  const givenUp = whyGivenUp(evidence, operation);
+  const givenUp = explainGivenUp(evidence, operation);
   if (givenUp) return givenUp;
   if (!current || log.requestsOf(operation).length === 0)
     return {
@@ -93,7 +93,7 @@ export function whyRefused(evidence: Evidence, worker: string): Cause {
       hint: 'What does acquire() remember from earlier calls? It may refuse only if S3 shows another worker’s lease.',
     };
   const release = log.releaseOf(current.owner);
-  if (release) return whyNotFree(evidence, release);
+  if (release) return explainNotFree(evidence, release);
   if (current.owner === worker)
     return {
       method,
@@ -114,7 +114,7 @@ export function whyRefused(evidence: Evidence, worker: string): Cause {
       };
 }
 
-function whyNotFree(evidence: Evidence, release: Operation): Cause {
+function explainNotFree(evidence: Evidence, release: Operation): Cause {
   const { log } = evidence;
   const method = 'release';
   const current = log.stored.at(-1)!;
@@ -126,7 +126,7 @@ function whyNotFree(evidence: Evidence, release: Operation): Cause {
       observed: `${release.owner} has released the lock, but wrote the object once more during renew().`,
       hint: 'Does renew() check before each write, also in a retry, that release() hasn’t been called? And is that write conditional?',
     };
-  const givenUp = whyGivenUp(evidence, release);
+  const givenUp = explainGivenUp(evidence, release);
   if (givenUp) return givenUp;
   if (stored.length === 0)
     return {
@@ -141,11 +141,11 @@ function whyNotFree(evidence: Evidence, release: Operation): Cause {
   };
 }
 
-export function whyNotRenewed(evidence: Evidence, worker: string): Cause {
+export function explainNotRenewed(evidence: Evidence, worker: string): Cause {
   const { log } = evidence;
   const operation = log.last(worker, 'renew')!;
   return (
-    whyGivenUp(evidence, operation) ?? {
+    explainGivenUp(evidence, operation) ?? {
       method: 'renew',
       observed: log.requestsOf(operation).some(isWrite) ? 'S3 has confirmed its write.' : 'It didn’t try to write.',
       hint: log.last(worker, 'release')
@@ -155,12 +155,12 @@ export function whyNotRenewed(evidence: Evidence, worker: string): Cause {
   );
 }
 
-export function whyLowToken({ log }: Evidence, worker: string): Cause {
+export function explainLowToken({ log }: Evidence, worker: string): Cause {
   const method = 'acquire';
   const operation = log.last(worker, method)!;
-  const position = log.stored.findLastIndex(({ during }) => during.includes(operation));
-  const previous = log.stored[position - 1];
-  if (position < 0)
+  const writeIndex = log.stored.findLastIndex(({ during }) => during.includes(operation));
+  const previous = log.stored[writeIndex - 1];
+  if (writeIndex < 0)
     return {
       method,
       observed: 'This call has stored no new lease.',
@@ -172,7 +172,7 @@ export function whyLowToken({ log }: Evidence, worker: string): Cause {
       observed: 'The object was deleted, and the last token with it.',
       hint: 'Keep the object with its token, and mark the lease as over.',
     };
-  if (!log.stored[position]!.condition && previous)
+  if (!log.stored[writeIndex]!.condition && previous)
     return {
       method,
       observed: 'It overwrote the object without a condition.',
@@ -204,7 +204,7 @@ export function whyLowToken({ log }: Evidence, worker: string): Cause {
   };
 }
 
-export function whyStuck({ log }: Evidence, operation: Operation): Cause {
+export function explainStuck({ log }: Evidence, operation: Operation): Cause {
   const { method } = operation;
   const recent = log.requestsOf(operation).slice(-4);
   const failed = recent.findLast(({ error }) => error);

@@ -1,13 +1,13 @@
 /** The workers that take part in a case, and the results of their calls. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
-import { whyNotHeld, whyOverwritten, whyTwoHolders, whyUnfounded } from './beliefs.ts';
+import { explainNotHeld, explainOverwritten, explainTwoHolders, explainUnfounded } from './beliefs.ts';
 import type { Bucket, Plan } from './bucket.ts';
 import {
-  whyGivenUp,
-  whyLowToken,
-  whyNotRenewed,
-  whyRefused,
-  whyStuck,
+  explainGivenUp,
+  explainLowToken,
+  explainNotRenewed,
+  explainRefused,
+  explainStuck,
   type Cause,
   type Evidence,
 } from './diagnosis.ts';
@@ -50,7 +50,7 @@ export class Workers {
     const before = this.last;
     const call = this.start<number | null>(worker, 'acquire');
     const { stored } = this.bucket.log;
-    const [from, position] = [this.t.now, stored.length];
+    const [from, writeIndex] = [this.t.now, stored.length];
     const found = stored.at(-1);
     const isReleased = found?.during.some(({ method, call }) => method === 'release' && call?.state === 'returned');
     const isRunning = found && !isReleased && from < found.sentAt + this.bucket.duration + SKEW;
@@ -58,7 +58,7 @@ export class Workers {
       this.record(worker, token, before);
       // Without a running lease, the old token has ended, and only a rival's write is a reason to refuse.
       if (!isRunning && token === before.token) this.failToken(worker, token, before);
-      const leases = stored.slice(isRunning ? position - 1 : position);
+      const leases = stored.slice(isRunning ? writeIndex - 1 : writeIndex);
       if (leases.every(({ owner }) => owner === nameOf(worker))) this.expectToken(worker, token);
     });
     return call;
@@ -74,7 +74,7 @@ export class Workers {
     const tokens = workers
       .map((worker) => this.start<number | null>(worker, 'acquire'))
       .map((call) => this.finish(call));
-    for (const [place, token] of tokens.entries()) this.record(workers[place]!, token, before);
+    for (const [index, token] of tokens.entries()) this.record(workers[index]!, token, before);
     return tokens;
   }
 
@@ -117,9 +117,9 @@ export class Workers {
     const operation = log.operations.findLast((each) => each.call === call)!;
     const subject = `${operation.method}() of ${operation.owner}`;
     if (call.state === 'pending')
-      this.fail(`${subject} hasn’t returned after a minute.`, whyStuck(this.evidence, operation));
+      this.fail(`${subject} hasn’t returned after a minute.`, explainStuck(this.evidence, operation));
     // Any other error is the learner's own, and reading the value reports it with its line.
-    const cause = call.error && log.requestsOf(operation).at(-1)?.error && whyGivenUp(this.evidence, operation);
+    const cause = call.error && log.requestsOf(operation).at(-1)?.error && explainGivenUp(this.evidence, operation);
     if (cause) this.fail(`${subject} ends with an error: “${call.error.message}”`, cause);
     return call.value;
   }
@@ -131,25 +131,25 @@ export class Workers {
     this.expectToken(worker, token);
     if (token === before.token) this.failToken(worker, token, before);
     this.expectHeld(worker);
-    if (whyUnfounded(this.evidence, nameOf(worker))) this.expectNotHeld(worker);
+    if (explainUnfounded(this.evidence, nameOf(worker))) this.expectNotHeld(worker);
   }
 
   expectToken(worker: number, token: unknown): void {
     if (typeof token !== 'number')
       this.fail(
         `${nameOf(worker)} gets no token, though no other worker should have the lock.`,
-        whyRefused(this.evidence, nameOf(worker)),
+        explainRefused(this.evidence, nameOf(worker)),
       );
   }
 
   /** Checks that the worker is refused, because another worker has the lock. */
   expectRefused(worker: number): void {
     const { stored } = this.bucket.log;
-    const [position, from] = [stored.length, this.t.now];
+    const [writeIndex, from] = [stored.length, this.t.now];
     const token = this.acquire(worker);
     if (token === null) return this.expectNotHeld(worker);
     const mistake = `${nameOf(worker)} gets a token, though another worker had the lock when it asked.`;
-    const [lease, write] = [stored[position - 1], stored[position]];
+    const [lease, write] = [stored[writeIndex - 1], stored[writeIndex]];
     if (!lease || !write)
       this.fail(mistake, {
         method: 'acquire',
@@ -158,7 +158,7 @@ export class Workers {
       });
     this.fail(
       mistake,
-      write.sentAt - from > 400 ? waiting(write.sentAt - from) : whyOverwritten(this.evidence, lease, write),
+      write.sentAt - from > 400 ? explainWaiting(write.sentAt - from) : explainOverwritten(this.evidence, lease, write),
     );
   }
 
@@ -173,7 +173,7 @@ export class Workers {
     this.fail(
       `${tokens.length} workers ask at the same moment, and ${winners} get a token.`,
       took > this.bucket.duration
-        ? waiting(took)
+        ? explainWaiting(took)
         : {
             method: 'acquire',
             observed: 'Only one can have the lease.',
@@ -186,7 +186,7 @@ export class Workers {
     if (result !== true)
       this.fail(
         `renew() of ${nameOf(worker)} says that the lock is lost, though its lease is still running.`,
-        whyNotRenewed(this.evidence, nameOf(worker)),
+        explainNotRenewed(this.evidence, nameOf(worker)),
       );
   }
 
@@ -208,13 +208,13 @@ export class Workers {
     if (this.isHeld(worker) !== true)
       this.fail(
         `isHeld() of ${nameOf(worker)} doesn’t say yes, though its lease should still be running.`,
-        whyNotHeld(this.evidence, nameOf(worker)),
+        explainNotHeld(this.evidence, nameOf(worker)),
       );
   }
 
   expectNotHeld(worker: number): void {
     const answer = this.isHeld(worker);
-    const cause = answer === true && whyUnfounded(this.evidence, nameOf(worker));
+    const cause = answer === true && explainUnfounded(this.evidence, nameOf(worker));
     if (cause) this.fail(`isHeld() of ${nameOf(worker)} says yes without a lease.`, cause);
     this.t.expect.equal(answer, false, `${nameOf(worker)} has no lease, so isHeld() says no.`, { hint: '' });
   }
@@ -226,9 +226,9 @@ export class Workers {
     if (holders.length > 1)
       this.fail(
         `isHeld() says yes for both ${holders[0]} and ${holders[1]}.`,
-        whyTwoHolders(this.evidence, holders.slice(0, 2)),
+        explainTwoHolders(this.evidence, holders.slice(0, 2)),
       );
-    const cause = holders[0] && whyUnfounded(this.evidence, holders[0]);
+    const cause = holders[0] && explainUnfounded(this.evidence, holders[0]);
     if (cause) this.fail(`isHeld() of ${holders[0]} says yes without a lease.`, cause);
   }
 
@@ -253,7 +253,7 @@ export class Workers {
   private failToken(worker: number, token: number, before: Grant): never {
     this.fail(
       `${nameOf(worker)} gets the token ${token}, but an earlier lease already had ${before.token}.`,
-      whyLowToken(this.evidence, nameOf(worker)),
+      explainLowToken(this.evidence, nameOf(worker)),
     );
   }
 
@@ -262,7 +262,7 @@ export class Workers {
   }
 }
 
-function waiting(milliseconds: number): Cause {
+function explainWaiting(milliseconds: number): Cause {
   return {
     method: 'acquire',
     observed: `acquire() kept trying for ${Math.round(milliseconds)} ms.`,

@@ -89,7 +89,7 @@ export class Order {
   }
 
   private isOn(way: readonly Action[]): boolean {
-    return this.effects.every((each, place) => each === way[place]);
+    return this.effects.every((each, index) => each === way[index]);
   }
 
   private hasGone(way: readonly Action[]): boolean {

@@ -4,11 +4,11 @@ import { REFUSABLE } from './order.ts';
 import { Shop } from './shop.ts';
 
 export function disturbInPairs(t: Grading): void {
-  for (const refused of [undefined, 'ship']) t.pairs({ runs: 500, run: (t, disturb) => order(t, disturb, refused) });
+  for (const refused of [undefined, 'ship']) t.pairs({ runs: 500, run: (t, disturb) => runOrder(t, disturb, refused) });
 }
 
 /** @param refused a step that is refused the first time */
-function order(t: Grading, disturb: Disturb, refused: string | undefined): void {
+function runOrder(t: Grading, disturb: Disturb, refused: string | undefined): void {
   const shop = new Shop(t, (action, _, attempt) => {
     if (action === refused && attempt === 1) return 'refused';
     const mayRefuse = REFUSABLE.some((each) => each === action);

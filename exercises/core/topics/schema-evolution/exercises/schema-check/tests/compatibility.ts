@@ -7,7 +7,7 @@ export interface Problem {
 }
 
 /** Finds why some release would read a wrong value, if one would. */
-export function clashOf(history: readonly Schema[], next: Schema): Problem | undefined {
+export function findClash(history: readonly Schema[], next: Schema): Problem | undefined {
   const has = (schema: Schema, { number }: Field): boolean => schema.some((field) => field.number === number);
   const revived = next.find((field) => has(history.flat(), field) && !has(history.at(-1)!, field));
   if (revived) {
@@ -20,18 +20,18 @@ export function clashOf(history: readonly Schema[], next: Schema): Problem | und
         : 'Do you look for numbers that any earlier version has, but the latest one lacks?',
     };
   }
-  return latestProblem(
+  return findLatestProblem(
     history,
-    (old, version) => next.flatMap((field) => old.flatMap((each) => clashBetween(each, field, version) ?? []))[0],
+    (old, version) => next.flatMap((field) => old.flatMap((each) => findFieldClash(each, field, version) ?? []))[0],
   );
 }
 
 /** Finds the problem with the latest version that has one. */
-export function latestProblem(
+export function findLatestProblem(
   history: readonly Schema[],
   find: (old: Schema, version: string) => Problem | undefined,
 ): Problem | undefined {
-  const problems = history.map((old, place) => find(old, `version ${place + 1}`));
+  const problems = history.map((old, index) => find(old, `version ${index + 1}`));
   const problem = problems.findLast((each) => each !== undefined);
   if (!problem || problems.at(-1)) return problem;
   return {
@@ -40,7 +40,7 @@ export function latestProblem(
   };
 }
 
-function clashBetween(old: Field, field: Field, version: string): Problem | undefined {
+function findFieldClash(old: Field, field: Field, version: string): Problem | undefined {
   const { number, name, type } = field;
   if (old.number !== number)
     return old.name === name
@@ -73,7 +73,7 @@ function clashBetween(old: Field, field: Field, version: string): Problem | unde
  * Finds what the writer does that makes the reader fail.
  * @param who names both, and ends with the writer
  */
-export function obstacleTo(reader: Schema, writer: Schema, who: string): Problem | undefined {
+export function findReadFailure(reader: Schema, writer: Schema, who: string): Problem | undefined {
   for (const field of reader.filter(isRequired)) {
     const required = `the required field "${field.name}"`;
     const written = writer.find(({ number }) => number === field.number);

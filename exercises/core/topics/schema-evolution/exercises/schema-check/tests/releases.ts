@@ -1,6 +1,6 @@
 /** A schema that changes at random. Its releases exchange messages, and the rules say what has to come of that. */
 import type { Draw, Grading } from 'dsim/grading';
-import { clashOf } from './compatibility.ts';
+import { findClash } from './compatibility.ts';
 import { expectDecode } from './decode.ts';
 import { expectRollout } from './rollout.ts';
 import type { Entry, Field, Schema, Value } from './schemas.ts';
@@ -25,7 +25,7 @@ const USUAL: readonly [Field, Field, ...Field[]] = [
 function drawChange(random: Draw): Field & { readonly isRemoved: boolean } {
   const usual = random.pick([USUAL[1], ...USUAL]);
   const type = random.chance(0.1) ? random.pick(USUAL).type : usual.type;
-  const symbols = SYMBOLS.filter((_, place) => place < 2 || random.chance(0.5));
+  const symbols = SYMBOLS.filter((_, index) => index < 2 || random.chance(0.5));
   return {
     number: usual.number,
     name: random.chance(0.2) ? random.pick(['bonus', 'tip', 'status', 'Note']) : usual.name,
@@ -58,7 +58,7 @@ export function releaseAtRandom(t: Grading): void {
           next = isRemoved ? others : [field, ...others];
         }
         if (history.length > 0) expectRollout(t, history, next);
-        const clashes = clashOf(history, next) !== undefined;
+        const clashes = findClash(history, next) !== undefined;
         if (clashes && !isForced) continue;
         history.push(next);
         isSound &&= !clashes;
@@ -78,12 +78,12 @@ function exchange(t: Grading, writer: Schema, reader: Schema, written: readonly 
     number: field.number,
     value: valuesOf(field)[choice % valuesOf(field).length]!,
   });
-  const message = writer.flatMap((field, place) =>
-    written[place] === 4 && field.default !== undefined ? [] : [entryOf(field, written[place]!)],
+  const message = writer.flatMap((field, index) =>
+    written[index] === 4 && field.default !== undefined ? [] : [entryOf(field, written[index]!)],
   );
   expectDecode(t, reader, message);
-  const changes = reader.flatMap((field, place) =>
-    written[place]! % 2 === 1 ? [[field.name, entryOf(field, place).value] as const] : [],
+  const changes = reader.flatMap((field, index) =>
+    written[index]! % 2 === 1 ? [[field.name, entryOf(field, index).value] as const] : [],
   );
   expectUpdate(t, reader, message, Object.fromEntries(changes));
 }

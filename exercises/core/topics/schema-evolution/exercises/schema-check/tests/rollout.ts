@@ -1,6 +1,6 @@
 /** Checks a call of rollout(), and says which part of its answer is wrong. */
 import type { Grading } from 'dsim/grading';
-import { clashOf, latestProblem, obstacleTo } from './compatibility.ts';
+import { findClash, findLatestProblem, findReadFailure } from './compatibility.ts';
 import type { Schema } from './schemas.ts';
 
 /**
@@ -18,12 +18,12 @@ const TOO_STRICT =
 
 /** @param ifTooStrict the hint for an answer that sees a problem where there is none */
 export function expectRollout(t: Grading, history: readonly Schema[], next: Schema, ifTooStrict = TOO_STRICT): void {
-  const clash = clashOf(history, next);
-  const backward = latestProblem(history, (old, version) =>
-    obstacleTo(next, old, `the new version can’t read ${version}`),
+  const clash = findClash(history, next);
+  const backward = findLatestProblem(history, (old, version) =>
+    findReadFailure(next, old, `the new version can’t read ${version}`),
   );
-  const forward = latestProblem(history, (old, version) =>
-    obstacleTo(old, next, `${version} can’t read the new version`),
+  const forward = findLatestProblem(history, (old, version) =>
+    findReadFailure(old, next, `${version} can’t read the new version`),
   );
   const expected = clash
     ? 'incompatible'

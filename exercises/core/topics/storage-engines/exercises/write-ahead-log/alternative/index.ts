@@ -42,7 +42,7 @@ export class Store {
       if (content !== '' && checksum(content) === sum) this.#add([JSON.parse(content)]);
     }
     // Damage and old records don't count. Otherwise, the file could grow a little with each start.
-    this.#limit = limitFor(shortOf(this.#rows));
+    this.#limit = limitFor(buildSnapshot(this.#rows));
   }
 
   get(key: string): string | null {
@@ -64,7 +64,7 @@ export class Store {
       const records = batch.map(({ changes }) => recordOf(changes)).join('');
       if (this.#size + records.length > this.#limit) {
         const all = Object.assign(Object.create(null), this.#rows, ...batch.map(({ changes }) => changes));
-        const short = shortOf(all);
+        const short = buildSnapshot(all);
         await this.#file.replace(short);
         this.#size = short.length;
         this.#limit = limitFor(short);
@@ -85,7 +85,7 @@ export class Store {
 }
 
 /** Builds a snapshot: a single record with all rows that aren't deleted. */
-function shortOf(rows: Changes): string {
+function buildSnapshot(rows: Changes): string {
   return recordOf(Object.fromEntries(Object.entries(rows).filter(([, value]) => value !== null)));
 }
 
@@ -102,6 +102,6 @@ function recordOf(changes: Changes): string {
 /** Eight characters that are almost certainly different for any other text. */
 export function checksum(text: string): string {
   let sum = 0x811c9dc5;
-  for (let place = 0; place < text.length; place++) sum = Math.imul(sum ^ text.charCodeAt(place), 0x01000193);
+  for (let index = 0; index < text.length; index++) sum = Math.imul(sum ^ text.charCodeAt(index), 0x01000193);
   return (sum >>> 0).toString(16).padStart(8, '0');
 }

@@ -99,13 +99,13 @@ export class Database {
 
   /** The rows that get() already shows from unconfirmed writes, each with that value and the later ones. */
   private shown(): ReadonlyMap<string, readonly (string | null)[]> {
-    const confirmed = applied(
+    const confirmed = applyWrites(
       this.rows,
       this.writes.filter(({ call }) => call.state !== 'pending'),
     );
     const open = this.writes.filter(({ call }) => call.state === 'pending');
     const shown = new Map<string, readonly (string | null)[]>();
-    for (const key of applied(new Map(), open).keys()) {
+    for (const key of applyWrites(new Map(), open).keys()) {
       const value = this.t.untold(() => this.get(key));
       const values = open.flatMap(({ changes }) => (Object.hasOwn(changes, key) ? [changes[key] ?? null] : []));
       const first = values.findIndex((each) => each === value);
@@ -134,7 +134,10 @@ export class Database {
   }
 
   /** Opens another store on a file with this text, and returns the rows that it finds. */
-  private replay(text: string, keys = [...applied(new Map(), this.allWrites).keys()]): ReadonlyMap<string, unknown> {
+  private replay(
+    text: string,
+    keys = [...applyWrites(new Map(), this.allWrites).keys()],
+  ): ReadonlyMap<string, unknown> {
     return this.t.untold(() => {
       const disk = new Disk(this.t, text);
       const store = this.t.learner.create('Store', disk.file);
@@ -147,7 +150,7 @@ export class Database {
   private possible(): readonly Rows[] {
     const open = this.writes.filter(({ call }) => call.state === 'pending');
     return Array.from({ length: 2 ** open.length }, (_, chosen) =>
-      applied(
+      applyWrites(
         this.rows,
         this.writes.filter((write) => !open.includes(write) || (chosen >> open.indexOf(write)) % 2 === 1),
       ),
@@ -183,7 +186,7 @@ export class Database {
   }
 }
 
-function applied(rows: Rows, writes: readonly Write[]): Rows {
+function applyWrites(rows: Rows, writes: readonly Write[]): Rows {
   return new Map([...rows, ...writes.flatMap(({ changes }) => Object.entries(changes))]);
 }
 

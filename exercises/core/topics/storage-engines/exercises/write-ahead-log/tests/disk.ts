@@ -126,7 +126,7 @@ export class Disk {
   /** The power comes back. If it hasn't failed yet, it does so now. */
   restart(damage: Damage = this.outage?.damage ?? 'lost'): void {
     const { t, text, safe } = this;
-    const left = damaged(text.slice(safe), damage);
+    const left = applyDamage(text.slice(safe), damage);
     t.note(
       text.length === safe
         ? 'The power fails. All of the file was safe.'
@@ -206,7 +206,7 @@ export class Disk {
   }
 }
 
-function damaged(tail: string, damage: Damage): string {
+function applyDamage(tail: string, damage: Damage): string {
   const half = Math.ceil(tail.length / 2);
   const [first, second] = [tail.slice(0, half), tail.slice(half)];
   switch (damage) {

@@ -19,13 +19,13 @@ const hasRow = ({ row, replay }: Loss, text: string): boolean =>
 export function explainLoss(loss: Loss): Finding {
   const since = loss.versions.slice(loss.row.write?.begun);
   const fatal = since.findLast(({ before }) => hasRow(loss, before));
-  if (!fatal) return neverReadable(loss, since);
-  if (fatal.cause === 'replace') return lostInReplace(loss, fatal);
-  if (fatal.cause === 'append') return lostInAppend(loss, fatal);
-  return hasRow(loss, fatal.safe) ? misreadDamage(loss, fatal) : unsynced(loss, since);
+  if (!fatal) return explainNeverReadable(loss, since);
+  if (fatal.cause === 'replace') return explainLossInReplace(loss, fatal);
+  if (fatal.cause === 'append') return explainLossInAppend(loss, fatal);
+  return hasRow(loss, fatal.safe) ? explainMisreadDamage(loss, fatal) : explainUnsynced(loss, since);
 }
 
-function unsynced(loss: Loss, since: readonly Version[]): Finding {
+function explainUnsynced(loss: Loss, since: readonly Version[]): Finding {
   const returned = loss.row.write?.returned;
   const logged = since.find(({ text }) => hasRow(loss, text));
   const early = (when: string, hint: string): Finding => ({
@@ -58,7 +58,7 @@ function unsynced(loss: Loss, since: readonly Version[]): Finding {
   );
 }
 
-function misreadDamage({ row }: Loss, { damage }: Of<'crash'>): Finding {
+function explainMisreadDamage({ row }: Loss, { damage }: Of<'crash'>): Finding {
   if (row.actual !== null && !row.wasWritten)
     return {
       message: `A crash left the last record ${damage ?? 'unconfirmed'}, and open() applied it: ${quoted(row.key)} has a value that was never written.`,
@@ -70,7 +70,7 @@ function misreadDamage({ row }: Loss, { damage }: Of<'crash'>): Finding {
   };
 }
 
-function lostInReplace(loss: Loss, replace: Of<'replace'>): Finding {
+function explainLossInReplace(loss: Loss, replace: Of<'replace'>): Finding {
   const { row, versions, replay } = loss;
   const { caller, begun, text } = replace;
   const at = `Store.${caller}`;
@@ -115,7 +115,7 @@ function lostInReplace(loss: Loss, replace: Of<'replace'>): Finding {
   };
 }
 
-function lostInAppend(loss: Loss, append: Of<'append'>): Finding {
+function explainLossInAppend(loss: Loss, append: Of<'append'>): Finding {
   const { row, versions } = loss;
   if (row.write?.overlaps && row.wasWritten && row.actual !== null)
     return {
@@ -125,7 +125,7 @@ function lostInAppend(loss: Loss, append: Of<'append'>): Finding {
     };
   const message = `open() can read ${changeOf(row)} from the file, but no longer after the next append().`;
   const previous = versions[versions.indexOf(append) - 1];
-  if (previous?.cause === 'crash' && previous.damage) return behindDamage(loss, previous);
+  if (previous?.cause === 'crash' && previous.damage) return explainLossBehindDamage(loss, previous);
   if (previous?.cause === 'replace')
     return {
       message,
@@ -138,7 +138,7 @@ function lostInAppend(loss: Loss, append: Of<'append'>): Finding {
   };
 }
 
-function behindDamage({ row }: Loss, { damage, before, text }: Of<'crash'>): Finding {
+function explainLossBehindDamage({ row }: Loss, { damage, before, text }: Of<'crash'>): Finding {
   const isLastCharacter = text.startsWith(before.slice(0, -1));
   return {
     message: `A crash left the last ${isLastCharacter ? 'character' : 'record'} of the file ${damage}. open() didn’t replace the file, the next record was appended behind the damage, and the next restart lost ${changeOf(row)}.`,
@@ -148,19 +148,19 @@ function behindDamage({ row }: Loss, { damage, before, text }: Of<'crash'>): Fin
   };
 }
 
-function neverReadable(loss: Loss, since: readonly Version[]): Finding {
+function explainNeverReadable(loss: Loss, since: readonly Version[]): Finding {
   const { row, versions } = loss;
   const own = versions.slice(row.write?.begun, row.write?.returned?.versions);
   const appends = own.filter((version) => version.cause === 'append');
   const last = own.at(-1);
-  if (!last || row.write?.returned?.isReplacing) return unsynced(loss, since);
+  if (!last || row.write?.returned?.isReplacing) return explainUnsynced(loss, since);
   const base = versions
     .slice(0, row.write?.begun)
     .findLast((version) => version.cause === 'replace' || (version.cause === 'crash' && version.damage));
-  if (base?.cause === 'crash' && appends.length > 0) return behindDamage(loss, base);
+  if (base?.cause === 'crash' && appends.length > 0) return explainLossBehindDamage(loss, base);
   const isReadableAlone = row.expected !== null && appends.some(({ record }) => hasRow(loss, record));
   if (last.cause === 'replace' && !isReadableAlone && (appends.length === 0 || row.write?.overlaps))
-    return lostInReplace(loss, last);
+    return explainLossInReplace(loss, last);
   if (isReadableAlone)
     return {
       message: `open() finds ${changeOf(row)} in a file with only that record, but not behind the text that it was appended to.`,

@@ -12,7 +12,7 @@ const PATIENCE = 1_000;
 const valueOf = (write: number): string => String(write).padStart(3, '0').padEnd(100, '.');
 
 export function disturbInPairs(t: Grading): void {
-  const harmless = t.untold(() => writesUntilReplace(t)) - 2;
+  const harmless = t.untold(() => countWritesUntilReplace(t)) - 2;
   t.pairs({
     runs: 600,
     run(t, disturb) {
@@ -52,7 +52,7 @@ function losePower(t: Grading, disturb: Disturb, database: Database, damage: Dam
   });
 }
 
-function writesUntilReplace(t: Grading): number {
+function countWritesUntilReplace(t: Grading): number {
   const database = new Database(t);
   const { replaced } = database.disk;
   let writes = 0;

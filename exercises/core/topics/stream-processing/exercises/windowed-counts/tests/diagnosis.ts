@@ -1,5 +1,5 @@
 /** Explains a wrong row of the bill by the clicks that belong to it. */
-import { clock, COMPLETE, HOUR, MINUTE, nameOf, SECOND, type Click, type Finding, type Row } from './model.ts';
+import { formatTime, COMPLETE, HOUR, MINUTE, nameOf, SECOND, type Click, type Finding, type Row } from './model.ts';
 
 const LAST_FOR_LATEST =
   'The click before it was out of order, too. Does your latest time go back with such a click? It has to be the maximum so far.';
@@ -10,17 +10,19 @@ const followsOlderClick = ({ offset }: Click, log: readonly Click[]): boolean =>
 export function explainRow(row: Row, rows: readonly Row[], log: readonly Click[]): Finding {
   const { counted, tooLate, completedBy, billed } = row;
   const dropped = tooLate.find(({ offset }) => offset === billed?.offset);
-  if (dropped) return countedTooLate(row, dropped, log);
+  if (dropped) return explainCountedTooLate(row, dropped, log);
   const last = counted.at(-1);
-  if (!last) return withoutClicks(row, log);
-  if (!completedBy) return billedEarly(row, log);
+  if (!last) return explainRowWithoutClicks(row, log);
+  if (!completedBy) return explainBilledEarly(row, log);
   if (last.offset > completedBy.offset)
-    return billed && billed.offset >= last.offset ? wrongCorrection(row, last) : noCorrection(row, last, log);
-  return billed ? wrongCount(row, billed.clicks) : notBilled(row, completedBy, rows);
+    return billed && billed.offset >= last.offset
+      ? explainWrongCorrection(row, last)
+      : explainMissingCorrection(row, last, log);
+  return billed ? explainWrongCount(row, billed.clicks) : explainNotBilled(row, completedBy, rows);
 }
 
-function countedTooLate(row: Row, click: Click, log: readonly Click[]): Finding {
-  const message = `A click from ${clock(click.time)} was billed, although the latest one is from ${clock(click.latest)}. A click that is more than an hour older doesn’t count.`;
+function explainCountedTooLate(row: Row, click: Click, log: readonly Click[]): Finding {
+  const message = `A click from ${formatTime(click.time)} was billed, although the latest one is from ${formatTime(click.latest)}. A click that is more than an hour older doesn’t count.`;
   if (click.latest - HOUR <= row.minute + COMPLETE)
     return {
       message,
@@ -34,7 +36,7 @@ function countedTooLate(row: Row, click: Click, log: readonly Click[]): Finding 
   };
 }
 
-function withoutClicks(row: Row, log: readonly Click[]): Finding {
+function explainRowWithoutClicks(row: Row, log: readonly Click[]): Finding {
   const message = `bill() got ${row.billed?.clicks} for ${nameOf(row)}, but no click counts for that ad in that minute.`;
   if (row.tooLate.length > 0)
     return {
@@ -53,19 +55,19 @@ function withoutClicks(row: Row, log: readonly Click[]): Finding {
   };
 }
 
-function billedEarly(row: Row, log: readonly Click[]): Finding {
+function explainBilledEarly(row: Row, log: readonly Click[]): Finding {
   const { time, latest } = log[row.billed!.offset]!;
   return {
-    message: `bill() was called for ${nameOf(row)} when the latest click was from ${clock(latest)}. That minute is complete only with a click from ${clock(row.minute + COMPLETE)} or later.`,
+    message: `bill() was called for ${nameOf(row)} when the latest click was from ${formatTime(latest)}. That minute is complete only with a click from ${formatTime(row.minute + COMPLETE)} or later.`,
     hint:
       time < latest
-        ? `The click from ${clock(time)} came out of order, but its minute is still open. How do you decide that a click is late and has to be billed at once?`
+        ? `The click from ${formatTime(time)} came out of order, but its minute is still open. How do you decide that a click is late and has to be billed at once?`
         : 'Check your condition for a complete minute. The 30 s count from the end of the minute, and only the times of clicks matter.',
   };
 }
 
-function notBilled(row: Row, click: Click, rows: readonly Row[]): Finding {
-  const message = `The click from ${clock(click.time)} completed a minute, but bill() wasn’t called for ${nameOf(row)}.`;
+function explainNotBilled(row: Row, click: Click, rows: readonly Row[]): Finding {
+  const message = `The click from ${formatTime(click.time)} completed a minute, but bill() wasn’t called for ${nameOf(row)}.`;
   const others = rows.filter(({ billed }) => billed?.offset === click.offset);
   if (click.time - row.minute > HOUR)
     return {
@@ -103,8 +105,8 @@ function notBilled(row: Row, click: Click, rows: readonly Row[]): Finding {
   };
 }
 
-function wrongCount(row: Row, clicks: number): Finding {
-  const times = row.counted.slice(0, 6).map(({ time }) => clock(time));
+function explainWrongCount(row: Row, clicks: number): Finding {
+  const times = row.counted.slice(0, 6).map(({ time }) => formatTime(time));
   const message = `bill() got ${clicks} for ${nameOf(row)}, but the right number is ${row.expected}.`;
   const listed = `Its clicks are from ${times.join(', ')}.`;
   if (clicks > row.counted.length)
@@ -120,9 +122,9 @@ function wrongCount(row: Row, clicks: number): Finding {
   };
 }
 
-function noCorrection(row: Row, click: Click, log: readonly Click[]): Finding {
+function explainMissingCorrection(row: Row, click: Click, log: readonly Click[]): Finding {
   const { time, latest } = click;
-  const message = `A late click from ${clock(time)} came when the latest one was from ${clock(latest)}, and bill() wasn’t called for ${nameOf(row)}. The bill has to get the new number at once.`;
+  const message = `A late click from ${formatTime(time)} came when the latest one was from ${formatTime(latest)}, and bill() wasn’t called for ${nameOf(row)}. The bill has to get the new number at once.`;
   if (latest - time === HOUR)
     return {
       message,
@@ -155,9 +157,9 @@ function noCorrection(row: Row, click: Click, log: readonly Click[]): Finding {
   };
 }
 
-function wrongCorrection(row: Row, { time, latest }: Click): Finding {
+function explainWrongCorrection(row: Row, { time, latest }: Click): Finding {
   const { clicks } = row.billed!;
-  const message = `After a late click from ${clock(time)}, bill() got ${clicks} for ${nameOf(row)}, but the new total is ${row.expected}.`;
+  const message = `After a late click from ${formatTime(time)}, bill() got ${clicks} for ${nameOf(row)}, but the new total is ${row.expected}.`;
   if (clicks > row.counted.length)
     return {
       message,
@@ -169,7 +171,7 @@ function wrongCorrection(row: Row, { time, latest }: Click): Finding {
   if (clicks === 1 && latest - row.minute >= HOUR - MINUTE)
     return {
       message,
-      hint: `The latest click is from ${clock(latest)}, and the count seems to have been deleted too early. Keep a minute until its end, not its start, is more than an hour old.`,
+      hint: `The latest click is from ${formatTime(latest)}, and the count seems to have been deleted too early. Keep a minute until its end, not its start, is more than an hour old.`,
     };
   if (clicks === 1)
     return {
@@ -181,7 +183,7 @@ function wrongCorrection(row: Row, { time, latest }: Click): Finding {
 
 export function explainRepetition(row: Row, previous: number, log: readonly Click[]): Finding {
   const { clicks, offset } = row.billed!;
-  const message = `bill() got ${clicks} for ${nameOf(row)} a second time, after the click from ${clock(log[offset]!.time)}. Without a crash, the bill gets each number only once.`;
+  const message = `bill() got ${clicks} for ${nameOf(row)} a second time, after the click from ${formatTime(log[offset]!.time)}. Without a crash, the bill gets each number only once.`;
   if (previous === offset)
     return {
       message,

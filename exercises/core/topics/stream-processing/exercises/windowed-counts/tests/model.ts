@@ -43,7 +43,7 @@ export interface Finding extends Details {
   readonly message: string;
 }
 
-export function rowsOf(log: readonly Click[], entries: readonly Entry[]): readonly Row[] {
+export function buildRows(log: readonly Click[], entries: readonly Entry[]): readonly Row[] {
   const rows = new Map<string, Place & { counted: Click[]; tooLate: Click[]; billed: Entry | undefined }>();
   const rowAt = (ad: string, minute: number) => {
     const key = `${minute} ${ad}`;
@@ -70,11 +70,11 @@ export function rowsOf(log: readonly Click[], entries: readonly Entry[]): readon
 export const isTooLate = ({ time, latest }: Click): boolean => time < latest - HOUR;
 
 /** Formats a time as `10:05`, `10:05:30` or `10:05:29.999`. */
-export function clock(time: number): string {
+export function formatTime(time: number): string {
   const digits = (value: number, length: number): string => String(Math.floor(value)).padStart(length, '0');
   const seconds = time % MINUTE === 0 ? '' : `:${digits((time % MINUTE) / SECOND, 2)}`;
   const fraction = time % SECOND === 0 ? '' : `.${digits(time % SECOND, 3)}`;
   return `${Math.floor(time / HOUR)}:${digits((time % HOUR) / MINUTE, 2)}${seconds}${fraction}`;
 }
 
-export const nameOf = ({ ad, minute }: Place): string => `"${ad}" in minute ${clock(minute)}`;
+export const nameOf = ({ ad, minute }: Place): string => `"${ad}" in minute ${formatTime(minute)}`;

@@ -1,7 +1,7 @@
 /** The log in front of the learner's counter and the bill behind it. They know what the bill should say. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
 import { explainRepetition, explainRow } from './diagnosis.ts';
-import { HOUR, MINUTE, rowsOf, type Click, type Entry, type Finding, type Row } from './model.ts';
+import { HOUR, MINUTE, buildRows, type Click, type Entry, type Finding, type Row } from './model.ts';
 import { explainPosition, explainRecovery, type Checkpoint, type Restart } from './recovery.ts';
 
 /** When the first clicks come. A round number, so learners can read the times in a failure. */
@@ -146,7 +146,7 @@ export class Pipeline {
 
   /** Fails because the same count was billed again. Either nothing has changed, or the counter has missed a click. */
   private refuseRepetition({ ad, minute, clicks, offset }: Entry): never {
-    const rows = rowsOf(this.log, this.entries);
+    const rows = buildRows(this.log, this.entries);
     const row = rows.find((each) => each.ad === ad && each.minute === minute)!;
     const isForDroppedClick = row.tooLate.some((click) => click.offset === this.next - 1);
     if (row.expected !== clicks || isForDroppedClick) this.refuse(row, rows);
@@ -157,7 +157,7 @@ export class Pipeline {
   expectRight(): void {
     // A counter may bill without making count() wait.
     this.t.advance(2 * this.billTakes);
-    const rows = rowsOf(this.log, this.entries);
+    const rows = buildRows(this.log, this.entries);
     const wrong = rows.filter(({ expected, billed }) => expected !== billed?.clicks);
     // A number in the wrong row explains why it is missing from the right one.
     const row = wrong.find(({ counted }) => counted.length === 0) ?? wrong[0];

@@ -1,5 +1,5 @@
 /** Explains a wrong position or a wrong row by the crash before it. */
-import { clock, isTooLate, nameOf, type Click, type Finding, type Row } from './model.ts';
+import { formatTime, isTooLate, nameOf, type Click, type Finding, type Row } from './model.ts';
 
 /** A checkpoint that has returned. */
 export interface Checkpoint {
@@ -68,7 +68,7 @@ export function explainRecovery(row: Row, restarts: readonly Restart[]): Finding
     tooLate.find(({ offset }) => offset === billed?.offset) ?? (counted.length === 0 ? tooLate[0] : undefined);
   if (dropped)
     return {
-      message: `After a restart, a click from ${clock(dropped.time)} was billed, although it’s more than an hour older than the latest one, from ${clock(dropped.latest)}.`,
+      message: `After a restart, a click from ${formatTime(dropped.time)} was billed, although it’s more than an hour older than the latest one, from ${formatTime(dropped.latest)}.`,
       hint: 'Is the exact time of the latest click saved in the checkpoint, and restored?',
     };
   const last = counted.at(-1);
@@ -77,7 +77,7 @@ export function explainRecovery(row: Row, restarts: readonly Restart[]): Finding
   const due = Math.max(last.offset, completedBy.offset);
   const isBilled = billed !== undefined && billed.offset >= due;
   const skipping = restarts.find(({ position }) => position > due);
-  if (!isBilled && skipping) return savedBeforeBilling(row, due, skipping);
+  if (!isBilled && skipping) return explainSavedBeforeBilling(row, due, skipping);
   const isTooHigh = (billed?.clicks ?? 0) > counted.length;
   if (restarts.some(({ isInCheckpoint }) => isInCheckpoint))
     return {
@@ -101,7 +101,7 @@ export function explainRecovery(row: Row, restarts: readonly Restart[]): Finding
     };
   if (!isBilled && last.offset > completedBy.offset)
     return {
-      message: `${message} The late click from ${clock(last.time)} wasn’t billed.`,
+      message: `${message} The late click from ${formatTime(last.time)} wasn’t billed.`,
       hint: 'The new counter doesn’t seem to know that this minute is complete. Is the time of the latest click saved and restored, along with any record of billed minutes?',
     };
   if (counted[0]!.offset >= restart.position) return undefined;
@@ -119,7 +119,7 @@ export function explainRecovery(row: Row, restarts: readonly Restart[]): Finding
   };
 }
 
-function savedBeforeBilling(row: Row, due: number, { position, confirmed, isInCheckpoint }: Restart): Finding {
+function explainSavedBeforeBilling(row: Row, due: number, { position, confirmed, isInCheckpoint }: Restart): Finding {
   const message = `The machine crashed before a bill() of ${row.expected} for ${nameOf(row)} had finished. The saved position, ${position}, was already past the click that leads to it, so the bill never got that number.`;
   const kind = due === row.completedBy?.offset ? 'a complete minute' : 'a late click';
   return {

@@ -97,13 +97,13 @@ export function explainReuse(t: Grading, process: number, history: readonly (Eve
       `That ${kind}() overlapped with an earlier call. Was its counter written before the sync that it waited for began, and can the earlier call overwrite it with an older value?`,
     );
   const steps = history.map((each): Step => (each === 'restart' ? each : invocationOf(each)));
-  const place = history.indexOf(lost);
+  const index = history.indexOf(lost);
   return explainLoss(t, {
     className: 'LamportClock',
     values: [process],
-    before: steps.slice(0, place),
+    before: steps.slice(0, index),
     call: invocationOf(lost),
-    after: steps.slice(place + 1),
+    after: steps.slice(index + 1),
     what: `a counter of at least ${lost.counter}`,
     number: lost.counter!,
     isOnlyNumber: true,

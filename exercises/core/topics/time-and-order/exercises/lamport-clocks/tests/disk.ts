@@ -104,7 +104,7 @@ function* investigate(
   if (unread.length > 0)
     yield {
       at: className,
-      hint: `${method} wrote and synced ${quoted(unread)}, but after the restart your code read ${disk.reads.size > 0 ? `only ${quoted([...disk.reads])}` : 'nothing'} from the store. Does the constructor load all that you save, under the same keys?`,
+      hint: `${method} wrote and synced ${quoteKeys(unread)}, but after the restart your code read ${disk.reads.size > 0 ? `only ${quoteKeys([...disk.reads])}` : 'nothing'} from the store. Does the constructor load all that you save, under the same keys?`,
     };
 }
 
@@ -116,7 +116,7 @@ function unsyncedHint(method: string, { key, durableAt }: Write, hasSynced: bool
     : `That ${method} call wrote "${key}", but returned without a sync. Call sync() and wait for it on this path.`;
 }
 
-function quoted(keys: readonly string[]): string {
+function quoteKeys(keys: readonly string[]): string {
   return keys.map((key) => `"${key}"`).join(' and ');
 }
 

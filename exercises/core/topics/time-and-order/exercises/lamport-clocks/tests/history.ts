@@ -68,9 +68,9 @@ export class History {
    */
   disorder(): readonly [Stamped, Stamped] | undefined {
     const stamped = this.events.filter((event): event is Stamped => event.stamp !== undefined);
-    for (const [position, b] of stamped.entries()) {
+    for (const [index, b] of stamped.entries()) {
       const a = stamped
-        .slice(0, position)
+        .slice(0, index)
         .findLast((event) => happenedBefore(event, b) && event.stamp.counter >= b.stamp.counter);
       if (a) return [a, b];
     }
@@ -83,7 +83,7 @@ function happenedBefore(a: Happening, b: Happening): boolean {
 }
 
 /** Checks that the learner's clock has returned a timestamp, and returns it. */
-export function timestamp(t: Grading, value: unknown, method: string): Timestamp {
+export function expectTimestamp(t: Grading, value: unknown, method: string): Timestamp {
   return t.expect.shape<Timestamp>(
     value,
     { counter: 'number', process: 'number' },

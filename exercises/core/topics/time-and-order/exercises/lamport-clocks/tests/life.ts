@@ -1,7 +1,7 @@
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
 import { explainCounter, explainReuse, invocationOf, nameOf, receiptHint } from './diagnosis.ts';
 import { HINTS } from './hints.ts';
-import { timestamp } from './history.ts';
+import { expectTimestamp } from './history.ts';
 
 export interface Event {
   readonly kind: 'tick' | 'receive';
@@ -41,7 +41,7 @@ export class Life {
     events.push(event);
     call.whenReturned((value) => {
       event.until = t.now;
-      event.counter = timestamp(t, value, event.kind).counter;
+      event.counter = expectTimestamp(t, value, event.kind).counter;
     });
     return call;
   }

@@ -1,6 +1,6 @@
 import type { Fault, Grading, SimulatedNode } from 'dsim/grading';
 import { HINTS } from './hints.ts';
-import { History, timestamp, type Happening, type Timestamp } from './history.ts';
+import { History, expectTimestamp, type Happening, type Timestamp } from './history.ts';
 
 interface Message {
   readonly sent: Timestamp;
@@ -49,7 +49,7 @@ function createProcess(t: Grading, history: History, node: SimulatedNode<Message
   history.restart(id);
   let latest: Timestamp | undefined;
   const stamp = (event: Happening, value: unknown): Timestamp => {
-    latest = timestamp(t, value, event.kind);
+    latest = expectTimestamp(t, value, event.kind);
     event.stamp = latest;
     event.stampedAt = node.now;
     return latest;
@@ -58,10 +58,10 @@ function createProcess(t: Grading, history: History, node: SimulatedNode<Message
   const wait = (): void => node.setTimer(random.between(1, 30), 'act');
   const act = (): void => {
     const event = history.add(id, node.now);
-    const position = history.events.length - 1;
+    const index = history.events.length - 1;
     clock.start('tick').whenReturned((value) => {
       const sent = stamp(event, value);
-      node.send((id + 1 + random.integer(size - 1)) % size, { sent, event: position });
+      node.send((id + 1 + random.integer(size - 1)) % size, { sent, event: index });
     });
     wait();
   };

@@ -43,9 +43,9 @@ export function compare(a: VectorClock, b: VectorClock): Relation {
 
 export function reconcile(versions: readonly Version[]): Version[] {
   const isReplaced = ({ clock }: Version) => versions.some((other) => compare(other.clock, clock) === 'after');
-  const isCopy = ({ clock }: Version, place: number) =>
-    versions.slice(0, place).some((other) => compare(other.clock, clock) === 'equal');
-  return versions.filter((version, place) => !isReplaced(version) && !isCopy(version, place));
+  const isCopy = ({ clock }: Version, index: number) =>
+    versions.slice(0, index).some((other) => compare(other.clock, clock) === 'equal');
+  return versions.filter((version, index) => !isReplaced(version) && !isCopy(version, index));
 }
 
 /** Whether one clock knows of an event that the other doesn't know of. */

@@ -17,13 +17,13 @@ export function countOf(clock: VectorClock, name: string): number {
 }
 
 /** Finds a process of which one clock knows more events than the other. */
-export function leadOf(one: VectorClock, other: VectorClock): string | undefined {
+export function findLead(one: VectorClock, other: VectorClock): string | undefined {
   return Object.keys(one).find((name) => countOf(one, name) > countOf(other, name));
 }
 
 export function compare(a: VectorClock, b: VectorClock): Relation {
-  if (leadOf(a, b)) return leadOf(b, a) ? 'concurrent' : 'after';
-  return leadOf(b, a) ? 'before' : 'equal';
+  if (findLead(a, b)) return findLead(b, a) ? 'concurrent' : 'after';
+  return findLead(b, a) ? 'before' : 'equal';
 }
 
 export function show(clock: VectorClock): string {

@@ -1,6 +1,6 @@
 /** The learner's clock of one process, checked at every event. */
 import type { Grading, Learner, LearnerObject } from 'dsim/grading';
-import { countOf, FEW, leadOf, show, type VectorClock } from './clocks.ts';
+import { countOf, FEW, findLead, show, type VectorClock } from './clocks.ts';
 
 interface Event {
   readonly method: 'tick' | 'receive';
@@ -43,7 +43,7 @@ export class Process {
     const expected = { ...before };
     for (const [other, count] of Object.entries(sent)) expected[other] = Math.max(count, countOf(before, other));
     expected[name] = countOf(before, name) + 1;
-    const wrong = leadOf(expected, actual) ?? leadOf(actual, expected);
+    const wrong = findLead(expected, actual) ?? findLead(actual, expected);
     if (wrong !== undefined) {
       const call = method === 'tick' ? 'tick()' : `receive(${show(sent)})`;
       const entry = wrong in actual ? `${actual[wrong]} for ${wrong}` : `no entry for ${wrong}`;
@@ -86,7 +86,7 @@ function ownEntryHint({ before, sent }: Event, name: string, count: number): str
     return 'The own entry went up too far. A receipt adds exactly 1 to it, however many entries the message has and however large they are.';
   if (name in sent && countOf(sent, name) < countOf(before, name) && count <= countOf(sent, name) + 1)
     return 'The message has an old count for the receiver itself. Does that overwrite the own entry?';
-  if (!leadOf(sent, before))
+  if (!findLead(sent, before))
     return 'This message brings nothing new, but its receipt is still an event. Is the increment skipped?';
   if (!(name in before))
     return 'This receipt is the first event of the process. Does it count when there is no own entry yet?';
@@ -130,17 +130,17 @@ function clockOf(t: Grading, value: unknown, method: string): VectorClock {
 export function expectClocksUnchanged(
   t: Grading,
   methods: readonly Event['method'][],
-  news: (place: number) => VectorClock = (place) => ({ bob: place + 1 }),
+  news: (index: number) => VectorClock = (index) => ({ bob: index + 1 }),
 ): void {
   const ann = t.learner.create('ProcessClock', 'ann');
   const checks: ((later: string) => void)[] = [];
-  for (const [place, method] of methods.entries()) {
+  for (const [index, method] of methods.entries()) {
     const at = `ProcessClock.${method}`;
-    const sent = t.learner.hold(news(place));
+    const sent = t.learner.hold(news(index));
     const returned = method === 'tick' ? ann.hold(method) : ann.hold(method, sent);
     const original = returned.value;
     checks.push((later) => {
-      t.expect.equal(sent.value, news(place), `${later}() changed the clock that was passed to receive().`, {
+      t.expect.equal(sent.value, news(index), `${later}() changed the clock that was passed to receive().`, {
         at,
         hint: 'That clock belongs to the sending event. Copy its entries, instead of merging into it or keeping it as your state.',
       });

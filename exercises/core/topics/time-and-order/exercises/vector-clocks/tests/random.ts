@@ -6,7 +6,7 @@ import { expectRelation } from './relations.ts';
 import { expectReconciled } from './versions.ts';
 
 /** These are more processes than a solution would reserve fixed slots for. */
-const NAMES = ['ann', 'bob', 'cat', 'dan', ...Array.from({ length: 796 }, (_, place) => `ann${place + 2}`)];
+const NAMES = ['ann', 'bob', 'cat', 'dan', ...Array.from({ length: 796 }, (_, index) => `ann${index + 2}`)];
 
 function drawClock(random: Draw, names: readonly string[], most: number): VectorClock {
   return Object.fromEntries(names.map((name) => [name, random.upTo(most)] as const).filter(([, count]) => count > 0));

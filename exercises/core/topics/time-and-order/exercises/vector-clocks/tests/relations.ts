@@ -1,6 +1,6 @@
 /** Checks of compare(). */
 import type { Grading } from 'dsim/grading';
-import { compare, countOf, leadOf, show, type VectorClock } from './clocks.ts';
+import { compare, countOf, findLead, show, type VectorClock } from './clocks.ts';
 
 const MISSING =
   'One clock lacks an entry that the other has. Does compare() go through the names of both clocks, and read a missing entry as 0?';
@@ -53,7 +53,7 @@ export function expectRelation(
   const reason =
     expected === 'equal'
       ? 'all counts are the same'
-      : `the first clock is ${lead(a, b)}, and the second is ${lead(b, a)}`;
+      : `the first clock is ${describeLead(a, b)}, and the second is ${describeLead(b, a)}`;
   t.expect.fail(`compare(${show(a)}, ${show(b)}) returned "${String(actual)}", but ${reason}.`, {
     expected,
     actual,
@@ -73,16 +73,16 @@ export function expectArgumentsUnchanged(t: Grading): void {
   ];
   const held = clocks.map((clock) => t.learner.hold(clock));
   t.learner.call('compare', ...held);
-  for (const [place, { value: actual }] of held.entries())
-    t.expect.ok(compare(actual, clocks[place]!) === 'equal', 'compare() changed one of its arguments.', {
-      expected: clocks[place],
+  for (const [index, { value: actual }] of held.entries())
+    t.expect.ok(compare(actual, clocks[index]!) === 'equal', 'compare() changed one of its arguments.', {
+      expected: clocks[index],
       actual,
       at: 'compare',
       hint: 'That is probably why reconcile() returned a wrong result. Only read the two clocks, or work on copies.',
     });
 }
 
-function lead(one: VectorClock, other: VectorClock): string {
-  const name = leadOf(one, other);
+function describeLead(one: VectorClock, other: VectorClock): string {
+  const name = findLead(one, other);
   return name ? `ahead for ${name} (${countOf(one, name)} > ${countOf(other, name)})` : 'ahead nowhere';
 }

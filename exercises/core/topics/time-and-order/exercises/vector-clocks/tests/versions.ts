@@ -16,7 +16,7 @@ const second = version('second', { ann: 2 });
 const third = version('third', { ann: 3 });
 const other = version('other', { bob: 1 });
 const both = version('both', { ann: 1, bob: 1 });
-const crowd = Array.from({ length: 150 }, (_, place) => version(`guest ${place}`, { [`guest${place}`]: 1 }));
+const crowd = Array.from({ length: 150 }, (_, index) => version(`guest ${index}`, { [`guest${index}`]: 1 }));
 
 const CONFLICT = {
   lost: 'These versions are concurrent, so both stay. Does reconcile() pick a winner, or take "concurrent" for replaced or equal?',
@@ -138,7 +138,7 @@ export function expectReconciled(t: Grading, given: readonly Version[], hints: H
       hints.stale ?? 'Is each version compared with all others, wherever they are in the list?',
       stale,
     );
-  const twice = actual.find((each, place) => actual.findIndex((kept) => isSame(kept, each)) < place);
+  const twice = actual.find((each, index) => actual.findIndex((kept) => isSame(kept, each)) < index);
   if (twice)
     fail(
       `returned "${twice.text}" more than once`,

@@ -63,8 +63,8 @@ class OrderService:
     async def _publish_all(self, customer: str) -> None:
         """Publishes the messages of one customer, one after the other."""
         while message := next((each for each in self._outbox if each.order.customer == customer), None):
-            # The outbox may hold an order that is still on its way to the disk. Nobody must hear of it before it is
-            # there.
+            # The outbox may hold an order that isn't on disk yet.
+            # The broker must not get the order until it is.
             await self._store.sync()
             if await self._insist(message) == "refused":
                 self._store.set("dead", [*self._dead(), message.order.id])

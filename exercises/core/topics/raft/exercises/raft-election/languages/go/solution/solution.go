@@ -117,8 +117,8 @@ func (s *RaftServer) runForElection() {
 	}
 }
 
-// answer gives one vote a term, to the first candidate whose log is good enough. It is on disk before the answer
-// leaves.
+// answer votes once per term, for the first candidate with an up-to-date log.
+// It saves the vote before it answers.
 func (s *RaftServer) answer(candidate int, request RequestVote) {
 	isFree := s.votedFor == nobody || s.votedFor == candidate
 	if request.Term < s.term || !isFree || !s.isUpToDate(request) {
