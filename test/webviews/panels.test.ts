@@ -6,7 +6,7 @@ import { design } from './visits/designs.ts';
 import { arrangement, cards, plain, spaceTime } from './visits/drawings.ts';
 import { project, stories } from './visits/experience.ts';
 import { controls, figure, network, puzzle } from './visits/figures.ts';
-import { drill, flow } from './visits/flows.ts';
+import { flow, flowQuestion } from './visits/flows.ts';
 import { home } from './visits/home.ts';
 import { interview } from './visits/interview.ts';
 import { search, timing } from './visits/jobs.ts';
@@ -24,7 +24,7 @@ const SCRIPTS = {
   ...{ plain, cards, arrangement, 'space-time': spaceTime },
   ...{ questions, interview, design, lesson, article, plots },
   ...{ home, summary, stories, project, figure, network, controls, puzzle, views, exercise },
-  ...{ whiteboard, mouse, imported, load, flow, drill, solution },
+  ...{ whiteboard, mouse, imported, load, flow, 'flow-question': flowQuestion, solution },
 };
 
 describe('a visit to a panel', () => {

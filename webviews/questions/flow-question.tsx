@@ -28,7 +28,7 @@ function FlowQuestionWorkbench(props: FlowQuestionProps) {
     moves.heading.current?.focus({ preventScroll: true });
   };
   const prediction = isPredicting && (
-    <div class="drill-prediction">
+    <div class="flow-question-prediction">
       <h3>How can this flow break?</h3>
       <ChoiceAnswer
         action="Run it"
@@ -42,10 +42,10 @@ function FlowQuestionWorkbench(props: FlowQuestionProps) {
   );
   return (
     <>
-      <p class="drill-predicted" role="status">
+      <p class="flow-question-predicted" role="status">
         {typeof isPredicted === 'boolean' && tellPrediction(isPredicted)}
       </p>
-      <div class={isOutdated ? 'drill drill-outdated' : 'drill'}>
+      <div class={isOutdated ? 'flow-question flow-question-outdated' : 'flow-question'}>
         {drawing && (
           <FlowWorkbench drawing={drawing} apply={apply} report={report} below={prediction || undefined}>
             {apply && (

@@ -38,7 +38,7 @@ interface QuestionProps {
 export function Question(props: QuestionProps) {
   const { panel, question, moves, figure } = props;
   const { questions, current, interview, feedback } = panel.state.value;
-  const isLoneDrill = questions.length === 1 && question.kind === 'flow';
+  const isLoneFlowQuestion = questions.length === 1 && question.kind === 'flow';
   const total = interview?.isOver === false ? '' : ` of ${questions.length}`;
   return (
     <article class="question" aria-labelledby="question-heading">
@@ -49,7 +49,7 @@ export function Question(props: QuestionProps) {
         tabIndex={-1}
         data-first-focus
       >
-        {question.title ?? (isLoneDrill ? 'Find the race' : `Question ${current + 1}${total}`)}
+        {question.title ?? (isLoneFlowQuestion ? 'Find the race' : `Question ${current + 1}${total}`)}
       </h2>
       <p class="question-facts">
         {!isInterviewQuestion(question) && <span class="tag">{task(question)}</span>}

@@ -37,7 +37,7 @@ export function Questions({ panel }: { readonly panel: Panel<QuestionsContract> 
     drafts.startOver(draft);
     return settle(panel.attempt('retry', null), 'question', () => 'Answer again.');
   };
-  const drill =
+  const flowForm =
     question.kind === 'flow' ? (
       <FlowQuestion key={question.id} panel={panel} question={question} draft={draft} moves={moves} />
     ) : undefined;
@@ -97,7 +97,7 @@ export function Questions({ panel }: { readonly panel: Panel<QuestionsContract> 
         question={question}
         draft={draft}
         moves={moves}
-        form={drill}
+        form={flowForm}
         figure={figure}
         spoken={spoken}
       >

@@ -49,16 +49,16 @@ function findPracticeForFlaw({ mock, challengeId }: Flaw, packs: readonly Pack[]
 
 /** A missed design drill returns on another scenario, so every drill on its problem counts. */
 function listSolvingTimes(
-  drill: DesignDrill | TopicFlowQuestion,
+  practice: DesignDrill | TopicFlowQuestion,
   progress: Progress,
   packs: readonly Pack[],
 ): number[] {
   const plays =
-    'drillId' in drill
+    'drillId' in practice
       ? playsOf(
           progress,
-          designDrillsOf(packs).filter(({ problem }) => problem === drill.problem),
+          designDrillsOf(packs).filter(({ problem }) => problem === practice.problem),
         )
-      : reviewsOf(progress, questionKey(drill.topic, drill.question));
+      : reviewsOf(progress, questionKey(practice.topic, practice.question));
   return plays.filter(({ right }) => right).map(({ at }) => at);
 }

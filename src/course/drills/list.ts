@@ -32,13 +32,13 @@ export function listDrills(packs: readonly Pack[], progress: Progress, now: numb
 }
 
 function listRaces(topic: DistributedSystemsTopic, progress: Progress): { problem: string; row: DrillRow }[] {
-  return topic.questions.filter(isFlowQuestion).map((drill) => {
-    const key = questionKey(topic, drill);
+  return topic.questions.filter(isFlowQuestion).map((question) => {
+    const key = questionKey(topic, question);
     const standing = itemState(progress, key) === 'done' ? 'solved' : hasFailed(progress, key) ? 'missed' : 'new';
     const id = [key.packId, key.topicId, key.itemId].join('/');
     return {
-      problem: drill.problem ?? topic.title,
-      row: { id, title: flowQuestionTitle(drill), standing },
+      problem: question.problem ?? topic.title,
+      row: { id, title: flowQuestionTitle(question), standing },
     };
   });
 }

@@ -49,7 +49,7 @@ export interface InterviewSet {
   readonly posed?: PosedQuestion;
   readonly dives: readonly Dive[];
   /** The questions of the scenario's pack that a review can recommend. */
-  readonly drills: readonly TopicQuestion[];
+  readonly packQuestions: readonly TopicQuestion[];
   /** The scenario's design drills. */
   readonly designDrills: readonly DesignDrill[];
   readonly mistakes: Mistakes;

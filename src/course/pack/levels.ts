@@ -16,7 +16,7 @@ export interface PuzzleLevel extends Placed {
 /** A flow question that cites its source, and in which the learner plays the scheduler. */
 export interface IncidentLevel extends Placed {
   readonly kind: 'incident';
-  readonly drill: FlowQuestion;
+  readonly question: FlowQuestion;
 }
 
 export type Level = PuzzleLevel | IncidentLevel;
@@ -44,13 +44,13 @@ export function puzzlesOf(topics: readonly DistributedSystemsTopic[]): PuzzleLev
 function incidentsOf(topic: DistributedSystemsTopic): IncidentLevel[] {
   return topic.questions
     .filter(isFlowQuestion)
-    .filter((drill) => isScheduled(drill) && drill.references.length > 0)
-    .map((drill) => ({
+    .filter((question) => isScheduled(question) && question.references.length > 0)
+    .map((question) => ({
       kind: 'incident',
       topic,
-      title: flowQuestionTitle(drill),
-      difficulty: drill.difficulty,
-      drill,
+      title: flowQuestionTitle(question),
+      difficulty: question.difficulty,
+      question,
     }));
 }
 

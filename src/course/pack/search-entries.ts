@@ -13,7 +13,7 @@ import type { Passage } from './search-ranking.ts';
 
 /** A part of the course that can be found, with the data to open it. */
 export interface Entry {
-  readonly kind: 'lesson' | 'simulation' | 'exercise' | 'drill' | 'design-drill' | 'question' | 'term';
+  readonly kind: 'lesson' | 'simulation' | 'exercise' | 'flow-question' | 'design-drill' | 'question' | 'term';
   readonly packId: string;
   readonly topicId: string;
   /** The id of the simulation, exercise or question. For a lesson, the id of a heading; null for its beginning. */
@@ -205,7 +205,7 @@ function findOtherNames(text: string, synonyms: Synonyms): string {
 
 function flowQuestionWords(question: FlowQuestion): Pick<Entry, 'kind' | 'title' | 'keywords' | 'tags'> {
   const title = flowQuestionTitle(question);
-  return { kind: 'drill', title, keywords: title, tags: FLOW_QUESTION_TAGS };
+  return { kind: 'flow-question', title, keywords: title, tags: FLOW_QUESTION_TAGS };
 }
 
 export function shortened(text: string, length: number): string {

@@ -11,7 +11,7 @@ export function levelKey(level: Level): ItemKey {
   const { packId, topicId } = level.topic;
   return level.kind === 'puzzle'
     ? { kind: 'simulation', packId, topicId, itemId: level.scene.simulationId }
-    : { kind: 'question', packId, topicId, itemId: level.drill.questionId };
+    : { kind: 'question', packId, topicId, itemId: level.question.questionId };
 }
 
 /** Records that the learner solves a puzzle at par. A longer solution later on doesn't take that back. */

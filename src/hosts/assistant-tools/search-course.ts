@@ -16,7 +16,7 @@ const KINDS: Readonly<Record<Entry['kind'], string>> = {
   lesson: 'Lesson',
   simulation: 'Simulation',
   exercise: 'Exercise',
-  drill: 'Flow drill',
+  'flow-question': 'Flow drill',
   'design-drill': 'Design drill',
   question: 'Question',
 };

@@ -116,17 +116,17 @@ export class Choices {
     );
   }
 
-  async drill(progress: Progress): Promise<ItemRef | undefined> {
+  async flowQuestion(progress: Progress): Promise<ItemRef | undefined> {
     const { l10n } = this.vscode;
     return this.pick(l10n.t('Choose a flow to make safe'), async () =>
       (await this.course.catalog()).topics.flatMap(({ topic }) =>
-        topic.questions.filter(isFlowQuestion).map((drill) => {
-          const ref = questionKey(topic, drill);
+        topic.questions.filter(isFlowQuestion).map((question) => {
+          const ref = questionKey(topic, question);
           const description = itemState(progress, ref) === 'done' ? l10n.t('{0}: solved', topic.title) : topic.title;
           return {
-            label: flowQuestionTitle(drill),
+            label: flowQuestionTitle(question),
             description,
-            detail: drill.prompt.replaceAll(/\s+/g, ' ').trim(),
+            detail: question.prompt.replaceAll(/\s+/g, ' ').trim(),
             ref,
           };
         }),

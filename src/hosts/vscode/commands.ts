@@ -32,7 +32,7 @@ export interface CommandArguments {
   continue: [module?: ModuleRef];
   /** Skips the given item, or by default the next step. */
   skipStep: [item?: ItemKey];
-  findRace: [drill?: ItemRef];
+  findRace: [question?: ItemRef];
   openLesson: [topic?: TopicRef];
   showPuzzles: [];
   showSimulators: [];

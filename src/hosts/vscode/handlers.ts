@@ -153,9 +153,9 @@ export function commandHandlers({
     await vscode.commands.executeCommand('workbench.action.focusActiveEditorGroup');
     await course.reload();
   };
-  const openDrill = ({ packId, topicId, itemId }: ItemRef): Promise<void> => {
-    const drill: QuestionsRef = { packId, topicId, drillId: itemId };
-    return panels.openQuestions(drill);
+  const openFlowQuestion = ({ packId, topicId, itemId }: ItemRef): Promise<void> => {
+    const ref: QuestionsRef = { packId, topicId, drillId: itemId };
+    return panels.openQuestions(ref);
   };
   const openFound = ({ entry, followUp }: Hit): Promise<void> => {
     const { kind, packId, topicId, itemId, designDrill } = entry;
@@ -167,7 +167,7 @@ export function commandHandlers({
     }
     if (kind === 'question') return panels.openQuestions(topic, undefined, itemId ?? undefined);
     if (kind === 'lesson' || kind === 'term' || itemId === null) return panels.openLesson(topic, itemId ?? undefined);
-    if (kind === 'drill') return openDrill({ ...topic, itemId });
+    if (kind === 'flow-question') return openFlowQuestion({ ...topic, itemId });
     return kind === 'exercise' ? exercises.open({ ...topic, itemId }) : panels.openSimulation({ ...topic, itemId });
   };
   const run = ({ command, arguments: args = [] }: vscode.Command): Thenable<unknown> =>
@@ -199,8 +199,8 @@ export function commandHandlers({
       await next.open(keys[0]);
     },
     findRace: async (ref) => {
-      const chosen = ref ?? (await choices.drill(progress.current));
-      if (chosen) await openDrill(chosen);
+      const chosen = ref ?? (await choices.flowQuestion(progress.current));
+      if (chosen) await openFlowQuestion(chosen);
     },
     openLesson: (ref) => panels.openLesson(ref),
     showPuzzles: () => panels.openGallery('puzzles'),

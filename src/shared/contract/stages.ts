@@ -30,6 +30,11 @@ export const Format = v.variant('mode', [
 ]);
 export type Format = v.InferOutput<typeof Format>;
 
+/** One-stage mocks are stored with the mode `drill`, although they have nothing to do with design drills. */
+export function isOneStageMock(format: Format): format is Extract<Format, { mode: 'drill' }> {
+  return format.mode === 'drill';
+}
+
 /** What the candidate hands in at the end of a stage. */
 export const StageWork = v.object({
   stage: Stage,

@@ -42,7 +42,7 @@ export async function contextFor(yaml: string, questionId: string, id = question
     since: 0,
     endsAt: null,
     dives: [],
-    drills: [],
+    packQuestions: [],
     designDrills: [],
     faced: [],
     mistakes: { dives: [] },

@@ -66,7 +66,7 @@ describe('the reducer of an interview', () => {
     assert.ok(!effects.includes('record'));
   });
 
-  it('ends a drill with its feedback', async () =>
+  it('ends a one-stage mock with its feedback', async () =>
     assert.deepEqual(await play({ mode: 'drill', stage: 'design' }), {
       phases: 'feedback',
       effects: [],

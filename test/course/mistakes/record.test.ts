@@ -55,25 +55,25 @@ describe('the record of mistakes', () => {
   const open = (past, progress = NO_PROGRESS) => collectMistakes({ progress, past }, [pack]);
   const asked = (past, progress, now) => returningQuestions(open(past, progress), progress, now);
 
-  for (const [steps, store, drill, advice = /^Store the booking/] of [
+  for (const [steps, store, questionId, advice = /^Store the booking/] of [
     [[CHECK_THEN_BOOK, PAY], 'Postgres', 'saleor-oversells'],
     [[BOOK, CHARGE_THEN_CONFIRM], 'Postgres', 'woocommerce-cancels-paid-order'],
     [[BOOK, PAY.replace(/, idem.*/, '')], 'Postgres', 'key-saved-after-the-charge'],
     [[BOOK.replace('return 201', 'return 409'), PAY], 'Postgres', 'retry-finds-its-own-seat'],
     [[BOOK, PAY], 'Postgres with 1 replica', 'bid-lost-in-a-failover', /^A failover lost a write/],
   ] as const)
-    it(`brings a broken race back as the drill on its bug: ${drill}`, () => {
+    it(`brings a broken race back as the flow question on its bug: ${questionId}`, () => {
       const design = withSteps(
         `flowchart LR\nusers[Users] --> api[API] --> db[(${store})] & stripe[Stripe]\n`,
         steps.join('\n'),
       );
       const report = examineTask(design, scenario().question.conditions.flow);
       const [{ practice, fix }] = open([mock(0, race('unsolved', { ...BROKEN, unsafe: unsafeOf(design, report) }))]);
-      assert.deepEqual([report.verdict, practice.question.questionId], ['unsafe', drill]);
+      assert.deepEqual([report.verdict, practice.question.questionId], ['unsafe', questionId]);
       assert.match(fix, advice);
     });
 
-  it('brings a message that a crash lost back as the drill on acknowledging too early', () => {
+  it('brings a message that a crash lost back as the flow question on acknowledging too early', () => {
     const { question } = scenario('notifications');
     const steps =
       "notify:\n  insert into notification values (:id, 'sent') on conflict do nothing\n  if rows = 1: call mail email";
@@ -85,7 +85,7 @@ describe('the record of mistakes', () => {
     assert.equal(practice.question.questionId, 'ack-before-the-work');
   });
 
-  for (const [bug, steps, drill, words] of [
+  for (const [bug, steps, questionId, words] of [
     [
       'lost',
       'if rows = 0 return 200\n  call provider charge, idempotency key :request_id',
@@ -94,7 +94,7 @@ describe('the record of mistakes', () => {
     ],
     ['repeated', 'call provider charge', 'key-saved-after-the-charge', /idempotency key/],
   ] as const)
-    it(`brings a charge that was ${bug} back as the drill ${drill}`, () => {
+    it(`brings a charge that was ${bug} back as the flow question ${questionId}`, () => {
       const design = withSteps(
         'flowchart LR\nu[Users] --> api[API] --> db[(Postgres)] & provider[Stripe]\n',
         `pay:\n  insert into orders values (:request_id) on conflict do nothing\n  ${steps}`,
@@ -102,7 +102,7 @@ describe('the record of mistakes', () => {
       const unsafe = unsafeOf(design, examineTask(design, scenario('slow-payments').question.conditions.flow));
       const panel = race('unsolved', { ...BROKEN, id: 'pay-again', unsafe });
       const [{ practice, fix }] = open([mock(0, panel, { id: 'slow-payments' })]);
-      assert.equal(practice.question.questionId, drill);
+      assert.equal(practice.question.questionId, questionId);
       assert.match(fix, words);
     });
 

@@ -40,7 +40,7 @@ describe('the built-in pack', () => {
     ]);
     assert.deepEqual(found, promised);
     for (const { topicId, questions } of topics) {
-      // Whole designs take 45 minutes each, estimation is about numbers, and drills are about what is in a
+      // Whole designs take 45 minutes each, estimation is about numbers, and failure drills are about what is in a
       // chart or a log.
       const isInterview = [
         'estimation',

@@ -29,11 +29,11 @@ describe("a topic's core", () => {
       'lesson.md guide s1 code',
     ));
 
-  it('has the puzzles and the first drill, too', () => {
+  it('has the puzzles and the first flow question, too', () => {
     const examples = [{ simulationId: 'puzzle', kind: 'scene', isPuzzle: true }, ...topic.examples];
-    const drills = ['f1', 'f2'].map((questionId) => ({ questionId, kind: 'flow' }));
+    const flowQuestions = ['f1', 'f2'].map((questionId) => ({ questionId, kind: 'flow' }));
     assert.equal(
-      ids(coreOf({ ...topic, examples, questions: [...drills, ...topic.questions] })),
+      ids(coreOf({ ...topic, examples, questions: [...flowQuestions, ...topic.questions] })),
       'lesson.md s1 s2 s3 puzzle code q1 q2 q3 f1',
     );
   });

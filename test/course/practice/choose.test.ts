@@ -37,9 +37,18 @@ describe('a practice set', () => {
     assert.equal(countDue(progress, topics, noon), 2);
   });
 
-  it('begins with the questions for mistakes elsewhere, of which two may be drills', () => {
-    const drills = { ...topic('f', 3), questions: topic('f', 3).questions.map((each) => ({ ...each, kind: 'flow' })) };
-    const asked = choosePractice(NO_PROGRESS, [a, drills, b], noon, undefined, questionsOf([drills, c, b]));
+  it('begins with the questions for mistakes elsewhere, of which two may be flow questions', () => {
+    const flowQuestions = {
+      ...topic('f', 3),
+      questions: topic('f', 3).questions.map((each) => ({ ...each, kind: 'flow' })),
+    };
+    const asked = choosePractice(
+      NO_PROGRESS,
+      [a, flowQuestions, b],
+      noon,
+      undefined,
+      questionsOf([flowQuestions, c, b]),
+    );
     assert.deepEqual(
       asked.map(({ question }) => question.questionId),
       ['f0', 'f1', 'b0', 'b1', 'b2'],

@@ -3,16 +3,16 @@ import { comesTrue, judgeFlowQuestion, predictionsFor, startOf } from '../../../
 import { withSteps } from '../../../src/design/drawing/reading/flow-blocks.ts';
 import { LAST_SEAT } from './sample-flow-question.ts';
 
-const optionOf = (drill, damage) => predictionsFor(drill).findIndex((each) => each.damage === damage);
+const optionOf = (question, damage) => predictionsFor(question).findIndex((each) => each.damage === damage);
 const answer = (steps, predicted, drawing = LAST_SEAT.drawing) => ({
   kind: 'flow',
   design: withSteps(drawing, steps),
   predicted,
 });
 
-const isSolved = (drill, given) => judgeFlowQuestion(drill, given).correct;
+const isSolved = (question, given) => judgeFlowQuestion(question, given).correct;
 
-describe('a flow drill', () => {
+describe('a flow question', () => {
   const conflict = optionOf(LAST_SEAT, 'conflict');
   const { broken: _, ...toBuild } = LAST_SEAT;
 

@@ -42,10 +42,10 @@ describe('a mock interview', () => {
     assert.deepEqual(offered.map(nameOf), ['mixed/d0', 'beginner/d0', 'beginner/d1']);
   });
 
-  it('offers a design without turns beside a drill, or if it has deep dives', () => {
+  it('offers a design without turns beside a flow question, or if it has deep dives', () => {
     const [design] = scenarios[0]!.questions;
     const offered = (...all) => interview.designScenarios([{ ...scenarios[0]!, questions: all }]).map(nameOf);
-    assert.deepEqual(offered(design, { kind: 'flow', questionId: 'drill' }), ['beginner/d0']);
+    assert.deepEqual(offered(design, { kind: 'flow', questionId: 'race' }), ['beginner/d0']);
     assert.deepEqual(offered({ ...design, deepDives: [{ dive: 'rush' }] }, questions[0]), ['beginner/d0']);
     assert.deepEqual(offered(design, questions[0]), []);
   });

@@ -30,12 +30,12 @@ describe('a newcomer to the built-in course', () => {
 
   it('writes code by the third topic', async () => assert.ok((await firstTopicWith('exercise')) <= 3));
 
-  it('finds simulators, drills and exercises by searching', async () => {
+  it('finds simulators, flow questions and exercises by searching', async () => {
     const index = await SearchIndex.of(await entriesOf(await corePack(), nodeFiles(CORE)));
     const found = ['CAP simulator', 'find the race', 'java'].map((query) => index.find(query)[0].entry);
     assert.deepEqual(
       found.map(({ kind }) => kind),
-      ['simulation', 'drill', 'exercise'],
+      ['simulation', 'flow-question', 'exercise'],
     );
     assert.equal(found[0].topicId, 'cap');
   });

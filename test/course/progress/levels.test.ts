@@ -37,15 +37,15 @@ describe('the levels of a course', () => {
       ['easy', 'also-easy', 'hard', 'hardest'],
     ));
 
-  it('end with the drills that cite a source and let the learner play the scheduler', () => {
+  it('end with the flow questions that cite a source and let the learner play the scheduler', () => {
     const incident = { kind: 'flow', difficulty: 'beginner', broken: 'b', effect: { given: 'g' }, references: ['r'] };
-    const drills = [
+    const flowQuestions = [
       { ...incident, questionId: 'outage' },
       { ...incident, questionId: 'invented', references: [] },
       { ...incident, questionId: 'predicted', effect: {} },
       { ...incident, questionId: 'built', broken: undefined },
     ];
-    const all = levelsOf([topic('first', 'expert', [puzzle('hard')], drills)]).map(levelKey);
+    const all = levelsOf([topic('first', 'expert', [puzzle('hard')], flowQuestions)]).map(levelKey);
     assert.deepEqual(
       all.map(({ kind, itemId }) => `${kind} ${itemId}`),
       ['simulation hard', 'question outage'],

@@ -47,11 +47,11 @@ describe('mastery of a topic', () => {
   it("takes the latest attempt at a design, which practice doesn't ask again", () =>
     assert.equal(masteryOf(after(wrong('q'), right('q', 1)), topicWith('design')).state, 'done'));
 
-  it("doesn't wait for puzzles, drills or exercises", () => {
+  it("doesn't wait for puzzles, flow questions or exercises", () => {
     const examples = [{ simulationId: 'p', kind: 'scene', isPuzzle: true }];
-    const questions = [...topic.questions, { questionId: 'drill', kind: 'flow' }];
+    const questions = [...topic.questions, { questionId: 'race', kind: 'flow' }];
     const full = { ...topic, examples, questions, exercises: [{ exerciseId: 'code' }] };
-    assert.equal(masteryOf(after(right('q'), wrong('drill')), full).state, 'done');
+    assert.equal(masteryOf(after(right('q'), wrong('race')), full).state, 'done');
   });
 
   it('waits for the lesson, and for exercises that the core names', () => {
@@ -72,7 +72,7 @@ describe('mastery of a topic', () => {
     });
   });
 
-  it('takes a solved drill if there is no quiz', () => {
+  it('takes a solved flow question if there is no quiz', () => {
     assert.deepEqual(masteryOf(after(wrong('q')), topicWith('flow')), { state: 'in-progress', missed: 1 });
     assert.equal(masteryOf(after(right('q')), topicWith('flow')).state, 'done');
   });

@@ -72,7 +72,7 @@ describe('an instructor', function () {
     describe(`with ${language.title}`, () => {
       before(needs(language));
 
-      it('gets a new pack that works, with controls, a puzzle and a drill', async () => {
+      it('gets a new pack that works, with controls, a puzzle and a flow question', async () => {
         const shown = await played(async function* (terminal) {
           yield* terminal.runs(`new-pack Queues --play --language ${language.id}`, QUIETLY);
           yield terminal.disk.read('queues/pack.json');

@@ -177,7 +177,7 @@ export function installVisitor() {
         /^Fix the code$/,
         /^Hint$/,
       ])
-        await press(button(name), 'drill');
+        await press(button(name), 'flow question');
       await press(button(/^Check the flow$/), 'checked');
       await press(button(/^(Check answer|Compare( with the solution)?|Show the solution)$/), 'answered');
       expect('.feedback', 'feedback');

@@ -1,4 +1,4 @@
-/** A request's flow: its editor and its results in the design panel, and the drills. */
+/** A request's flow: its editor and its results in the design panel, and the flow questions. */
 import { questionsContract } from '../../../src/shared/contract/questions.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { boardWith, design, DRAWING } from './designs.ts';
@@ -141,7 +141,7 @@ const scheduled = (id: string) => question('flow', { id, design: 'unsafe\n%% end
 const to = (current: number) => ({ current, answer: null, feedback: null });
 
 /** A flow's text is its verdict. */
-export const drill: Script<typeof questionsContract> = {
+export const flowQuestion: Script<typeof questionsContract> = {
   panel: 'questions',
   contract: questionsContract,
   state: { ...questions.state, questions: [predicted('a'), predicted('b'), scheduled('c'), scheduled('d')] },

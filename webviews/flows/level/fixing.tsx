@@ -58,7 +58,7 @@ export function Fixing({ drawing, flow, report, isOutdated, hint, apply, onCheck
   };
   const offersHint = hint !== undefined && !isHinted;
   return (
-    <section class={isOutdated ? 'level drill-outdated' : 'level'} aria-label="Fix it">
+    <section class={isOutdated ? 'level flow-question-outdated' : 'level'} aria-label="Fix it">
       {apply && (
         <div class="level-bar">
           <p role="status">

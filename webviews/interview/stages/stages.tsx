@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import {
+  isOneStageMock,
   NOTE_STAGES,
   STAGE_TITLES,
   STAGES,
@@ -85,8 +86,8 @@ export function CurrentStage(props: StageProps) {
         ) : (
           <Task {...props} stage={stage} />
         )}
-        {feedback && format.mode === 'drill' && <Again panel={panel} />}
-        {feedback && format.mode !== 'drill' && (
+        {feedback && isOneStageMock(format) && <Again panel={panel} />}
+        {feedback && !isOneStageMock(format) && (
           <div class="stage-actions">
             <Button onClick={() => void panel.attempt('goOn', null)}>Continue</Button>
           </div>
@@ -122,7 +123,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   const text = typed(stage);
   const { label, hint, rows } = TASKS[stage];
   const notes =
-    stage === 'design' && stages.format.mode !== 'drill'
+    stage === 'design' && !isOneStageMock(stages.format)
       ? NOTE_STAGES.filter((note) => !stages.pace.some((slot) => slot.stage === note))
       : [];
   const end = async (): Promise<void> => {
@@ -138,7 +139,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   const clarifying = <Clarifying panel={panel} asked={stages.asked} question={typed('question')} />;
   const isOpening = stage === 'requirements';
   // The candidate has to see the conditions before they count.
-  const showsScenario = !isOpening && (stage === 'estimates' || stage === 'design' || stages.format.mode === 'drill');
+  const showsScenario = !isOpening && (stage === 'estimates' || stage === 'design' || isOneStageMock(stages.format));
   return (
     <>
       {isOpening && stages.opening !== '' && <p class="stage-prompt">{stages.opening}</p>}

@@ -1,7 +1,7 @@
 /** Brings a stored interview of any released version into the current format. */
 import * as v from 'valibot';
 import { Level, type Decision } from '../../../shared/contract/questions.ts';
-import { Stage } from '../../../shared/contract/stages.ts';
+import { isOneStageMock, Stage } from '../../../shared/contract/stages.ts';
 import { Probing, roundFrom, Walkthroughs } from './round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import { withConversation } from './conversation.ts';
@@ -121,7 +121,7 @@ function stagesOf({ stages }: Earlier, { set, now }: Context): SavedStages | und
   const { question } = set.questions[0]!;
   if (!stages || question.kind !== 'design') return undefined;
   const { format, isProbed, droppedTurns } = stages;
-  const fitting = format.mode === 'drill' ? 0 : TURNS[isProbed ? 'probed' : 'plain'][format.minutes];
+  const fitting = isOneStageMock(format) ? 0 : TURNS[isProbed ? 'probed' : 'plain'][format.minutes];
   const turns = Math.max(0, fitting - droppedTurns);
   return { ...stages, turns: Math.min(turns, question.turns.length), since: now };
 }

@@ -22,11 +22,13 @@ export function findClosestFlowQuestion(
   effect: IntendedEffect,
   named: RaceChallenge['drills'] = {},
 ): TopicQuestion | undefined {
-  const drills = questions.flatMap(({ topic, question }) => (question.kind === 'flow' ? { topic, question } : []));
+  const flowQuestions = questions.flatMap(({ topic, question }) =>
+    question.kind === 'flow' ? { topic, question } : [],
+  );
   const faults = unsafe?.needsFault ? (unsafe.faults ?? []).filter((fault) => fault !== 'race').map(kindOf) : [];
   const broken = operationsBrokenIn(unsafe).map(({ text }) => nameInHeading(text).toLowerCase());
   const ids = Object.entries(named).flatMap(([name, ids]) => (broken.length === 0 || broken.includes(name) ? ids : []));
-  const sameFault = preferring(drills, ({ question }) =>
+  const sameFault = preferring(flowQuestions, ({ question }) =>
     question.effect.faults.some((each) => faults.includes(kindOf(each))),
   );
   const sameIdea = preferring(sameFault, ({ topic, question }) =>

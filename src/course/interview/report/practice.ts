@@ -6,15 +6,15 @@ import type { Interview } from '../interview.ts';
 import { isWritten } from '../material.ts';
 import { findDrillOrFlowQuestion, chooseRemedy } from './remedy.ts';
 
-/** Where an open flaw leads: to its drill, or else to its lesson. Undefined if the pack has neither. */
+/** Where an open flaw leads: to its drill or flow question, or else to its lesson, if the pack has one. */
 export function linkToPractice(record: ChallengeRecord, interview: Interview): PracticeLink | undefined {
-  const drill = findDrillOrFlowQuestion(record, interview.set.designDrills, findRemedy(record, interview).practice);
-  if (drill && 'drillId' in drill) {
-    const { topicId, questionId, drillId } = drill;
+  const practice = findDrillOrFlowQuestion(record, interview.set.designDrills, findRemedy(record, interview).practice);
+  if (practice && 'drillId' in practice) {
+    const { topicId, questionId, drillId } = practice;
     return { label: 'Open the drill', exercise: { kind: 'design-drill', topicId, questionId, drillId } };
   }
-  if (drill) {
-    const { topic, question } = drill;
+  if (practice) {
+    const { topic, question } = practice;
     return {
       label: 'Open the drill',
       exercise: { kind: 'question', topicId: topic.topicId, questionId: question.questionId },
@@ -27,7 +27,7 @@ export function linkToPractice(record: ChallengeRecord, interview: Interview): P
 }
 
 export function findRemedy(record: ChallengeRecord, { scenario: { question }, set }: Interview) {
-  return chooseRemedy(record, isWritten(question) ? question : undefined, set.drills);
+  return chooseRemedy(record, isWritten(question) ? question : undefined, set.packQuestions);
 }
 
 /** The id of the topic that teaches a challenge: the one that it names, or else that of its deep dive. */

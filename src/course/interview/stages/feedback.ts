@@ -1,7 +1,13 @@
 /** What we can say about a stage in a guided round or a one-stage mock. Only what was checked gets a tick. */
 import type { CheckedEstimate } from '../../../shared/contract/questions.ts';
 import type { Observation, ReviewArea } from '../../../shared/contract/scorecard.ts';
-import { NOTE_STAGES, STAGE_TITLES, type Stage, type StageFeedback } from '../../../shared/contract/stages.ts';
+import {
+  isOneStageMock,
+  NOTE_STAGES,
+  STAGE_TITLES,
+  type Stage,
+  type StageFeedback,
+} from '../../../shared/contract/stages.ts';
 import { assumptionsIn, counts } from '../../../shared/contract/judgment.ts';
 import { assess } from '../../../design/checks/assess.ts';
 import { PATHS } from '../../../design/checks/check.ts';
@@ -27,7 +33,7 @@ const AREAS: Readonly<Record<Stage, readonly ReviewArea[]>> = {
 export function feedbackOnStage(stage: Stage, stages: Stages): StageFeedback {
   const { question, format } = stages;
   // In a whole round, the challenges test the drawing.
-  const found = stage === 'design' && format.mode === 'drill' ? reviewDrawing(stages) : (CHECKS[stage]?.(stages) ?? []);
+  const found = stage === 'design' && isOneStageMock(format) ? reviewDrawing(stages) : (CHECKS[stage]?.(stages) ?? []);
   const notes = stage === 'design' ? NOTE_STAGES.filter((each) => stages.isNote(each)) : [];
   const areas = [...notes, stage].flatMap((each) => AREAS[each]);
   const noteAnswers = notes.flatMap((note) => {

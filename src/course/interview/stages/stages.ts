@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import {
   Exchange,
   Format,
+  isOneStageMock,
   NOTE_STAGES,
   STAGE_TITLES,
   StageWork,
@@ -96,7 +97,7 @@ export class Stages {
   isNote(stage: Stage): boolean {
     const work = this.workOf(stage);
     if (work) return work.isNote === true;
-    return !this.isSpoken && this.format.mode !== 'drill' && NOTE_STAGES.some((each) => each === stage);
+    return !this.isSpoken && !isOneStageMock(this.format) && NOTE_STAGES.some((each) => each === stage);
   }
 
   get facts(): readonly Fact[] {

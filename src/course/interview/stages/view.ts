@@ -1,5 +1,5 @@
 /** What the page shows of the stages. It gets the fact sheet and the model answers only once the candidate may see them. */
-import type { Stage, StagesState } from '../../../shared/contract/stages.ts';
+import { isOneStageMock, type Stage, type StagesState } from '../../../shared/contract/stages.ts';
 import { feedbackOnStage } from './feedback.ts';
 import type { Stages } from './stages.ts';
 
@@ -9,7 +9,7 @@ import type { Stages } from './stages.ts';
  */
 export function viewOfStages(stages: Stages, unread: Stage | undefined): Omit<StagesState, 'outlook'> {
   const { format, current, pace, since, question, facts, forgotten } = stages;
-  const showsFacts = unread === 'requirements' || (current === undefined && format.mode !== 'drill');
+  const showsFacts = unread === 'requirements' || (current === undefined && !isOneStageMock(format));
   return {
     format,
     stage: unread ?? current ?? null,

@@ -1,5 +1,5 @@
 /** What an interview is about right now, and the prepared words with which the interviewer turns to that. */
-import type { Stage } from '../../../shared/contract/stages.ts';
+import { isOneStageMock, type Stage } from '../../../shared/contract/stages.ts';
 import { WALK } from '../challenges/walk.ts';
 import type { Interview } from '../interview.ts';
 import type { Stages } from '../stages/stages.ts';
@@ -38,7 +38,7 @@ function openingOf(stage: Stage, { question, format }: Stages): string {
   const scenario = question.prompt.trim();
   if (stage === 'requirements') return question.interview?.opening ?? scenario;
   if (stage === 'deep-dives') return '';
-  if (stage !== 'estimates') return format.mode === 'drill' ? `${scenario}\n\n${OPENINGS[stage]}` : OPENINGS[stage];
+  if (stage !== 'estimates') return isOneStageMock(format) ? `${scenario}\n\n${OPENINGS[stage]}` : OPENINGS[stage];
   // The candidate has to see the conditions before they count.
   const asks = question.estimates.map(({ ask, unit }) => `- ${ask}${/^\/?s?$/u.test(unit) ? '' : ` (${unit})`}`);
   return [scenario, asks.length > 0 ? 'Estimate these for me:' : 'Estimate the load and the storage.', asks.join('\n')]

@@ -329,6 +329,7 @@ const Race = v.strictObject({
   ...coaching,
   settles: settles(RaceRule),
   replaces,
+  // Released packs use this key, although it names flow questions.
   drills: flowQuestionsByOperation,
   skippedCall: optional(Remedy, 'Replaces "fix" and "drills" if a crash made the flow skip its call.'),
   words: optional(

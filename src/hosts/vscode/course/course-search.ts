@@ -90,7 +90,7 @@ export class CourseSearch {
       lesson: { icon: 'book', name: l10n.t('Lesson') },
       simulation: { icon: 'play-circle', name: l10n.t('Simulation') },
       exercise: { icon: 'code', name: l10n.t('Exercise') },
-      drill: { icon: 'bug', name: l10n.t('Find the Race') },
+      'flow-question': { icon: 'bug', name: l10n.t('Find the Race') },
       'design-drill': { icon: 'target', name: l10n.t('Design Drill') },
       question: { icon: 'comment-discussion', name: l10n.t('Question') },
     };

@@ -14,6 +14,7 @@ export interface ModuleRef {
 /** A topic's questions: all of them, the quiz of one part, or one flow question. */
 export interface QuestionsRef extends TopicRef {
   readonly part?: TopicPart;
+  /** The id of the flow question. Stored panels have it under this name. */
   readonly drillId?: string;
   /** The question to show first. */
   readonly itemId?: string;

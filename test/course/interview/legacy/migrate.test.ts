@@ -13,7 +13,7 @@ const ended = ['requirements', 'estimates', 'api', 'data-model', 'design'].map((
 const stages = { format: { mode: 'mock', minutes: 45 }, asked: [], ended, read: [], elapsed: 0 };
 const probed = { ...stages, isProbed: true };
 const drawn = { seats: { ...text, design: DESIGN } };
-const drill = { ...stages, format: { mode: 'drill', stage: 'api' }, ended: [ended[2]] };
+const oneStage = { ...stages, format: { mode: 'drill', stage: 'api' }, ended: [ended[2]] };
 const conversation = { model: 'gone', level: 'mid', said: [{ from: 'candidate', text: TEXT, sketch: '' }] };
 const sketched = { ...conversation, said: [{ ...conversation.said[0], sketch: DESIGN }], probed: 'races' };
 const third = (...steps) => ({ version: 3, steps: steps.map((kind) => ({ kind })) });
@@ -38,7 +38,7 @@ describe('an interview that an earlier version stored', () => {
     ['a conversation with a drawing', { ...third('conversation', 'review'), conversation: sketched }, FROM_DESIGN],
     ['no format yet', { deepDive: {}, stages: null }, 'choosing'],
     ['all answers, before the wrap-up', { answers, deepDive: {}, stages }, 'wrap-up review'],
-    ['a finished drill', { version: 2, stages: drill }, 'feedback'],
+    ['a finished one-stage mock', { version: 2, stages: oneStage }, 'feedback'],
     ['no drawing', { answers: first, deepDive: {}, stages }, 'questions deep-dives wrap-up review'],
     ['a drawing', { version: 2, answers: drawn, stages: probed }, 'challenges questions deep-dives wrap-up review'],
     ['a verdict', { answers, deepDive: {}, stages, decision }, 'review'],

@@ -107,7 +107,7 @@ describe('an interview with a language model', () => {
     assert.deepEqual([asks(mock) - before, mock.view().challenge.task.step.kind], [2, 'open']);
   });
 
-  it('checks the estimates of a drill once the model has found them', async () => {
+  it('checks the estimates of a one-stage mock once the model has found them', async () => {
     mock = await talked({ mode: 'drill', stage: 'estimates' });
     mock.end('That is 40 a second.');
     assert.ok(mock.view().unread);

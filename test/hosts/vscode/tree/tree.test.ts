@@ -184,7 +184,7 @@ describe('the topic tree', () => {
     );
   });
 
-  it('gives no check mark to a missed question or a failed drill', () => {
+  it('gives no check mark to a missed question or a failed flow question', () => {
     const missed = recordAnswer(
       recordAnswer(watched, key('question'), false, 3),
       key('question', 'last-seat'),

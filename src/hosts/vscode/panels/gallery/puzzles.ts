@@ -78,7 +78,7 @@ function buildPuzzleMap({ l10n }: VsCode, levels: readonly Level[], progress: Pr
     title: level.title,
     ...(level.kind === 'puzzle'
       ? { about: level.scene.description }
-      : { about: openingOf(level.drill.prompt), code: level.drill.broken! }),
+      : { about: openingOf(level.question.prompt), code: level.question.broken! }),
     topic: level.topic.title,
     result: resultOf(progress, levelKey(level)),
   });

@@ -58,14 +58,14 @@ async function openSession(
   const scenario = set.questions[0]!;
   const pack = catalog.topic(scenario.topic)?.pack ?? {};
   const dives = set.posed ? sharedDives(pack) : divesOf(pack, scenario.question);
-  const drills = catalog.topics
+  const packQuestions = catalog.topics
     .filter(({ topic }) => topic.packId === scenario.topic.packId)
     .flatMap(({ topic }) => topic.questions.map((question) => ({ topic, question })));
   const designDrills = designDrillsIn(catalog.packs, { ...scenario.topic, questionId: scenario.question.questionId });
   // Otherwise, the choice of a format would be there before the interviewer is.
   await models.listed();
   const earlier = { mistakes: mistakesIn(learner.past), faced: challengesFaced(learner.past, scenario) };
-  const session = new Session(services, { ...set, dives, drills, designDrills, ...earlier }, changed, stored);
+  const session = new Session(services, { ...set, dives, packQuestions, designDrills, ...earlier }, changed, stored);
   await session.open();
   if (subject.format) await session.dispatch({ kind: 'begin', format: subject.format });
   return session;

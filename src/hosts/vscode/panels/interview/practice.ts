@@ -25,6 +25,7 @@ const STAGE_BY_AREA = {
 export function openExercise(services: InterviewServices, set: SavedSet, exercise: Exercise): Promise<void> {
   const scenario = set.questions[0]!;
   if (exercise.kind === 'stage') {
+    // Only a stored review links to a one-stage mock.
     const format = { mode: 'drill', stage: STAGE_BY_AREA[exercise.area] } as const;
     return services.openInterview({
       interview: 'design',

@@ -40,7 +40,7 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
     edit: () => this.state(),
     typed: async () => null,
     draw: () => Promise.reject(new Error('An assessment has nothing to draw.')),
-    checkFlow: () => Promise.reject(new Error('An assessment has no drills.')),
+    checkFlow: () => Promise.reject(new Error('An assessment has no flow questions.')),
     picture: noFigure,
     openFigure: noFigure,
     askFigure: noFigure,

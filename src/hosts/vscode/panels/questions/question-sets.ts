@@ -95,13 +95,13 @@ export function assessmentOf({ l10n }: VsCode, catalog: Catalog, ref: ModuleRef)
 
 function topicSet({ l10n }: VsCode, catalog: Catalog, ref: QuestionsRef): QuestionSet {
   const topic = catalog.topic(ref)?.topic;
-  const drill = topic?.questions.filter(isFlowQuestion).find(({ questionId }) => questionId === ref.drillId);
-  const asked = drill ? [drill] : topic ? quizOf(topic, ref) : [];
+  const flowQuestion = topic?.questions.filter(isFlowQuestion).find(({ questionId }) => questionId === ref.drillId);
+  const asked = flowQuestion ? [flowQuestion] : topic ? quizOf(topic, ref) : [];
   if (!topic || asked.length === 0)
     throw new UserError(l10n.t('No loaded pack has questions on the topic "{0}".', ref.topicId));
   const questions = asked.map((question) => ({ id: question.questionId, topic, question }));
-  const title = drill ? flowQuestionTitle(drill) : topic.title;
-  const tabTitle = drill ? l10n.t('Find the Race: {0}', title) : l10n.t('Questions: {0}', title);
+  const title = flowQuestion ? flowQuestionTitle(flowQuestion) : topic.title;
+  const tabTitle = flowQuestion ? l10n.t('Find the Race: {0}', title) : l10n.t('Questions: {0}', title);
   return { title, tabTitle, questions, since: null, endsAt: null };
 }
 

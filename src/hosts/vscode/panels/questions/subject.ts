@@ -12,6 +12,7 @@ export const QuestionsSubject = v.union([
     packId: v.string(),
     topicId: v.string(),
     part: v.exactOptional(v.picklist(['core', 'deeper'])),
+    /** The id of a flow question. Stored panels have it under this name. */
     drillId: v.exactOptional(v.string()),
   }),
   v.object({ practice: v.nullable(PracticeScope) }),

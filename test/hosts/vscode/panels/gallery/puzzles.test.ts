@@ -76,9 +76,9 @@ describe('the map of puzzles', () => {
     assert.deepEqual(opened, ['simulation hard']);
   });
 
-  it('ends with the incidents, which show their code and open as drills', async () => {
+  it('ends with the incidents, which show their code and open as flow questions', async () => {
     const { map, course, opened } = await learner();
-    const drill = {
+    const question = {
       kind: 'flow',
       questionId: 'outage',
       prompt: 'A `pay` ran twice. This is simplified.',
@@ -86,7 +86,7 @@ describe('the map of puzzles', () => {
       effect: { given: '' },
       references: ['A report'],
     };
-    course.current.topics[0].topic.questions.push(drill);
+    course.current.topics[0].topic.questions.push(question);
     const { title, cards } = (await map.state()).sections.at(-1);
     assert.deepEqual([title, cards[0].title, cards[0].code], ['Public incidents', 'Outage', 'pay:']);
     assert.equal(cards[0].about, 'A pay ran twice.');

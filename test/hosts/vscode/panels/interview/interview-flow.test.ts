@@ -23,7 +23,7 @@ const SCENARIO = `questions:
         records: [{ name: seat, rule: one holder, example: seat 14C }]
         faults: [race]
 `;
-const drill = (id: string, fault: string, ...broken: string[]): string => `  - id: ${id}
+const flowQuestion = (id: string, fault: string, ...broken: string[]): string => `  - id: ${id}
     kind: flow
     difficulty: beginner
     prompt: Fix it.
@@ -38,10 +38,10 @@ const withFlow = (...steps: string[]): string =>
   [DESIGN, '%% flow', ...steps.map((step) => `%%   ${step}`), '%% end flow'].join('\n');
 const RACY = withFlow('read seat from db', 'check seat', 'write seat to db', 'reply');
 const CHECK = ['read seat from db', 'check seat'];
-const DRILLS = [
-  drill('blind-write', 'race'),
-  drill('failover', 'failover', ...CHECK),
-  drill('check-then-act', 'race', ...CHECK),
+const FLOW_QUESTIONS = [
+  flowQuestion('blind-write', 'race'),
+  flowQuestion('failover', 'failover', ...CHECK),
+  flowQuestion('check-then-act', 'race', ...CHECK),
 ];
 const SAFE = withFlow('update seat in db', 'reply');
 
@@ -106,7 +106,7 @@ describe('the flow after a conversation with a language model that would hire an
   async function talk(design: string) {
     const learner = await learnerWith({
       'topics/order/questions.yaml': SCENARIO,
-      'topics/clocks/questions.yaml': `questions:\n${DRILLS.join('')}`,
+      'topics/clocks/questions.yaml': `questions:\n${FLOW_QUESTIONS.join('')}`,
     });
     learner.models.push(fakeModel(([{ content }]) => [String(content).includes('"points"') ? REVIEW : 'Go on.']));
     let panel = await learner.open({ interview: 'design' });
@@ -133,7 +133,7 @@ describe('the flow after a conversation with a language model that would hire an
     assert.deepEqual([raceIn(tests).outcome, estimates[0].given], ['held', '40 /s']);
   });
 
-  it('is unsolved with a race, and leads to the drill for that race', async () => {
+  it('is unsolved with a race, and leads to the flow question for that race', async () => {
     const { learner, panel, tests } = await talk(RACY);
     await panel.methods.practice(raceIn(tests).practice.exercise);
     assert.deepEqual([raceIn(tests).outcome, learner.opened], ['still breaks', ['check-then-act']]);

@@ -4,7 +4,7 @@ import { checkFlowAttempt } from '../../../../../src/hosts/vscode/panels/questio
 import { LAST_SEAT } from '../../../../course/practice/sample-flow-question.ts';
 import { openPool } from '../../../../course/practice/sample-pictures.ts';
 
-describe('an attempt at a drill', () => {
+describe('an attempt at a flow question', () => {
   const { design, options } = questionView(LAST_SEAT, 'new', { id: 'me', written: '' });
   const check = (attempt, create = openPool) => checkFlowAttempt({ create }, LAST_SEAT, { design, ...attempt });
 
