@@ -65,7 +65,7 @@ function checkFlowQuestion(question: FlowQuestion, placeOf: QuestionSource['plac
   checkPlainWords(question.effect, (...path) => placeOf('effect', ...path), report);
   const solution = examineTask(withSteps(question.drawing, question.steps), question.effect);
   if (!passes(solution))
-    complain('steps', `The drill's solution is ${solution.verdict}. ${solution.summary}`, 'Correct its steps.');
+    complain('steps', `The flow question's solution is ${solution.verdict}. ${solution.summary}`, 'Correct its steps.');
   if (question.broken === undefined) return;
   const { verdict, summary } = examineTask(startOf(question), question.effect);
   if (verdict !== 'unsafe')

@@ -297,7 +297,7 @@ function checkFlowQuestionsOfRaces(loading: Loading, { topic }: LoadedTopic, top
       loading.report(
         file,
         FILE_START,
-        `There is no drill "${name}" in this pack.`,
+        `There is no flow question "${name}" in this pack.`,
         'Write "topic/question", or remove it.',
       );
     }

@@ -32,7 +32,7 @@ export async function loadSyllabus(
     const [topicId, itemId] = name.split('/');
     const topic = topicNamed(topicId);
     if (!topic || (itemId !== undefined && !hasChallenge(topic, itemId)))
-      report(['interview', 'warmUp', index], `topic, puzzle, drill or exercise "${name}"`, name);
+      report(['interview', 'warmUp', index], `topic, puzzle, flow question or exercise "${name}"`, name);
   }
   const found: HandsOn[] = [];
   for (const [topicId, name] of Object.entries(handsOn)) {
@@ -42,7 +42,7 @@ export async function loadSyllabus(
     else if (experiment) found.push({ topicId, experiment });
     else if (hasChallenge(topic, name)) found.push({ topicId, itemId: name });
     else if (!isExperimentLeftOut(loading, name))
-      report(['handsOn', topicId], `experiment, puzzle or drill "${name}"`, `${topicId}/${name}`);
+      report(['handsOn', topicId], `experiment, puzzle or flow question "${name}"`, `${topicId}/${name}`);
   }
   return found;
 }

@@ -16,7 +16,7 @@ const KINDS: Readonly<Record<Entry['kind'], string>> = {
   lesson: 'Lesson',
   simulation: 'Simulation',
   exercise: 'Exercise',
-  'flow-question': 'Flow drill',
+  'flow-question': 'Flow question',
   'design-drill': 'Design drill',
   question: 'Question',
 };

@@ -26,7 +26,7 @@ const NEW_PACK_USAGE = `usage: dsim new-pack TITLE [options]
   TITLE            of the pack and its first topic, such as "Queues"
   --out FOLDER     where the pack goes; by default, a new folder named after the title
   --simulation     adds a simulation of its own
-  --play           adds a topic with controls, a puzzle and a flow drill
+  --play           adds a topic with controls, a puzzle and a flow question
   --language ID    adds the exercise in python, java or go, too; repeat it for more
   --help           prints this help
 

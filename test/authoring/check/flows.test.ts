@@ -54,9 +54,9 @@ describe("the check of a pack's flows", () => {
     ]);
   });
 
-  it("reports a drill's solution that fails, and a broken flow that passes", () => {
+  it("reports a flow question's solution that fails, and a broken flow that passes", () => {
     assert.deepEqual(complaintsAbout({ ...LAST_SEAT, steps: racy, broken: safe }), [
-      "steps: The drill's solution is unsafe",
+      "steps: The flow question's solution is unsafe",
       'broken: The flow should be unsafe, but is safe',
     ]);
   });

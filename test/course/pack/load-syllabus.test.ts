@@ -40,9 +40,9 @@ describe('what a pack names for plans', () => {
     });
     assert.deepEqual(problems.map(({ message }) => message).sort(), [
       'There is no exercise "clocks/timer" in this pack.',
-      'There is no experiment, puzzle or drill "raft/split" in this pack.',
+      'There is no experiment, puzzle or flow question "raft/split" in this pack.',
       'There is no topic "clock" in this pack.',
-      'There is no topic, puzzle, drill or exercise "clocks/race" in this pack.',
+      'There is no topic, puzzle, flow question or exercise "clocks/race" in this pack.',
     ]);
   });
 });

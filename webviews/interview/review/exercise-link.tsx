@@ -1,4 +1,4 @@
-/** Opens the lesson or the drill that a review recommends. */
+/** Opens the lesson or the practice that a review recommends. */
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import type { Exercise } from '../../../src/shared/contract/scorecard.ts';
 import type { Panel } from '../../kit/panel.tsx';
@@ -7,10 +7,17 @@ export interface PanelProps {
   readonly panel: Panel<InterviewContract>;
 }
 
+const LABELS: Readonly<Record<Exercise['kind'], string>> = {
+  lesson: 'Open the lesson',
+  question: 'Open the question',
+  'design-drill': 'Open the drill',
+  stage: 'Practice this stage',
+};
+
 export function ExerciseLink({ panel, exercise }: PanelProps & { readonly exercise: Exercise }) {
   return (
     <button type="button" class="review-link" onClick={() => void panel.attempt('practice', exercise)}>
-      {exercise.kind === 'lesson' ? 'Open the lesson' : 'Open the drill'}
+      {LABELS[exercise.kind]}
     </button>
   );
 }

@@ -16,7 +16,7 @@ export function linkToPractice(record: ChallengeRecord, interview: Interview): P
   if (practice) {
     const { topic, question } = practice;
     return {
-      label: 'Open the drill',
+      label: 'Open Find the Race',
       exercise: { kind: 'question', topicId: topic.topicId, questionId: question.questionId },
     };
   }

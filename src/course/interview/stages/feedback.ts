@@ -110,6 +110,9 @@ function reviewDrawing(stages: Stages): Observation[] {
   return [
     ...flaws.map((text): Observation => ({ text, outcome: isFlaw(result) ? 'missed' : 'unchecked' })),
     ...[...assumptionsIn(result.judgment), ...open].map((text): Observation => ({ text, outcome: 'unchecked' })),
-    { text: "A drill doesn't run your drawing. Take a mock to see whether it holds.", outcome: 'unchecked' },
+    {
+      text: "A one-stage mock doesn't run your drawing. Take a full mock to see whether it holds.",
+      outcome: 'unchecked',
+    },
   ];
 }

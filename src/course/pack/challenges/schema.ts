@@ -319,8 +319,8 @@ export const Run = v.strictObject({
 });
 
 const flowQuestionsByOperation = optional(
-  v.record(v.string(), list(text('A drill, as "topic/question".', 150), 'The closest is chosen.', 1, 6)),
-  'By operation: the drills that Practice asks after it broke.',
+  v.record(v.string(), list(text('A flow question, as "topic/question".', 150), 'The closest is chosen.', 1, 6)),
+  'The flow questions that Practice asks after an operation broke, by operation.',
 );
 
 const Race = v.strictObject({

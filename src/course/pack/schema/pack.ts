@@ -96,7 +96,7 @@ const Interview = v.strictObject({
   topics: list(InterviewTopic, 'The topics that matter in interviews, the most useful first.', 0),
   warmUp: v.exactOptional(
     list(
-      text('A topic, for its lesson, or "topic/item" for a puzzle, a drill or an exercise.', 130),
+      text('A topic, for its lesson, or "topic/item" for a puzzle, a flow question or an exercise.', 130),
       'What comes before the first mock interview, whatever its scenario.',
       1,
       10,
@@ -137,7 +137,10 @@ export const PackFile = v.pipe(
     modules: list(CourseModule, 'Groups of topics, in order.', 1),
     handsOn: v.exactOptional(
       v.pipe(
-        v.record(v.string(), text('"simulator/experiment", or the id of a puzzle or a drill of the topic.', 130)),
+        v.record(
+          v.string(),
+          text('"simulator/experiment", or the id of a puzzle or a flow question of the topic.', 130),
+        ),
         v.description('By topic: what a plan has the learner break. The default is the first puzzle of its core.'),
       ),
     ),

@@ -164,7 +164,9 @@ const flowQuestion = v.pipe(
     kind: questionKind(v.literal('flow')),
     ...questionBase,
     title: v.exactOptional(text('Names the situation in the tree. By default, the words of the id.', 100)),
-    problem: v.exactOptional(text('What the list of drills has it under. By default, the title of its topic.', 40)),
+    problem: v.exactOptional(
+      text('The problem that Design Drills lists it under. By default, the title of its topic.', 40),
+    ),
     drawing: text('The boxes, as a Mermaid flowchart without a flow.', 5_000),
     effect: v.pipe(IntendedEffect, v.description('What the flow has to achieve, and under which faults.')),
     broken: v.exactOptional(steps('An unsafe flow. The learner predicts how it breaks, and then fixes it.')),
@@ -174,7 +176,7 @@ const flowQuestion = v.pipe(
           break: text('The idea behind an order that breaks the given flow.', 300),
           fix: text('The idea behind a fix.', 300),
         }),
-        v.description('For a drill in which the learner plays the scheduler.'),
+        v.description('For a flow question in which the learner plays the scheduler.'),
       ),
     ),
     steps: steps('A flow that passes, shown with the solution.'),
@@ -187,7 +189,7 @@ export const Question = v.variant('kind', [...judged, flowQuestion, written]);
 export const QuestionsFile = v.pipe(
   v.strictObject({ questions: list(Question, 'The questions, in order.', 1, 100) }),
   v.title('Questions'),
-  v.description('questions.yaml: the quiz and the drills of a topic.'),
+  v.description('questions.yaml: the quiz and the flow questions of a topic.'),
 );
 export type QuestionsFile = v.InferOutput<typeof QuestionsFile>;
 

@@ -137,5 +137,6 @@ describe('the flow after a conversation with a language model that would hire an
     const { learner, panel, tests } = await talk(RACY);
     await panel.methods.practice(raceIn(tests).practice.exercise);
     assert.deepEqual([raceIn(tests).outcome, learner.opened], ['still breaks', ['check-then-act']]);
+    assert.equal(raceIn(tests).practice.label, 'Open Find the Race');
   });
 });
