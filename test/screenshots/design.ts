@@ -8,7 +8,7 @@ import { chooseInterview, drawn, openFile, runDesign, title } from '../host/ui/l
 import { closeSideBar } from './side-bar.ts';
 import { LAPTOP } from './window.ts';
 
-/** Each box after the one that calls it. */
+/** Each box is listed after the one that calls it. */
 const SHOP = [
   ['Load balancer', 'API x12'],
   ['API x12', 'Orders queue'],

@@ -101,10 +101,10 @@ export function CodeField({ flow, editor, playing, notes, problems }: CodeFieldP
               )}
               {index === caret && completions.length > 0 && (
                 <div class="flow-completions">
-                  {completions.map((word, place) => (
+                  {completions.map((word, wordIndex) => (
                     <span
                       key={word}
-                      data-chosen={place === chosen.value || undefined}
+                      data-chosen={wordIndex === chosen.value || undefined}
                       onMouseDown={(event) => {
                         event.preventDefault();
                         complete(word);

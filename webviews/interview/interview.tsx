@@ -52,7 +52,7 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
         {endsAt === null || stages === null ? null : <TimeLeft endsAt={endsAt} />}
         {usage && budget && <UsageCount usage={usage} budget={budget} />}
         {talk || interview.isOver || questions.length === 1 ? null : (
-          <Navigation questions={questions} current={current} onShow={(position) => void moves.show(position)} />
+          <Navigation questions={questions} current={current} onShow={(index) => void moves.show(index)} />
         )}
       </header>
       {talk ? (
@@ -106,7 +106,7 @@ interface QuestionsProps {
 function Questions({ panel, drafts, moves }: QuestionsProps) {
   const { questions, interview, current } = panel.state.value;
   const question = questions[current]!;
-  const show = (position: number): void => void moves.show(position);
+  const show = (index: number): void => void moves.show(index);
   const record = interview.record && (
     <details open={current === 0}>
       <summary>The conversation</summary>

@@ -25,8 +25,8 @@ export interface Draft {
   readonly followUps: Signal<number>;
 }
 
-const place = v.pipe(v.number(), v.integer(), v.minValue(0));
-const numbers = v.array(place);
+const index = v.pipe(v.number(), v.integer(), v.minValue(0));
+const numbers = v.array(index);
 const Look = v.object({
   drafts: v.optional(
     v.record(
@@ -37,14 +37,14 @@ const Look = v.object({
         text: v.string(),
         numbers: v.optional(v.array(v.string()), []),
         design: v.optional(v.string()),
-        // Earlier versions kept the position of a sentence.
+        // Earlier versions kept the index of a sentence.
         marks: v.optional(
           v.array(
             v.nullable(
               v.union([
                 v.boolean(),
                 v.pipe(
-                  place,
+                  index,
                   v.transform(() => true),
                 ),
               ]),
@@ -76,18 +76,20 @@ export class Drafts {
   }): Draft {
     const known = this.drafts.get(question.id);
     if (known !== undefined) return known;
-    const places = [...question.options.keys()];
+    const indexes = [...question.options.keys()];
     const kept = this.kept.peek()[question.id];
     // The question's options may have changed.
     const fits =
-      kept !== undefined && kept.order.length === places.length && places.every((place) => kept.order.includes(place));
+      kept !== undefined &&
+      kept.order.length === indexes.length &&
+      indexes.every((option) => kept.order.includes(option));
     const {
       chosen,
       order,
       text,
       numbers: typed,
       marks,
-    } = fits ? kept : { chosen: [], order: places, text: question.written, numbers: [], marks: [] };
+    } = fits ? kept : { chosen: [], order: indexes, text: question.written, numbers: [], marks: [] };
     const draft = {
       chosen: signal<readonly number[]>(chosen),
       order: signal<readonly number[]>(order),
@@ -129,7 +131,9 @@ export class Drafts {
     });
   }
 
-  /** For another attempt. Choices start over; an order and a text continue from their present state. */
+  /**
+   * Prepares a draft for another attempt. Choices start over; an order and a text continue from their present state.
+   */
   startOver(draft: Draft): void {
     draft.chosen.value = [];
     draft.marks.value = [];

@@ -53,9 +53,9 @@ export function useMoves(panel: AnsweringPanel, isAside = false) {
     if (state === null) nextFocus.current = null;
     else announcement.value = say(state);
   };
-  const show = (position: number): Promise<void> =>
+  const show = (index: number): Promise<void> =>
     settle(
-      panel.attempt('show', { question: position }),
+      panel.attempt('show', { question: index }),
       'question',
       (state) => `Question ${state.current + 1} of ${state.questions.length}.`,
     );

@@ -7,7 +7,7 @@ interface NavigationProps {
   readonly current: number;
   /** Whether every answer has a result, so that one that isn't done was missed. */
   readonly isGraded?: boolean;
-  readonly onShow: (position: number) => void;
+  readonly onShow: (index: number) => void;
 }
 
 const STATES = {

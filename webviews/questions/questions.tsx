@@ -87,7 +87,7 @@ export function Questions({ panel }: { readonly panel: Panel<QuestionsContract> 
             questions={questions}
             current={current}
             isGraded={isPractice || assessment?.isOver === true}
-            onShow={(position) => void show(position)}
+            onShow={(index) => void show(index)}
           />
         )}
       </header>

@@ -104,7 +104,7 @@ class CheckedExercise {
       await this.tell(
         result,
         variant,
-        ['cases', this.positionOf(result.id), 'id'],
+        ['cases', this.findCaseIndex(result.id), 'id'],
         `The ${variant === ALTERNATIVE ? 'second ' : ''}solution fails the case "${result.id}": ${result.message}`,
         `Correct the solution, or the test.\n${detailsOf({ ...result, location: undefined })}`.trim(),
       );
@@ -136,7 +136,7 @@ class CheckedExercise {
     } else {
       for (const { id, state } of verdict.cases) await this.compareWithPromise(id, state === 'passed');
       for (const { id, starterPasses = false } of doubted) {
-        const result = verdict.cases[this.positionOf(id)]!;
+        const result = verdict.cases[this.findCaseIndex(id)]!;
         const isReported = result.state === 'passed' && !starterPasses;
         const isProven = failsCheck(result) || this.exercise.mutants.some(({ failsCase }) => failsCase === id);
         if (!isReported && !isProven) await this.proveCase(id);
@@ -155,24 +155,24 @@ class CheckedExercise {
     const count = await tryToFailCase(await this.toGrade(), id, await this.read('solution'), mutants, grading);
     if (count === undefined) return;
     await this.tellOfWeakTest(
-      ['cases', this.positionOf(id), 'id'],
+      ['cases', this.findCaseIndex(id), 'id'],
       `The case "${id}" can't tell right from wrong: none of ${count} wrong programs fails a check in it.`,
       'Compare a result with what it should be, or add a mutant that this case catches.',
     );
   }
 
   private async compareWithPromise(id: string, passes: boolean): Promise<void> {
-    const position = this.positionOf(id);
-    const { starterPasses = false } = this.exercise.cases[position]!;
+    const index = this.findCaseIndex(id);
+    const { starterPasses = false } = this.exercise.cases[index]!;
     if (passes && !starterPasses)
       await this.tellOfWeakTest(
-        ['cases', position, 'id'],
+        ['cases', index, 'id'],
         `The starter already passes the case "${id}".`,
         'Strengthen the case. If it guards what works from the start, add "starterPasses": true to it.',
       );
     else if (!passes && starterPasses)
       await this.tellAt(
-        ['cases', position, 'starterPasses'],
+        ['cases', index, 'starterPasses'],
         `The starter fails the case "${id}".`,
         'Correct the starter, or remove "starterPasses".',
       );
@@ -229,7 +229,7 @@ class CheckedExercise {
     const found = await findFailureInShrunkRun(failure, sources, await this.read('solution'), this.grade.bind(this));
     if (!found) return;
     await this.tellAt(
-      ['cases', this.positionOf(id), 'id'],
+      ['cases', this.findCaseIndex(id), 'id'],
       `The solution also fails the shrunk run of ${program} in the case "${id}": ${found.message}`,
       'Learners open that run, which has fewer faults and commands. Let the check go by the "events" that happened, and not by those that the test has planned.',
       this.grading.warn,
@@ -327,7 +327,7 @@ class CheckedExercise {
     if (!this.grading.signal.aborted) report(this.pathInPack(file), at, message, remedy);
   }
 
-  private positionOf(caseId: string): number {
+  private findCaseIndex(caseId: string): number {
     return this.exercise.cases.findIndex(({ id }) => id === caseId);
   }
 }

@@ -101,14 +101,14 @@ export async function carryOutAll(subjects: readonly Subject[], carrying: Carryi
   const work = async (): Promise<void> => {
     let pool = carrying.pool(all);
     for (let next = open.shift(); next && !signal.aborted; next = open.shift()) {
-      const [position, subject] = next;
+      const [index, subject] = next;
       const stop = (): void => pool.stop();
       signal.addEventListener('abort', stop);
       try {
         const results = await resultsOf(
           pool,
-          scenes[position]!.map((scene, point) => ({
-            scene: firsts[position]! + point,
+          scenes[index]!.map((scene, point) => ({
+            scene: firsts[index]! + point,
             seeds: seedsOf(scene, subject, mostSeeds),
           })),
         );

@@ -74,7 +74,9 @@ function chooseSuccessor(last: DesignDrill, drills: readonly DesignDrill[], play
   return (elsewhere.length > 0 ? elsewhere : alike).toSorted((one, other) => turnOf(one) - turnOf(other))[0]!;
 }
 
-/** For a learner who asks for another drill. Unlike a plan, it also offers a problem's other drills at once. */
+/**
+ * Suggests a drill to a learner who asks for another. Unlike a plan, it also offers a problem's other drills at once.
+ */
 export function suggestDrill(drills: readonly DesignDrill[], progress: Progress, now: number): DesignDrill | undefined {
   const plays = playsOf(progress, drills);
   return chooseDrill(drills, plays, now)?.drill ?? drills.find((each) => !plays.some(({ drill }) => drill === each));

@@ -164,7 +164,7 @@ export class LabChild<Order = Job, Message = ChildMessage> {
 
   /** The end of what the learner's program wrote to stderr. */
   async errorOutput(): Promise<string> {
-    // Its output may arrive a turn after its exit.
+    // The child's output may arrive a turn after its exit.
     await new Promise((resolve) => setImmediate(resolve));
     return this.stderr;
   }
@@ -255,7 +255,8 @@ function buildNodeFlags({ readable, memory, startsPrograms, inspect }: LabChildO
     '--disallow-code-generation-from-strings',
     '--no-warnings',
     ...(memory === null ? [] : [`--max-old-space-size=${memory}`]),
-    // Not `--inspect-brk`: V8 crashes if the debugger evaluates something while that first pause is pending.
+    // `--inspect-brk` won't do, because V8 crashes if the debugger evaluates something while that first pause is
+    // pending.
     ...(inspect ? [...(isRestricted ? ['--allow-inspector'] : []), '--inspect-wait=127.0.0.1:0'] : []),
   ];
 }

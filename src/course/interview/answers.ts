@@ -264,10 +264,10 @@ export class Answers {
 
   /** The question that a follow-up belongs to, and its follow-ups up to this one. */
   private askedUpTo(asked: Asked): readonly Asked[] {
-    const place = this.asked.indexOf(asked);
+    const askedIndex = this.asked.indexOf(asked);
     return this.asked.slice(
-      this.asked.findLastIndex((other, index) => !other.isTurn && index <= place),
-      place + 1,
+      this.asked.findLastIndex((other, index) => !other.isTurn && index <= askedIndex),
+      askedIndex + 1,
     );
   }
 }

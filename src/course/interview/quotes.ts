@@ -61,8 +61,8 @@ export class Words {
     return spans.map((span) => this.textOf(span)).join(' … ');
   }
 
-  private isEdge(position: number): boolean {
-    return this.words[position - 1]?.passage !== this.words[position]?.passage;
+  private isEdge(index: number): boolean {
+    return this.words[index - 1]?.passage !== this.words[index]?.passage;
   }
 }
 

@@ -114,7 +114,7 @@ function give(interview: Interview, answer: Answer, effects: Effect[]): Intervie
   if (answer.kind === 'text') effects.push({ kind: 'keepText', asked: shown, text: answer.text });
   const answered = interview.with({ answers: { ...state.answers, [shown.id]: answer } });
   const open = answers.asked.flatMap((asked, index) => (answered.answers.to(asked) ? [] : index));
-  return show(answered, open.find((place) => place > state.current) ?? open[0] ?? 0);
+  return show(answered, open.find((index) => index > state.current) ?? open[0] ?? 0);
 }
 
 function inQuestions(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {

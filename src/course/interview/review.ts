@@ -151,8 +151,8 @@ function findingsOn(steps: readonly Answered[], claimed: Claims['points']): Map<
   const evidence = new Evidence(steps);
   const rubric = [...steps.flatMap(({ question }) => pointsOf(question)).entries()];
   const findings = new Map<number, Finding>();
-  for (const [place, { text }] of rubric.toSorted(([, one], [, other]) => +other.isEssential - +one.isEssential)) {
-    const entry = claimed.get(place + 1);
+  for (const [index, { text }] of rubric.toSorted(([, one], [, other]) => +other.isEssential - +one.isEssential)) {
+    const entry = claimed.get(index + 1);
     if (entry && entry.verdict !== 'missed') findings.set(entry.point, evidence.take(text, entry.quote));
   }
   return findings;

@@ -24,7 +24,7 @@ export interface DataDocument {
   locate(path: DataPath): Position;
   /** The position of the property's key at a path. */
   locateKey(path: DataPath): Position;
-  /** If the object at a path could be a text with a colon that lacks its quotes: the words before that colon. */
+  /** The words before the colon, if the object at a path could be an unquoted text that contains a colon. */
   beforeColon?(path: DataPath): string | undefined;
 }
 

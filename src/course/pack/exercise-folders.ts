@@ -9,5 +9,5 @@ export const LANGUAGES = 'languages';
 /** For a step of a coding round, `2.md` has the instructions that appear with it. */
 export const STEPS = 'steps';
 
-/** In the pack's root: files that the tests of several exercises import. */
+/** This folder in the pack's root has the files that the tests of several exercises import. */
 export const SHARED_TESTS = 'shared-tests';

@@ -12,7 +12,7 @@ export interface Inventory {
   filesBelow(folder: string): readonly string[];
   /** Problems with names and links, by path. */
   readonly faults: readonly InventoryFault[];
-  /** False if the pack has more files than fit. */
+  /** Whether every file is listed. A pack may have more files than the limit allows. */
   readonly isComplete: boolean;
 }
 

@@ -34,8 +34,8 @@ export async function loadGlossary(loading: Loading, topicIds: readonly string[]
   };
   for (const [index, { topic, within = [] }] of terms.entries()) {
     requireTopic(topic, [index, 'topic'], 'Name the topic that explains the term.');
-    for (const [place, each] of within.entries())
-      requireTopic(each, [index, 'within', place], 'Name a topic whose lesson uses the term.');
+    for (const [topicIndex, each] of within.entries())
+      requireTopic(each, [index, 'within', topicIndex], 'Name a topic whose lesson uses the term.');
   }
   return terms;
 }

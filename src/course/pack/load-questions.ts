@@ -139,10 +139,15 @@ function checkQuestion(loading: Loading, file: ValidFile<QuestionsFile>, questio
     for (const [item, text] of question.items.entries()) checkMarkdown(loading, file, [...at, 'items', item], text);
     loading.unique(file, 'item', question.items, (item) => [...at, 'items', item]);
     const count = question.items.length;
-    for (const [place, sequence] of question.sequences?.entries() ?? []) {
+    for (const [sequenceIndex, sequence] of question.sequences?.entries() ?? []) {
       if (sequence.every((item, index) => item > (sequence[index - 1] ?? 0) && item <= count)) continue;
       const remedy = `Write ascending numbers from 1 to ${count}.`;
-      loading.reportAt(file, [...at, 'sequences', place], "This sequence doesn't follow the listed items.", remedy);
+      loading.reportAt(
+        file,
+        [...at, 'sequences', sequenceIndex],
+        "This sequence doesn't follow the listed items.",
+        remedy,
+      );
     }
   }
 }
@@ -255,7 +260,7 @@ function checkGuide(
     file,
     'fact',
     facts.map(({ id }) => id),
-    (place) => [...at, 'facts', place, 'id'],
+    (index) => [...at, 'facts', index, 'id'],
   );
   for (const part of ['requirements', 'estimation', 'api', 'dataModel'] as const)
     checkMarkdown(loading, file, [...at, part], interview[part]);
@@ -280,8 +285,8 @@ function checkFlowTask(
     loading.reportAt(file, [...at, ...path], `There is no ${what}.`, 'Name one of the "conditions".');
   if (flow?.operation !== undefined && !requests.some(({ name }) => name === flow.operation))
     lacks(['operation'], `request "${flow.operation}"`);
-  for (const [place, replaced] of flow?.replaces.entries() ?? [])
-    if (!responsibilities.some(({ id }) => id === replaced)) lacks(['replaces', place], `responsibility "${replaced}"`);
+  for (const [index, replaced] of flow?.replaces.entries() ?? [])
+    if (!responsibilities.some(({ id }) => id === replaced)) lacks(['replaces', index], `responsibility "${replaced}"`);
 }
 
 function checkResponsibilities(
@@ -291,16 +296,26 @@ function checkResponsibilities(
   at: DataPath,
 ): void {
   const names = requests.map(({ name }) => name);
-  for (const [place, { id, operations }] of responsibilities.entries()) {
-    if (responsibilities.findIndex((other) => other.id === id) < place)
-      loading.reportAt(file, [...at, place, 'id'], `Two responsibilities are called "${id}".`, 'Rename one.');
+  for (const [responsibilityIndex, { id, operations }] of responsibilities.entries()) {
+    if (responsibilities.findIndex((other) => other.id === id) < responsibilityIndex)
+      loading.reportAt(
+        file,
+        [...at, responsibilityIndex, 'id'],
+        `Two responsibilities are called "${id}".`,
+        'Rename one.',
+      );
     for (const [index, name] of operations.entries()) {
       if (names.includes(name)) continue;
       const remedy = `Write ${listed(
         names.map((each) => `"${each}"`),
         'or',
       )}.`;
-      loading.reportAt(file, [...at, place, 'operations', index], `There is no request "${name}".`, remedy);
+      loading.reportAt(
+        file,
+        [...at, responsibilityIndex, 'operations', index],
+        `There is no request "${name}".`,
+        remedy,
+      );
     }
   }
 }

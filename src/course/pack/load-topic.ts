@@ -182,7 +182,7 @@ function checkScenes(loading: Loading, file: ValidFile<TopicFile>, folder: strin
     ...examples.map(({ id }, index) => ({ id, path: ['examples', index, 'id'] })),
     ...scenes.map(({ id }, index) => ({ id, path: ['scenes', index, 'id'] })),
     ...scenes.flatMap(({ replaces = [] }, index) =>
-      replaces.map((id, place) => ({ id, path: ['scenes', index, 'replaces', place] })),
+      replaces.map((id, replacedIndex) => ({ id, path: ['scenes', index, 'replaces', replacedIndex] })),
     ),
   ];
   const ids = names.map(({ id }) => id);

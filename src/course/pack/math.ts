@@ -11,7 +11,7 @@ export function addMath(parser: Parser): void {
     rules[type] = (tokens, index) => {
       const { content, markup } = tokens[index]!;
       const isDisplay = markup === '$$';
-      // As in "from 5 $ to 10 $".
+      // Dollar signs with spaces inside them mark prices, as in "from 5 $ to 10 $".
       const isPrice = !isDisplay && content.trim() !== content;
       const math = isPrice ? undefined : mathOf(content.replace(/^`(.+)`$/, '$1'), isDisplay);
       const html = math ?? parser.utils.escapeHtml(markup + content + markup);

@@ -68,8 +68,8 @@ function entryOfDesignDrill(drill: DesignDrill): Entry {
   return { kind: 'design-drill', packId, topicId, itemId: drillId, designDrill: refOf(drill), ...words };
 }
 
-function withSymptoms({ symptoms }: DistributedSystemsTopic): (entry: Entry, position: number) => Entry {
-  return (entry, position) => (position === 0 && symptoms ? { ...entry, symptoms } : entry);
+function withSymptoms({ symptoms }: DistributedSystemsTopic): (entry: Entry, index: number) => Entry {
+  return (entry, index) => (index === 0 && symptoms ? { ...entry, symptoms } : entry);
 }
 
 /** Leads to the section about the term in its topic's lesson, or else to the first one that mentions it. */

@@ -38,7 +38,7 @@ export interface Match<Item> {
 
 interface IndexedPassage<Item> extends Passage {
   readonly item: Item;
-  /** Its terms, each with a space on both sides. */
+  /** The passage's terms, each with a space on both sides. */
   readonly terms: string;
 }
 

@@ -1,7 +1,7 @@
 /** Splits code into tokens, by the lexical rules of its language. Comments and layout leave none. */
 
 interface Lexicon {
-  /** Its first group matches what is skipped. */
+  /** The pattern of a token. Its first group matches what is skipped. */
   readonly token: RegExp;
   readonly keywords: ReadonlySet<string>;
 }

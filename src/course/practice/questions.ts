@@ -96,8 +96,8 @@ function wrapUpOf({ security, cost }: InterviewGuide): string[] {
 
 function mistakesAndDesignOf(question: Question): Pick<Feedback, 'mistakes' | 'design'> {
   const designs = designsOf(question);
-  const mistakes = question.mistakes.map(({ answer, why }, place) => {
-    const index = designs.findIndex(({ mistake }) => mistake?.index === place);
+  const mistakes = question.mistakes.map(({ answer, why }, mistakeIndex) => {
+    const index = designs.findIndex(({ mistake }) => mistake?.index === mistakeIndex);
     const mistake = designs[index]?.mistake;
     return { answer, why, ...(mistake && { design: { index, outcome: tellMiss(mistake) } }) };
   });

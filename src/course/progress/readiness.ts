@@ -98,7 +98,7 @@ export function weakestSubjects(past: readonly PastInterview[]): WeakSubject[] {
     }));
 }
 
-/** For each challenge, its latest attempt that counts. A miss always does, and a success unless it came from memory. */
+/** Each challenge's latest attempt that counts. A miss always does, and a success unless it came from memory. */
 function countingAttempts(past: readonly PastInterview[]): Attempt[] {
   const counting = new Map<string, Attempt>();
   const seen = new Map<string, number>();
@@ -127,7 +127,7 @@ function countingAttempts(past: readonly PastInterview[]): Attempt[] {
   return [...counting.values()];
 }
 
-/** For how many principles the latest story in a round was fully answered. @param rounds finished, the oldest first */
+/** Counts the principles whose latest story in a round was fully answered. @param rounds the finished rounds, the oldest first */
 export function behavioralReadiness(rounds: readonly Round[], principles: number): Tally | undefined {
   if (principles === 0) return undefined;
   const latest = new Map(

@@ -100,7 +100,7 @@ function placesAfter(path: string, uri: URI, end: Position): CompletionItem[] {
   return listPrograms(folder, uri).map((place) => ({
     label: place.name,
     kind: place.isFolder ? CompletionItemKind.Folder : CompletionItemKind.File,
-    // By convention, a path beside the scenario says so.
+    // By convention, a path beside the scenario begins with "./".
     textEdit: TextEdit.replace({ start, end }, folder === '' ? `./${place.name}` : place.name),
   }));
 }

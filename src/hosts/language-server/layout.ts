@@ -101,7 +101,7 @@ function beginningAt(
   return tokenType.name === 'scenario' ? 'part' : beginnings.get(startOffset);
 }
 
-/** For each opening brace, the line of the closing one. */
+/** Maps each opening brace to the line of the closing one. */
 function linesOfEnds(tokens: readonly Token[]): ReadonlyMap<Token, number> {
   const lines = new Map<Token, number>();
   const open: Token[] = [];

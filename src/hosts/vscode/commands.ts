@@ -61,7 +61,7 @@ export interface CommandArguments {
   designDrills: [drill?: DrillRef];
   openStoryBank: [];
   behavioralRound: [format?: { readonly withDesign?: true; readonly past?: number }];
-  /** With a step, it opens the latest project there. */
+  /** Given a step, the command opens the latest project at that step. */
   openProject: [planned?: { readonly step?: 'story' | 'rehearsal' | 'brief' }];
   takeAssessment: [module?: ModuleRef];
   beforeTheInterview: [];

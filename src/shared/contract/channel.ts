@@ -48,7 +48,7 @@ export interface ChannelOptions<C extends PanelContract> {
   onActivity?(): void;
   /** The user has clicked *Explain in Chat*. */
   onExplain?(): void;
-  /** For developers: messages and results that violate the contract. */
+  /** Warns developers of a message or a result that violates the contract. */
   warn(message: string): void;
 }
 

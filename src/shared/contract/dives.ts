@@ -56,9 +56,9 @@ export const DiveAnswer = v.object({
   said: v.array(v.string()),
   /** Who marked the answer. Missing if code has checked it, or if the candidate gave up. */
   markedBy: v.optional(MarkedBy),
-  /** From versions with options to pick: the words that a language model took for the first attempt. */
+  /** The words that a language model took for the first attempt. Only versions with options to pick stored them. */
   quote: v.optional(v.string()),
-  /** From the same versions: its reason to accept an answer that wasn't among the options, with its label. */
+  /** The model's labeled reason to accept an answer that wasn't an option. Only the same versions stored it. */
   opinion: v.optional(v.string()),
   /** How the candidate did. A second attempt counts as hinted. */
   result: v.picklist(['unaided', 'hinted', 'missed']),

@@ -161,7 +161,7 @@ export type RateView = v.InferOutput<typeof RateView>;
 const DesignView = v.object({
   drawing: DrawingView,
   snapshot: Snapshot,
-  /** For each node, its box, and the commands that it takes. */
+  /** Each node's box, and the commands that the node takes. */
   nodes: v.array(
     v.object({ box: v.string(), commands: v.array(v.object({ label: v.string(), command: v.string() })) }),
   ),

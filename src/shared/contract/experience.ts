@@ -149,9 +149,12 @@ export const storiesContract = {
     next: storiesAfter(v.object({ step: number })),
     /** What `lead` would send first. */
     previewFollowUp: { params: nothing, result: text },
-    /** Like `next`, and a language model asks from here on. Refused unless `seen` is exactly what is sent. */
+    /**
+     * Goes to the next question, and lets a language model ask from there on. The request is refused unless `seen` is
+     * exactly what is sent.
+     */
     lead: storiesAfter(v.object({ step: number, model: text, seen: text })),
-    /** Like `next`, without the language model from here on. */
+    /** Goes to the next question, and continues without the language model. */
     dismiss: storiesAfter(v.object({ step: number })),
     handOver: storiesAfter(v.object({ toDesign: flag })),
     mark: storiesAfter(v.object({ point: text, isMarked: flag })),

@@ -51,7 +51,7 @@ export const FlowPlay = v.object({
   invariants: v.array(text),
   /** What can happen next. A schedule is a list of indexes among these. */
   moves: v.array(ScheduleMove),
-  /** If no run from here breaks the flow: the number of moves to keep. */
+  /** The number of moves to keep, if no run from here breaks the flow. */
   goBackTo: v.exactOptional(index),
   /** A schedule that breaks the flow, and keeps as many of the moves as it can. Missing if the search gave up. */
   solution: v.exactOptional(v.array(index)),

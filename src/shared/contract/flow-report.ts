@@ -30,7 +30,7 @@ export type StoryRow = v.InferOutput<typeof StoryRow>;
 export const Story = v.object({
   /** The names of the lanes: the clients, then the boxes. */
   lanes: v.array(text),
-  /** For each lane, the id of its box. Null for a client. */
+  /** The id of each lane's box, or null for a client. */
   boxes: v.array(v.nullable(text)),
   rows: v.array(StoryRow),
 });
@@ -60,7 +60,7 @@ const Diagnosis = v.object({
   cause: text,
   /** The id of the box whose fault or statement causes it. */
   box: v.exactOptional(text),
-  /** Set if a slip in the notation may be all that is wrong. */
+  /** A slip in the notation that may be all that is wrong. */
   slip: v.exactOptional(v.object({ message: text, line: v.exactOptional(index) })),
 });
 export type Diagnosis = v.InferOutput<typeof Diagnosis>;

@@ -106,7 +106,7 @@ export interface Placement {
    * its callers.
    */
   readonly services: Readonly<Record<string, readonly string[]>>;
-  /** For each operation, the hops of its path. */
+  /** The hops of each operation's path. */
   readonly paths: Readonly<Record<string, readonly Link[]>>;
 }
 

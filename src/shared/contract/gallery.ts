@@ -8,10 +8,10 @@ export const GalleryCard = v.object({
   id: v.string(),
   title: v.string(),
   about: v.string(),
-  /** Only a puzzle has these. */
+  /** Only a puzzle's card has a topic and a result. */
   topic: v.exactOptional(v.string()),
   result: v.exactOptional(v.picklist(['unsolved', 'solved', 'at-par'])),
-  /** Only a simulator has this: how many of its experiments are done. */
+  /** How many of a simulator's experiments are done. */
   experiments: v.exactOptional(v.object({ done: v.number(), of: v.number() })),
   /** A card with a motif shows it in place of a picture of its run. */
   motif: v.exactOptional(v.picklist(MOTIFS)),

@@ -56,7 +56,7 @@ export const Trace = v.object({
   name: text,
   summary: text,
   boxes: v.array(text),
-  /** For each box: the time spent there. */
+  /** The time spent in each box. */
   remarks: v.array(text),
   hops: v.array(v.object(ends)),
 });

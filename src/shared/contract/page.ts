@@ -9,7 +9,7 @@ export interface PagePackage {
   readonly panel: string;
   readonly style: string;
   readonly toolkit: string;
-  /** Empty unless the runs are of a design. */
+  /** The whiteboard's script, which is empty unless the runs are of a design. */
   readonly whiteboard: string;
   /** The licenses of bundled libraries. */
   readonly notices: string;

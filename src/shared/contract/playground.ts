@@ -20,7 +20,7 @@ export const PlayInput = v.object({
   isPaired: v.boolean(),
   /** Whether the choices are the referee's solution, and not the learner's. */
   isShown: v.exactOptional(v.boolean()),
-  /** In a simulator: the time up to which “Show me” made the clicks. What happens until then is only watched. */
+  /** The time up to which a simulator's “Show me” made the clicks. What happens until then is only watched. */
   shownUntil: v.exactOptional(index),
 });
 export type PlayInput = v.InferOutput<typeof PlayInput>;
@@ -83,7 +83,7 @@ export const PuzzleView = v.object({
           click: v.string(),
           effect: v.string(),
           left: index,
-          /** Set for a fault of messages while none of those in the picture can be clicked. */
+          /** Whether this fault applies to a message, and no message in the picture can be clicked yet. */
           awaitsArrow: v.exactOptional(v.boolean()),
         }),
       ),

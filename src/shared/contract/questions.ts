@@ -82,7 +82,7 @@ export const QuestionView = v.object({
   design: v.exactOptional(v.string()),
   /** What the drawing is judged against. */
   brief: v.exactOptional(Brief),
-  /** For choices, whether more than one option may be right. */
+  /** Whether more than one option of a choice may be right. */
   multiple: v.boolean(),
   state: v.picklist(['new', 'in-progress', 'done']),
 });
@@ -106,7 +106,7 @@ export const Feedback = v.object({
   correct: v.nullable(v.boolean()),
   /** What a partly correct answer lacks. */
   missing: v.exactOptional(v.string()),
-  /** For choices, whether each option is right, and why. */
+  /** Whether each option of a choice is right, and why. */
   optionNotes: v.array(v.object({ right: v.boolean(), note: v.string() })),
   /** For order questions, a valid order that stays close to the learner's. */
   order: v.array(index),
@@ -276,7 +276,7 @@ export const InterviewReview = v.object({
   isOver: v.boolean(),
   /** The position that the learner prepares for. */
   level: Level,
-  /** For each question to repeat, what was missing or wrong. */
+  /** What was missing or wrong in each question to repeat. */
   missed: v.array(v.object({ question: index, lines: v.array(v.string()) })),
   /** Written answers that the learner still has to judge. */
   toJudge: v.array(index),

@@ -78,7 +78,7 @@ export const Action = v.variant('kind', [
   v.object({ kind: v.literal('heal') }),
   /** Changes one direction of a link for messages sent from now on; null restores the original quality. */
   v.object({ kind: v.literal('link'), from: NodeId, to: NodeId, quality: v.nullable(LinkQuality) }),
-  /** Like `link`, but for every link. */
+  /** Changes the quality of every link, as `link` does for one. */
   v.object({ kind: v.literal('network'), quality: v.nullable(LinkQuality) }),
   /** Drops the copy in flight with this id (`MessageView.id`), duplicates it, or delivers it at once. */
   v.object({ kind: v.literal('drop'), message: index }),
@@ -299,7 +299,7 @@ export const EventSought = v.object({
   note: v.nullable(v.string()),
   node: v.nullable(NodeId),
   from: v.nullable(index),
-  /** Only events after this time. */
+  /** The search considers only events after this time. */
   after: v.exactOptional(micros),
   direction: v.picklist(['on', 'back']),
 });
@@ -436,7 +436,7 @@ export const PreventionView = v.object({
   step: index,
   time: micros,
   until: micros,
-  /** In one sentence, for readers who stop there. */
+  /** The report in one sentence, for readers who stop there. */
   summary: v.string(),
   /** Changes of rules and settings. */
   remedies: v.array(CounterfactualView),

@@ -252,7 +252,7 @@ export const simulationContract = {
   methods: {
     /** Goes to a step, a virtual time or an event. If necessary, the run continues to that point, up to its horizon. */
     seek: { params: SeekTarget, result: SimulationView },
-    /** Like `seek`, but while playing. Other panels follow only as long as this one leads them. */
+    /** Seeks during playback. Other panels follow only as long as this one leads them. */
     playOn: { params: SeekTarget, result: SimulationView },
     /** Acts at the cursor. If the branch already continues from there, this begins a new branch. */
     act: { params: Action, result: SimulationView },

@@ -48,7 +48,7 @@ const DIAGRAM = `flowchart LR
 ${SAFE.replaceAll(/^(?=.)/gm, '  %%   ')}  %% end flow
 `;
 
-/** @param drills those of drills.yaml. Without any, there is no such file. */
+/** @param drills the entries of drills.yaml. Without any, there is no such file. */
 export function filesWith(drills, challenges = [LOAD, RACE]) {
   const files = {
     'question.yaml': JSON.stringify(QUESTION),

@@ -31,7 +31,7 @@ export const TEXT = 'Sell each seat once, with a conditional update.';
 
 export const boxOffice = (): Promise<Context> => contextFor(SCENARIO, 'seats');
 
-/** @param id under which the interview keeps the answer */
+/** @param id the id under which the interview keeps the answer */
 export async function contextFor(yaml: string, questionId: string, id = questionId): Promise<Context> {
   const { modules } = packOf(await load({ ...SAMPLE, 'topics/order/questions.yaml': yaml }));
   const topic = modules.flatMap(({ topics }) => topics).find(({ topicId }) => topicId === 'order');

@@ -13,7 +13,7 @@ import { answering, DAY, noon, returning, topic } from './topics.ts';
 const countDue = (progress, topics, now) => dueQuestions(progress, topics, now).length;
 
 describe('a practice set', () => {
-  /** Its design question comes first. */
+  /** This topic's design question comes first. */
   const a = topic('a', 4, 1);
   const b = topic('b', 3);
   const c = topic('c', 12);

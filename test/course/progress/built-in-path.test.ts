@@ -12,7 +12,7 @@ function finish(progress, key, now: number) {
   return key.kind === 'exercise' ? recordGrade(progress, key, [], [], now) : setItemDone(progress, key, true, now);
 }
 
-/** In which topic, counted from 1, a newcomer who only presses Continue first meets this kind of step. */
+/** The topic, counted from 1, in which a newcomer who only presses Continue first meets this kind of step. */
 async function firstTopicWith(kind: string): Promise<number> {
   const topics = (await corePack()).modules.flatMap((module) => module.topics);
   let progress = NO_PROGRESS;

@@ -9,7 +9,7 @@ import { expectText, linesOf } from '../../harness/expected.ts';
 import { inTerminal, type Terminal } from '../../transcripts/kit/terminal.ts';
 
 const EXERCISE = 'pack/topics/fencing/exercises/fenced-store';
-/** Only the case "survives" has it, which is visible after the grades are published. */
+/** Only the case "survives" has this text. That case is visible after the grades are published. */
 const HIDDEN_INPUT = '987654';
 const QUIETLY = { isShown: () => false };
 

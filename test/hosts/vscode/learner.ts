@@ -174,8 +174,8 @@ export class Learner {
       Object.entries(STORY).map(([part, text]) => [`${index}/${part}`, text]),
     );
     const round = { asked, step: 0, texts: Object.fromEntries(entries), ...(withDesign && { design: 'begun' }) };
-    for (const place of asked.keys())
-      for (const { field } of followUpsOn(round, place)) round.texts[field] = `${STORY.action} ${STORY.result}`;
+    for (const index of asked.keys())
+      for (const { field } of followUpsOn(round, index)) round.texts[field] = `${STORY.action} ${STORY.result}`;
     while (positionIn(round)) round.step++;
     await this.keep(ROUNDS, round);
     if (!withDesign) return;

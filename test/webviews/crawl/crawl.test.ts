@@ -116,7 +116,7 @@ describe('the course in its panels', () => {
       );
   }
 
-  // After the exercises' first pages, which a started exercise no longer has.
+  // This comes after the exercises' first pages, which a started exercise no longer has.
   it('an exercise, from its start to its solution', async () => {
     const { page, run, visit, look, fileWith } = crawler;
     const exercise = { packId, topicId: 'time-and-order', itemId: 'lamport-clocks' };

@@ -2,7 +2,7 @@
 export function installVisitor() {
   const PATIENCE_MS = 90_000;
   const PICTURES = ':is([aria-label=Picture], [aria-label="Other pictures"]) button';
-  /** Each with the step at which it was first seen. */
+  /** Each entry has the step at which it was first seen. */
   const faults = new Map();
 
   const all = (selector, within = document) =>

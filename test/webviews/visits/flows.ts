@@ -39,10 +39,10 @@ export const UNSAFE = report('unsafe', {
   failure: { probe: 'What if both read?', damage: 'conflict', story: STORY, terminals: 'begin;' },
 });
 
-function lineOf(text: string, place: number) {
+function lineOf(text: string, index: number) {
   const isShorthand = text === 'read';
   return {
-    line: 10 + place,
+    line: 10 + index,
     problem: text === 'oops' ? 'Unknown.' : null,
     boxes: isShorthand ? ['api'] : [],
     meaning: isShorthand ? 'Reads the seat.' : '',

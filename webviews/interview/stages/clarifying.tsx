@@ -25,7 +25,7 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
   };
   const field = useRef<HTMLInputElement>(null);
   const correct = (correction: Correction): void => {
-    // Its button is about to disappear.
+    // The focus moves to the field, because the correction's button is about to disappear.
     field.current!.focus();
     void panel.attempt('correct', correction);
   };

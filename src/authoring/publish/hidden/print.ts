@@ -23,8 +23,8 @@ export function printKept(text: string, comments: readonly Comment[], root: Piec
     // The other elements of an array keep their indexes.
     const shown = parts.flatMap((part, index) => (kept.has(part) || holds === 'array' ? [index] : []));
     const list = shown.map(
-      (index, place) =>
-        (place === 0 ? '' : between(index)) + (kept.has(parts[index]!) ? print(parts[index]!) : 'undefined'),
+      (index, shownIndex) =>
+        (shownIndex === 0 ? '' : between(index)) + (kept.has(parts[index]!) ? print(parts[index]!) : 'undefined'),
     );
     const end = between(parts.length);
     return between(0) + list.join('') + (list.length === 0 ? end.replace(/^[\s\0]*,/, '') : end);

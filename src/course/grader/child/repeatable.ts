@@ -31,13 +31,13 @@ export class Repeated {
   /** Runs the work twice. @param work has to begin with a fresh program */
   compare(work: () => void): Difference | undefined {
     const answers: string[] = [];
-    let position = 0;
+    let answerIndex = 0;
     let found: Difference | undefined;
     try {
       this.see = (_, answer) => void (answers.length < MAX_ANSWERS && answers.push(answer));
       work();
       this.see = (event, answer) => {
-        const before = answers[position++];
+        const before = answers[answerIndex++];
         if (before !== undefined && before !== answer) found ??= { event, answers: [before, answer] };
       };
       work();

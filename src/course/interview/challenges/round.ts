@@ -26,7 +26,7 @@ export const Round = v.object({
   design: v.optional(v.string(), ''),
   /** What the candidate has said about the drawing. Every load, incident and race starts from this, and adds to it. */
   approach: v.optional(Approach),
-  /** By operation: the path that we proposed when the candidate last settled theirs. */
+  /** The path that we proposed for each operation when the candidate last settled theirs. */
   proposed: v.optional(Approach.entries.paths),
   /** The challenges that have ended, in order. */
   challenges: v.optional(v.array(ChallengeRecord), []),

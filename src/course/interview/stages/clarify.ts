@@ -102,7 +102,7 @@ function termsOf({ question, answer, about, words }: Fact): Map<string, number> 
   const phrases = (texts: readonly string[], weight: number) => texts.map((text) => [phraseOf(text), weight] as const);
   const singles = (text: string, weight: number) =>
     rootsIn(text).flatMap((root) => (ASKING.has(root) ? [] : [[root, weight] as const]));
-  // Of a term's weights, the last one stays.
+  // If a term has several weights, the map keeps the last one.
   return new Map(
     [
       ...singles(answer, WEIGHTS.answer),

@@ -32,13 +32,13 @@ export function canAfford(interview: Interview, kind: Awaited['kind'], count = 1
 /** What the later challenges will take, and a reply in each stage before them. */
 function requestsAhead(interview: Interview): number {
   const { steps, challenges, open } = interview.state;
-  const position = steps.findIndex(({ kind }) => kind === 'challenges');
-  if (position === -1) return 0;
+  const index = steps.findIndex(({ kind }) => kind === 'challenges');
+  if (index === -1) return 0;
   const agenda = buildInterviewAgenda(interview);
   const later = challengesAfter(agenda, challenges).slice(open?.kind === 'trial' ? 1 : 0);
   const forChallenges = later.reduce((sum, { kind }) => sum + REQUESTS[kind === 'dive' ? 'dive' : 'run'], 0);
   // Without challenges of its own, a scenario only gets them from the drawing.
-  const unknown = position > 0 && !interview.scenario.question.challenges ? agenda.room.challenges - later.length : 0;
-  const laterStages = steps.slice(1, position).filter(({ kind }) => kind === 'stage').length;
+  const unknown = index > 0 && !interview.scenario.question.challenges ? agenda.room.challenges - later.length : 0;
+  const laterStages = steps.slice(1, index).filter(({ kind }) => kind === 'stage').length;
   return laterStages + Math.floor(forChallenges + unknown * REQUESTS.run) + (agenda.operations ? 1 : 0);
 }

@@ -19,7 +19,7 @@ export interface Dive {
   readonly hint: string;
   readonly approaches: readonly Approach[];
   readonly references: DeepDiveTemplate['references'];
-  /** Its numbers that the candidate has estimated earlier in the interview. */
+  /** The dive's numbers that the candidate has estimated earlier in the interview. */
   readonly estimates: readonly SharedEstimate[];
   /** The ids of the probes that another part of the interview asks. */
   readonly skip: readonly string[];

@@ -233,8 +233,8 @@ interface Work {
 
 async function gradeAll(submissions: readonly Submission[], work: Work): Promise<readonly Grade[]> {
   const grades: Grade[] = [];
-  await forEach([...submissions.entries()], 'submissions', work, async ([position, submission]) => {
-    grades[position] = await gradeOne(submission, work);
+  await forEach([...submissions.entries()], 'submissions', work, async ([index, submission]) => {
+    grades[index] = await gradeOne(submission, work);
   });
   return grades;
 }

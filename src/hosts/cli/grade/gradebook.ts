@@ -160,10 +160,10 @@ export function enterGrades(earlier: Gradebook, grades: Grades, isUpdate: boolea
   const head = [...earlier.head, ...now.head.map(inFile).filter((name) => !earlier.head.includes(name))];
   const columnOf = (name: string): number => head.indexOf(inFile(name));
   const rows = earlier.rows.map((row) => head.map((_, column) => row[column] ?? ''));
-  const places = findRows(earlier, grades.grades);
+  const rowIndexes = findRows(earlier, grades.grades);
   for (const [index, grade] of grades.grades.entries()) {
-    if (!places.has(grade)) rows.push(head.map(() => ''));
-    const row = rows.at(places.get(grade) ?? -1)!;
+    if (!rowIndexes.has(grade)) rows.push(head.map(() => ''));
+    const row = rows.at(rowIndexes.get(grade) ?? -1)!;
     if (grade.isPending && row[columnOf(score)] !== '') continue;
     if (row[columnOf('late')] === 'late') row[columnOf('late')] = '';
     for (const [column, cell] of now.rows[index]!.entries()) {
@@ -174,13 +174,13 @@ export function enterGrades(earlier: Gradebook, grades: Grades, isUpdate: boolea
       if (!isTheirs) row[columnOf(name)] = cell;
     }
   }
-  const present = new Set(places.values());
+  const present = new Set(rowIndexes.values());
   const others = isUpdate ? [] : studentsIn(earlier).filter(({ row }) => !present.has(row));
   const absent = others.filter(({ row }) => rows[row]![columnOf(score)] === '');
   for (const { row } of absent) rows[row]![columnOf('remark')] ||= 'no submission';
   return {
     text: formatCsv({ ...earlier, head: head.map((name) => earlier.titles?.get(name) ?? name), rows }),
-    added: grades.grades.filter((grade) => !places.has(grade)).map(({ learner }) => learner),
+    added: grades.grades.filter((grade) => !rowIndexes.has(grade)).map(({ learner }) => learner),
     absent: absent.length,
     kept: others.length - absent.length,
   };

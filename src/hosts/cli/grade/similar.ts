@@ -27,7 +27,7 @@ export interface Similarities {
   readonly pairs: readonly Similar[];
 }
 
-/** From this share on, two submissions are worth a look. */
+/** Two submissions that have at least this share in common are worth a look. */
 const NEARLY_THE_SAME = 0.8;
 
 export function findSimilarities(

@@ -60,7 +60,7 @@ export class LanguageModels implements Disposable {
   private readonly changed: vscode.EventEmitter<void>;
   private listing: Promise<void> | undefined;
   private known: readonly vscode.LanguageModelChat[] | undefined;
-  /** For ids that earlier versions stored without a vendor: the full id of the model that the user has meant. */
+  /** Maps each id that earlier versions stored without a vendor to the full id of the model that the user meant. */
   private readonly meant = new Map<string, string>();
 
   constructor(vscode: VsCode, globalState: Pick<vscode.Memento, 'get' | 'update'>, after: After = later) {
@@ -248,7 +248,7 @@ function callsTools(model: vscode.LanguageModelChat): boolean {
   return capabilities?.supportsToolCalling !== false;
 }
 
-/** Not joined with a slash: a router's id `acme/large` would then stand for the vendor `acme`. */
+/** The separator isn't a slash, because a router's id `acme/large` would then stand for the vendor `acme`. */
 function fullIdOf({ vendor, id }: vscode.LanguageModelChat): string {
   return `${vendor}::${id}`;
 }

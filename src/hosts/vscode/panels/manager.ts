@@ -46,7 +46,7 @@ export interface PanelEnvironment {
   readonly log: vscode.LogOutputChannel;
   readonly closed: ClosedPanels;
   readonly screen?: Pick<Screen, 'watch' | 'explain'>;
-  /** For panels in which learners write or draw. It takes the place of `closed`. */
+  /** Panels in which learners write or draw keep their state here, instead of in `closed`. */
   readonly work?: SavedWork;
   /** Restores the panels of earlier versions whose subjects now belong to another kind. */
   readonly successor?: { restore(panel: vscode.WebviewPanel, restored: unknown): Promise<void> };
@@ -144,7 +144,7 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
     if (where !== 'aside' && where !== vscode.ViewColumn.Beside) await onDidOpen?.(subject);
   }
 
-  /** Like `open`, but the focus stays where it is. */
+  /** Opens a panel without moving the focus. */
   openInBackground(subject: Subject, where: Where): Promise<void> {
     return this.show(v.parse(this.kind.subject, subject), where, true);
   }
@@ -406,8 +406,8 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
       light: vscode.Uri.joinPath(icons, `${this.kind.name}-light.svg`),
       dark: vscode.Uri.joinPath(icons, `${this.kind.name}-dark.svg`),
     };
-    // Also needed for restored panels, because the stored options name the folder of the extension version that opened
-    // them.
+    // Restored panels need new options too, because the stored ones name the folder of the extension version that
+    // opened them.
     panel.webview.options = this.optionsFor(content.resourceRoots ?? []);
     service.add(content);
     const saving = service.add(new Throttle(SAVE_EVERY_MS, () => work && this.save(subject, content, channel.look)));

@@ -123,7 +123,7 @@ export interface Panels extends Disposable {
   runDesign(file?: vscode.Uri, index?: number): Promise<void>;
   openLesson(ref?: TopicRef, heading?: string): Promise<void>;
   openQuestions(ref?: TopicRef, column?: vscode.ViewColumn, questionId?: string): Promise<void>;
-  /** By default, practices everything. */
+  /** Opens Practice for a scope, or by default for everything. */
   practice(scope?: PracticeScope): Promise<void>;
   /** Opens the solutions of these questions at one of them, or at one of its follow-ups. */
   readAnswers(names: string[], from: string, followUp?: number): Promise<void>;

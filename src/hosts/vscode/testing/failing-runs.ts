@@ -28,7 +28,7 @@ export const LearnerRun = v.object({
   itemId: v.string(),
   caseId: v.string(),
   seed: v.nullable(v.number()),
-  /** For a failure among additional seeds: how many of them were tried. */
+  /** How many additional seeds were tried, if the failure was among them. */
   more: v.exactOptional(v.number()),
   /** The language of the learner's code, which is TypeScript by default. */
   language: v.exactOptional(v.string()),

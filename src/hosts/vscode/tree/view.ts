@@ -12,7 +12,10 @@ import { treeItem } from './items.ts';
 import { childNodes, rootNodes, type CourseNode } from './nodes.ts';
 
 export const TOPICS_VIEW = 'distributedSystemsMastery.topics';
-/** Set once the course is loaded and known to be empty. Until then, the view must not say that there is none. */
+/**
+ * This context key is set once the course is loaded and known to be empty. Until then, the view must not say that there
+ * is none.
+ */
 const IS_EMPTY = 'distributedSystemsMastery.hasNoCourse';
 
 export class CourseTree implements vscode.TreeDataProvider<CourseNode>, Disposable {

@@ -31,9 +31,9 @@ const Box = v.object({
   about: position,
   status: v.picklist(['up', 'paused', 'crashed']),
   isLeader: v.exactOptional(v.boolean()),
-  /** For a crashed box: whether it led at the time. */
+  /** Whether a crashed box was the leader when it crashed. */
   wasLeader: v.exactOptional(v.boolean()),
-  /** Its role or state. */
+  /** The box's role or state. */
   remark: v.exactOptional(Remark),
   /** What it holds: log entries, shards, microVMs. */
   items: v.exactOptional(v.array(Remark)),

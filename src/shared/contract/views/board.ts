@@ -25,11 +25,11 @@ export const Grid = v.object({
   columns: v.exactOptional(v.array(v.number())),
   /** The relative heights of the rows. With them, a card stays in place while its neighbors grow. */
   heights: v.exactOptional(v.array(v.number())),
-  /** Set if no messages need room between its cards. */
+  /** Whether the cards can be close together, because no messages need room between them. */
   isDense: v.exactOptional(v.boolean()),
-  /** Set if each card fills its area, and only empty rows and columns make room for arrows. It needs `heights`. */
+  /** Whether each card fills its area, and only empty rows and columns make room for arrows. It needs `heights`. */
   isFilled: v.exactOptional(v.boolean()),
-  /** Set if requests run from left to right in a filled grid. Arrows then join the sides of its cards. */
+  /** Whether requests run from left to right in a filled grid. Arrows then join the sides of its cards. */
   isSideways: v.exactOptional(v.boolean()),
 });
 export type Grid = v.InferOutput<typeof Grid>;
@@ -122,7 +122,7 @@ export const BoardArrow = v.object({
   to: v.string(),
   ...Remark.entries,
   isDashed: v.boolean(),
-  /** Set for the arrows that tell the picture's story. One that goes back along a bold arrow runs beside it. */
+  /** Whether the arrow tells the picture's story. An arrow that goes back along a bold one runs beside it. */
   isBold: v.exactOptional(v.boolean()),
 });
 export type BoardArrow = v.InferOutput<typeof BoardArrow>;

@@ -18,7 +18,7 @@ export const LogRecord = v.object({
   state: v.exactOptional(v.picklist(['open', 'void'])),
   /** Plain records with the same number get the same color, such as the entries of one term. */
   hue: v.exactOptional(index),
-  /** For a batch: how full it is. */
+  /** How full a batch is. */
   fill: v.exactOptional(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
 });
 export type LogRecord = v.InferOutput<typeof LogRecord>;
@@ -30,11 +30,11 @@ export type LogMarker = v.InferOutput<typeof LogMarker>;
 const LogRow = v.object({
   name: v.string(),
   node: v.exactOptional(index),
-  /** Its role, or the fault that it has. */
+  /** The row's role, or the fault that it has. */
   status: v.exactOptional(LogLabel),
   /** Whether it's the log that the other rows write or follow. */
   isSource: v.exactOptional(v.boolean()),
-  /** Set if its node has crashed. */
+  /** Whether the row's node has crashed. */
   isDown: v.exactOptional(v.boolean()),
   records: v.array(LogRecord),
   markers: v.array(LogMarker),
@@ -52,7 +52,7 @@ const LogArrow = v.object({
   tone: Tone,
   /** The text in a capsule beside a copy. */
   text: v.exactOptional(v.string()),
-  /** Set for a copy that never happened. */
+  /** Whether this copy never happened. */
   isMissed: v.exactOptional(v.boolean()),
   /** The message of a copy that is on its way. */
   flight: v.exactOptional(

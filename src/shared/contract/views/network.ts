@@ -51,7 +51,7 @@ const NetworkNode = v.object({
   status: v.picklist(['up', 'paused', 'crashed']),
   /** A word or two next to its name, such as "term 2". */
   detail: v.exactOptional(v.string()),
-  /** Its role, or what it is doing. */
+  /** The node's role, or what it is doing. */
   caption: v.nullable(Remark),
   /** Whether it leads, or wants to. Such a node is filled with its hue. */
   rank: v.exactOptional(v.picklist(['leader', 'contender'])),
@@ -64,7 +64,7 @@ const NetworkNode = v.object({
   fields: v.exactOptional(
     v.array(v.object({ label: v.string(), cell: v.nullable(Cell), blank: v.exactOptional(v.string()) })),
   ),
-  /** For a client: the server that it talks to. The scissors leave it on that server's side. */
+  /** The server that a client talks to. The scissors leave the client on that server's side. */
   server: v.exactOptional(index),
 });
 export type NetworkNode = v.InferOutput<typeof NetworkNode>;
@@ -105,7 +105,7 @@ export type TableRow = v.InferOutput<typeof TableRow>;
 const NetworkTable = v.object({
   title: v.string(),
   columns: v.array(v.string()),
-  /** Set if the columns are a log's indexes. The first ones then give way where room is short. */
+  /** Whether the columns are a log's indexes. The first ones then give way where room is short. */
   isLog: v.boolean(),
   rows: v.array(TableRow),
 });
@@ -142,7 +142,7 @@ const Reasoning = v.object({
       reply: v.exactOptional(index),
     }),
   ),
-  /** Set if the lines' strips are states of the same rows. Only the latest that Step has reached is drawn. */
+  /** Whether the lines' strips are states of the same rows. Only the latest that Step has reached is drawn. */
   isInPlace: v.exactOptional(v.boolean()),
   /** The headings of the strips' columns. */
   columns: v.exactOptional(v.array(v.string())),

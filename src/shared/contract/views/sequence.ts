@@ -25,7 +25,7 @@ const SequenceArrow = v.object({
   message: v.exactOptional(position),
   sentAt: v.number(),
   arrivesAt: v.number(),
-  /** For a message that was overtaken: the id of the row in which it left. That row may be gone. */
+  /** The id of the row in which an overtaken message left. That row may be gone. */
   leftIn: v.exactOptional(position),
 });
 export type SequenceArrow = v.InferOutput<typeof SequenceArrow>;
@@ -51,7 +51,7 @@ const SequenceRow = v.object({
   marks: v.array(Mark),
   /** A line across all lanes, under the rest. With the tone `bad`, this row did the damage. */
   remark: v.nullable(Remark),
-  /** If the row stands for repetitions: the id of the first row that repeats. */
+  /** The id of the first row that repeats, if this row stands for repetitions. */
   repeatsFrom: v.exactOptional(position),
   /** When there is too little room, minor rows go first and key rows last. */
   weight: v.picklist(['minor', 'normal', 'key']),

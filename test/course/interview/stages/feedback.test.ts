@@ -13,7 +13,7 @@ const QUESTION = {
   conditions: { ...SHOP, responsibilities: [KEEP, ONCE] },
 };
 
-/** @param work by stage */
+/** @param work what the candidate hands in, by stage */
 function stagesWith(work, more) {
   return {
     question: QUESTION,

@@ -19,8 +19,8 @@ export function codeOf(space: Space<string>, world: Int32Array, step: SearchStep
   const open = new IntegerList();
   space.choices(world, open);
   const text = canonical(step);
-  for (let position = 0; position < open.length; position++) {
-    const code = open.at(position);
+  for (let index = 0; index < open.length; index++) {
+    const code = open.at(index);
     if (canonical(stepOf(space, code)) === text) return code;
   }
   return undefined;

@@ -55,8 +55,8 @@ export class Choices implements Draw {
 
   /** The next combination when all of them are tried in order; undefined after the last. */
   following(): readonly number[] | undefined {
-    const position = this.made.findLastIndex((choice, at) => choice < this.bounds[at]! - 1);
-    return position < 0 ? undefined : [...this.made.slice(0, position), this.made[position]! + 1];
+    const index = this.made.findLastIndex((choice, at) => choice < this.bounds[at]! - 1);
+    return index < 0 ? undefined : [...this.made.slice(0, index), this.made[index]! + 1];
   }
 
   private choose(bound: number): number {

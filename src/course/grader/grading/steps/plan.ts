@@ -43,14 +43,14 @@ function withSmallerNumbers(plan: Plan, fails: (plan: Plan) => boolean): Plan {
   let present = plan;
   const draws = [plan.setting, ...plan.steps];
   for (const [index, drawn] of draws.entries()) {
-    for (const position of drawn.keys()) {
+    for (const drawIndex of drawn.keys()) {
       const withChoice = (choice: number): Plan => {
         const [setting = [], ...steps] = [present.setting, ...present.steps].map((each, at) =>
-          at === index ? each.with(position, choice) : each,
+          at === index ? each.with(drawIndex, choice) : each,
         );
         return { setting, steps };
       };
-      const choice = drawn[position]!;
+      const choice = drawn[drawIndex]!;
       const smaller = findLeast(choice, (candidate) => fails(withChoice(candidate)));
       if (smaller < choice) present = withChoice(smaller);
     }

@@ -56,7 +56,7 @@ const Outcome = v.object({
 });
 type Outcome = v.InferOutput<typeof Outcome>;
 
-/** Null until there are results. They are then computed again. */
+/** The saved outcome is null until there are results. A panel that is restored without them computes them again. */
 const Saved = v.nullable(Outcome);
 
 export async function openPlots(

@@ -149,9 +149,9 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
     return this.show(this.nextOpen(0));
   }
 
-  private show(position: number): Promise<QuestionsState> {
-    this.question(position);
-    this.current = position;
+  private show(index: number): Promise<QuestionsState> {
+    this.question(index);
+    this.current = index;
     return this.state();
   }
 
@@ -175,11 +175,11 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
   /** The next question without an answer; the first question if all have one. */
   private nextOpen(from: number): number {
     const open = this.questions.flatMap((question, index) => (this.isAnswered(question) ? [] : [index]));
-    return open.find((position) => position >= from) ?? open[0] ?? 0;
+    return open.find((index) => index >= from) ?? open[0] ?? 0;
   }
 
-  private question(position: number): Question {
-    return questionAt(this.services.vscode, this.questions, position);
+  private question(index: number): Question {
+    return questionAt(this.services.vscode, this.questions, index);
   }
 }
 

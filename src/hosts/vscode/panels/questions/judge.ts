@@ -4,7 +4,7 @@ import type { RunService } from '../../scenario/run-service.ts';
 
 /** The functions that show and grade questions. They are imported with the first question, because they are large. */
 export type QuestionJudge = typeof import('../../../../course/practice/questions.ts') & {
-  /** For each claim, whether it comes true in the run. @param packId of the pack that has the scenario */
+  /** Tells whether each claim comes true in the run. @param packId the id of the pack that has the scenario */
   evaluateClaims(scenario: string, claims: readonly string[], packId: string): Promise<readonly boolean[]>;
 };
 

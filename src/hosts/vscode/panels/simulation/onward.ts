@@ -28,7 +28,7 @@ export interface Onward {
 /** A reader of a lesson has more of it ahead, so there the way on stays within the topic. */
 export type Scope = 'course' | 'topic';
 
-/** Only the map isn't an item of the course. */
+/** A link onward. Each leads to an item of the course, except for the link to the map. */
 type Way = OnwardLink & { readonly item?: ItemKey };
 
 export function onwardFrom(services: OnwardServices, puzzle: ItemRef, scope: Scope): Onward {

@@ -13,7 +13,10 @@ export const Timeline = v.object({
   bars: v.array(
     v.object({ node: v.number(), ...span, until: v.nullable(v.number()), tone: Tone, texts: v.array(v.string()) }),
   ),
-  /** From one node's lane at `from` to another's at `until`. One that takes no time marks a moment, and is no message. */
+  /**
+   * An arrow runs from one node's lane at `from` to another's at `until`. One that takes no time marks a moment, and
+   * isn't a message.
+   */
   arrows: v.array(v.object({ sender: v.number(), receiver: v.number(), ...span, ...Remark.entries })),
 });
 export type Timeline = v.InferOutput<typeof Timeline>;

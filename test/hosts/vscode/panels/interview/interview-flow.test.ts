@@ -47,7 +47,7 @@ const SAFE = withFlow('update seat in db', 'reply');
 
 const raceIn = (tests) => tests.find(({ id }) => id !== BOXES.id);
 
-/** @param flows handed in one after another */
+/** @param flows the flows that the candidate hands in, one after another */
 async function play(...flows: string[]) {
   const learner = await learnerWith({ 'topics/order/questions.yaml': SCENARIO });
   let panel = await learner.open({ interview: 'design', format: { mode: 'mock', minutes: 45 } }, undefined);
