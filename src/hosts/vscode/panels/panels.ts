@@ -348,7 +348,7 @@ export function createPanels({
         experiments: new Experiments(() => tools.means(), lessonScenarios.openScenario),
         openRun: (found) => simulation.open({ found }, interview.column ?? Active),
         openLesson: (topic) => lesson.open(topic, interview.nextColumn),
-        openQuestion: (topic, questionId) => openQuestions(topic, Active, questionId),
+        openQuestion: (ref, questionId) => openQuestions(ref, Active, questionId),
         openDrill: (ref) => openDesignDrill(ref),
         openInterview: (subject) => interview.open(subject, Active),
         choose: mockInterview,

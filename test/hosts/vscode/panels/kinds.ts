@@ -98,7 +98,7 @@ export async function learnerWith(files: Files = {}) {
     openRun: opens,
     openInterview: opens,
     openLesson: opens,
-    openQuestion: (_: unknown, questionId: string) => opens(questionId),
+    openQuestion: ({ drillId }, questionId: string) => opens(drillId ? `Find the Race: ${drillId}` : questionId),
     choose: () => opens('a list'),
   };
   return {

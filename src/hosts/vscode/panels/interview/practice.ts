@@ -22,7 +22,7 @@ const STAGE_BY_AREA = {
   'trade-offs': 'design',
 } as const;
 
-export function openExercise(services: InterviewServices, set: SavedSet, exercise: Exercise): Promise<void> {
+export async function openExercise(services: InterviewServices, set: SavedSet, exercise: Exercise): Promise<void> {
   const scenario = set.questions[0]!;
   if (exercise.kind === 'stage') {
     // Only a stored review links to a one-stage mock.
@@ -34,7 +34,11 @@ export function openExercise(services: InterviewServices, set: SavedSet, exercis
   }
   if (exercise.kind === 'design-drill') return services.openDrill({ ...exercise, packId: scenario.packId });
   const topic = resolveTopic(exercise.topicId, scenario.packId);
-  return exercise.kind === 'lesson' ? services.openLesson(topic) : services.openQuestion(topic, exercise.questionId);
+  if (exercise.kind === 'lesson') return services.openLesson(topic);
+  const { questionId } = exercise;
+  const questions = (await services.course.catalog()).topic(topic)?.topic.questions ?? [];
+  const isFlow = questions.some((each) => each.questionId === questionId && each.kind === 'flow');
+  return services.openQuestion(isFlow ? { ...topic, drillId: questionId } : topic, questionId);
 }
 
 /** The topics that have questions for practice. */

@@ -1,6 +1,6 @@
 import type { DrillRef } from '../../../../course/pack/design-drills/drill.ts';
 import type { NextStep } from '../../course/next-step.ts';
-import type { TopicRef } from '../../course/refs.ts';
+import type { QuestionsRef, TopicRef } from '../../course/refs.ts';
 import type { Experiments } from '../../language-model/experiments.ts';
 import type { InterviewSubject } from '../questions/subject.ts';
 import type { QuestionsPanelServices } from '../questions/services.ts';
@@ -10,7 +10,7 @@ export interface InterviewServices extends Omit<QuestionsPanelServices, 'next' |
   readonly next: Pick<NextStep, 'after' | 'open' | 'onDidChange'>;
   readonly experiments: Pick<Experiments, 'tools' | 'carryOut'>;
   openLesson(topic: TopicRef): Promise<void>;
-  openQuestion(topic: TopicRef, questionId: string): Promise<void>;
+  openQuestion(ref: QuestionsRef, questionId: string): Promise<void>;
   openDrill(ref: DrillRef): Promise<void>;
   openInterview(subject: InterviewSubject): Promise<void>;
 }

@@ -136,7 +136,7 @@ describe('the flow after a conversation with a language model that would hire an
   it('is unsolved with a race, and leads to the flow question for that race', async () => {
     const { learner, panel, tests } = await talk(RACY);
     await panel.methods.practice(raceIn(tests).practice.exercise);
-    assert.deepEqual([raceIn(tests).outcome, learner.opened], ['still breaks', ['check-then-act']]);
+    assert.deepEqual([raceIn(tests).outcome, learner.opened], ['still breaks', ['Find the Race: check-then-act']]);
     assert.equal(raceIn(tests).practice.label, 'Open Find the Race');
   });
 });
