@@ -16,7 +16,7 @@ export interface FlawToPractice extends Flaw {
   /**
    * The drill or flow question that the mock's review links to. Undefined if the review has only a lesson for the flaw.
    */
-  readonly drill: DesignDrill | TopicFlowQuestion | undefined;
+  readonly practice: DesignDrill | TopicFlowQuestion | undefined;
 }
 
 const Panel = v.object({ challenges: v.array(ChallengeRecord) });
@@ -31,11 +31,13 @@ export function listFlawsToPractice(
   packs: readonly Pack[],
 ): FlawToPractice[] {
   return listOpenFlaws(past)
-    .map((flaw) => ({ ...flaw, drill: findPracticeForFlaw(flaw, packs) }))
-    .filter(({ mock, drill }) => !drill || !listSolvingTimes(drill, progress, packs).some((at) => at > mock.at));
+    .map((flaw) => ({ ...flaw, practice: findPracticeForFlaw(flaw, packs) }))
+    .filter(
+      ({ mock, practice }) => !practice || !listSolvingTimes(practice, progress, packs).some((at) => at > mock.at),
+    );
 }
 
-function findPracticeForFlaw({ mock, challengeId }: Flaw, packs: readonly Pack[]): FlawToPractice['drill'] {
+function findPracticeForFlaw({ mock, challengeId }: Flaw, packs: readonly Pack[]): FlawToPractice['practice'] {
   const [ref, panel] = [scenarioOf(mock), v.safeParse(Panel, mock.panel)];
   const record = panel.success ? panel.output.challenges.find(({ id }) => id === challengeId) : undefined;
   if (!ref || !record) return undefined;

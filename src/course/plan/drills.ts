@@ -61,7 +61,7 @@ export class DailyDrills {
       (drill) => (skippedAt(progress, drillKey(drill)) ?? now) >= startOfDay(now),
     );
     this.flaws = listFlawsToPractice(past, withAnswersBefore(progress, startOfDay(now)), packs).flatMap(
-      ({ drill, mock }) => (drill && 'drillId' in drill ? { drill, since: mock.at } : []),
+      ({ practice, mock }) => (practice && 'drillId' in practice ? { drill: practice, since: mock.at } : []),
     );
   }
 

@@ -20,7 +20,7 @@ const TASK_KINDS = {
   scene: 'watch',
   guide: 'watch',
   puzzle: 'break',
-  drill: 'break',
+  'flow-question': 'break',
   exercise: 'build',
   quiz: 'quiz',
 } as const satisfies Record<TopicStep['kind'], TopicTask['kind']>;
@@ -53,7 +53,7 @@ export class TopicTasks {
     return deduplicate([
       ...(topic.lesson === null ? this.core(topic, 'scene', 'guide') : this.lesson(topic, inLesson)),
       ...this.handsOn(topic),
-      ...this.core(topic, 'puzzle', 'drill', 'exercise', 'quiz'),
+      ...this.core(topic, 'puzzle', 'flow-question', 'exercise', 'quiz'),
       ...this.say(topic),
     ]);
   }

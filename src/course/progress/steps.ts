@@ -11,7 +11,7 @@ export const STAGES = {
   guide: 'play',
   puzzle: 'play',
   exercise: 'build',
-  drill: 'build',
+  'flow-question': 'build',
   quiz: 'check',
 } as const;
 
@@ -48,7 +48,7 @@ export function stepsOf(topic: DistributedSystemsTopic): TopicStep[] {
   }
   for (const question of questions.filter(isFlowQuestion))
     steps.push({
-      kind: 'drill',
+      kind: 'flow-question',
       title: flowQuestionTitle(question),
       items: [questionKey(topic, question)],
       minutes: FLOW_QUESTION_MINUTES,

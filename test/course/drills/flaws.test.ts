@@ -34,13 +34,13 @@ describe('the flaws to drill', () => {
       assert.equal(flawsAfter('slow-provider', 'incident', progress).length, open);
     });
 
-  it('lose a race once its Find the Race drill is solved', () => {
+  it('lose a race once its flow question is solved', () => {
     const { challenges } = packs[0].modules
       .flatMap(({ topics }) => topics.flatMap(({ questions }) => questions))
       .find(({ questionId }) => questionId === 'ticket-booking');
     const { id } = challenges.find(({ kind }) => kind === 'race');
-    const [{ drill }] = flawsAfter(id, 'race');
-    const progress = recordAnswer(NO_PROGRESS, questionKey(drill.topic, drill.question), true, noon + 1);
+    const [{ practice }] = flawsAfter(id, 'race');
+    const progress = recordAnswer(NO_PROGRESS, questionKey(practice.topic, practice.question), true, noon + 1);
     assert.deepEqual(flawsAfter(id, 'race', progress), []);
   });
 });

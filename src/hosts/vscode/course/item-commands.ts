@@ -31,7 +31,7 @@ export function questionsRef(topic: DistributedSystemsTopic, part: TopicPart): Q
 export function commandTo(vscode: VsCode, topic: DistributedSystemsTopic, item: ItemKey): vscode.Command {
   const { kind, packId, topicId, itemId } = item;
   const step = stepWith(topic, item);
-  if (step?.kind === 'drill') return commandOf('findRace', step.title, { packId, topicId, itemId });
+  if (step?.kind === 'flow-question') return commandOf('findRace', step.title, { packId, topicId, itemId });
   const title = kind === 'question' ? vscode.l10n.t('Questions on {0}', topic.title) : (step?.title ?? topic.title);
   const ref = kind === 'question' ? questionsRef(topic, partWith(topic, item)) : { packId, topicId };
   return { command: commandId(OPENERS[kind]), title, arguments: [{ ...ref, itemId }] };

@@ -11,7 +11,7 @@ export function kindInWords({ l10n }: VsCode, { kind }: TopicStep): string {
     guide: l10n.t('Simulation'),
     puzzle: l10n.t('Puzzle'),
     exercise: l10n.t('Exercise'),
-    drill: l10n.t('Find the Race'),
+    'flow-question': l10n.t('Find the Race'),
     quiz: l10n.t('Questions'),
   }[kind];
 }

@@ -150,7 +150,7 @@ function labelTopicTask(
   }
   const item = items.find((key) => isOpen(progress, key)) ?? items[0]!;
   const command = commandTo(vscode, topic, item);
-  if (stepWith(topic, item)?.kind === 'drill')
+  if (stepWith(topic, item)?.kind === 'flow-question')
     return { verb, label: l10n.t('Find the Race: {0}', title), command, item };
   // A mock can answer a design too, so a quiz with nothing else is named for that design.
   const only =

@@ -120,12 +120,12 @@ function linkToDesignDrill({ l10n }: VsCode, { progress, now }: Candidate, drill
 }
 
 function linkToFirstPractice(vscode: VsCode, candidate: Candidate, flaws: readonly FlawToPractice[]): Line | undefined {
-  const [drill] = flaws.flatMap((flaw) => flaw.drill ?? []);
-  if (!drill) return undefined;
-  if ('drillId' in drill) return linkToDesignDrill(vscode, candidate, drill);
-  const { packId, topicId } = drill.topic;
-  const ref = { packId, topicId, itemId: drill.question.questionId };
-  return { label: flowQuestionTitle(drill.question), command: commandOf('findRace', '', ref) };
+  const [practice] = flaws.flatMap((flaw) => flaw.practice ?? []);
+  if (!practice) return undefined;
+  if ('drillId' in practice) return linkToDesignDrill(vscode, candidate, practice);
+  const { packId, topicId } = practice.topic;
+  const ref = { packId, topicId, itemId: practice.question.questionId };
+  return { label: flowQuestionTitle(practice.question), command: commandOf('findRace', '', ref) };
 }
 
 function isDesignMock(task: Task): boolean {

@@ -27,7 +27,7 @@ const STEP_ICONS: Readonly<Record<TopicStep['kind'], string>> = {
   guide: 'play-circle',
   puzzle: 'game',
   exercise: 'code',
-  drill: 'bug',
+  'flow-question': 'bug',
   quiz: 'comment-discussion',
 };
 
