@@ -2,7 +2,6 @@
 import { SECOND } from '../../../engine/sim/time.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
-import { listed } from '../../../shared/util/text.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { SATURATED } from '../../report/trial.ts';
 import { duration } from '../../report/words.ts';
@@ -93,12 +92,11 @@ function bottleneckOf(binding: Binding, gauges: Gauges, boxes: readonly Componen
 function sharingAt(binding: Binding, box: Component, hurt: readonly Route[]): readonly Cause[] {
   if (heatOf(binding, box) <= 1 || utilizationOf(binding, box) > 1 || binding.capacityOf(box).rate === undefined)
     return [];
-  const bystanders = hurt.filter(
+  const hasBystander = hurt.some(
     ({ traffic, stops }) => binding.numbers.of(traffic.hot ?? 0) === 0 && stops.some((stop) => stop.box === box),
   );
-  const names = listed([...new Set(bystanders.map(({ traffic }) => `“${traffic.name}”`))]);
-  const sentence = `Requests that wait for that key hold their connections. In this run, all calls to ${box.name} share one connection pool, so none is left for ${names}.`;
-  return bystanders.length > 0 ? [{ box, sentence, exhaustsPool: true }] : [];
+  const sentence = `Requests that wait for that key hold their connections. In this run, all calls to ${box.name} share one connection pool, so requests for other keys wait too.`;
+  return hasBystander ? [{ box, sentence, exhaustsPool: true }] : [];
 }
 
 function backlogOf(gauges: Gauges, boxes: readonly Component[]): readonly Cause[] {

@@ -68,6 +68,9 @@ describe('a hot key on a store with capacity to spare', () => {
     const [order] = input.challenge.traffic;
     const traffic = [order, { ...order, name: 'deal', hot: 1, mayWait: true, goals: {} }];
     const { fact } = playChallenge({ ...input, challenge: { ...input.challenge, traffic } });
-    assert.match(fact, /all calls to MySQL share one connection pool, so none is left for “order”/);
+    assert.match(
+      fact,
+      /all calls to MySQL share one connection pool, so requests for other keys wait too\. For “order”,/,
+    );
   });
 });
