@@ -8,7 +8,15 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { allModules, changesOf, diffOf, filesIn, isOfPanels, shuffleChanges, type Change } from './mutants/changes.ts';
+import {
+  allModules,
+  generateChanges,
+  diffOf,
+  filesIn,
+  isOfPanels,
+  shuffleChanges,
+  type Change,
+} from './mutants/changes.ts';
 import { Copy } from './mutants/copy.ts';
 import { findCoverageGaps } from './mutants/gaps.ts';
 import { parseEquivalentChanges, readLists } from './mutants/no-difference.ts';
@@ -47,8 +55,8 @@ async function ensureRecordings(place: string): Promise<readonly Recording[]> {
   return [...known].flatMap(([test, recording]) => recording ?? readRecording(test, place) ?? []);
 }
 
-function sampleOf(place: string): readonly Change[] {
-  const changes = filesIn(place).flatMap(changesOf);
+function sampleChanges(place: string): readonly Change[] {
+  const changes = filesIn(place).flatMap(generateChanges);
   if (values.each !== undefined) return shuffleChanges(changes, values.seed);
   return changes.filter((_, index) => index % Number(values.sample) === 0);
 }
@@ -63,7 +71,7 @@ function listGaps(place: string, recorded: readonly Recording[]): void {
 async function measure(place: string, recorded: readonly Recording[]): Promise<void> {
   const verdicts: NoticedBy[] = [];
   results.set(place, verdicts);
-  for (const change of sampleOf(place)) {
+  for (const change of sampleChanges(place)) {
     if (verdicts.length === Number(values.each)) break;
     if (makesNoDifference(change)) {
       leftOut.set(place, 1 + (leftOut.get(place) ?? 0));

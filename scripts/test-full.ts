@@ -16,7 +16,7 @@ import { campaignSeed, readCampaigns, readMutants, type CampaignRecord } from '.
 import { cacheFolder, root } from './lib/project.ts';
 import { mutantsDocument } from './test/mutants-document.ts';
 import { runSuites, type JobResult, type Suite } from './test/run-suites.ts';
-import { integrationSuites, quickSuites, suiteOf } from './test/suites.ts';
+import { integrationSuites, quickSuites, buildSuite } from './test/suites.ts';
 import { oldestServer } from './vscode-server/install.ts';
 
 const outcomesFile = path.join(cacheFolder, 'full-outcomes.json');
@@ -99,13 +99,13 @@ function report(outcomes: readonly DatedOutcome[], campaigns: readonly CampaignR
 }
 
 const everything: readonly Suite[] = [
-  ...[...quickSuites, ...integrationSuites].map((name) => suiteOf(name)),
-  suiteOf('oldest'),
-  { ...suiteOf('host', { vscode: oldestServer }), name: 'host, oldest' },
-  ...(process.platform === 'linux' ? [suiteOf('windows')] : []),
-  suiteOf('campaigns'),
+  ...[...quickSuites, ...integrationSuites].map((name) => buildSuite(name)),
+  buildSuite('oldest'),
+  { ...buildSuite('host', { vscode: oldestServer }), name: 'host, oldest' },
+  ...(process.platform === 'linux' ? [buildSuite('windows')] : []),
+  buildSuite('campaigns'),
 ];
-const all = [...everything, suiteOf('mutants')];
+const all = [...everything, buildSuite('mutants')];
 const wanted = process.argv.slice(2);
 const unknown = wanted.find((name) => !all.some((suite) => suite.name === name));
 if (unknown !== undefined)

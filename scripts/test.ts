@@ -19,7 +19,7 @@ import { parseArgs } from 'node:util';
 import { cacheFolder } from './lib/project.ts';
 import { changedFiles } from './test/changed-files.ts';
 import { runSuites, withoutRepeats } from './test/run-suites.ts';
-import { filesSuite, integrationSuites, quickSuites, suiteNames, suiteOf, type SuiteName } from './test/suites.ts';
+import { filesSuite, integrationSuites, quickSuites, suiteNames, buildSuite, type SuiteName } from './test/suites.ts';
 import { recordTimes, saveTimes } from './test/times.ts';
 import { narrowSuites, readUnfinished, trackRun, type Unfinished } from './test/unfinished.ts';
 
@@ -74,7 +74,7 @@ process.env['CHROMIUM_JS_FLAGS'] ??= '--invocation-count-for-maglev=5000 --invoc
 const options = { ...values, changed: values.changed ? changedFiles() : undefined };
 const areFiles = positionals.some((name) => name.endsWith('.test.ts'));
 const chosen = withoutRepeats(
-  areFiles ? [filesSuite(positionals, options)] : chosenSuites().map((name) => suiteOf(name, options)),
+  areFiles ? [filesSuite(positionals, options)] : chosenSuites().map((name) => buildSuite(name, options)),
 );
 const suites = resumed ? narrowSuites(chosen, resumed.jobs) : chosen;
 const runsWholeSuites = !areFiles && !values.changed && values.grep === undefined;

@@ -15,7 +15,7 @@ export interface Feature {
 }
 
 /** The globals of JavaScript and of the web platform, with their members. */
-export function apisOf(runtime: Runtime): readonly Feature[] {
+export function listApis(runtime: Runtime): readonly Feature[] {
   return [data.javascript['builtins']!, data.api]
     .flatMap((group) => featuresIn(group, runtime))
     .map((api) => ({ ...api, name: api.name.replace(/_static$/, '') }))
@@ -23,7 +23,7 @@ export function apisOf(runtime: Runtime): readonly Feature[] {
 }
 
 /** Chromium's CSS features of one kind. */
-export function stylesOf(kind: 'properties' | 'selectors' | 'at-rules' | 'types'): readonly Feature[] {
+export function listStyles(kind: 'properties' | 'selectors' | 'at-rules' | 'types'): readonly Feature[] {
   return featuresIn(data.css[kind]!, 'chrome').filter(({ name }) => /^[a-z-]+$/.test(name));
 }
 

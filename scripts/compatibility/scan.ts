@@ -2,7 +2,7 @@
  * Finds features that are too new for a runtime. It reads a bundle as text, so it also sees the scripts and styles that
  * are strings in it. It knows no types, so it misses a new method that shares its name with an old one.
  */
-import { apisOf, stylesOf, type Feature } from './features.ts';
+import { listApis, listStyles, type Feature } from './features.ts';
 import type { Runtime } from './oldest.ts';
 
 /** How the use of a feature looks. */
@@ -27,7 +27,7 @@ const isLater = ({ support }: Feature): boolean => support === 'later';
 
 /** Makes a function that lists the features in a text that the runtime lacks. */
 export function createScanner(runtime: Runtime): (text: string, isStylesheet?: boolean) => readonly string[] {
-  const signs = [...signsOfApis(apisOf(runtime)), ...(runtime === 'chrome' ? signsOfStyles() : [])];
+  const signs = [...signsOfApis(listApis(runtime)), ...(runtime === 'chrome' ? signsOfStyles() : [])];
   return (text, isStylesheet = false) => {
     const words = new Set([/\w+/g, /[a-z]+(?:-[a-z]+)+/g].flatMap((word) => text.match(word) ?? []));
     const found = signs
@@ -59,16 +59,16 @@ function* signsOfApis(apis: readonly Feature[]): Iterable<Sign> {
 }
 
 function* signsOfStyles(): Iterable<Sign> {
-  for (const { owner, name: word } of stylesOf('properties').filter(isLater)) {
+  for (const { owner, name: word } of listStyles('properties').filter(isLater)) {
     if (owner)
       yield { label: `${owner}: ${word}`, word, use: declaration(owner, String.raw`(?:[\w -]* )?${word}[ ;}(!]`) };
     else yield { label: `${word}:`, word, use: declaration(word, String.raw`[\w #%.(),-]+[;}!]`) };
   }
-  for (const { owner, name: word } of stylesOf('selectors').filter(isLater))
+  for (const { owner, name: word } of listStyles('selectors').filter(isLater))
     if (!owner) yield { label: `:${word}`, word, use: new RegExp(String.raw`:${word}(?![\w-])[^;{}"'=]*\{`) };
-  for (const { owner, name: word } of stylesOf('at-rules').filter(isLater))
+  for (const { owner, name: word } of listStyles('at-rules').filter(isLater))
     if (!owner) yield { label: `@${word}`, word, use: new RegExp(String.raw`@${word}[ {]`) };
-  for (const { name: word } of stylesOf('types').filter(isLater))
+  for (const { name: word } of listStyles('types').filter(isLater))
     yield { label: `${word}()`, word, use: declaration('[a-z-]+', String.raw`(?:[\w %*(,-]*[ *(,])?${word}\(`) };
 }
 

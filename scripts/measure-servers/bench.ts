@@ -65,11 +65,11 @@ export class Bench {
     }
     return {
       async perCpuSecond(load) {
-        const before = ticksOf(server.pid!);
+        const before = readCpuTicks(server.pid!);
         const operations = await load();
         // A process that serves one connection counts for its parent only once it has ended.
         await sleep(500);
-        return Math.round((operations * TICKS_PER_SECOND) / (ticksOf(server.pid!) - before));
+        return Math.round((operations * TICKS_PER_SECOND) / (readCpuTicks(server.pid!) - before));
       },
     };
   }
@@ -105,11 +105,11 @@ async function isListening(port: number): Promise<boolean> {
 }
 
 /** User and system time of a process and of its children, running or ended: fields 14 to 17 in proc_pid_stat(5). */
-function ticksOf(pid: number): number {
+function readCpuTicks(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ');
   const children = globSync(`/proc/${pid}/task/*/children`).flatMap(
     (file) => readFileSync(file, 'utf8').match(/\d+/g) ?? [],
   );
-  const ticks = [...fields.slice(11, 15).map(Number), ...children.map((child) => ticksOf(Number(child)))];
+  const ticks = [...fields.slice(11, 15).map(Number), ...children.map((child) => readCpuTicks(Number(child)))];
   return ticks.reduce((sum, each) => sum + each, 0);
 }

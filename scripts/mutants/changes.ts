@@ -58,7 +58,7 @@ export function filesIn(place: string): readonly string[] {
   return statSync(inProject(place)).isFile() ? [place] : matches(`${place}/**/*.{ts,tsx}`);
 }
 
-export function changesOf(file: string): readonly Change[] {
+export function generateChanges(file: string): readonly Change[] {
   const original = readFileSync(inProject(file), 'utf8');
   const plugins = file.endsWith('.tsx') ? (['typescript', 'jsx'] as const) : (['typescript'] as const);
   const source = new Source(original, parse(original, { sourceType: 'module', plugins: [...plugins] }).program);

@@ -25,11 +25,11 @@ export function flattenRanges(nested: readonly Profiler.CoverageRange[]): readon
   const marks = new Uint8Array(Math.max(0, ...nested.map(({ endOffset }) => endOffset)));
   const outerFirst = nested.toSorted((a, b) => a.startOffset - b.startOffset || b.endOffset - a.endOffset);
   for (const { startOffset, endOffset, count } of outerFirst) marks.fill(count > 0 ? 1 : 0, startOffset, endOffset);
-  return stretchesOf(marks, 1);
+  return findStretches(marks, 1);
 }
 
 /** The ranges in which all marks are the given one. */
-export function stretchesOf(marks: Uint8Array, mark: 0 | 1): readonly Range[] {
+export function findStretches(marks: Uint8Array, mark: 0 | 1): readonly Range[] {
   const ranges: Range[] = [];
   for (let start = marks.indexOf(mark); start >= 0;) {
     const end = marks.indexOf(1 - mark, start);

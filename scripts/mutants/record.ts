@@ -6,7 +6,7 @@ import path from 'node:path';
 import { BrowserCoverage } from './browser-coverage.ts';
 import { isOfPanels } from './changes.ts';
 import { collectExecutedRanges } from './ranges.ts';
-import { fingerprintOf, sourcesOf, type Batch, type Recording } from './recordings.ts';
+import { computeFingerprint, sourcesOf, type Batch, type Recording } from './recordings.ts';
 import { processorSeconds } from './processor-time.ts';
 import { loadTests, runTests, titlesIn } from './tests.ts';
 
@@ -70,7 +70,7 @@ async function record(file: string): Promise<Recording> {
   });
   closeBatch();
   const sources = sourcesOf(batches);
-  return { file, fingerprint: fingerprintOf(file, sources), sources, batches, failed };
+  return { file, fingerprint: computeFingerprint(file, sources), sources, batches, failed };
 }
 
 const [folder = '.', ...files] = process.argv.slice(2);

@@ -46,26 +46,26 @@ export function readRecording(test: string, place: string): Recording | undefine
   const recording = JSON.parse(readFileSync(file, 'utf8')) as Recording;
   const { fingerprint, sources } = recording;
   const hasMoved = Object.keys(sources).some(
-    (source) => source.startsWith(place) && sources[source] !== hashOf(source),
+    (source) => source.startsWith(place) && sources[source] !== hashFile(source),
   );
-  return !hasMoved && fingerprint === fingerprintOf(test, sources) ? recording : undefined;
+  return !hasMoved && fingerprint === computeFingerprint(test, sources) ? recording : undefined;
 }
 
 export function sourcesOf(batches: readonly Batch[]): Recording['sources'] {
   const files = batches.flatMap(({ executed }) => Object.keys(executed));
-  return Object.fromEntries(files.map((file) => [file, hashOf(file)]));
+  return Object.fromEntries(files.map((file) => [file, hashFile(file)]));
 }
 
-export function fingerprintOf(test: string, sources: Recording['sources']): string {
+export function computeFingerprint(test: string, sources: Recording['sources']): string {
   const own = [...findDependencies(test)].filter((file) => /^test\/.*\.(?:ts|txt)$/.test(file));
   // Some transcripts hold their own input.
   const texts = globSync(test.replace(/\.test\.ts$/, '/**/*.txt'), { cwd: root }).sort();
-  return hash('sha1', [...[...own, ...texts].map(hashOf), ...Object.values(sources)].join());
+  return hash('sha1', [...[...own, ...texts].map(hashFile), ...Object.values(sources)].join());
 }
 
 const hashes = new Map<string, string>();
 
-function hashOf(file: string): string {
+function hashFile(file: string): string {
   if (!hashes.has(file))
     hashes.set(file, existsSync(inProject(file)) ? hash('sha1', readFileSync(inProject(file))) : '');
   return hashes.get(file)!;

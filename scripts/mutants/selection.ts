@@ -77,7 +77,7 @@ function rankCandidates(change: Change, recordings: readonly Recording[]): reado
   const candidates = recordings.flatMap((recording) => {
     const isNear = isOfModule(recording.file, change.file);
     const isLikely = isNear || recording.file.startsWith('test/transcripts/');
-    const imports = importsOf(recording.file).has(change.file);
+    const imports = findImportsCached(recording.file).has(change.file);
     const rankOf = (batch: Batch): number | undefined => {
       if (change.file.startsWith(GUEST) && REALM in batch.executed) return isLikely ? 0 : 1;
       if (executes(batch, change) || (isShared && change.file in batch.executed)) return isLikely ? 0 : 1;
@@ -126,7 +126,7 @@ function isOfModule(test: string, file: string): boolean {
 
 const imported = new Map<string, ReadonlySet<string>>();
 
-function importsOf(test: string): ReadonlySet<string> {
+function findImportsCached(test: string): ReadonlySet<string> {
   if (!imported.has(test)) imported.set(test, findDependencies(test));
   return imported.get(test)!;
 }

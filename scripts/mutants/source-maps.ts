@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { eachMapping, TraceMap } from '@jridgewell/trace-mapping';
 import { inProject } from '../lib/project.ts';
-import { stretchesOf, type Range } from './ranges.ts';
+import { findStretches, type Range } from './ranges.ts';
 
 /** A token's offsets in its source file and in the bundle. */
 type Token = readonly [source: number, bundle: number];
@@ -43,7 +43,7 @@ export class Bundle {
       const marks = new Uint8Array(length);
       for (const [index, [source, bundle]] of tokens.entries())
         if (inBundle[bundle]) marks.fill(1, index === 0 ? 0 : source, tokens[index + 1]?.[0]);
-      return marks.includes(1) ? [[file, stretchesOf(marks, 1)] as const] : [];
+      return marks.includes(1) ? [[file, findStretches(marks, 1)] as const] : [];
     });
   }
 }

@@ -20,7 +20,9 @@ const LOADER = 'src/simulation/catalog/definitions.ts';
  * @param simulations the only ones that the test opens; by default, those that it names
  */
 export function findDependencies(test: string, simulations?: readonly string[]): ReadonlySet<string> {
-  const concerns = simulations ? (definition: string) => simulations.includes(typeOf(definition)) : simulationsOf(test);
+  const concerns = simulations
+    ? (definition: string) => simulations.includes(typeOf(definition))
+    : createSimulationFilter(test);
   return walk(test, (file, named) => (file === LOADER ? named === REGISTRY : file !== REGISTRY || concerns(named)));
 }
 
@@ -53,7 +55,7 @@ function asksRegistry(files: readonly string[]): boolean {
  * Among the registry's imports, a test only depends on the simulations that it names. If it uses the registry itself,
  * it depends on all of them.
  */
-function simulationsOf(test: string): (definition: string) => boolean {
+function createSimulationFilter(test: string): (definition: string) => boolean {
   const own = ownFiles(test);
   if (asksRegistry(own)) return () => true;
   const words = new Set(own.flatMap((file) => readFileSync(path.join(root, file), 'utf8').match(/[\w-]+/g) ?? []));

@@ -117,7 +117,7 @@ export const integrationSuites: readonly SuiteName[] = [
   'browser',
 ];
 
-export function suiteOf(name: SuiteName, options: SuiteOptions = {}): Suite {
+export function buildSuite(name: SuiteName, options: SuiteOptions = {}): Suite {
   const mayBeEmpty = options.changed !== undefined || name === 'lint-changed';
   return { name, jobs: withInstallations(definitions[name](options)), mayBeEmpty };
 }

@@ -59,7 +59,7 @@ export async function serveWithoutNode(options: StaticOptions): Promise<StaticVS
   const { port } = server.address() as AddressInfo;
 
   async function contentOf(pathname: string): Promise<string | Uint8Array> {
-    if (pathname === '/') return pageOf(port, options);
+    if (pathname === '/') return renderPage(port, options);
     if (pathname === MARKDOWN) return readFile(path.join(import.meta.dirname, 'stand-ins/markdown-preview.cjs'));
     const [, name = '', ...parts] = decodeURIComponent(pathname).split(/[\\/]/);
     const folder = folders.get(name);
@@ -77,7 +77,7 @@ export async function serveWithoutNode(options: StaticOptions): Promise<StaticVS
   };
 }
 
-function pageOf(port: number, { settings }: StaticOptions): string {
+function renderPage(port: number, { settings }: StaticOptions): string {
   const configuration = {
     // The extension loads from another origin, as it does when it comes from the Marketplace.
     additionalBuiltinExtensions: [{ scheme: 'http', authority: `localhost:${port}`, path: '/extension' }],

@@ -4,7 +4,7 @@
  */
 import { createPool } from '../../src/simulation/workers/worker-pool.ts';
 import { splitIntoBatches, carryOutBatch, sharesOf, WHOLE } from '../../src/simulation/scenario/batch.ts';
-import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { median, rateRow, secondsOf, stopwatch, type Row } from './lib/rows.ts';
 
 const WORKER = new URL('../../src/simulation/workers/worker.ts', import.meta.url);
@@ -12,7 +12,7 @@ const RUNS = 400;
 const BATCH = 10;
 const ROUNDS = 5;
 
-const scene = sceneOf(`
+const scene = compileOrThrow(`
   scenario "Leaders come and go"
   system raft { nodes 5 }
   seeds 1..${RUNS}

@@ -63,14 +63,14 @@ export default async function bench(leaveOut: LeaveOut): Promise<Row[]> {
 
 const RAFT = raft.scenes[0]!.title;
 const [OPEN, QUESTIONS] = ['Distributed Systems Mastery: Open Simulation', ['Choose a topic', 'Choose a simulation']];
-const openRaft = (workbench: Workbench) => opening(workbench, OPEN, QUESTIONS, RAFT);
-const openBare = (workbench: Workbench) => opening(workbench, 'Bare Webview: Open', ['Choose'], 'Bare');
+const openRaft = (workbench: Workbench) => timeOpening(workbench, OPEN, QUESTIONS, RAFT);
+const openBare = (workbench: Workbench) => timeOpening(workbench, 'Bare Webview: Open', ['Choose'], 'Bare');
 
 /**
  * Opens a panel with a command, and records when each stage is reached.
  * @param questions the titles of the lists to choose from, one after the other
  */
-async function opening(
+async function timeOpening(
   workbench: Workbench,
   command: string,
   questions: readonly string[],

@@ -74,14 +74,14 @@ async function diagramRows(browser: Browser): Promise<Row[]> {
     ...rowsOf(LONG_RUN, 'zooming out to the whole run', await measure(zoom(60))),
   ];
   await press(page, 'End');
-  rows.push(...rowsOf(LONG_RUN, 'playing, space-time', await playing(browser, page)));
+  rows.push(...rowsOf(LONG_RUN, 'playing, space-time', await timePlayback(browser, page)));
   await opened.close();
   return rows;
 }
 
 async function playingRows(browser: Browser, setting: Setting, picture: Look['picture']): Promise<Row[]> {
   const { page, close } = await openRun(browser, setting, picture);
-  const rows = rowsOf(setting, `playing, ${picture}`, await playing(browser, page));
+  const rows = rowsOf(setting, `playing, ${picture}`, await timePlayback(browser, page));
   await close();
   return rows;
 }
@@ -126,7 +126,7 @@ async function turning(page: Page, sideways: number, down: number): Promise<void
 }
 
 /** Times the frames of a playing run, without those that the clicks on Play and Pause cause. */
-async function playing(browser: Browser, page: Page): Promise<number[]> {
+async function timePlayback(browser: Browser, page: Page): Promise<number[]> {
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   const times = await timeFrames(browser, page, () => page.waitForTimeout(6_000));
   await page.getByRole('button', { name: 'Pause', exact: true }).click();

@@ -6,7 +6,7 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 import { inProject } from '../../scripts/lib/project.ts';
 import { sceneOfFile } from '../harness/scenes.ts';
-import { played } from '../simulation/playground/played.ts';
+import { openInPlayground } from '../simulation/playground/played.ts';
 import { costRow, type Row } from './lib/rows.ts';
 
 const MOVE_MS = 100;
@@ -24,7 +24,7 @@ export default async function* bench(): AsyncIterable<Row> {
   for (const file of globSync(inProject('exercises/core/topics/*/scenarios/*.dsim'))) {
     const scene = sceneOfFile(file);
     if (!scene.puzzle?.level) continue;
-    const { consult, choose } = await played(scene);
+    const { consult, choose } = await openInPlayground(scene);
     rulings.set(path.basename(file), await timeOf(() => consult({ choices: [] })));
     const { solution } = await consult({ choices: [] });
     for (const made of solution.keys())

@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { SERVERS } from '../../src/design/flow/language/constructs.ts';
 import { Random } from '../../src/engine/sim/random.ts';
-import { modelOutcomes } from '../design/flow/engine/outcomes.ts';
+import { searchModelOutcomes } from '../design/flow/engine/outcomes.ts';
 import { scheduleOf, workloadOf } from '../design/flow/engine/workloads.ts';
 import { campaignSeed, recordCampaign } from '../harness/campaign.ts';
-import { createTables, redisOutcome, sqlOutcome } from './flows/schedules.ts';
+import { createTables, runRedisSchedule, runSqlSchedule } from './flows/schedules.ts';
 import { withServer } from './flows/servers.ts';
 
 const WORKLOADS = Number(process.env['DSM_WORKLOADS'] ?? 500);
@@ -20,7 +20,12 @@ async function observe(name, server, seed) {
   const outcomes = new Set();
   for (let count = 0; count < SCHEDULES; count++)
     outcomes.add(
-      await (name === 'Redis' ? redisOutcome : sqlOutcome)(server, workload, scheduleOf(workload, random), count === 0),
+      await (name === 'Redis' ? runRedisSchedule : runSqlSchedule)(
+        server,
+        workload,
+        scheduleOf(workload, random),
+        count === 0,
+      ),
     );
   return { ...workload, outcomes: [...outcomes].toSorted() };
 }
@@ -49,7 +54,7 @@ describe('flows against real servers', function () {
         const [decided, missing] = [[], []];
         for (let seed = campaignSeed; seed < campaignSeed + WORKLOADS; seed++) {
           const workload = await observe(name, server, seed);
-          const { outcomes: allowed, gap } = modelOutcomes(name, workload);
+          const { outcomes: allowed, gap } = searchModelOutcomes(name, workload);
           if (gap) continue;
           const outcomes = workload.outcomes.filter((each) => !allowed.has(each));
           if (outcomes.length > 0) missing.push({ seed, ...workload, outcomes, allowed: [...allowed] });

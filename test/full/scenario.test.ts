@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../src/simulation/scenario/print/print.ts';
 import { campaignSeed, recordCampaign } from '../harness/campaign.ts';
 import { fuzzServices } from '../hosts/language-server/fuzz.ts';
@@ -38,7 +38,7 @@ describe('the scenario language, at length', () => {
 
   it('is printed as text that compiles to the same scene', () => {
     fc.assert(
-      fc.property(arbitraryScene, (scene) => assert.deepEqual(sceneOf(print(scene)), scene)),
+      fc.property(arbitraryScene, (scene) => assert.deepEqual(compileOrThrow(print(scene)), scene)),
       { numRuns: SCENES, seed: campaignSeed },
     );
     recordCampaign({

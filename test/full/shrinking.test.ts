@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { RunShrinker, type RunSize } from '../../src/engine/check/shrinking/run-shrinker.ts';
 import { Run } from '../../src/engine/sim/run.ts';
 import { raftMutants } from '../engine/protocols/raft/mutants.ts';
-import { clusters, failingRun } from '../engine/protocols/raft/shrink-mutants.ts';
+import { clusters, findFailingRaftRun } from '../engine/protocols/raft/shrink-mutants.ts';
 import { campaignSeed, recordCampaign } from '../harness/campaign.ts';
 
 /** The most seeds to try until the bug shows during a run, and the most runs to try when shrinking it. */
@@ -12,7 +12,7 @@ const BUDGET = 10_000;
 describe('shrinking runs that break Raft', () => {
   for (const mutant of raftMutants) {
     it(mutant.name, () => {
-      const run = failingRun(mutant, campaignSeed, PATIENCE);
+      const run = findFailingRaftRun(mutant, campaignSeed, PATIENCE);
       assert.ok(run, 'no seed shows it');
       const subject = clusters(mutant.create, run.property === 'progress');
       const shrinker = new RunShrinker(subject, run, BUDGET);

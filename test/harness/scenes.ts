@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Scene } from '../../src/engine/scene/scene.ts';
-import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 
 /** The scene in a file, with the design that it names, if any. */
 export function sceneOfFile(file: string | URL): Scene {
   const near = typeof file === 'string' ? file : fileURLToPath(file);
   const readFile = (name: string): string => readFileSync(path.resolve(path.dirname(near), name), 'utf8');
-  return sceneOf(readFileSync(near, 'utf8'), { readFile });
+  return compileOrThrow(readFileSync(near, 'utf8'), { readFile });
 }

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import type { Script } from '../../src/simulation/playground/variants.ts';
-import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { liveScript } from '../../src/simulation/simulators/script.ts';
 
 const read = (file: string): string => readFileSync(new URL(`../../exercises/core/${file}`, import.meta.url), 'utf8');
@@ -15,7 +15,7 @@ export const presetOf = (name: string): string => read(`simulators/${name}.dsim`
 export function liveScriptOf(id: string): Script {
   const { presets, opening = presets[0] } = SIMULATORS.find((each) => each.id === id);
   return liveScript(
-    presets.map((name) => sceneOf(presetOf(`${id}/${name}`))),
+    presets.map((name) => compileOrThrow(presetOf(`${id}/${name}`))),
     presets.indexOf(opening),
   );
 }

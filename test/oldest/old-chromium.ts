@@ -1,10 +1,10 @@
 /** Makes today's Chromium lack the APIs that came after the oldest supported one. */
-import { apisOf } from '../../scripts/compatibility/features.ts';
+import { listApis } from '../../scripts/compatibility/features.ts';
 import type { Window } from '../harness/workbench.ts';
 
 /** Removes the newer APIs from every frame, and reloads the window. */
 export async function removeLaterApis(window: Window): Promise<void> {
-  const later = apisOf('chrome').filter(({ support }) => support === 'later');
+  const later = listApis('chrome').filter(({ support }) => support === 'later');
   await window.page.context().addInitScript((apis) => {
     for (const { owner = 'Window', name } of apis) {
       const holder = owner === 'Window' ? globalThis : globalThis[owner];

@@ -9,7 +9,7 @@ import { installPackage } from '../../scripts/vscode-server/extension.ts';
 import { oldestServer } from '../../scripts/vscode-server/install.ts';
 import { until } from '../harness/until.ts';
 import { openWorkbench, type Workbench } from '../harness/workbench.ts';
-import { choose, chooseInterview, drawn, openFreePlay, press, title } from '../host/ui/learner.ts';
+import { choose, chooseInterview, waitForPanel, openFreePlay, press, title } from '../host/ui/learner.ts';
 import { removeLaterApis } from './old-chromium.ts';
 
 const install = (dataFolder: string): Promise<void> =>
@@ -49,7 +49,7 @@ for (const hasApi of [true, false])
 
     it('shows a lesson', async () => {
       await choose(workbench, 'Open Lesson', 'Raft consensus');
-      const lesson = await drawn(workbench, 'Raft consensus');
+      const lesson = await waitForPanel(workbench, 'Raft consensus');
       await lesson.getByRole('heading', { level: 2 }).first().waitFor();
       assert.equal(await lesson.evaluate('typeof Uint8Array.fromBase64'), 'undefined');
     });
@@ -72,7 +72,7 @@ for (const hasApi of [true, false])
 
     it('holds a mock interview up to its review', async () => {
       await chooseInterview(workbench, 'Design a URL shortener');
-      const interview = await drawn(workbench, 'Mock interview: design');
+      const interview = await waitForPanel(workbench, 'Mock interview: design');
       await (hasApi ? talk : write)(interview);
       await interview.getByRole('heading', { name: 'What we tested' }).waitFor();
       await button(interview, 'Copy for an assistant').waitFor();

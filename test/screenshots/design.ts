@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import type { Workbench } from '../harness/workbench.ts';
 import { handInDesign, press } from '../host/ui/flash-sale.ts';
-import { chooseInterview, drawn, openFile, runDesign, title } from '../host/ui/learner.ts';
+import { chooseInterview, waitForPanel, openFile, runDesign, title } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 import { LAPTOP } from './window.ts';
 
@@ -28,7 +28,7 @@ async function openShop(workbench: Workbench): Promise<Frame> {
   await closeSideBar(workbench);
   await openFile(workbench, 'shop.mmd');
   await runDesign(workbench);
-  return drawn(workbench, 'Design: shop.mmd');
+  return waitForPanel(workbench, 'Design: shop.mmd');
 }
 
 async function addBox(frame: Frame, caller: string, name: string): Promise<void> {
@@ -68,8 +68,8 @@ export async function showDrill(workbench: Workbench): Promise<void> {
   const name = 'Every server wants the same entry';
   await closeSideBar(workbench);
   await workbench.command(title('Design Drills'));
-  await (await drawn(workbench, 'Design Drills')).getByRole('button', { name }).first().click();
-  const frame = await drawn(workbench, name);
+  await (await waitForPanel(workbench, 'Design Drills')).getByRole('button', { name }).first().click();
+  const frame = await waitForPanel(workbench, name);
   await frame.locator('[data-box=nodes]').click();
   await waitForPlayback(frame);
 }
@@ -79,7 +79,7 @@ export async function showMock(workbench: Workbench): Promise<void> {
   await workbench.page.setViewportSize(LAPTOP);
   await closeSideBar(workbench);
   await chooseInterview(workbench, 'flash sale', 'flash sale');
-  const frame = await drawn(workbench, 'Mock interview: design');
+  const frame = await waitForPanel(workbench, 'Mock interview: design');
   await handInDesign(frame);
   await press(frame, 'Yes, go on');
   await frame.getByRole('textbox', { name: 'How many servers' }).fill('27');

@@ -5,7 +5,7 @@ import type { Frame } from 'playwright-core';
 import { inProject } from '../../scripts/lib/project.ts';
 import { withPatch } from '../../src/authoring/check/patch.ts';
 import type { Workbench } from '../harness/workbench.ts';
-import { choose, drawn } from '../host/ui/learner.ts';
+import { choose, waitForPanel } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 import { LAPTOP } from './window.ts';
 
@@ -29,7 +29,7 @@ export async function openFaultyElection(workbench: Workbench): Promise<Frame> {
   await choose(workbench, 'Start Exercise from Starter Code', EXERCISE);
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Keep My Files' }).click();
   await page.locator('.editor-instance .view-line').first().waitFor();
-  return drawn(workbench, EXERCISE);
+  return waitForPanel(workbench, EXERCISE);
 }
 
 export async function runFailingTests(exercise: Frame): Promise<void> {
@@ -40,7 +40,7 @@ export async function runFailingTests(exercise: Frame): Promise<void> {
 
 export async function openFailingRun(workbench: Workbench, exercise: Frame): Promise<Frame> {
   await exercise.getByRole('button', { name: 'Step Through This Run' }).click();
-  return drawn(workbench, 'Your code: A server remembers its vote after a crash');
+  return waitForPanel(workbench, 'Your code: A server remembers its vote after a crash');
 }
 
 export async function showFailingExercise(workbench: Workbench): Promise<Frame> {

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import type { Workbench } from '../harness/workbench.ts';
-import { drawn, openFile, runDesign } from '../host/ui/learner.ts';
+import { waitForPanel, openFile, runDesign } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 
 const BOOKING =
@@ -22,7 +22,7 @@ export async function showDoubleSale(workbench: Workbench): Promise<Frame> {
   await closeSideBar(workbench);
   await openFile(workbench, 'tickets.mmd');
   await runDesign(workbench);
-  const frame = await drawn(workbench, 'Design: tickets.mmd');
+  const frame = await waitForPanel(workbench, 'Design: tickets.mmd');
   await frame.getByRole('tab', { name: 'Flow' }).click();
   await frame.getByRole('button', { name: 'One buyer per seat', exact: true }).click();
   await frame.getByRole('textbox', { name: 'Statements' }).fill(LOCKED);

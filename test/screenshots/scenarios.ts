@@ -6,7 +6,7 @@ import { inProject } from '../../scripts/lib/project.ts';
 import type { Workbench } from '../harness/workbench.ts';
 import {
   choose,
-  drawn,
+  waitForPanel,
   expand,
   openFile,
   openFreePlay,
@@ -88,7 +88,7 @@ async function showInside(workbench: Workbench): Promise<void> {
 async function showInterviewQuestions(workbench: Workbench): Promise<void> {
   await showTopics(workbench);
   await workbench.command(title('Interview Questions'));
-  const list = await drawn(workbench, 'Interview Questions');
+  const list = await waitForPanel(workbench, 'Interview Questions');
   await list.getByRole('button', { name: 'Read: The CAP theorem' }).click();
   await (await workbench.webview('Answers')).getByText('The short answer').waitFor();
 }
@@ -98,10 +98,10 @@ async function showCourse(workbench: Workbench): Promise<void> {
   const lesson = 'CAP and PACELC';
   await showTopics(workbench);
   await choose(workbench, 'Open Lesson', 'Partial failures, networks and clocks');
-  await drawn(workbench, 'Partial failures, networks and clocks');
+  await waitForPanel(workbench, 'Partial failures, networks and clocks');
   await workbench.command(title('Mark as Done'));
   await choose(workbench, 'Open Lesson', lesson);
-  await drawn(workbench, lesson);
+  await waitForPanel(workbench, lesson);
   await expand(workbench, lesson);
   await treeItem(workbench, /^Go deeper/).waitFor();
 }
@@ -109,11 +109,11 @@ async function showCourse(workbench: Workbench): Promise<void> {
 async function showSceneOfLesson(workbench: Workbench): Promise<void> {
   await closeSideBar(workbench);
   await choose(workbench, 'Open Lesson', 'CAP and PACELC');
-  const lesson = await drawn(workbench, 'CAP and PACELC');
+  const lesson = await waitForPanel(workbench, 'CAP and PACELC');
   // Until the figure has loaded, its button opens the simulator beside the lesson, with room for only one store.
   await lesson.locator('.figure .cluster-client').first().waitFor();
   await lesson.getByRole('button', { name: 'Open in the simulator' }).first().click();
-  await goToPage(await drawn(workbench, 'A failover during a partition'), 5);
+  await goToPage(await waitForPanel(workbench, 'A failover during a partition'), 5);
 }
 
 async function showScene(workbench: Workbench, scene: string, page: number): Promise<Frame> {
@@ -136,7 +136,7 @@ async function goToPage(frame: Frame, page: number): Promise<void> {
 async function showGallery(workbench: Workbench): Promise<void> {
   await closeSideBar(workbench);
   await workbench.command(title('Simulators'));
-  await (await drawn(workbench, 'Simulators')).locator('.gallery-card:nth-child(8) .motif').first().waitFor();
+  await (await waitForPanel(workbench, 'Simulators')).locator('.gallery-card:nth-child(8) .motif').first().waitFor();
 }
 
 /** A close look at an election, and what could have caused it. */
@@ -160,7 +160,7 @@ async function showSearch(workbench: Workbench): Promise<void> {
   const frame = await openFreePlay(workbench, 'Raft');
   await searchForSplitBrain(frame);
   await frame.getByRole('button', { name: 'Open the run' }).click();
-  const found = await drawn(workbench, 'Found: Two leaders were elected in one term after 8 steps');
+  const found = await waitForPanel(workbench, 'Found: Two leaders were elected in one term after 8 steps');
   await found.getByRole('region', { name: 'Violation', exact: true }).waitFor();
   await frame.getByRole('heading', { name: /were elected in one term after/ }).scrollIntoViewIfNeeded();
 }
@@ -182,7 +182,7 @@ async function showScenario(workbench: Workbench): Promise<void> {
 async function showQuestions(workbench: Workbench): Promise<void> {
   await closeSideBar(workbench);
   await choose(workbench, 'Open Questions', 'CAP and PACELC');
-  const frame = await drawn(workbench, 'Questions: CAP and PACELC');
+  const frame = await waitForPanel(workbench, 'Questions: CAP and PACELC');
   await frame.getByLabel(/^None\. The store is CP/).check();
   await frame.getByRole('button', { name: 'Check answer', exact: true }).click();
   await frame.getByText('It gives up availability only where it has to.').waitFor();

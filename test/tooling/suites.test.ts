@@ -6,12 +6,12 @@ import { inProject } from '../../scripts/lib/project.ts';
 import { drawsSeeds, isCampaign, testFiles } from '../../scripts/test/files.ts';
 import { changedTopics, CRAWL } from '../../scripts/test/panel-tests.ts';
 import { withoutRepeats } from '../../scripts/test/run-suites.ts';
-import { IN_SHARED_WINDOW, integrationSuites, quickSuites, suiteOf } from '../../scripts/test/suites.ts';
+import { IN_SHARED_WINDOW, integrationSuites, quickSuites, buildSuite } from '../../scripts/test/suites.ts';
 import { SWEEPS, WHOLE_COURSE } from '../../scripts/test/sweeps.ts';
 import { scenarios } from '../host/scenarios.ts';
 
 describe('the suites of CI', () => {
-  const jobsOf = (suites) => suites.flatMap((suite) => suiteOf(suite).jobs.map(({ name }) => name));
+  const jobsOf = (suites) => suites.flatMap((suite) => buildSuite(suite).jobs.map(({ name }) => name));
   const [quick, integration] = [quickSuites, integrationSuites].map(jobsOf);
 
   it('run each test file and each window exactly once between them', () => {
@@ -40,7 +40,7 @@ describe('the suites of CI', () => {
   });
 
   it('leave out the run with fewer seeds when they run together', () => {
-    const together = withoutRepeats([...quickSuites, ...integrationSuites].map((suite) => suiteOf(suite)));
+    const together = withoutRepeats([...quickSuites, ...integrationSuites].map((suite) => buildSuite(suite)));
     const names = together.flatMap(({ jobs }) => jobs.map(({ name }) => name));
     assert.deepEqual(
       names.filter((name) => name.startsWith('test/engine/sim/storage.test.ts')),
@@ -49,7 +49,7 @@ describe('the suites of CI', () => {
   });
 
   it('begin with the static checks and every unit test, also those that run with all seeds', () => {
-    const together = withoutRepeats([...quickSuites, ...integrationSuites].map((suite) => suiteOf(suite)));
+    const together = withoutRepeats([...quickSuites, ...integrationSuites].map((suite) => buildSuite(suite)));
     const early = together.flatMap(({ jobs }) => jobs).filter(({ isEarly }) => isEarly);
     assert.deepEqual(
       early.map(({ name }) => name.replace(', all seeds', '')).toSorted(),
@@ -58,7 +58,7 @@ describe('the suites of CI', () => {
   });
 
   it('download the oldest Node in the background, before the tests that need it', () => {
-    const { jobs } = suiteOf('runtimes');
+    const { jobs } = buildSuite('runtimes');
     const download = jobs.find(({ name }) => name === 'install the oldest Node');
     assert.ok(download.isBackground);
     assert.deepEqual(
@@ -70,7 +70,7 @@ describe('the suites of CI', () => {
   it('crawl the topics that have changed, and everything in test:full', () => {
     const changed = ['exercises/core/topics/cap/lesson.md', 'exercises/core/simulators.yaml'];
     assert.deepEqual(changedTopics(changed), ['cap', 'simulators']);
-    assert.ok(suiteOf('browser', { changed }).jobs.some(({ name }) => name === CRAWL));
+    assert.ok(buildSuite('browser', { changed }).jobs.some(({ name }) => name === CRAWL));
     assert.ok(quick.includes(CRAWL) && jobsOf(['campaigns']).includes(`${CRAWL}, everything`));
   });
 
@@ -79,7 +79,7 @@ describe('the suites of CI', () => {
     const inFull = jobsOf(['campaigns']);
     // The path is written in parts, or this file would count as a campaign.
     const changed = [['test', 'harness', 'sample.ts'].join('/'), 'exercises/core/pack.json'];
-    const picked = ['unit', 'browser'].flatMap((suite) => suiteOf(suite, { changed }).jobs.map(({ name }) => name));
+    const picked = ['unit', 'browser'].flatMap((suite) => buildSuite(suite, { changed }).jobs.map(({ name }) => name));
     assert.ok(campaigns.includes('test/webviews/simulation/experiments.test.ts'));
     for (const file of campaigns)
       assert.deepEqual(
@@ -99,13 +99,13 @@ describe('the suites of CI', () => {
   });
 
   it("run all of the course's designs when the code that runs them has changed", () => {
-    const picks = (file) => suiteOf('unit', { changed: [file] }).jobs.some(({ name }) => name === WHOLE_COURSE);
+    const picks = (file) => buildSuite('unit', { changed: [file] }).jobs.some(({ name }) => name === WHOLE_COURSE);
     assert.deepEqual(['src/design/checks/assess.ts', 'src/shared/util/text.ts'].map(picks), [true, false]);
   });
 
   it('lint changed code in the quick tests, and all code once in CI', () => {
     const linted = (names, file) =>
-      withoutRepeats(names.map((name) => suiteOf(name, { changed: [file] }))).flatMap(({ jobs }) =>
+      withoutRepeats(names.map((name) => buildSuite(name, { changed: [file] }))).flatMap(({ jobs }) =>
         jobs.map(({ name }) => name),
       );
     assert.deepEqual(linted(['lint-changed'], 'README.md'), []);

@@ -5,7 +5,7 @@ import { buildOverview } from '../../src/design/report/overview.ts';
 import { tryOut } from '../../src/design/checks/tryout.ts';
 import { whatBreaks } from '../../src/design/report/what-breaks.ts';
 import { generalConditions } from '../../src/design/checks/general-conditions.ts';
-import { drawn, opened, told, watched } from '../design/report/told.ts';
+import { drawn, opened, told, runWithProgress } from '../design/report/told.ts';
 import { designOf } from '../design/drawings.ts';
 import { transcripts } from './kit/transcript.ts';
 
@@ -20,7 +20,7 @@ function* overview(text: string): Iterable<string> {
 
 function* breaks(text: string): Iterable<string> {
   yield* overview(text);
-  const [{ sizing, limit, failures, unnoticed, notes }, progress] = watched((report) =>
+  const [{ sizing, limit, failures, unnoticed, notes }, progress] = runWithProgress((report) =>
     whatBreaks(designOf(text), report),
   );
   for (const row of [limit, ...failures]) yield* told(row);
@@ -28,7 +28,7 @@ function* breaks(text: string): Iterable<string> {
 }
 
 function* tried(text: string, conditions: Conditions): Iterable<string> {
-  const [{ overview, missed, failures }, progress] = watched((report) => tryOut(text, conditions, report));
+  const [{ overview, missed, failures }, progress] = runWithProgress((report) => tryOut(text, conditions, report));
   yield `\n${overview.summary}`;
   for (const { when, row, missed: misses } of [{ when: 'nothing fails', row: undefined, missed }, ...failures]) {
     yield `${when}: ${row?.cause ?? ''}`;
@@ -85,7 +85,7 @@ const visits: Readonly<Record<string, () => Iterable<string>>> = {
   *comparison() {
     const one = drawn('users --> api --> db', ...SLOW_STORE, 'goal: p99 below 300 ms', 'goal: errors below 1%');
     const other = drawn('users --> api[API x3] --> redis & db', ...SLOW_STORE, 'users: 4 requests a second');
-    const [{ meetsGoals, rows, notes }, progress] = watched((report) =>
+    const [{ meetsGoals, rows, notes }, progress] = runWithProgress((report) =>
       compare(designOf(one), designOf(other), report),
     );
     yield `meets its goals: ${meetsGoals.join(', ')}`;

@@ -9,7 +9,7 @@ import { describeError, isDefinite } from '../../src/programs/maelstrom/protocol
 import { performScene as performMaelstrom } from '../../src/programs/maelstrom/scene-performance.ts';
 import { neighborsIn } from '../../src/programs/maelstrom/topology.ts';
 import { WORKLOADS } from '../../src/programs/maelstrom/workloads/workloads.ts';
-import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { performScene as performService } from '../../src/programs/services/perform.ts';
 import { replayRun } from '../../src/simulation/sessions/opening.ts';
 import { namesOf, TOPOLOGIES } from '../../src/simulation/catalog/maelstrom/choices.ts';
@@ -59,7 +59,7 @@ function noting(launch: Launch, note: (line: string) => void): Launch {
  * whole `record`.
  */
 async function* performed(scenario: string): AsyncIterable<string> {
-  const scene = sceneOf(scenario);
+  const scene = compileOrThrow(scenario);
   const { type, program = '' } = scene.system;
   const [clock, { signal }] = [new VirtualClock(), new AbortController()];
   const log: string[] = [];

@@ -13,8 +13,8 @@ import {
 } from 'vscode-languageserver';
 import { inProject } from '../../scripts/lib/project.ts';
 import { Colors } from '../../src/hosts/language-server/semantic-tokens.ts';
-import { accountOf } from '../../src/simulation/scenario/account.ts';
-import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
+import { runAndRecount } from '../../src/simulation/scenario/account.ts';
+import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { applyEdits, inRaft, language, open, type Opened } from '../hosts/language-server/editor.ts';
 import { examples } from '../harness/expected.ts';
 
@@ -105,7 +105,7 @@ function* tokensIn(data: readonly number[]) {
 }
 
 function* accounts({ text }: Opened): Iterable<string> {
-  const { events, nodes } = accountOf(sceneOf(text), 1);
+  const { events, nodes } = runAndRecount(compileOrThrow(text), 1);
   yield* events.map(({ time, text: what, more }) => `${time / 1_000} ms: ${what}${more > 0 ? ` (+${more})` : ''}`);
   yield* nodes;
 }

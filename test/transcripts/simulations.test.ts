@@ -9,8 +9,8 @@ import type {
   SimulationView,
 } from '../../src/shared/contract/simulation.ts';
 import { UserError } from '../../src/shared/util/user-error.ts';
-import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
-import { sessionOf } from '../../src/simulation/scenario/session.ts';
+import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
+import { buildSavedSession } from '../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../src/simulation/scenario/trial.ts';
 import type { Session } from '../../src/simulation/sessions/session.ts';
 import { designSimulation } from '../../src/simulation/catalog/design/definition.ts';
@@ -347,8 +347,10 @@ async function lastEvent(session: Session, { head }: SimulationView, note: strin
 }
 
 function failingSession(name: string): Session {
-  const scene = sceneOf(readFileSync(new URL(`../../exercises/core/topics/${name}.dsim`, import.meta.url), 'utf8'));
-  return restoreSession(sessionOf(scene, scene.seeds.first, carryOut(scene, scene.seeds.first)));
+  const scene = compileOrThrow(
+    readFileSync(new URL(`../../exercises/core/topics/${name}.dsim`, import.meta.url), 'utf8'),
+  );
+  return restoreSession(buildSavedSession(scene, scene.seeds.first, carryOut(scene, scene.seeds.first)));
 }
 
 async function* investigate(visitor: Visitor): AsyncIterable<string> {

@@ -4,13 +4,13 @@ import { globSync, readdirSync, readFileSync } from 'node:fs';
 import type { Told } from '../../src/shared/contract/simulation.ts';
 import type { Scene } from '../../src/engine/scene/scene.ts';
 import { describeView } from '../../webviews/simulation/views/text.ts';
-import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../src/simulation/scenario/print/print.ts';
 import { sceneView } from '../../src/simulation/scenario/moments.ts';
-import { sessionOf } from '../../src/simulation/scenario/session.ts';
+import { buildSavedSession } from '../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../src/simulation/scenario/trial.ts';
 import { simulationOf, simulations } from '../../src/simulation/catalog/registry.ts';
-import { played } from '../simulation/playground/played.ts';
+import { openInPlayground } from '../simulation/playground/played.ts';
 import { restoreSession } from '../harness/sessions.ts';
 import { momentOf, Player } from './kit/panel.ts';
 import { sightsOfAdvice, sightsOfEvents, sightsOfNodes } from './kit/sights.ts';
@@ -47,9 +47,9 @@ async function* playScene(topic: string, { id, title, description, puzzle, cards
   const scene = sceneOfFile(new URL(`${topic}/scenarios/${id}.dsim`, topics));
   const run = carryOut(scene, scene.seeds.first);
   assert.equal(scene.title, title);
-  assert.deepEqual(sceneOf(print(scene)), scene, `${id} changes when it is printed.`);
+  assert.deepEqual(compileOrThrow(print(scene)), scene, `${id} changes when it is printed.`);
   assertTeaches(scene, run.remarks, puzzle);
-  const saved = sessionOf(scene, scene.seeds.first, run);
+  const saved = buildSavedSession(scene, scene.seeds.first, run);
   const session = restoreSession(saved);
   const subject = { definition: simulationOf(saved), values: saved.values, run: run.run };
   for (const sights of [sightsOfEvents, sightsOfNodes, sightsOfAdvice]) assertNoBrokenText(sights(subject));
@@ -94,7 +94,7 @@ function assertTeaches({ title, goal, puzzle, claims }: Scene, remarks, isPuzzle
 /** The pictures after a puzzle's solution, without and with its fix. */
 async function* solvePuzzle(scene: Scene): AsyncIterable<string> {
   if (!scene.puzzle) return;
-  const { choose, seek, consult, view: first } = await played(scene);
+  const { choose, seek, consult, view: first } = await openInPlayground(scene);
   const { solution } = scene.puzzle.level ? await consult({ choices: [] }) : scene.puzzle;
   const { horizon } = await choose({ choices: [...solution], isPaired: true });
   const { play, main, twin, cursor, violations: own } = await seek({ time: horizon });

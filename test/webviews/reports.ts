@@ -1,11 +1,11 @@
 /** The report on a scenario with a sweep, as panels receive it. */
 import type { ScenarioReport } from '../../src/shared/contract/scenario.ts';
-import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
-import { findingsOf, sweepResult } from '../../src/simulation/scenario/findings.ts';
-import { pointsOf } from '../../src/simulation/scenario/sweep.ts';
-import { plotsOf } from '../../src/hosts/vscode/scenario/report.ts';
+import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
+import { collectFindings, sweepResult } from '../../src/simulation/scenario/findings.ts';
+import { expandSweeps } from '../../src/simulation/scenario/sweep.ts';
+import { renderPlots } from '../../src/hosts/vscode/scenario/report.ts';
 
-const scene = sceneOf(`scenario "How long an election takes" system raft seeds 1..2
+const scene = compileOrThrow(`scenario "How long an election takes" system raft seeds 1..2
   sweep election-timeout-max 150ms, 200ms, 300ms
   plot "First leader": time of first leader
   plot "Messages & more": sent messages
@@ -13,7 +13,7 @@ const scene = sceneOf(`scenario "How long an election takes" system raft seeds 1
   finally "One does.": some server is leader`);
 
 /** Two runs at each point. The second one fails at the first point. */
-const tallies = pointsOf(scene).map(({ name: point }, index) => {
+const tallies = expandSweeps(scene).map(({ name: point }, index) => {
   const trial = { seed: 1, failures: [], doubts: [], values: [180_000 + 20_000 * index, 40 * index] };
   const other = { ...trial, seed: 2, values: [240_000, 100] };
   const failures = [{ step: 1, time: 0, kind: 'claim' as const, what: 'One does.', why: 'Two do.', claim: 1 }];
@@ -28,6 +28,6 @@ const tallies = pointsOf(scene).map(({ name: point }, index) => {
 });
 
 export const sweepReport: ScenarioReport = {
-  ...findingsOf(scene, tallies),
-  plots: plotsOf(sweepResult(scene, tallies)!),
+  ...collectFindings(scene, tallies),
+  plots: renderPlots(sweepResult(scene, tallies)!),
 };

@@ -23,7 +23,7 @@ import type { Session } from '../../src/simulation/sessions/session.ts';
 import { simulations } from '../../src/simulation/catalog/registry.ts';
 import { programFor, State } from '../programs/maelstrom/programs.ts';
 import { play } from '../programs/maelstrom/virtual.ts';
-import { played, scenarioOf } from './simulation/panel.ts';
+import { runScenarioText, scenarioOf } from './simulation/panel.ts';
 import { expectSteadyPicture } from './simulation/steady.ts';
 
 const HOSTILE: Heading = { title: '</title><script>alert(1)</script> $& “Raft”', words: '<img src=x> & more\n</p>two' };
@@ -115,7 +115,7 @@ describe('a saved page', () => {
   });
 
   it('keeps the picture of a scene in its place on a phone', async () => {
-    const { session, scene } = played(scenarioOf('challenges', 'from-the-future'));
+    const { session, scene } = runScenarioText(scenarioOf('challenges', 'from-the-future'));
     const page = await open(await pageOf(session, scene), { viewport: { width: 360, height: 740 } });
     // The page's own heading comes first.
     await page.locator('.player').evaluate((player) => player.scrollIntoView({ block: 'end' }));

@@ -1,7 +1,7 @@
 /** The counterpart of a simulation panel in tests: the real session, and the parts of the extension that they use. */
 import type { Notebook, simulationContract, SimulationView } from '../../src/shared/contract/simulation.ts';
 import type { Picture } from '../../src/shared/contract/space-time.ts';
-import { counterpartsOf } from '../../src/simulation/sessions/counterparts.ts';
+import { listCounterparts } from '../../src/simulation/sessions/counterparts.ts';
 import { loadExploration } from '../../src/simulation/measurement/exploration/registry.ts';
 import type { Playground } from '../../src/simulation/playground/playground.ts';
 import type { Session } from '../../src/simulation/sessions/session.ts';
@@ -71,7 +71,7 @@ export function modelOf(session: Session, options: ModelOptions = {}): Model {
       opened.push((await exploration.trial(choice)).session);
       return null;
     },
-    counterparts: async () => [...counterpartsOf(await session.recorded())],
+    counterparts: async () => [...listCounterparts(await session.recorded())],
     openCounterpart: (counterpart) => {
       opened.push(counterpart.type);
       return named();

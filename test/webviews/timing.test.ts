@@ -5,7 +5,7 @@ import { createSession } from '../harness/sessions.ts';
 import { RAFT_TIMING } from '../../src/simulation/measurement/exploration/raft-timing/exploration.ts';
 import { PanelExploration, readExploration } from '../../src/hosts/vscode/panels/simulation/exploration.ts';
 import { lineOf, marksOf } from '../../webviews/simulation/timing/curve.ts';
-import { looksOf } from '../../webviews/simulation/timing/look.ts';
+import { assignLooks } from '../../webviews/simulation/timing/look.ts';
 import { until } from '../harness/until.ts';
 import { tabTo, useByKeyboard } from './keyboard.ts';
 import { MEASURING_WORKER } from './simulation-model.ts';
@@ -106,7 +106,7 @@ describe('the line of a measurement', () => {
 });
 
 describe('looks of measurements', () => {
-  const looks = (ids: readonly number[]) => [...looksOf(ids.map((id) => ({ id }))).values()];
+  const looks = (ids: readonly number[]) => [...assignLooks(ids.map((id) => ({ id }))).values()];
 
   it('are different, and stay the same while others disappear', () => {
     assert.deepEqual(looks([1, 2, 3, 4, 5, 6]), [0, 1, 2, 3, 4, 5]);

@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict';
 import { restoreSession } from '../harness/sessions.ts';
 import { frames } from './panels.ts';
-import { BESIDE_A_LESSON, played, scenarioOf, sessionAt, simulationPanels, VOTES_FOR_ALL } from './simulation/panel.ts';
+import {
+  BESIDE_A_LESSON,
+  runScenarioText,
+  scenarioOf,
+  sessionAt,
+  simulationPanels,
+  VOTES_FOR_ALL,
+} from './simulation/panel.ts';
 import type { Panel, View } from './simulation/panel.ts';
 
 describe('violations in the simulation panel', () => {
@@ -9,7 +16,7 @@ describe('violations in the simulation panel', () => {
 
   /** Shows two changes of membership at once, at the first violation or some steps before it. */
   async function showTwoChanges(view: View = {}, before = 0, isScene = true) {
-    const { session, scene } = played(scenarioOf('raft', 'two-changes'));
+    const { session, scene } = runScenarioText(scenarioOf('raft', 'two-changes'));
     const steps = (await session.snapshot()).violations.map(({ step }) => step);
     await session.seek({ step: steps[0]! - before });
     const panel = await show(session, view, isScene ? { scene } : {});

@@ -29,7 +29,7 @@ export function splitAtMentions(
   const parts: (string | Mention)[] = [];
   const found = things
     .flatMap((thing) =>
-      thing.names.flatMap((name) => placesOf(name, text).map((from) => ({ from, to: from + name.length, thing }))),
+      thing.names.flatMap((name) => findOffsets(name, text).map((from) => ({ from, to: from + name.length, thing }))),
     )
     // Of two names at the same place, the longer one is meant.
     .sort((one, other) => one.from - other.from || other.to - one.to);
@@ -45,7 +45,7 @@ export function splitAtMentions(
   return parts;
 }
 
-function placesOf(name: string, text: string): readonly number[] {
+function findOffsets(name: string, text: string): readonly number[] {
   // A tier may have no name. The search for an empty text would never end.
   if (name === '') return [];
   const isUnique = /^.$|\d|\w-\w/.test(name);

@@ -106,7 +106,7 @@ export function Article({
     event.stopPropagation();
     const packLink = v.safeParse(LessonLink, link.dataset);
     const href = link.getAttribute('href') ?? '';
-    const figure = packLink.success && figureOf(packLink.output);
+    const figure = packLink.success && findFigure(packLink.output);
     if (figure) goToFigure(figure);
     else if (packLink.success) onPackLink(packLink.output);
     else if (href.startsWith('#')) goToHeading(href.slice(1));
@@ -117,7 +117,7 @@ export function Article({
 }
 
 /** A scene that plays in the text doesn't open a second time beside it. */
-function figureOf({ kind, target }: LessonLink): HTMLElement | null {
+function findFigure({ kind, target }: LessonLink): HTMLElement | null {
   return kind === 'simulation' ? document.querySelector(`.figure[data-target="${CSS.escape(target)}"]`) : null;
 }
 

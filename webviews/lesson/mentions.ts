@@ -19,7 +19,10 @@ export function markMentions(content: Element, things: readonly Thing[]): () => 
     if (within !== null || !(text instanceof Text) || text.parentElement?.closest(LEFT_ALONE) !== null) continue;
     const parts = splitAtMentions(text.data, things, mentioned);
     if (parts.some((part) => typeof part !== 'string'))
-      replaced.push([text, parts.map((part) => (typeof part === 'string' ? new Text(part) : buttonOf(part.words)))]);
+      replaced.push([
+        text,
+        parts.map((part) => (typeof part === 'string' ? new Text(part) : createMentionButton(part.words))),
+      ]);
   }
   for (const [text, parts] of replaced) text.replaceWith(...parts);
   return () => {
@@ -31,7 +34,7 @@ export function markMentions(content: Element, things: readonly Thing[]): () => 
   };
 }
 
-function buttonOf(words: string): HTMLButtonElement {
+function createMentionButton(words: string): HTMLButtonElement {
   const button = document.createElement('button');
   button.type = 'button';
   button.className = 'mention';

@@ -7,7 +7,7 @@ import type { Hop } from '../whiteboard/api.ts';
 import { ArrowLabel, ArrowLine, FigureShape, type FigureArt } from '../whiteboard/art.tsx';
 import type { Figure } from '../whiteboard/figures.ts';
 import { boundsOf, inflateRect, type Size } from '../kit/pictures/geometry.ts';
-import { homesOf } from '../whiteboard/layout.ts';
+import { listEnclosingFrames } from '../whiteboard/layout.ts';
 import { createScene } from '../whiteboard/scene.ts';
 
 export type Emphasis = 'lit' | 'broken' | 'plain' | 'muted' | 'hidden';
@@ -49,7 +49,7 @@ export function Still({ drawing, label, showsLoads = false, room, boxLook, arrow
   const figures = scene.figures.value;
   const rects = scene.rects.value;
   const boxes = figures.filter(({ id, type }) => type === 'box' && boxLook(id).emphasis !== 'hidden');
-  const homes = new Set(boxes.flatMap(({ id }) => homesOf(figures, id)));
+  const homes = new Set(boxes.flatMap(({ id }) => listEnclosingFrames(figures, id)));
   const frames = figures.filter(({ id }) => homes.has(id)).toReversed();
   const arrows = scene.connectors.value
     .filter((connector) => arrowLook(connector) !== 'hidden')

@@ -18,7 +18,7 @@ import { Dots } from './dots.tsx';
 import { edgeTypes, createElements, nodeTypes, type ArrowEdge, type FigureNode } from './elements.tsx';
 import type { Point } from '../kit/pictures/geometry.ts';
 import { InlineEditor } from './inline-editor.tsx';
-import { actionOf } from './keys.ts';
+import { findKeyAction } from './keys.ts';
 import { openContextMenu } from './menus.ts';
 import type { Model } from './model.ts';
 import { ZOOM } from './view.ts';
@@ -96,7 +96,7 @@ export function Canvas({ model, beginTyping }: CanvasProps) {
         if (isOnPane && model.canEdit.value) model.prompt.value = { at: view.pointAt(event) };
       }}
       onKeyDown={(event) => {
-        const action = event.target === element.current ? actionOf(model, event, beginTyping) : undefined;
+        const action = event.target === element.current ? findKeyAction(model, event, beginTyping) : undefined;
         if (!action) return;
         event.preventDefault();
         event.stopPropagation();

@@ -12,7 +12,7 @@ export function Dots({ model: { scene, props } }: { readonly model: Model }) {
   return (
     <svg class="art board-dots" aria-hidden="true">
       {props.value.dots?.map((dot) => {
-        const at = placeOf(scene, dot);
+        const at = locateDot(scene, dot);
         return at && <circle key={dot.id} class={dot.isAnswer ? 'answer' : undefined} cx={at.x} cy={at.y} r={3.5} />;
       })}
     </svg>
@@ -20,7 +20,7 @@ export function Dots({ model: { scene, props } }: { readonly model: Model }) {
 }
 
 /** Returns a dot's position, or undefined if no arrow joins its ends. */
-function placeOf({ connectors, routes }: Scene, { from, to, share }: Dot): Point | undefined {
+function locateDot({ connectors, routes }: Scene, { from, to, share }: Dot): Point | undefined {
   const along = (ids: readonly string[]): Point[] =>
     ids.flatMap((id) => {
       const { points } = routes.value.get(id)!;

@@ -8,7 +8,7 @@ import { boxTitle } from '../drawing/names.ts';
 import { arrowId, arrowsFor, type Figure } from './figures.ts';
 import { subjectOf } from './import-review.tsx';
 import { describeInterior } from './interior.tsx';
-import { homesOf } from './layout.ts';
+import { listEnclosingFrames } from './layout.ts';
 import { LiveShape, Traffic } from './live.tsx';
 import type { Model } from './model.ts';
 
@@ -106,7 +106,7 @@ export function createElements(model: Model, prefix: string) {
         width: rect.width,
         height: rect.height,
         measured: { width: rect.width, height: rect.height },
-        zIndex: type === 'frame' ? homesOf(scene.figures.value, id).length - 200 : 2,
+        zIndex: type === 'frame' ? listEnclosingFrames(scene.figures.value, id).length - 200 : 2,
         selected,
         // The text stores no place for it.
         ...(figure.type === 'box' && figure.isAssumed && { draggable: false }),

@@ -79,7 +79,7 @@ export function arrowsFor({ from, to }: Hop, connectors: readonly Connector[]): 
   return first ? [first.id, arrowId({ from: first.to, to })] : [];
 }
 
-export function ratesOf(
+export function sumRatesByArrow(
   flows: readonly (Hop & { readonly rate: number })[],
   connectors: readonly Connector[],
 ): ReadonlyMap<string, number> {

@@ -24,8 +24,8 @@ interface Link extends Pick<Connector, 'label'> {
 export function layOutGrid({ figures, connectors }: Figures, room: Size): Rects {
   const indexOf = (id: string): number => figures.findIndex((figure) => figure.id === id);
   const links = connectors.map(({ from, to, label }) => ({ from: indexOf(from), to: indexOf(to), label }));
-  const cells = anneal(cellsFor(figures, room), (order) => costOf(order.slice(0, figures.length), links));
-  const [xs, ys] = [centersOf('x', figures, cells, links), centersOf('y', figures, cells, links)];
+  const cells = anneal(cellsFor(figures, room), (order) => computeCost(order.slice(0, figures.length), links));
+  const [xs, ys] = [computeCenters('x', figures, cells, links), computeCenters('y', figures, cells, links)];
   return new Map(figures.map((figure, at) => [figure.id, centerRectAt({ x: xs[at]!, y: ys[at]! }, figure)]));
 }
 
@@ -61,7 +61,7 @@ function anneal<Item>(items: readonly Item[], priceOf: (order: readonly Item[]) 
 }
 
 /** @param cells of each figure. The first belongs in the top left corner, where people begin to read. */
-function costOf(cells: readonly Point[], links: readonly Link[]): number {
+function computeCost(cells: readonly Point[], links: readonly Link[]): number {
   let cost = COST.start * (cells[0]!.x + cells[0]!.y);
   for (const [at, { from, to, label }] of links.entries()) {
     const [start, end] = [cells[from]!, cells[to]!];
@@ -90,7 +90,12 @@ function cross(a: Point, b: Point, c: Point, d: Point): boolean {
  * Returns each figure's center on an axis. A column is as wide as its widest box, and a gap has room for the labels
  * that go straight across.
  */
-function centersOf(axis: keyof Point, figures: readonly Figure[], cells: readonly Point[], links: readonly Link[]) {
+function computeCenters(
+  axis: keyof Point,
+  figures: readonly Figure[],
+  cells: readonly Point[],
+  links: readonly Link[],
+) {
   const [side, other] = axis === 'x' ? (['width', 'y'] as const) : (['height', 'x'] as const);
   const lines = figures.map((_, at) => cells[at]![axis]);
   const centers = new Map<number, number>();

@@ -59,7 +59,7 @@ function Item({ model, check }: { readonly model: Model; readonly check: Check }
   return (
     <li onPointerEnter={point} onPointerLeave={leave} onFocusIn={point} onFocusOut={leave}>
       {check.text}
-      {correctionsOf(model, check).map((correction) => (
+      {listCorrections(model, check).map((correction) => (
         <button
           key={correction.label}
           type="button"
@@ -80,7 +80,7 @@ export function subjectOf({ about, ids }: Check): string | undefined {
   return about === 'note' ? ids.find((id) => id.startsWith('note ')) : ids[0];
 }
 
-function correctionsOf(model: Model, check: Check): readonly Correction[] {
+function listCorrections(model: Model, check: Check): readonly Correction[] {
   const [from = '', to = ''] = check.ids;
   const id = subjectOf(check) ?? '';
   const keep: Correction = { label: 'Keep', edits: [] };

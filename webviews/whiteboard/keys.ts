@@ -34,7 +34,7 @@ const DIRECTIONS: Readonly<Record<string, Point>> = {
  * What a key does on the canvas. Undefined leaves it to the browser and the editor.
  * @param beginTyping takes the first letter of a name
  */
-export function actionOf(model: Model, event: KeyboardEvent, beginTyping: (letter: string) => void) {
+export function findKeyAction(model: Model, event: KeyboardEvent, beginTyping: (letter: string) => void) {
   const { key, shiftKey, altKey } = event;
   // Windows reports AltGr as Ctrl with Alt.
   const isCommand = (event.ctrlKey || event.metaKey) && !altKey;

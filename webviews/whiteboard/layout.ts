@@ -47,7 +47,7 @@ export const STYLES: readonly Style[] = [
 
 /** Lays out the figures in layers along the arrows. */
 export function layOutInStyle(drawn: Figures, { isFolded = false, ...style }: Style): Rects {
-  const stem = isFolded ? stemOf(drawn) : [];
+  const stem = isFolded ? findStem(drawn) : [];
   const last = stem.at(-1);
   if (!last) return withFramesFitted(drawn.figures, layOutLayers(drawn, style));
   const stack = stackFigures(stem, drawn.connectors, style.rankdir === 'LR' ? 'y' : 'x');
@@ -64,7 +64,7 @@ export function layOutInStyle(drawn: Figures, { isFolded = false, ...style }: St
 }
 
 /** The boxes that every request passes before the drawing first branches, such as users, a CDN and a load balancer. */
-function stemOf({ figures, connectors }: Figures): readonly Figure[] {
+function findStem({ figures, connectors }: Figures): readonly Figure[] {
   const into = (id: string) => connectors.filter(({ to }) => to === id);
   const outOf = (id: string) => connectors.filter(({ from }) => from === id);
   const stem = figures.filter(({ id }) => into(id).length === 0 && outOf(id).length === 1).slice(0, 1);
@@ -157,7 +157,7 @@ export function placeFigures(drawn: Figures, places: readonly Place[]): Rects {
   for (const figure of figures.filter(({ id }) => !rects.has(id) && !isFilled(id))) {
     const caller = connectors.find(({ from, to }) => to === figure.id && rects.has(from))?.from;
     const callee = connectors.find(({ from, to }) => from === figure.id && rects.has(to))?.to;
-    const homes = homesOf(figures, figure.id);
+    const homes = listEnclosingFrames(figures, figure.id);
     const taken = [...rects].flatMap(([id, rect]) => (homes.includes(id) ? [] : orientRect(rect, axis)));
     const anchor = rects.get(caller ?? callee ?? '');
     const size = orientRect({ x: 0, y: 0, ...sizeOf(figure) }, axis);
@@ -180,7 +180,7 @@ export function axisOf({ connectors }: Figures, rects: Rects): Axis {
 }
 
 /** The frames around a figure, the innermost first. */
-export function homesOf(figures: readonly Figure[], id: string): readonly string[] {
+export function listEnclosingFrames(figures: readonly Figure[], id: string): readonly string[] {
   const homes = new Set<string>();
   const homeOf = (inner: string): string | null => figures.find((figure) => figure.id === inner)?.home ?? null;
   for (let home = homeOf(id); home !== null && !homes.has(home); home = homeOf(home)) homes.add(home);

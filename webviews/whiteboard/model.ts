@@ -4,7 +4,7 @@ import type { DrawingView, Edit, SingleEdit } from '../../src/shared/contract/de
 import { messageOf } from '../../src/shared/contract/errors.ts';
 import { derived, splitIntoSignals } from '../kit/parts.ts';
 import type { Action, WhiteboardProps } from './api.ts';
-import { arrowId, ratesOf } from './figures.ts';
+import { arrowId, sumRatesByArrow } from './figures.ts';
 import type { Point } from '../kit/pictures/geometry.ts';
 import { createHistory } from './history.ts';
 import { measureInteriors } from './interior-layout.ts';
@@ -114,7 +114,7 @@ export function createModel(first: WhiteboardProps) {
     failure,
     loads: computed(() => new Map(props.value.loads?.map((load) => [load.id, load]))),
     /** The calls per second on each arrow. */
-    rates: computed(() => ratesOf(props.value.flows ?? [], scene.connectors.value)),
+    rates: computed(() => sumRatesByArrow(props.value.flows ?? [], scene.connectors.value)),
     isBusy: computed(() => waiting.value > 0),
     canEdit: computed(() => props.value.apply !== undefined),
     /** The id of the figure or arrow that was selected last. */

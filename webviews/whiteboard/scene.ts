@@ -21,7 +21,7 @@ import {
   axisOf,
   chooseBestLayout,
   compactLayout,
-  homesOf,
+  listEnclosingFrames,
   placeFigures,
   STYLES,
   layOutInStyle,
@@ -133,7 +133,8 @@ export function createScene(
     /** These figures and all that is in the frames among them. */
     withContents: (ids: ReadonlySet<string>): readonly Figure[] =>
       figures.value.filter(
-        ({ id, home }) => ids.has(id) || (home !== null && homesOf(figures.value, id).some((each) => ids.has(each))),
+        ({ id, home }) =>
+          ids.has(id) || (home !== null && listEnclosingFrames(figures.value, id).some((each) => ids.has(each))),
       ),
     /** Returns the places of everything, as the text stores them. */
     places: (): Place[] =>

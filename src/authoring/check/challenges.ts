@@ -41,7 +41,7 @@ export function challengesIn({ question, placeOf }: QuestionSource): readonly Pa
       ? {
           ...placeOf('challenges', index),
           challenge,
-          cases: casesOf(challenge, solution),
+          cases: buildChallengeCases(challenge, solution),
           accepted: acceptedFor(challenge, estimates),
         }
       : [],
@@ -60,7 +60,7 @@ function acceptedFor({ estimate }: RunChallenge, estimates: readonly Estimate[])
  * The designs that test a challenge, in every variant, with their expected results. The solution gets no answers, so
  * its drawing has to show them.
  */
-export function casesOf(challenge: RunChallenge, solution: string | undefined): readonly ChallengeCase[] {
+export function buildChallengeCases(challenge: RunChallenge, solution: string | undefined): readonly ChallengeCase[] {
   const { tempting, alternative } = challenge.proofs ?? {};
   const designs: readonly (readonly [string, Proof | undefined, ChallengeCase['expected']])[] = [
     ['The tempting design', tempting, 'broke'],

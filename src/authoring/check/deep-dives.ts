@@ -5,7 +5,13 @@
 import { numeralsIn } from '../../course/interview/evidence.ts';
 import { spokenNumber } from '../../course/pack/deep-dives/blanks.ts';
 import { isBuiltIn } from '../../course/pack/built-in.ts';
-import { divesOf, variantOf, type Dive, type Numbers, type Probe } from '../../course/pack/deep-dives/dive.ts';
+import {
+  buildDives,
+  buildDiveVariant,
+  type Dive,
+  type Numbers,
+  type Probe,
+} from '../../course/pack/deep-dives/dive.ts';
 import { missedGoals } from '../../course/pack/deep-dives/goals.ts';
 import { deepDivePath } from '../../course/pack/deep-dives/load.ts';
 import { readText, type PackFiles } from '../../course/pack/files.ts';
@@ -30,7 +36,7 @@ export interface Giveaway {
 export async function checkDeepDives(files: PackFiles, pack: Pack, report: Report): Promise<void> {
   const questions = pack.modules.flatMap(({ topics }) => topics.flatMap((topic) => topic.questions));
   const found = questions.flatMap((question) =>
-    divesOf(pack, question).flatMap((dive) => findFlaws(dive).map((giveaway) => ({ dive, question, ...giveaway }))),
+    buildDives(pack, question).flatMap((dive) => findFlaws(dive).map((giveaway) => ({ dive, question, ...giveaway }))),
   );
   const reported = new Set<string>();
   for (const { dive, question, list, id, message, remedy } of found) {
@@ -61,7 +67,7 @@ function flawsOfVariant(dive: Dive, numbers: Numbers): Giveaway[] {
   const values = Object.entries(numbers).map(([name, value]) => `${name} = ${value}`);
   const remedy = `Change "vary", which allows ${values.join(', ')}.`;
   const flaw = (id: string, message: string): Giveaway => ({ list: 'approaches', id, message, remedy });
-  const variant = variantOf(dive, numbers);
+  const variant = buildDiveVariant(dive, numbers);
   if (!variant) return [flaw(dive.approaches[0]!.id, 'a formula has no positive result.')];
   return [
     ...missedGoals(variant).map(({ approach, message }) => flaw(approach, message)),

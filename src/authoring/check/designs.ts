@@ -2,7 +2,7 @@
 import { counts, type Finding } from '../../shared/contract/judgment.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { conditionsOf, designsOf, type QuestionDesign } from '../../course/pack/design-questions.ts';
+import { conditionsOf, buildQuestionDesigns, type QuestionDesign } from '../../course/pack/design-questions.ts';
 import { missesOf, type Miss } from '../../design/report/answers.ts';
 import { requireReadableGoals } from '../../design/checks/tryout.ts';
 import { underConditions } from '../../design/checks/conditions.ts';
@@ -34,7 +34,7 @@ export function collectDesigns({ question, placeOf }: QuestionSource, report: Re
     if (changes) isReadable(ANY_DESIGN, { ...conditions, ...changes }, placeOf('turns', turn, 'conditions'));
   }
   // Mistakes in a flow are searched instead of run.
-  const toRun = designsOf(question).filter(({ mistake }) => !mistake || mistake.misses !== undefined);
+  const toRun = buildQuestionDesigns(question).filter(({ mistake }) => !mistake || mistake.misses !== undefined);
   const [solution, ...mistakes] = toRun.map((design) => {
     const place = design.mistake ? placeOf('mistakes', design.mistake.index, 'design') : placeOf('design');
     return { ...design, conditions, ...place };

@@ -28,7 +28,7 @@ export function checksOfGuides(
 ): readonly (() => Promise<void>)[] {
   const guides = topic.examples.filter((example) => example.kind === 'guided').filter(isTied);
   return guides.map((guide) => async () => {
-    const problem = await problemOf(guide, poolFor);
+    const problem = await findGuideMistake(guide, poolFor);
     if (!problem) return;
     const file = `topics/${topic.topicId}/topic.json`;
     const document = parseJson(await readText(files, file, LARGEST_FILE));
@@ -40,7 +40,7 @@ export function checksOfGuides(
   });
 }
 
-async function problemOf(guide: GuidedSimulation, poolFor: PoolFor): Promise<GuideMistake | undefined> {
+async function findGuideMistake(guide: GuidedSimulation, poolFor: PoolFor): Promise<GuideMistake | undefined> {
   try {
     await rehearseGuide(guide, async (scene) => {
       const pool = poolFor([scene]);

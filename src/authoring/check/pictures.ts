@@ -5,7 +5,7 @@ import { arrowFor, hopsAlong } from '../../shared/util/chains.ts';
 import { listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { DESIGN_FILES } from '../../course/pack/design-folders.ts';
-import { conditionsOf, designsOf } from '../../course/pack/design-questions.ts';
+import { conditionsOf, buildQuestionDesigns } from '../../course/pack/design-questions.ts';
 import { pictureBlocksIn } from '../../course/pack/markdown.ts';
 import { parsePicture } from '../../course/pack/solution-pictures.ts';
 import { viewOfDrawing } from '../../design/drawing/board/view.ts';
@@ -16,7 +16,7 @@ export function checkPictures({ question, placeOf }: QuestionSource, report: Rep
   const blocks = pictureBlocksIn(question.solution);
   if (blocks.length === 0) return;
   const { file, at } = placeOf('solution');
-  const [design] = designsOf(question);
+  const [design] = buildQuestionDesigns(question);
   if (!design) return report(file, at, 'The solution has pictures, but no design.', 'Add one, or remove them.');
   const drawing = viewOfDrawing(design.text);
   // In YAML, the text begins on the line after `solution: |`.

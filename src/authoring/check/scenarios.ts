@@ -10,7 +10,7 @@ import type { Origin } from '../../simulation/scenario/origin.ts';
 import { findPlaces } from '../../simulation/scenario/places.ts';
 import { unshownIn } from '../../simulation/scenario/program-words.ts';
 import { positionOf } from '../../simulation/scenario/problem.ts';
-import { pointsOf } from '../../simulation/scenario/sweep.ts';
+import { expandSweeps } from '../../simulation/scenario/sweep.ts';
 import { SERVICE } from '../../simulation/catalog/service/real-time.ts';
 import type { Report } from './report.ts';
 
@@ -94,7 +94,7 @@ function compileSubject(scenario: PackScenario, report: Report): Subject | undef
 /** Runs the scenarios, and reports those that fail. */
 export async function carryOutAll(subjects: readonly Subject[], carrying: Carrying, report: Report): Promise<void> {
   const { jobs, mostSeeds, signal, onDone } = carrying;
-  const scenes = subjects.map(({ scene }) => pointsOf(scene).map((point) => point.scene));
+  const scenes = subjects.map(({ scene }) => expandSweeps(scene).map((point) => point.scene));
   const firsts = scenes.map((_, index) => scenes.slice(0, index).flat().length);
   const all = scenes.flat();
   const open = [...subjects.entries()];
@@ -105,7 +105,7 @@ export async function carryOutAll(subjects: readonly Subject[], carrying: Carryi
       const stop = (): void => pool.stop();
       signal.addEventListener('abort', stop);
       try {
-        const results = await resultsOf(
+        const results = await runBatches(
           pool,
           scenes[index]!.map((scene, point) => ({
             scene: firsts[index]! + point,
@@ -148,7 +148,7 @@ function seedsOf(
   return { first, last: scenario.outcomes.length > 0 ? first : Math.min(last, first + most - 1), step: 1 };
 }
 
-async function resultsOf(
+async function runBatches(
   pool: WorkerPool,
   batches: Parameters<WorkerPool['carryOut']>[0],
 ): Promise<readonly BatchResult[]> {

@@ -30,12 +30,12 @@ export async function scenariosOfSimulation(
     const text = await readText(files, file, LARGEST_FILE);
     return { file, text, origin: besideFile(path.join(files.root, file)), placeOf: (at) => at, outcomes: [] };
   });
-  const plain = await scenarioOf(files, simulation, report);
+  const plain = await loadClaimScenario(files, simulation, report);
   return plain ? [plain, ...(await Promise.all(written))] : [];
 }
 
 /** Builds the scenario that runs a simulation. Returns undefined if the simulation's claims have mistakes. */
-async function scenarioOf(
+async function loadClaimScenario(
   files: PackFiles,
   simulation: PackSimulation,
   report: Report,

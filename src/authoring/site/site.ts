@@ -10,7 +10,7 @@ import { yieldToEventLoop } from '../../shared/os/platform.ts';
 import { DESIGN } from '../../simulation/catalog/saved.ts';
 import { LAZY_BUNDLES, HOST, collectModules } from '../../simulation/html-export/modules.ts';
 import type { PageSimulator } from '../../simulation/html-export/page.ts';
-import { pictureOf } from '../../simulation/simulators/picture.ts';
+import { playCardPicture } from '../../simulation/simulators/picture.ts';
 import { ICON, writeGalleryPage, writeSimulatorPage, writeTabTitle, type Frame, type Page } from './html.ts';
 import { readProductLinks } from './links.ts';
 
@@ -66,7 +66,7 @@ async function buildGallery(compiled: readonly CompiledSimulator[], frame: Frame
   const simulators = compiled.map(({ simulator }) => simulator);
   const sections = await arrangeGallery(simulators, async (card, simulator) => {
     const { script, experiments } = compiled[simulators.indexOf(simulator)]!;
-    const picture = card.motif ? null : await pictureOf(script, yieldToEventLoop);
+    const picture = card.motif ? null : await playCardPicture(script, yieldToEventLoop);
     return { card, picture, ticks: [...experiments.values()].map(tickKey) };
   });
   const addresses = Object.fromEntries(simulators.map((each) => [each.id, `play/${nameInSite(each)}.html`]));

@@ -2,7 +2,7 @@
  * What interviewers probe for in a story: your own part, numbers, and what went wrong. These checks only match English
  * words. They choose a follow-up question, and never say whether a story is good.
  */
-import { sentencesOf } from '../interview/coverage.ts';
+import { splitSentences } from '../interview/coverage.ts';
 
 export interface Probe {
   readonly isMet: boolean;
@@ -113,7 +113,7 @@ export function isDenial(text: string): boolean {
 }
 
 export function sentences(text: string): string[] {
-  return sentencesOf(text).map((sentence) => sentence.text);
+  return splitSentences(text).map((sentence) => sentence.text);
 }
 
 /** Cuts a text off after some words. Dictated text may have no punctuation, so one sentence can be a whole answer. */

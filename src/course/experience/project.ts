@@ -96,7 +96,7 @@ export function isPrepared(project: Project): boolean {
  * A project's brief, which has only the candidate's own sentences and what the runs showed.
  * @param isOutdated whether the project has changed since its runs
  */
-export function briefOf(project: Project, isOutdated: boolean): Brief {
+export function buildProjectBrief(project: Project, isOutdated: boolean): Brief {
   const questions = [PROJECT_STORY, ...PROJECT_QUESTIONS];
   const { probed } = project;
   const spots = (probed?.spots ?? []).slice(0, MAX_SPOTS).map(({ id, title, evidence }) => ({

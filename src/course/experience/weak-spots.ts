@@ -60,7 +60,7 @@ function suggestedFor(drawing: string): Targets {
 }
 
 /** Serializes the input of a project's runs. The result stays the same when boxes are only moved. */
-export function inputOf(project: Project): string {
+export function fingerprintInput(project: Project): string {
   const drawing = textOf(project, 'drawing');
   try {
     return JSON.stringify([designIn(drawing), targetsOf(project)]);
@@ -71,7 +71,7 @@ export function inputOf(project: Project): string {
 }
 
 /** @throws UserError that says what is wrong with the drawing, the load or a goal */
-export function conditionsOf(project: Project): Conditions {
+export function parseProjectConditions(project: Project): Conditions {
   const drawing = textOf(project, 'drawing');
   if (drawing === '') throw new UserError('There is nothing to run yet.', 'Draw your system first.');
   const general = generalConditions(drawing);
@@ -95,9 +95,9 @@ export function conditionsOf(project: Project): Conditions {
   return conditions;
 }
 
-/** The system as a question for an interview. @throws UserError like `conditionsOf` */
+/** The system as a question for an interview. @throws UserError like `parseProjectConditions` */
 export function questionAbout(project: Project): PosedQuestion {
-  const { load, goals } = conditionsOf(project);
+  const { load, goals } = parseProjectConditions(project);
   const latency = goals.map((goal) => parseGoal(goal, [])).find((goal) => goal?.kind === 'latency');
   return {
     ...BLANK_QUESTION,
@@ -110,14 +110,14 @@ export function questionAbout(project: Project): PosedQuestion {
 
 /**
  * Runs the project's design to find its weak spots. Returns undefined if the pool was stopped.
- * @throws UserError like `conditionsOf`
+ * @throws UserError like `parseProjectConditions`
  */
 export async function probe(
   pool: Pool,
   project: Project,
   onProgress: Parameters<Pool['whatBreaks']>[1],
 ): Promise<Probed | undefined> {
-  const conditions = conditionsOf(project);
+  const conditions = parseProjectConditions(project);
   const drawing = textOf(project, 'drawing');
   const model = runnable(readModel(drawing));
   const sized = withOpenCountsSized(withConditions(model, conditions));
@@ -137,7 +137,7 @@ export async function probe(
     : 'In our run, your system misses a goal with nothing broken. What did the real one have that the drawing lacks?';
   const limit = spotOf(breaks.limit, text, 'limit', growth);
   return {
-    input: inputOf(project),
+    input: fingerprintInput(project),
     summary: overview.summary,
     goals: overview.goals.map(({ isMet, seen }, index) => ({ title: conditions.goals[index]!, isMet, seen })),
     notes: [

@@ -42,7 +42,7 @@ export function findBrokenImport(
       const fail = (message: string, name?: string): CompileFailure => ({
         kind: 'failed',
         message,
-        location: { file: path, ...placeOf(text, written.index, name) },
+        location: { file: path, ...locateImport(text, written.index, name) },
       });
       const target = resolveImport(path, specifier, files);
       if (target === undefined) {
@@ -72,7 +72,7 @@ function exportsName(code: string, text: string, name: string): boolean {
 }
 
 /** The position of an import or re-export, or of a name in its braces. @param end the position of the module's name */
-function placeOf(text: string, end: number, name?: string): { line: number; column: number } {
+function locateImport(text: string, end: number, name?: string): { line: number; column: number } {
   const keywords = [...text.matchAll(/\b(?:import|export)\b/g)];
   const start = keywords.findLast(({ index }) => index <= end)?.index ?? 0;
   const named = name === undefined ? -1 : text.slice(start, end).search(new RegExp(`\\b${escapeRegExp(name)}\\b`));

@@ -5,7 +5,7 @@ import { parseNumber } from '../../shared/util/quantity.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { StatedGoals } from '../../design/checks/challenges/incidents.ts';
 import { quantityIn } from '../../design/drawing/reading/quantities.ts';
-import { divesOf, type Dive } from '../pack/deep-dives/dive.ts';
+import { buildDives, type Dive } from '../pack/deep-dives/dive.ts';
 import type { Pack } from '../pack/model.ts';
 import { readLoad } from '../practice/read-load.ts';
 import type { WrittenQuestion } from './material.ts';
@@ -53,5 +53,7 @@ export function sharedDives(pack: Pick<Pack, 'deepDives'>): Dive[] {
       return names.length > 0 && names.every((name) => name in defaults);
     })
     .map(({ diveId }) => ({ dive: diveId, with: {}, about: [], flow: false, estimates: {}, unfit: {} }));
-  return divesOf(pack, { ...ownSystem(''), deepDives }).toSorted((one, other) => one.title.localeCompare(other.title));
+  return buildDives(pack, { ...ownSystem(''), deepDives }).toSorted((one, other) =>
+    one.title.localeCompare(other.title),
+  );
 }

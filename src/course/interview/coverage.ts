@@ -19,7 +19,7 @@ const LINE_OR_NUMBER =
 const segmenter = new Intl.Segmenter('en', { granularity: 'sentence' });
 
 /** The sentences of an answer. Lines end sentences as well, because answers contain lists. */
-export function sentencesOf(answer: string): Sentence[] {
+export function splitSentences(answer: string): Sentence[] {
   return answer
     .split(LINE_OR_NUMBER)
     .flatMap((line) => [...segmenter.segment(line)].map(({ segment }) => segment.trim()))
@@ -29,7 +29,7 @@ export function sentencesOf(answer: string): Sentence[] {
 
 /** How many points an answer of this length can make. */
 export function mostPointsOf(answer: string): number {
-  return sentencesOf(answer).reduce((sum, { points }) => sum + points, 0);
+  return splitSentences(answer).reduce((sum, { points }) => sum + points, 0);
 }
 
 /** The points that count, in the order of the rubric. */

@@ -1,6 +1,6 @@
 /** A language model proposes a quote for each point. This checks all that code can check about that quote. */
 import { wrongNumbers } from './arithmetic.ts';
-import { sentencesOf } from './coverage.ts';
+import { splitSentences } from './coverage.ts';
 import type { Answered } from './material.ts';
 import { overlap, Words, type Span } from './quotes.ts';
 
@@ -40,7 +40,7 @@ export class Evidence {
     // A conversation is one answer to all of its questions.
     const answers = new Set(steps.map(({ answer, numbers }) => [answer, ...numbers].join('\n')));
     const discussed = steps.flatMap(({ discussion }) => discussion?.words ?? []);
-    this.words = new Words([...answers, ...discussed].flatMap(sentencesOf).map(({ text }) => text));
+    this.words = new Words([...answers, ...discussed].flatMap(splitSentences).map(({ text }) => text));
   }
 
   /** @param point the point's line of the rubric */

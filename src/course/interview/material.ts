@@ -40,7 +40,7 @@ export function pointsOf({ rubric, essential = [], areas = {} }: WrittenQuestion
  * The questions, rubrics and answers as a text for a reviewer. Points are numbered throughout, so a review can name
  * them.
  */
-export function materialOf(steps: readonly Answered[]): string {
+export function formatMaterial(steps: readonly Answered[]): string {
   let point = 0;
   return steps
     .map(({ question, answer, transcript, numbers, wrongNumbers, discussion, design, happened }, step) =>
@@ -101,6 +101,6 @@ For each point of "What a good answer contains", say whether it is met, partly m
 
 ${ABOUT_QUOTES}
 
-${materialOf(steps)}
+${formatMaterial(steps)}
 `;
 }

@@ -7,7 +7,7 @@ import type { Level, ReviewedPoint } from '../../shared/contract/questions.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { controlPoints } from './controls.ts';
 import { Evidence, type Finding } from './evidence.ts';
-import { ABOUT_QUOTES, materialOf, pointsOf, quoted, type Answered } from './material.ts';
+import { ABOUT_QUOTES, formatMaterial, pointsOf, quoted, type Answered } from './material.ts';
 import { claimsIn, type ClaimedPoint, type Claims } from './review-reply.ts';
 import { askForEstimates, estimatesFound } from './spoken-estimates.ts';
 
@@ -82,7 +82,7 @@ Reply with one JSON object and nothing else:
 - "practice" has the ids of up to three topics that would have helped the candidate most: ${topics.map(({ topicId, title }) => `${topicId} (${title})`).join(', ')}.`
   }${askForEstimates(steps)}
 
-${materialOf(steps)}${extraPointsOf(steps)}
+${formatMaterial(steps)}${extraPointsOf(steps)}
 
 Those were all of the candidate's words. Reply with the JSON object now.`;
 }

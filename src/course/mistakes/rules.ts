@@ -1,6 +1,6 @@
 /** What to remember from a mistake. It's always a text that was written for that very question, challenge or test. */
 import { isInterviewQuestion } from '../pack/interview-questions.ts';
-import { sectionsOf } from '../pack/markdown.ts';
+import { parseMarkdownSections } from '../pack/markdown.ts';
 import type { DistributedSystemsTopic, SimulationScene } from '../pack/model.ts';
 import type { Mistake } from './mistake.ts';
 
@@ -48,11 +48,13 @@ export function ruleFor(mistake: Mistake, { explanations }: Sources): Rule | und
 
 /** The paragraphs and list items of a lesson's section, as plain text. @param heading in lower case */
 export function linesUnder(heading: string, markdown: string): string[] {
-  const section = sectionsOf(markdown).find((each) => each.heading.trim().toLowerCase() === heading);
+  const section = parseMarkdownSections(markdown).find((each) => each.heading.trim().toLowerCase() === heading);
   return section?.text.split('\n').filter(Boolean) ?? [];
 }
 
 /** The paragraphs of a text. A table's cells would make no sense in a row. */
 export function proseIn(markdown: string): string[] {
-  return sectionsOf(markdown.replaceAll(/^\s*\|.*$/gmu, '')).flatMap(({ text }) => text.split('\n').filter(Boolean));
+  return parseMarkdownSections(markdown.replaceAll(/^\s*\|.*$/gmu, '')).flatMap(({ text }) =>
+    text.split('\n').filter(Boolean),
+  );
 }

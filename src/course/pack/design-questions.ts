@@ -26,7 +26,7 @@ interface UnsafeFlow {
 }
 
 /** The solution first, and then the mistakes that have a design or a flow. The loader reports those that don't fit. */
-export function designsOf(question: Question): readonly QuestionDesign[] {
+export function buildQuestionDesigns(question: Question): readonly QuestionDesign[] {
   if (!('turns' in question) || question.design === undefined || !question.conditions) return [];
   const solution = question.design;
   const mistakes = question.mistakes.flatMap(({ answer, design, flow }, index): QuestionDesign | [] => {

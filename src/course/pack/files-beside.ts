@@ -22,12 +22,12 @@ export function besideFile(file: string, unsaved: (file: string) => string | und
       if (pack !== undefined && !isInside(pack, place)) throw outside;
       if (!existsSync(place)) throw missing(name);
       if (pack !== undefined && !isInside(realpathSync(pack), realpathSync(place))) throw outside;
-      return readNamedFile(name, () => unsaved(place) ?? textOf(place));
+      return readNamedFile(name, () => unsaved(place) ?? readSmallFile(place));
     },
   };
 }
 
-function textOf(file: string): string {
+function readSmallFile(file: string): string {
   // The file is checked before it is opened, because opening a pipe waits for a writer.
   const stats = statSync(file);
   if (!stats.isFile()) throw new UserError("It isn't a file.");

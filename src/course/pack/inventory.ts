@@ -52,7 +52,7 @@ export async function takeInventory(files: PackFiles): Promise<Inventory> {
     for (const { name, kind } of entries) {
       const path = joinPath(folder, name);
       if (kinds.size > MAX_ENTRIES) return inventory(kinds, [TOO_MANY], false);
-      const fault = faultOf(path, name, kind);
+      const fault = findEntryFault(path, name, kind);
       if (fault) faults.push({ path, ...fault });
       if (fault || (kind !== 'file' && kind !== 'folder')) continue;
       kinds.set(path, kind);
@@ -77,7 +77,7 @@ async function list(files: PackFiles, folder: string, faults: InventoryFault[]):
   }
 }
 
-function faultOf(path: string, name: string, kind: Entry['kind']): Omit<InventoryFault, 'path'> | null {
+function findEntryFault(path: string, name: string, kind: Entry['kind']): Omit<InventoryFault, 'path'> | null {
   if (ODD_NAME.test(name)) {
     return {
       message: `The name ${JSON.stringify(name)} can't be used on every system.`,

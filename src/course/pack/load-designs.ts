@@ -7,7 +7,7 @@ import { FILE_START } from './document.ts';
 import { DESIGN_LAYOUT, listNames } from './layout.ts';
 import { checkWritten } from './load-questions.ts';
 import type { Loading, ValidFile } from './loading.ts';
-import { renderSnippet, sectionOf } from './markdown.ts';
+import { renderSnippet, extractSection } from './markdown.ts';
 import type { Question } from './model.ts';
 import { withPrefixWords } from './legacy/conditions/index.ts';
 import { DesignFile } from './schema/questions.ts';
@@ -55,8 +55,8 @@ async function loadDesign(loading: Loading, paths: DesignPaths, questionId: stri
   checkContent(loading, paths);
   const [file, solution, diagram] = await Promise.all([
     loading.data(paths.question, parseYaml, DesignFile),
-    textOf(loading, paths.solution),
-    loading.inventory.has(paths.diagram) ? textOf(loading, paths.diagram) : undefined,
+    loadNonEmptyText(loading, paths.solution),
+    loading.inventory.has(paths.diagram) ? loadNonEmptyText(loading, paths.diagram) : undefined,
   ]);
   if (solution !== null) loading.reportFlaws(paths.solution, renderSnippet(solution).flaws);
   if (!file || solution === null || diagram === null) return null;
@@ -104,7 +104,8 @@ async function loadDesign(loading: Loading, paths: DesignPaths, questionId: stri
 
 /** Takes the model answers that the guide leaves out from the solution, so that authors write them once. */
 export function withModelAnswers(guide: Guide, solution: string): Guide & ModelAnswers {
-  const answer = (member: keyof ModelAnswers): string => guide[member] ?? sectionOf(solution, GUIDE_SECTIONS[member]);
+  const answer = (member: keyof ModelAnswers): string =>
+    guide[member] ?? extractSection(solution, GUIDE_SECTIONS[member]);
   return {
     ...guide,
     requirements: answer('requirements'),
@@ -118,7 +119,7 @@ export function withModelAnswers(guide: Guide, solution: string): Guide & ModelA
  * Reads a file and normalizes its line breaks, as YAML does. Null if the file is unreadable or empty, which is then
  * reported.
  */
-async function textOf(loading: Loading, path: string): Promise<string | null> {
+async function loadNonEmptyText(loading: Loading, path: string): Promise<string | null> {
   const text = await loading.text(path);
   if (text === null) return null;
   if (text.trim() !== '') return text.replaceAll('\r\n', '\n');

@@ -99,7 +99,7 @@ export function answerBlocksIn(source: string): { name: string; start: number; e
 }
 
 /** The Markdown under a `##` heading. Empty if there is no such heading. */
-export function sectionOf(source: string, heading: string): string {
+export function extractSection(source: string, heading: string): string {
   return new Rendering(source, null).under(heading).trim();
 }
 
@@ -116,12 +116,12 @@ export interface Section {
   readonly text: string;
 }
 
-export function sectionsOf(source: string): readonly Section[] {
+export function parseMarkdownSections(source: string): readonly Section[] {
   return new Rendering(source, null).sections();
 }
 
 /** The paragraphs of a short text, without their markup. */
-export function plainTextOf(source: string): string {
+export function extractPlainText(source: string): string {
   const textOf = ({ type, content }: Token): string => (type.endsWith('break') ? ' ' : content);
   return parser
     .parse(source, {})

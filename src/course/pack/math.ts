@@ -13,19 +13,19 @@ export function addMath(parser: Parser): void {
       const isDisplay = markup === '$$';
       // Dollar signs with spaces inside them mark prices, as in "from 5 $ to 10 $".
       const isPrice = !isDisplay && content.trim() !== content;
-      const math = isPrice ? undefined : mathOf(content.replace(/^`(.+)`$/, '$1'), isDisplay);
+      const math = isPrice ? undefined : renderTex(content.replace(/^`(.+)`$/, '$1'), isDisplay);
       const html = math ?? parser.utils.escapeHtml(markup + content + markup);
       return type === 'math_block' ? `<p>${html}</p>\n` : html;
     };
   const asCode = rules['fence']!;
   rules['fence'] = (tokens, index, ...rest) => {
     const { info, content } = tokens[index]!;
-    const math = info.trim() === 'math' ? mathOf(content, true) : undefined;
+    const math = info.trim() === 'math' ? renderTex(content, true) : undefined;
     return math === undefined ? asCode(tokens, index, ...rest) : `<p>${math}</p>\n`;
   };
 }
 
-function mathOf(tex: string, displayMode: boolean): string | undefined {
+function renderTex(tex: string, displayMode: boolean): string | undefined {
   try {
     // Without trust, TeX can't make links, images or HTML.
     return katex.renderToString(tex, { displayMode, output: 'mathml', trust: false, strict: 'ignore', maxSize: 20 });

@@ -40,11 +40,11 @@ export function buildOutline(sources: readonly CodeFile[], given: readonly CodeF
       })),
     );
   const tokens = tokensOf(sources);
-  const known = runsOf(tokensOf(given));
-  return { tokens, runs: new Map([...runsOf(tokens)].filter(([run]) => !known.has(run))) };
+  const known = indexTokenRuns(tokensOf(given));
+  return { tokens, runs: new Map([...indexTokenRuns(tokens)].filter(([run]) => !known.has(run))) };
 }
 
-function runsOf(tokens: readonly Token[]): ReadonlyMap<string, number> {
+function indexTokenRuns(tokens: readonly Token[]): ReadonlyMap<string, number> {
   const runs = new Map<string, number>();
   for (let start = 0; start + RUN <= tokens.length; start++) {
     const run = tokens

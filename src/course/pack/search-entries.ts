@@ -7,7 +7,7 @@ import { flowQuestionTitle, isFlowQuestion, type FlowQuestion } from './flow-que
 import { readText, type PackFiles } from './files.ts';
 import { termKey } from './glossary.ts';
 import { aliasesOf, followUpsOf, isInterviewQuestion, wholeSolutionOf } from './interview-questions.ts';
-import { sectionsOf } from './markdown.ts';
+import { parseMarkdownSections } from './markdown.ts';
 import type { DistributedSystemsTopic, GlossaryTerm, Pack, Question } from './model.ts';
 import type { Passage } from './search-ranking.ts';
 
@@ -49,7 +49,7 @@ const DESIGN_DRILL_TAGS = ['drill', 'design drill'];
 const FLOW_QUESTION_TAGS = ['find the race', 'race', 'race condition', 'drill', 'flow drill'];
 
 /** Everything in a pack except the solutions of its quizzes and exercises. */
-export async function entriesOf(pack: Pack, files: PackFiles): Promise<readonly Entry[]> {
+export async function loadSearchEntries(pack: Pack, files: PackFiles): Promise<readonly Entry[]> {
   const { modules, glossary } = pack;
   const topics = modules.flatMap((module) => module.topics);
   const synonyms = glossary.flatMap(({ term, also }) => (also.length > 0 ? [[term, ...also].map(phraseOf)] : []));
@@ -91,7 +91,7 @@ async function entriesOfTopic(
   const place = { packId, topicId, topic: title };
   // If the lesson has been removed, it will be missing the next time the course is loaded.
   const source = topic.lesson === null ? null : await readText(files, topic.lesson, LARGEST_LESSON).catch(() => null);
-  const [beginning, ...sections] = source === null ? [] : sectionsOf(source);
+  const [beginning, ...sections] = source === null ? [] : parseMarkdownSections(source);
   return [
     ...(beginning
       ? [
@@ -148,7 +148,7 @@ async function entriesOfTopic(
 function wordsOf(question: Question): Pick<Entry, 'title' | 'keywords' | 'text' | 'hidden'> {
   const options =
     question.kind === 'choice' ? question.options : question.kind === 'what-happens-next' ? question.outcomes : [];
-  const text = sectionsOf(question.prompt)
+  const text = parseMarkdownSections(question.prompt)
     .map((section) => section.text)
     .join('\n')
     .trim();

@@ -86,7 +86,7 @@ export class SearchIndex {
       .filter((word) => termsIn(word).some((term) => !tagWords.includes(term)))
       .join(' ');
     const found = subject === '' ? tagged : this.about(subject, tagged);
-    return found.map((entry) => ({ entry, excerpt: excerptOf(entry.text, []) }));
+    return found.map((entry) => ({ entry, excerpt: chooseExcerpt(entry.text, []) }));
   }
 
   /** The entries that have the subject in their title, or in the title or a term of their topic. */
@@ -138,7 +138,7 @@ function boostOf({ itemId }: Entry): number {
 
 function hitOf({ item: entry, followUp }: Match<Entry>, terms: readonly string[]): Hit {
   if (followUp !== undefined) return { entry, followUp, excerpt: entry.followUps![followUp]! };
-  return { entry, excerpt: entry.kind === 'term' ? entry.text : excerptOf(entry.text, terms) };
+  return { entry, excerpt: entry.kind === 'term' ? entry.text : chooseExcerpt(entry.text, terms) };
 }
 
 function distinct(hits: readonly Hit[]): Hit[] {
@@ -163,7 +163,7 @@ function textsOfTopic({ packId, topicId, symptoms = [] }: Entry, entries: readon
 }
 
 /** @param terms the words of the query, in the form that the index stores */
-function excerptOf(text: string, terms: readonly string[]): string {
+function chooseExcerpt(text: string, terms: readonly string[]): string {
   const sentences = text.split(/(?<=[.?!])\s+|\n+/);
   const starts = terms.map((term) => term.replace(/[ey]$/, ''));
   const counts = sentences.map((sentence) => starts.filter((start) => sentence.toLowerCase().includes(start)).length);

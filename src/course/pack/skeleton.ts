@@ -63,7 +63,7 @@ export function fillIn(text: string, file: string, names: Partial<Readonly<Recor
  * @throws UserError with a message for the author if that is impossible
  */
 export function withTopic(text: string, topicId: string): string {
-  const { modules } = valueOf(text, 'pack.json') as { modules?: unknown };
+  const { modules } = parseJsonObject(text, 'pack.json') as { modules?: unknown };
   if (!Array.isArray(modules) || modules.length === 0)
     throw new UserError('pack.json has no "modules" to put the topic into.', 'Add one first.');
   return withItem(text, ['modules', modules.length - 1, 'topics'], topicId);
@@ -74,7 +74,7 @@ export function withTopic(text: string, topicId: string): string {
  * @throws UserError with a message for the author if that is impossible
  */
 export function withExercise(text: string, exerciseId: string): string {
-  valueOf(text, 'topic.json');
+  parseJsonObject(text, 'topic.json');
   return withItem(text, ['exercises'], exerciseId);
 }
 
@@ -87,7 +87,7 @@ export function withoutExercises(text: string): string {
   return setJsonValue(text, ['exercises'], []);
 }
 
-function valueOf(text: string, file: string): object {
+function parseJsonObject(text: string, file: string): object {
   const {
     value,
     flaws: [flaw],

@@ -1,7 +1,7 @@
 /** The `picture` blocks of a worked solution. A block only names a part of the question, which is then drawn. */
 import type { Chains } from '../../shared/contract/solution-picture.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { designsOf } from './design-questions.ts';
+import { buildQuestionDesigns } from './design-questions.ts';
 import { pictureBlocksIn } from './markdown.ts';
 import type { Question } from './model.ts';
 
@@ -22,7 +22,7 @@ export function parsePicture(source: string, question: Question): PictureSubject
       "The picture doesn't say what it shows.",
       'Write "path: users -> api", "flow", or "mistake: " and the first words of its answer.',
     );
-  const [index, ...others] = designsOf(question).flatMap(({ mistake }, index) =>
+  const [index, ...others] = buildQuestionDesigns(question).flatMap(({ mistake }, index) =>
     mistake?.answer.startsWith(start) ? index : [],
   );
   if (index === undefined)

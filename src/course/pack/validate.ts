@@ -21,7 +21,7 @@ export function validate<Schema extends v.GenericSchema>(
     .filter((issue) => !unquoted.get(issue))
     .flatMap(withinObject)
     .filter((issue) => !lists.some((list) => isWithin(list, pathOf(issue))));
-  const strays = new Map(issues.filter(isUnknown).map((issue) => [issue, placeOf(issue, issues)]));
+  const strays = new Map(issues.filter(isUnknown).map((issue) => [issue, findMissingOuterKey(issue, issues)]));
   const places = new Set(strays.values());
   const flaws = [
     ...lists.map((path) => listFlaw(path, document)),
@@ -29,7 +29,7 @@ export function validate<Schema extends v.GenericSchema>(
     ...issues
       .filter((issue) => !places.has(issue))
       .map((issue) => {
-        const flaw = flawOf(issue, schema, document);
+        const flaw = explainIssue(issue, schema, document);
         const place = strays.get(issue);
         return place
           ? { ...flaw, remedy: `Move it out, with less indentation: ${nameOf(pathOf(place))} is missing.` }
@@ -105,7 +105,7 @@ function isUnknown({ kind, expected }: Issue): boolean {
 }
 
 /** Finds out whether an unknown property is missing in something around it: it is indented too far. */
-function placeOf(issue: Issue, issues: readonly Issue[]): Issue | undefined {
+function findMissingOuterKey(issue: Issue, issues: readonly Issue[]): Issue | undefined {
   const path = pathOf(issue);
   return issues.find((other) => {
     const place = pathOf(other);
@@ -118,7 +118,7 @@ function distinct(flaws: readonly Flaw[]): Flaw[] {
   return [...new Map(flaws.map((flaw) => [JSON.stringify(flaw), flaw])).values()];
 }
 
-function flawOf(issue: Issue, schema: v.GenericSchema, document: DataDocument): Flaw {
+function explainIssue(issue: Issue, schema: v.GenericSchema, document: DataDocument): Flaw {
   const path = pathOf(issue);
   const name = nameOf(path);
   if (issue.kind === 'validation') {

@@ -36,7 +36,7 @@ export function parseYaml(text: string): DataDocument {
     const document = parseDocument(text, OPTIONS);
     // Later errors usually follow from the first one.
     const [error] = [...document.errors, ...document.warnings].sort((one, other) => one.pos[0] - other.pos[0]);
-    const unusable = error ? [flawOf(error, text, positionAt)] : forbiddenYaml(document, positionAt);
+    const unusable = error ? [explainYamlError(error, text, positionAt)] : forbiddenYaml(document, positionAt);
     const positionOf = (part: YamlPart | undefined) => positionAt(offsetOf(part) ?? 0);
     const partAt = (path: DataPath) => yamlPart(document, path);
     return {
@@ -54,7 +54,7 @@ function onlyKeyOf(part: YamlPart | undefined): string | undefined {
   return pair && !other && isScalar(pair.key) && !isCollection(pair.value) ? String(pair.key.value) : undefined;
 }
 
-function flawOf(error: YAMLError, text: string, positionAt: (offset: number) => Position): Flaw {
+function explainYamlError(error: YAMLError, text: string, positionAt: (offset: number) => Position): Flaw {
   const place = positionAt(error.pos[0]);
   if (error.code === 'RESOURCE_EXHAUSTION') return { ...place, ...TOO_DEEP };
   const remedy = remedyFor(error, text);

@@ -2,7 +2,7 @@
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import type { Goal, Preparation } from '../progress/preparation.ts';
 import { minutesToAnswer } from '../practice/minutes.ts';
-import { checkOf, fits, recommended, relevantTopics, topicsOf } from '../practice/syllabus.ts';
+import { chooseCheckQuestions, fits, recommended, relevantTopics, topicsOf } from '../practice/syllabus.ts';
 import { latestResults } from '../progress/assessment.ts';
 import { questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
 import { listCodingRounds } from './coding.ts';
@@ -113,7 +113,7 @@ function buildQuickCheck(progress: Progress, packs: readonly Pack[]): Pick<Candi
  * solution by then.
  */
 function listCheckAnswers(progress: Progress, packs: readonly Pack[]) {
-  return checkOf(progress, packs).map(({ topic, question }) => ({
+  return chooseCheckQuestions(progress, packs).map(({ topic, question }) => ({
     topic,
     question,
     answer: reviewsOf(progress, questionKey(topic, question))[0],

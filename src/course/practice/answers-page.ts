@@ -51,7 +51,7 @@ export function answersPage(
       `<article id="q${index + 1}"><h2>${index + 1}. ${escapeXml(titleOf(question))}</h2>`,
       `<p><small>${escapeXml(topic.title)} · ${question.difficulty}</small></p>`,
       `<aside>${renderSnippet(question.prompt).html}</aside>`,
-      folded('Answer', answerOf(question, pictures[nameOf(asked)], exampleOf(asked))),
+      folded('Answer', renderAnswer(question, pictures[nameOf(asked)], exampleOf(asked))),
       '</article>',
     ].join('\n');
   });
@@ -59,7 +59,7 @@ export function answersPage(
   return printablePage('Interview Questions', count, [contents, ...articles].join('\n'), STYLE);
 }
 
-function answerOf(question: Question, picture: string | undefined, example: string): string {
+function renderAnswer(question: Question, picture: string | undefined, example: string): string {
   const { mistakes, references } = question;
   const core = isInterviewQuestion(question) ? question.core : undefined;
   const solution = renderSolution(withoutPictures(question.solution));

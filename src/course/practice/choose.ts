@@ -13,7 +13,7 @@ import {
   topicState,
   type Progress,
 } from '../progress/progress.ts';
-import { daysUntil, FRESH_IN_MIND, noonOf, startOfDay } from './days.ts';
+import { daysUntil, FRESH_IN_MIND, parseDateAtNoon, startOfDay } from './days.ts';
 import { distanceFrom } from './interview.ts';
 import { dueAt, inTimeFor } from './schedule.ts';
 import type { TopicQuestion } from './topic-question.ts';
@@ -140,7 +140,7 @@ export function dueQuestions(
 
 /** A time on the day of the learner's interview; undefined if there is none, or if it is over. */
 export function interviewAhead(progress: Progress, now: number): number | undefined {
-  const day = noonOf(interviewDate(progress) ?? '');
+  const day = parseDateAtNoon(interviewDate(progress) ?? '');
   return day !== undefined && daysUntil(day, now) >= 0 ? day : undefined;
 }
 

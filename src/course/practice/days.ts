@@ -39,7 +39,7 @@ export function firstTries<Review extends { readonly at: number }>(reviews: read
 }
 
 /** Noon on a day written as `2027-01-15`, or with other separators; undefined for an invalid date. */
-export function noonOf(date: string): number | undefined {
+export function parseDateAtNoon(date: string): number | undefined {
   const [, year, month, day] = /^\s*(\d{4})[-/. ]+(\d{1,2})[-/. ]+(\d{1,2})\s*$/.exec(date)?.map(Number) ?? [];
   if (year === undefined || month === undefined || day === undefined) return undefined;
   const noon = new Date(year, month - 1, day, 12);

@@ -1,7 +1,7 @@
 /** Prepares questions for the panel, and grades answers. */
 import type { Answer, Feedback, QuestionView } from '../../shared/contract/questions.ts';
 import { describeOmissions } from '../../shared/contract/selection.ts';
-import { designsOf, tellMiss } from '../pack/design-questions.ts';
+import { buildQuestionDesigns, tellMiss } from '../pack/design-questions.ts';
 import { wrongNumbers } from '../interview/arithmetic.ts';
 import { coveredPoints, mostPointsOf, type Marks } from '../interview/coverage.ts';
 import { isWritten } from '../interview/material.ts';
@@ -61,7 +61,7 @@ export function feedbackOn(question: Question, answer: Answer, cameAbout: readon
     rubric: [],
     wrongNumbers: [],
     number: null,
-    ...judgmentOf(question, answer, cameAbout),
+    ...judgeByKind(question, answer, cameAbout),
     solution: renderSolution(solutionOf(question)),
     ...mistakesAndDesignOf(question),
     followUps: followUpsOf(question).map((each) => ({ ...each, answer: html(each.answer) })),
@@ -95,7 +95,7 @@ function wrapUpOf({ security, cost }: InterviewGuide): string[] {
 }
 
 function mistakesAndDesignOf(question: Question): Pick<Feedback, 'mistakes' | 'design'> {
-  const designs = designsOf(question);
+  const designs = buildQuestionDesigns(question);
   const mistakes = question.mistakes.map(({ answer, why }, mistakeIndex) => {
     const index = designs.findIndex(({ mistake }) => mistake?.index === mistakeIndex);
     const mistake = designs[index]?.mistake;
@@ -106,7 +106,7 @@ function mistakesAndDesignOf(question: Question): Pick<Feedback, 'mistakes' | 'd
 
 type Judgment = Pick<Feedback, 'correct'> & Partial<Feedback>;
 
-function judgmentOf(question: Question, answer: Answer, cameAbout: readonly boolean[]): Judgment {
+function judgeByKind(question: Question, answer: Answer, cameAbout: readonly boolean[]): Judgment {
   switch (question.kind) {
     case 'choice':
       return judgeChoice(question.options, answer);

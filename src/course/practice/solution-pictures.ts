@@ -11,7 +11,7 @@ import { runnable } from '../../design/drawing/model/model.ts';
 import { readModel } from '../../design/drawing/model/read-model.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { FLOWS, TRYOUT } from '../../design/checks/check.ts';
-import { conditionsOf, designsOf, tellMiss, type QuestionDesign } from '../pack/design-questions.ts';
+import { conditionsOf, buildQuestionDesigns, tellMiss, type QuestionDesign } from '../pack/design-questions.ts';
 import type { Question } from '../pack/model.ts';
 import { chainsBefore, parsePicture, type PictureSubject } from '../pack/solution-pictures.ts';
 
@@ -29,7 +29,7 @@ export async function makePicture(
 ): Promise<SolutionPicture> {
   const subject: PictureSubject =
     typeof name === 'number' ? { kind: 'mistake', index: name } : parsePicture(name, question);
-  const designs = designsOf(question);
+  const designs = buildQuestionDesigns(question);
   const design = designs[subject.kind === 'mistake' ? subject.index : 0];
   const conditions = conditionsOf(question);
   if (!design || !conditions) throw new UserError('The question has no design for this picture.');

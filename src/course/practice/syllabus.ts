@@ -26,7 +26,7 @@ export function recommended(packs: readonly Pack[]): (InterviewTopic & { readonl
 }
 
 /** The questions of the quick check. Their topics are the fundamentals. */
-export function checkOf(progress: Progress, packs: readonly Pack[]): TopicQuestion[] {
+export function chooseCheckQuestions(progress: Progress, packs: readonly Pack[]): TopicQuestion[] {
   const isSenior = interviewGoal(progress).level !== 'mid';
   return packs.flatMap((pack) => {
     const harder = questionsNamed(pack, isSenior ? pack.interview?.seniorCheck : []);
@@ -60,7 +60,7 @@ function wasRightAtFirst(progress: Progress, { topic, question }: TopicQuestion)
 
 /** The questions of the quick check that the learner has never answered. */
 export function openCheck(progress: Progress, packs: readonly Pack[]): TopicQuestion[] {
-  return checkOf(progress, packs).filter((asked) => wasRightAtFirst(progress, asked) === undefined);
+  return chooseCheckQuestions(progress, packs).filter((asked) => wasRightAtFirst(progress, asked) === undefined);
 }
 
 /** The topics that fit a goal: those that packs recommend, the most useful first, and then the rest of the course. */

@@ -15,7 +15,7 @@ const PATH = 'path ';
 /** The answers as `Submission.approaches`. */
 export function approachesFrom(answers: Answers, checks: readonly Check[]): Record<string, Approach> {
   const approachTo = ({ id, kind }: Check): Approach =>
-    kind === 'paths' ? { ...AS_DRAWN, answers } : approachOf(answersTo(id, answers));
+    kind === 'paths' ? { ...AS_DRAWN, answers } : parseApproach(answersTo(id, answers));
   return Object.fromEntries(checks.map((check) => [check.id, approachTo(check)]));
 }
 
@@ -60,7 +60,7 @@ function answersTo(check: string, answers: Answers): readonly Entry[] {
   return own.map(([id, value]) => [id.slice(check.length + 1), value]);
 }
 
-function approachOf(answers: readonly Entry[]): Approach {
+function parseApproach(answers: readonly Entry[]): Approach {
   const paths = answers.filter(([key]) => key.startsWith(PATH));
   return {
     answers: Object.fromEntries(answers),

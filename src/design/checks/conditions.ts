@@ -63,7 +63,7 @@ function operationFor(asked: Request, all: readonly Request[], design: Design, w
   const namesake = namesakeOf(asked, design);
   const walkedPath = walk ? runnableHops(walk.hops, design) : [];
   const isDrawnPathKept = !walk?.isConfirmed && namesake !== undefined && namesake.way.length > 0;
-  const drawn = walkedPath.length > 0 && !isDrawnPathKept ? undefined : counterpartOf(asked, all, design);
+  const drawn = walkedPath.length > 0 && !isDrawnPathKept ? undefined : findCounterpart(asked, all, design);
   const total = all.reduce((sum, { share }) => sum + share, 0);
   const request: RequestKind = {
     name,
@@ -82,7 +82,7 @@ function namesakeOf({ name }: Request, { requests }: Design): RequestKind | unde
 }
 
 /** People have their own names for requests. One that has none of ours stands for the first of ours that is left. */
-function counterpartOf(request: Request, all: readonly Request[], design: Design): RequestKind | undefined {
+function findCounterpart(request: Request, all: readonly Request[], design: Design): RequestKind | undefined {
   const writes = request.does !== 'reads';
   const namesakes = all.map((each) => namesakeOf(each, design));
   const unmatched = all.filter((each, index) => !namesakes[index] && (each.does !== 'reads') === writes);

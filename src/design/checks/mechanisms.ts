@@ -6,7 +6,7 @@ import { MECHANISM_IDS, type MechanismId } from '../../shared/contract/challenge
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { parseNumber } from '../../shared/util/quantity.ts';
 import { SECOND, type Micros } from '../../engine/sim/time.ts';
-import { affirms, clausesOf } from '../drawing/model/mentions.ts';
+import { affirms, splitIntoClauses } from '../drawing/model/mentions.ts';
 import type { Component, DesignModel } from '../drawing/model/model.ts';
 import { quantityIn } from '../drawing/reading/quantities.ts';
 import { parseValue } from '../drawing/reading/values.ts';
@@ -376,7 +376,7 @@ function statedIn(all: readonly Partial<Settings>[], mechanism: MechanismId, box
 export function amountIn(labels: readonly string[], mechanism: MechanismId): number | undefined {
   const { words = [], unit } = MECHANISMS[mechanism];
   const phrases = labels.flatMap((label) => label.split(/[\n;()]|, /));
-  const naming = phrases.filter((phrase) => affirms(clausesOf(phrase.replaceAll(OTHER_BUCKETS, '')), words));
+  const naming = phrases.filter((phrase) => affirms(splitIntoClauses(phrase.replaceAll(OTHER_BUCKETS, '')), words));
   if (naming.length === 0) return undefined;
   if (unit === undefined) return 1;
   // In "Batch worker x4", the number counts servers.

@@ -6,7 +6,7 @@ import { UserError } from '../../shared/util/user-error.ts';
 import type { Goal } from '../run/design.ts';
 import { isServiceLevel, judge } from '../run/goals.ts';
 import { KINDS } from '../run/kinds.ts';
-import { planOf, reachOf, type Plan } from '../run/plan.ts';
+import { planOf, findReachable, type Plan } from '../run/plan.ts';
 import { applyAutoscaling } from '../report/capacity/sizing.ts';
 import { withConditions } from '../checks/conditions.ts';
 import { runnable } from '../drawing/model/model.ts';
@@ -14,8 +14,8 @@ import { readModel } from '../drawing/model/read-model.ts';
 import { writeMermaid } from '../drawing/model/write-mermaid.ts';
 import { parseGoal } from '../drawing/reading/comments.ts';
 import { missesOf, type Miss, type Progress, type TriedFailure, type Tryout } from '../report/answers.ts';
-import { effectOf, type Effect } from '../report/effect.ts';
-import { failuresOf, outageOf, type Failure } from '../report/failures.ts';
+import { assessEffect, type Effect } from '../report/effect.ts';
+import { listFailures, outageOf, type Failure } from '../report/failures.ts';
 import { measureBaseline, runIncident, type Incident } from '../report/incident.ts';
 import { findLoadLimit } from '../report/limit.ts';
 import { ownLoad, tellLevel } from '../report/load.ts';
@@ -101,7 +101,7 @@ export function tryOut(
     announce(failure.cause);
     const incident = runIncident(usual, failure);
     const { row } = tellIncident(checkup, incident);
-    const effect = effectOf({ ...incident, breaches: [] });
+    const effect = assessEffect({ ...incident, breaches: [] });
     const isLasting = effect.harm === 'lasting';
     const lasting: Miss[] = isLasting
       ? [{ goal: RECOVERY, kind: 'recovery', seen: capitalized(row.effect), replay: row.replay }]
@@ -158,7 +158,7 @@ function statedGoals(goals: readonly string[], { requests }: Conditions): readon
 
 export function failuresNamed(name: FailureName, plan: Plan): readonly Failure[] {
   const [what, isMeant] = STRIKES[name];
-  const failures = failuresOf(plan).filter(({ key, blows }) => key.startsWith(`${what} `) && isMeant(blows[0]!.part));
+  const failures = listFailures(plan).filter(({ key, blows }) => key.startsWith(`${what} `) && isMeant(blows[0]!.part));
   // A question that says so means more than one broker.
   return name === 'a queue is down' ? failures.map(({ blows }) => outageOf(blows[0]!.part)) : failures;
 }
@@ -172,7 +172,7 @@ function withUnkeptWrites(checkup: Checkup): Checkup {
   const { parts, requests } = trial.plan;
   const crowds = parts.filter(({ behavior }) => behavior === 'users');
   const written = requests.flatMap(({ writes }, kind) =>
-    writes ? crowds.flatMap(({ node }) => [...reachOf(trial.plan, kind, node)]) : [],
+    writes ? crowds.flatMap(({ node }) => [...findReachable(trial.plan, kind, node)]) : [],
   );
   if (written.some((node) => isStore(parts[node]!) || parts[node]!.charges.includes(true))) return checkup;
   const message = 'No write reaches a store, so a restart loses all of them.';

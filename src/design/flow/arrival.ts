@@ -18,7 +18,7 @@ const FROM_CLIENT: Arrival = { kind: 'request', via: [] };
  * Works out how an operation's work arrives. Without a walk-through, a flow has only its headings to go by, and clients
  * call the service.
  */
-export function arrivalOf(
+export function traceArrival(
   { name, service }: { readonly name: string; readonly service: string },
   { placement }: IntendedEffect,
   boxes: Boxes,
@@ -38,7 +38,7 @@ export function arrivalOf(
 }
 
 /** The boxes between a queue or a table and its consumer. Undefined if no arrows connect the two. */
-export function feedOf(source: string, consumer: string, boxes: Boxes): readonly string[] | undefined {
+export function findFeed(source: string, consumer: string, boxes: Boxes): readonly string[] | undefined {
   const pushed = boxes.wayTo(source, consumer, 'messages');
   if (pushed.length > 0) return pushed.slice(1, -1);
   if (boxes.reaches(consumer, source)) return [];

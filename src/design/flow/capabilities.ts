@@ -1,7 +1,7 @@
 /** What each kind of box can do in a flow. The sources are in docs/reference/flows.md. */
 import type { Box } from '../run/design.ts';
 import { KINDS, settingsOf, type Kind } from '../run/kinds.ts';
-import { affirms, clausesOf } from '../drawing/model/mentions.ts';
+import { affirms, splitIntoClauses } from '../drawing/model/mentions.ts';
 
 /** What a box may be able to do. Each completes "It can't …". */
 export const CAPABILITIES = {
@@ -57,7 +57,7 @@ export const hasInteractiveTransactions = (kind: Kind): boolean => kind === 'dat
 
 /** Some SQL databases have stronger defaults than PostgreSQL, and only their label tells them apart. */
 function isDatabaseNamed({ kind, label, subtitle = '' }: Box, names: readonly string[]): boolean {
-  return kind === 'database' && affirms(clausesOf(label, subtitle), names);
+  return kind === 'database' && affirms(splitIntoClauses(label, subtitle), names);
 }
 
 function isSynchronousByDefault(box: Box): boolean {

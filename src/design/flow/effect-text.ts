@@ -66,8 +66,8 @@ export function withEffectLine(effect: IntendedEffect, line: string): IntendedEf
     .flatMap((item) => item.trim() || []);
   switch ((named ?? plain)!.toLowerCase()) {
     case 'record': {
-      const rule = oneOf(RULES, items[0]);
-      const flags = items.slice(1).map((item) => RECORD_FLAGS[oneOf(FLAG_NAMES, item)]);
+      const rule = parseChoice(RULES, items[0]);
+      const flags = items.slice(1).map((item) => RECORD_FLAGS[parseChoice(FLAG_NAMES, item)]);
       const record = {
         name,
         rule,
@@ -77,7 +77,9 @@ export function withEffectLine(effect: IntendedEffect, line: string): IntendedEf
       return { ...effect, records: [...effect.records.filter((each) => each.name !== name), record] };
     }
     case 'effect': {
-      const flags = items.map((item) => oneOf(['exactly once', 'at least once', 'at most once', 'without keys'], item));
+      const flags = items.map((item) =>
+        parseChoice(['exactly once', 'at least once', 'at most once', 'without keys'], item),
+      );
       const call = {
         name,
         atLeastOnce: flags.includes('at least once'),
@@ -91,19 +93,19 @@ export function withEffectLine(effect: IntendedEffect, line: string): IntendedEf
     case 'given':
       return { ...effect, given: `${effect.given ?? ''}${rest.replace(/^ /, '')}\n` };
     case 'requests':
-      return { ...effect, requests: oneOf(['1', '2'], items[0]) === '1' ? 1 : 2 };
+      return { ...effect, requests: parseChoice(['1', '2'], items[0]) === '1' ? 1 : 2 };
     case 'eventually':
-      return { ...effect, eventually: oneOf(['yes', 'no'], items[0]) === 'yes' };
+      return { ...effect, eventually: parseChoice(['yes', 'no'], items[0]) === 'yes' };
     default: {
       const faults = items.flatMap((item) =>
-        Object.hasOwn(FAULT_SYNONYMS, item) ? FAULT_SYNONYMS[item]! : oneOf(FLOW_FAULTS, item),
+        Object.hasOwn(FAULT_SYNONYMS, item) ? FAULT_SYNONYMS[item]! : parseChoice(FLOW_FAULTS, item),
       );
       return { ...effect, faults: FLOW_FAULTS.filter((fault) => faults.includes(fault)) };
     }
   }
 }
 
-function oneOf<Name extends string>(names: readonly Name[], written = ''): Name {
+function parseChoice<Name extends string>(names: readonly Name[], written = ''): Name {
   const name = names.find((each) => each === written);
   if (name !== undefined) return name;
   const quoted = names.map((each) => `"${each}"`);

@@ -77,7 +77,7 @@ export function flowProblemsIn(text: string, reading: Reading): readonly FlowPro
     const prepared = prepare(block, new Boxes(reading));
     if (prepared.kind === 'invalid') return prepared.problems;
     if (prepared.kind !== 'ready') return [];
-    const { result, runnable } = worstOf(prepared.variants, WHILE_TYPING);
+    const { result, runnable } = checkVariants(prepared.variants, WHILE_TYPING);
     return reportOn(result, runnable, true).notes ?? [];
   });
 }
@@ -95,11 +95,11 @@ function examine(
   if (prepared.kind !== 'ready')
     return prepared.kind === 'no steps' ? MISSING : invalid([{ message: NO_GOAL, line: block.firstLine }]);
   const warnings = reading.problems.map(({ message, line }) => ({ message, line }));
-  const first = worstOf(prepared.variants, limits);
+  const first = checkVariants(prepared.variants, limits);
   const searchWith = (extra: ReadonlyMap<string, number>): Searched | undefined => {
     const more = prepare(block, boxes, asked, extra);
     return more.kind === 'ready'
-      ? worstOf(more.variants, { ...limits, states: Math.min(limits.states, MAX_SIDE_STATES) })
+      ? checkVariants(more.variants, { ...limits, states: Math.min(limits.states, MAX_SIDE_STATES) })
       : undefined;
   };
   const { runnable, result, remarks = [] } = withMoreRequests(first, searchWith);
@@ -118,7 +118,7 @@ function examine(
   return { ...report, details: [...report.details, ...more], faults, ...(warnings.length > 0 && { warnings }) };
 }
 
-function worstOf(variants: readonly Runnable[], limits: FlowLimits): Searched {
+function checkVariants(variants: readonly Runnable[], limits: FlowLimits): Searched {
   const passed = [];
   for (const runnable of variants) {
     const result = checkFlow(runnable.program, runnable.judge, limits);
@@ -151,7 +151,7 @@ function resultsByFault(
       ...each,
       program: { ...each.program, faults: each.program.faults.filter(isTried) },
     }));
-    const { result, runnable } = worstOf(narrowed, {
+    const { result, runnable } = checkVariants(narrowed, {
       ...limits,
       states: Math.min(limits.states, MAX_SIDE_STATES),
     });

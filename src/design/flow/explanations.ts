@@ -68,7 +68,7 @@ function tellTables(tables: readonly Table[], env: Environment, { boxes }: Runna
   });
 }
 
-export function explanationsOf(counterexample: Counterexample, runnable: Runnable): readonly string[] {
+export function explainCounterexample(counterexample: Counterexample, runnable: Runnable): readonly string[] {
   const { repair, damage, end } = counterexample;
   const { program, boxes } = runnable;
   const explanations = [

@@ -1,7 +1,7 @@
 /** Where a question's flow would run as it stands, and where else it could. */
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { findFlowBlocks } from '../drawing/reading/flow-blocks.ts';
-import { arrivalOf } from './arrival.ts';
+import { traceArrival } from './arrival.ts';
 import type { Boxes } from './boxes.ts';
 import { codeOf, NO_BLOCK } from './flow-text.ts';
 import type { Assembly } from './language/assembly.ts';
@@ -36,7 +36,7 @@ export function findPlaces(text: string, boxes: Boxes, effect: IntendedEffect): 
   const home = assembly.home ?? declaredIn(assembly)[0]?.box;
   const stores = ids.filter((id) => id === home || (boxes.does(id, 'update') && !boxes.primaryOf(id)));
   const blocks = [...assembly.hosts].map(([name, { service, isStated }]) => {
-    const { kind, from } = arrivalOf({ name, service }, effect, boxes);
+    const { kind, from } = traceArrival({ name, service }, effect, boxes);
     return {
       name,
       box: service,

@@ -2,7 +2,7 @@
 import { explainShorthand, hasStatements, prepareShorthand } from './legacy/index.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { FlowBlock } from '../drawing/reading/flow-blocks.ts';
-import { arrivalOf } from './arrival.ts';
+import { traceArrival } from './arrival.ts';
 import type { Boxes } from './boxes.ts';
 import { hasRules } from './effect-text.ts';
 import type { Program } from './engine/program.ts';
@@ -99,7 +99,7 @@ function faultsOn({ operations }: Program, effect: IntendedEffect, boxes: Boxes)
     ({ trigger, instructions }) =>
       trigger.kind === 'request' && instructions.some((each) => each.kind === 'step' && each.line !== undefined),
   );
-  if (written.length === 0 || written.some((each) => arrivalOf(each, effect, boxes).kind !== 'message'))
+  if (written.length === 0 || written.some((each) => traceArrival(each, effect, boxes).kind !== 'message'))
     return effect.faults;
   return [...new Set(effect.faults.map((fault) => (fault === 'crash without retry' ? 'crash with retry' : fault)))];
 }

@@ -7,12 +7,12 @@ import { NO_EFFECT } from './effect-text.ts';
 import { runFirstRequest, type Counterexample, type FlowResult } from './engine/check.ts';
 import { MAX_FAILURES } from './engine/messages.ts';
 import { OtherDialect, type NotModeled } from './engine/values.ts';
-import { explanationsOf, tellFlaw } from './explanations.ts';
+import { explainCounterexample, tellFlaw } from './explanations.ts';
 import type { Flaw } from './judges.ts';
 import type { Remark } from './language/assembly.ts';
 import type { Runnable } from './runnable.ts';
 import { isMySql, isOtherSql, isRelative } from './stores.ts';
-import { probeOf, buildStory } from './story.ts';
+import { phraseProbe, buildStory } from './story.ts';
 import { writeTerminalScript } from './terminals.ts';
 import { checkVacuity } from './vacuity.ts';
 import { tellBounds, tellFaults, tellRepairs, tellStates } from './wording.ts';
@@ -57,11 +57,11 @@ export function reportOnFailure(counterexample: Counterexample<Flaw>, runnable: 
   return {
     verdict: 'unsafe',
     summary: tellFlaw(damage, runnable),
-    details: explanationsOf(counterexample, runnable),
+    details: explainCounterexample(counterexample, runnable),
     problems: [],
     ...(notes.length > 0 && { notes }),
     failure: {
-      probe: probeOf(counterexample, runnable),
+      probe: phraseProbe(counterexample, runnable),
       damage: DAMAGE_KINDS.find((kind) => kind === damage?.kind) ?? null,
       story: buildStory(events, runnable),
       diagnosis: diagnose(counterexample, runnable),

@@ -1,7 +1,7 @@
 /** A run as a sequence diagram on the candidate's boxes, and as an interviewer's question. */
 import type { Story, StoryRow } from '../../shared/contract/flow-report.ts';
 import { listed } from '../../shared/util/text.ts';
-import { arrivalOf, feedOf } from './arrival.ts';
+import { traceArrival, findFeed } from './arrival.ts';
 import type { Counterexample } from './engine/check.ts';
 import { MAX_LEASE_SECONDS } from './engine/clock.ts';
 import type { Actor, FlowEvent, StepEvent } from './engine/events.ts';
@@ -46,13 +46,13 @@ const FATES = {
 export function buildStory(events: readonly FlowEvent[], runnable: Runnable): Story {
   const { program, boxes } = runnable;
   const drafts = events.flatMap((event) => {
-    const draft = draftOf(event, events, runnable);
+    const draft = draftEvent(event, events, runnable);
     const request = 'actor' in event ? event.actor.request : null;
     const line = event.kind === 'step' ? event.step.line : undefined;
     return draft ? { ...draft, request, ...(line !== undefined && { line }), isFault: event.fault !== undefined } : [];
   });
   const used = [...new Set(drafts.flatMap(({ from, to = from }) => [from, to]))];
-  const origins = program.operations.map((operation) => arrivalOf(operation, runnable.effect, boxes));
+  const origins = program.operations.map((operation) => traceArrival(operation, runnable.effect, boxes));
   const leading = [...origins.map(({ kind, from }) => kind !== 'job' && from), program.operations[0]!.service];
   const clients = used.filter((lane) => typeof lane === 'number').toSorted((one, other) => one - other);
   const lanes = [...new Set([...clients, ...leading.flatMap((id) => used.filter((lane) => lane === id)), ...used])];
@@ -69,13 +69,13 @@ export function buildStory(events: readonly FlowEvent[], runnable: Runnable): St
 }
 
 /** The row for one of these events, if it has one. */
-export function draftOf(event: FlowEvent, events: readonly FlowEvent[], runnable: Runnable): Draft | undefined {
+export function draftEvent(event: FlowEvent, events: readonly FlowEvent[], runnable: Runnable): Draft | undefined {
   if (!('actor' in event)) return { from: event.box, who: '', label: tellBoxEvent(event) };
   const { program, effect, boxes, translation } = runnable;
   const { actor } = event;
   const operation = program.operations[actor.operation]!;
   const { name, trigger, service, source } = operation;
-  const arrival = arrivalOf(operation, effect, boxes);
+  const arrival = traceArrival(operation, effect, boxes);
   const caller = arrival.from ?? actor.request;
   const { client } = program.requests[actor.request]!;
   const repeats = trigger.kind === 'timer' ? 0 : repeatsOf(actor, events);
@@ -90,7 +90,7 @@ export function draftOf(event: FlowEvent, events: readonly FlowEvent[], runnable
         return { ...base, from: caller, to: service, label };
       }
       if (trigger.kind === 'message') {
-        const feed = feedOf(source!, service, boxes) ?? [];
+        const feed = findFeed(source!, service, boxes) ?? [];
         const polls = effect.placement && feed.length === 0 && boxes.wayTo(source!, service).length === 0;
         if (polls) return { ...base, to: source, label: repeats ? 'poll, and get it again' : 'poll' };
         const label =
@@ -190,7 +190,7 @@ export function describeFaults(events: readonly FlowEvent[], runnable: Runnable)
 }
 
 /** Names the faults, and leaves the consequence to the candidate. */
-export function probeOf({ events, needsRace }: Counterexample<unknown>, runnable: Runnable): string {
+export function phraseProbe({ events, needsRace }: Counterexample<unknown>, runnable: Runnable): string {
   const faults = describeFaults(events, runnable);
   if (faults !== '') return `${faults} What happens?`;
   const started = events.flatMap((event) =>
@@ -217,7 +217,7 @@ function tellCaller(
   operation: Operation,
   { effect, boxes }: Runnable,
 ): Record<'retries' | 'givesUp' | 'timesOut', string> {
-  const { kind, from } = arrivalOf(operation, effect, boxes);
+  const { kind, from } = traceArrival(operation, effect, boxes);
   if (kind === 'request')
     return {
       retries: 'the client retries',

@@ -9,10 +9,13 @@ import type { Expression, Instruction, Operation, Program, Table } from './engin
  */
 export function techniquesIn(program: Program, name?: string): ReadonlySet<Technique> {
   const operations = program.operations.filter((operation) => name === undefined || operation.name === name);
-  return new Set(operations.flatMap((operation) => [...techniquesOf(operation, program)]));
+  return new Set(operations.flatMap((operation) => [...detectTechniques(operation, program)]));
 }
 
-function* techniquesOf({ instructions, isSingleWriter, trigger }: Operation, program: Program): Iterable<Technique> {
+function* detectTechniques(
+  { instructions, isSingleWriter, trigger }: Operation,
+  program: Program,
+): Iterable<Technique> {
   const starts = instructions.flatMap(({ kind }, at) => (kind === 'step' ? at : []));
   const steps = starts
     .map((start, index) => instructions.slice(start, starts[index + 1]))

@@ -1,14 +1,14 @@
 /** A counterexample as SQL for two terminals, so that anyone can reproduce it on their own database. */
 import type { ColumnType } from './engine/column-types.ts';
 import type { FlowEvent, StepEvent } from './engine/events.ts';
-import { timeOf, UNKNOWN_TIME } from './engine/times.ts';
+import { parseTime, UNKNOWN_TIME } from './engine/times.ts';
 import type { Value } from './engine/values.ts';
 import type { Expression, Instruction, Program, Query, SortKey, Statement, Table } from './engine/program.ts';
 import type { Runnable } from './runnable.ts';
 import { isMySql, levelOf } from './stores.ts';
 
 function literalOf(value: Value): string {
-  const time = timeOf(value);
+  const time = parseTime(value);
   if (time) return `${time.isInstant ? 'now() + ' : ''}interval '${Math.round(time.seconds)}' second`;
   if (value === UNKNOWN_TIME) return 'now()';
   return typeof value === 'string' ? `'${value.replaceAll("'", "''")}'` : String(value);

@@ -14,12 +14,12 @@ import {
   type Progress,
 } from './answers.ts';
 import { compareEffects, type Effect } from './effect.ts';
-import { failuresOf } from './failures.ts';
+import { listFailures } from './failures.ts';
 import { measureBaseline } from './incident.ts';
 import { findLoadLimit, type Limit } from './limit.ts';
 import { mostLoad, ownLoad } from './load.ts';
 import { checkUp, tellCheckup } from './overview.ts';
-import { announcer, bearableLoad, notesOn, outcomeOf, type FailureOutcome } from './what-breaks.ts';
+import { announcer, bearableLoad, notesOn, runFailure, type FailureOutcome } from './what-breaks.ts';
 import { requestRate, withPlainLabels } from './words.ts';
 
 type Pair<Item> = readonly [Item, Item];
@@ -43,7 +43,7 @@ export function compare(
       'Give its users a similar load.',
     );
   const designs = each([one, { ...other, goals: goalsOf(one) }], withPlainLabels);
-  const failures = each(designs, (design) => failuresOf(planOf(applyAutoscaling(design))));
+  const failures = each(designs, (design) => listFailures(planOf(applyAutoscaling(design))));
   const announce = announcer(2 + failures.flat().length, onProgress);
   const sides = each(designs, (design) => {
     announce('Raising the load');
@@ -55,7 +55,7 @@ export function compare(
   const outcomes = each(failures, (list, side) =>
     list.map((failure) => {
       announce(failure.cause);
-      return outcomeOf(sides[side].checkup, baselines[side], failure);
+      return runFailure(sides[side].checkup, baselines[side], failure);
     }),
   );
   const costs = each(sides, ({ overview }) => overview.cost);

@@ -12,7 +12,7 @@ import { missedLevel, type Effect, type Symptom } from './effect.ts';
 import { scheduleOf, type Failure } from './failures.ts';
 import { excessBacklog, hasErrors, isSlow, type Baseline, type Incident } from './incident.ts';
 import { loadFrom, PACE, tellLevel, warmUpOf, wayOf } from './load.ts';
-import { unheardOf } from './spread.ts';
+import { findVanishedCalls } from './spread.ts';
 import { STRAINED, Trial, type Span } from './trial.ts';
 
 /** What an estimate says, and what it takes to check it. */
@@ -73,7 +73,7 @@ const SIGHTINGS: Readonly<Record<Symptom, (run: Run, span: Span) => Sighting | u
       queue && { text: `${about(queue.backlog)} ${callsTo(queue.part)} wait in ${queue.part.box.label}`, harm: 'slow' }
     );
   },
-  silence: (run) => (unheardOf(run).length > 0 ? { text: 'messages vanish', harm: 'errors' } : undefined),
+  silence: (run) => (findVanishedCalls(run).length > 0 ? { text: 'messages vanish', harm: 'errors' } : undefined),
 };
 
 /**
@@ -92,7 +92,7 @@ export function dependsOnScale({ failure, trial, start }: Incident, { symptom }:
  * What a scaled-down run claims about a failure's harm. Undefined if there is nothing to check: the run was exact, or
  * only an exact run saw the harm.
  */
-export function claimOf(estimate: Incident, { symptom, size, harm }: Effect): Claim | undefined {
+export function findClaim(estimate: Incident, { symptom, size, harm }: Effect): Claim | undefined {
   const { failure, usual, trial, start } = estimate;
   if (!symptom || trial.scale === 1) return undefined;
   let second = start + 1;
@@ -108,7 +108,7 @@ export function confirmRow(row: Row, claim: Claim, budget: Budget): Row {
   const { failure, symptom, size, onset } = claim;
   const allowed = budget.forCheck;
   if (claim.steps > allowed) return { ...row, check: TOO_LONG };
-  const run = exactRunOf(claim);
+  const run = prepareExactRun(claim);
   const { trial, start } = run;
   const name = trial.scale === 1 ? 'An exact run' : `A finer run, in which one request stands for ${trial.scale},`;
   const end = start + Math.max(onset + GRACE, failure.lasts + 1);
@@ -155,7 +155,7 @@ function exactScaleOf({ load }: Baseline): number {
 }
 
 /** The run is idle for as much of its warm-up as requests don't need to get everywhere. */
-function exactRunOf({ failure, usual }: Claim): Run {
+function prepareExactRun({ failure, usual }: Claim): Run {
   const { design, plan } = usual.trial;
   const start = warmUpOf(plan);
   const idle = Math.max(0, start - Math.max(MIN_WARM_UP, (2 * wayOf(plan)) / SECOND));

@@ -5,8 +5,8 @@ import { listed } from '../../shared/util/text.ts';
 import { experienceOf } from '../run/measurements.ts';
 import type { Harm } from './answers.ts';
 import { excessBacklog, WATCH, type Baseline, type Incident } from './incident.ts';
-import { levelsOf, tellLevel, type Level } from './load.ts';
-import { unheardOf } from './spread.ts';
+import { judgeServiceLevels, tellLevel, type Level } from './load.ts';
+import { findVanishedCalls } from './spread.ts';
 import type { Span, Trial } from './trial.ts';
 import { about, callsTo, duration } from './words.ts';
 
@@ -51,9 +51,9 @@ export function compareEffects(one: Effect, other: Effect): number {
   return HARMS.indexOf(one.harm) - HARMS.indexOf(other.harm) || one.weight - other.weight;
 }
 
-export function effectOf(incident: Incident): Effect {
-  const felt = errorsOf(incident) ?? delaysOf(incident);
-  const backlog = backlogOf(incident);
+export function assessEffect(incident: Incident): Effect {
+  const felt = assessErrors(incident) ?? assessDelays(incident);
+  const backlog = assessBacklog(incident);
   const behind = felt ? (backlog?.harm === 'lasting' ? backlog : undefined) : (silenceOf(incident) ?? backlog);
   const effects = [breachesOf(incident), felt, behind].filter((effect) => effect !== undefined);
   const worst = effects.toSorted(compareEffects).at(-1);
@@ -74,7 +74,7 @@ function breachesOf({ breaches, start }: Incident): Effect | undefined {
   return breaches.length > 0 ? { harm: 'wrong', weight: 0, text, at: start } : undefined;
 }
 
-function errorsOf(incident: Incident): Effect | undefined {
+function assessErrors(incident: Incident): Effect | undefined {
   const { trial, failing, repair } = incident;
   if (failing.length === 0) return undefined;
   const span = spanOf(failing);
@@ -87,7 +87,7 @@ function errorsOf(incident: Incident): Effect | undefined {
   const isOneKind =
     only !== undefined && others.length === 0 && kinds.filter(({ requests }) => requests > 0).length > 1;
   const what = isOneKind ? `${percent(only.errors)} of "${only.name}" requests fail` : `${percent(errors)} errors`;
-  return recoveryOf(incident, failing, {
+  return describeRecovery(incident, failing, {
     harm: 'errors',
     symptom: 'errors',
     size: errors,
@@ -97,7 +97,7 @@ function errorsOf(incident: Incident): Effect | undefined {
   });
 }
 
-function delaysOf(incident: Incident): Effect | undefined {
+function assessDelays(incident: Incident): Effect | undefined {
   const { trial, usual, slow, start, repair } = incident;
   if (slow.length >= SLOW_SECONDS) {
     const seconds = trial.users(spanOf(slow));
@@ -110,7 +110,7 @@ function delaysOf(incident: Incident): Effect | undefined {
     const size = only?.p99 ?? experienceOf(seconds).percentile(99);
     const text = `p99${only ? ` of "${only.name}"` : ''} is ${duration(size)}`;
     if (slowed.length > 0)
-      return recoveryOf(incident, slow, {
+      return describeRecovery(incident, slow, {
         harm: 'slow',
         symptom: 'delays',
         size,
@@ -137,13 +137,13 @@ function delaysOf(incident: Incident): Effect | undefined {
  * notice. Errors matter more than delays.
  */
 export function missedLevel(usual: Baseline, trial: Trial, span: Span): Level | undefined {
-  const missed = levelsOf(trial, span).filter(
+  const missed = judgeServiceLevels(trial, span).filter(
     ({ isMet, value }, goal) => !isMet && value > 1.5 * usual.levels[goal]!.value,
   );
   return missed.find(({ goal }) => goal.kind === 'errors') ?? missed[0];
 }
 
-function recoveryOf(incident: Incident, bad: readonly number[], effect: Omit<Effect, 'at'>): Effect {
+function describeRecovery(incident: Incident, bad: readonly number[], effect: Omit<Effect, 'at'>): Effect {
   const { failure, repair } = incident;
   const [since, until] = spanOf(bad);
   const at = Math.min(until, since + GLIMPSE);
@@ -161,7 +161,7 @@ function recoveryOf(incident: Incident, bad: readonly number[], effect: Omit<Eff
   return { ...effect, text: `${effect.text} for ${until - since} s, ${recovery}`, at };
 }
 
-function backlogOf({ trial, usual, start, repair }: Incident): Effect | undefined {
+function assessBacklog({ trial, usual, start, repair }: Incident): Effect | undefined {
   const seconds = Array.from({ length: trial.now - start }, (_, index) => start + index);
   const queues = trial.plan.parts.map((part) => {
     const backlogs = seconds.map((second) => excessBacklog(usual, trial, part, second));
@@ -190,7 +190,7 @@ function backlogOf({ trial, usual, start, repair }: Incident): Effect | undefine
 
 function silenceOf(incident: Incident): Effect | undefined {
   const text = 'users see no errors, but that work is never done';
-  const isSilent = unheardOf(incident).length > 0 && incident.breaches.length === 0;
+  const isSilent = findVanishedCalls(incident).length > 0 && incident.breaches.length === 0;
   return isSilent
     ? { harm: 'errors', symptom: 'silence', weight: incident.failure.lasts, text, at: incident.start + GLIMPSE }
     : undefined;

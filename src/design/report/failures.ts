@@ -4,7 +4,7 @@ import { groupBy } from '../../shared/util/group-by.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { listed } from '../../shared/util/text.ts';
 import { KINDS } from '../run/kinds.ts';
-import { reachOf, type Plan } from '../run/plan.ts';
+import { findReachable, type Plan } from '../run/plan.ts';
 import type { Action, Schedule } from '../../engine/sim/schedule.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import { loadOf, calculateTraffic } from './capacity/traffic.ts';
@@ -44,7 +44,7 @@ const SEVERITY: Readonly<Record<Blow['what'], number>> = {
   'fail over': 0.3,
 };
 
-export function failuresOf(plan: Plan): readonly Failure[] {
+export function listFailures(plan: Plan): readonly Failure[] {
   const parts = usedParts(plan);
   return [
     ...parts.flatMap((part) => [
@@ -53,8 +53,10 @@ export function failuresOf(plan: Plan): readonly Failure[] {
       slowSpellOf(part),
       ...(part.behavior === 'cache' ? [emptyingOf(part)] : []),
     ]),
-    ...placeFailuresOf(parts, 'region'),
-    ...(parts.some(({ box }) => box.zone !== undefined) ? placeFailuresOf(parts, 'zone') : anyZonesOf(plan, parts)),
+    ...listLocationOutages(parts, 'region'),
+    ...(parts.some(({ box }) => box.zone !== undefined)
+      ? listLocationOutages(parts, 'zone')
+      : listAssumedZoneOutages(plan, parts)),
   ].filter(({ blows }) => blows.length > 0);
 }
 
@@ -162,7 +164,7 @@ function emptyingOf(part: Part): Failure {
 }
 
 /** Lists one failure for each zone or region that is drawn. */
-function placeFailuresOf(parts: readonly Part[], place: 'zone' | 'region'): readonly Failure[] {
+function listLocationOutages(parts: readonly Part[], place: 'zone' | 'region'): readonly Failure[] {
   const names = [...new Set(parts.flatMap(({ box }) => box[place] ?? []))];
   return names.map((name, index) => {
     const { region } = parts.find(({ box }) => box[place] === name)!.box;
@@ -188,17 +190,17 @@ function placeFailuresOf(parts: readonly Part[], place: 'zone' | 'region'): read
  * Lists the loss of one zone for each region. A zone lies in one region. Boxes that are drawn in no region count toward
  * the first.
  */
-function anyZonesOf(plan: Plan, parts: readonly Part[]): readonly Failure[] {
+function listAssumedZoneOutages(plan: Plan, parts: readonly Part[]): readonly Failure[] {
   const regions = [...new Set(parts.flatMap(({ box }) => box.region ?? []))];
-  if (regions.length < 2) return [{ key: 'zone 0', ...anyZoneOf(plan, parts, 'A zone') }];
+  if (regions.length < 2) return [{ key: 'zone 0', ...buildAssumedZoneOutage(plan, parts, 'A zone') }];
   return regions.map((region, index) => {
     const inside = parts.filter(({ box }) => (box.region ?? regions[0]) === region);
-    return { key: `zone ${index}`, ...anyZoneOf(plan, inside, `A zone of ${region}`) };
+    return { key: `zone ${index}`, ...buildAssumedZoneOutage(plan, inside, `A zone of ${region}`) };
   });
 }
 
 /** Where no zones are drawn, we take the worst of three: the one with everything that exists only once. */
-function anyZoneOf(plan: Plan, parts: readonly Part[], zone: string): Omit<Failure, 'key'> {
+function buildAssumedZoneOutage(plan: Plan, parts: readonly Part[], zone: string): Omit<Failure, 'key'> {
   const isHere = (node: number): boolean => parts.includes(plan.parts[node]!);
   const twins = plan.parts
     .flatMap(({ routes }) => routes.flat())
@@ -242,6 +244,8 @@ function hasLaggingCopies({ box, behavior, settings }: Part): boolean {
 /** The parts that some request reaches, without the users. */
 export function usedParts(plan: Plan): readonly Part[] {
   const crowds = plan.parts.filter(({ behavior }) => behavior === 'users');
-  const reached = plan.requests.flatMap((_, kind) => crowds.flatMap(({ node }) => [...reachOf(plan, kind, node)]));
+  const reached = plan.requests.flatMap((_, kind) =>
+    crowds.flatMap(({ node }) => [...findReachable(plan, kind, node)]),
+  );
   return plan.parts.filter(({ node, behavior }) => behavior !== 'users' && reached.includes(node));
 }

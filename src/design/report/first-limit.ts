@@ -9,7 +9,7 @@ import { findSaturation, type Saturation } from './capacity/saturation.ts';
 import { autoscaledCountsFor, applyCounts, type Count } from './capacity/sizing.ts';
 import { requestRate } from './words.ts';
 import type { Row } from './answers.ts';
-import { bottleneckOf, harmOf, findLoadLimit, tellBacklogs, tellLoad, tellStrain, type Limit } from './limit.ts';
+import { findBottleneck, harmOf, findLoadLimit, tellBacklogs, tellLoad, tellStrain, type Limit } from './limit.ts';
 import { awaitedParts, busyShare, mostLoad, PACE, tellLevel, testWhileBacklogGrows, type LoadTest } from './load.ts';
 import type { Checkup } from './overview.ts';
 import { SATURATED, type Trial } from './trial.ts';
@@ -30,7 +30,7 @@ export function findFirstLimit(checkup: Checkup): Limit {
   const beyond = saturation ? OVERSHOOT * load : maxLoadFactorOf(own.load) * own.load;
   const raised = beyond <= own.load || !own.isMet ? own.load : Number(beyond.toPrecision(2));
   const counts = [...autoscaledCountsFor(design, raised / own.load), ...ratesFor(own.trial, raised)];
-  const row = rowOf(own, testWhileBacklogGrows(applyCounts(design, counts), raised, PACE.medium), saturation);
+  const row = buildRow(own, testWhileBacklogGrows(applyCounts(design, counts), raised, PACE.medium), saturation);
   return { row: counts.length > 0 ? { ...row, replay: { ...row.replay, counts } } : row, load };
 }
 
@@ -60,7 +60,7 @@ function breachRowOf({ test, breaches }: Checkup): Row | undefined {
   };
 }
 
-function rowOf(own: LoadTest, test: LoadTest, saturation: Saturation | undefined): Row {
+function buildRow(own: LoadTest, test: LoadTest, saturation: Saturation | undefined): Row {
   const { trial, levels } = test;
   const missed = levels.filter(({ isMet }) => !isMet).map(tellLevel);
   const backlogs = tellBacklogs(test);
@@ -70,7 +70,7 @@ function rowOf(own: LoadTest, test: LoadTest, saturation: Saturation | undefined
   // place, unless it is a server, which may only be waiting for another part.
   const full = isFull(named)
     ? named
-    : [bottleneckOf(test)].filter(isFull).find(({ behavior }) => behavior !== 'server');
+    : [findBottleneck(test)].filter(isFull).find(({ behavior }) => behavior !== 'server');
   const seen = listed([...missed, ...backlogs]);
   const isHidden = full !== undefined && !awaitedParts(trial.plan).includes(full);
   const harmless =

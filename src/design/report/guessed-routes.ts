@@ -2,7 +2,7 @@
 import type { Design } from '../run/design.ts';
 import { KINDS } from '../run/kinds.ts';
 import type { Part } from '../run/part.ts';
-import { planOf, reachOf, storesOf, type Plan } from '../run/plan.ts';
+import { planOf, findReachable, findReachableStores, type Plan } from '../run/plan.ts';
 import type { RouteStep } from '../run/routes.ts';
 import { capacityAt } from './capacity/capacity.ts';
 
@@ -42,7 +42,8 @@ export function findUnstoredWrites(design: Design): readonly Part[] {
   const found = guessedKinds(plan)
     .filter((kind) => requests[kind]!.writes)
     .flatMap((kind) => {
-      const isKept = (node: number): boolean => [...reachOf(plan, kind, node)].some((each) => keeps(parts[each]!));
+      const isKept = (node: number): boolean =>
+        [...findReachable(plan, kind, node)].some((each) => keeps(parts[each]!));
       const forks = parts.filter(
         ({ box, behavior, node }) =>
           behavior === 'users' || (KINDS[box.kind].chooses && behavior !== 'queue' && isKept(node)),
@@ -63,12 +64,13 @@ export function findUnstoredWrites(design: Design): readonly Part[] {
 export function unansweredReadsIn(design: Design): readonly Part[] {
   const plan = planOf(design);
   const reads = [...plan.requests.keys()].filter((kind) => !plan.requests[kind]!.writes);
-  if (reads.some((kind) => sendersOf(plan, kind).some(({ node }) => storesOf(plan, kind, node).length > 0))) return [];
+  if (reads.some((kind) => sendersOf(plan, kind).some(({ node }) => findReachableStores(plan, kind, node).length > 0)))
+    return [];
   const ends = guessedKinds(plan)
     .filter((kind) => reads.includes(kind))
     .flatMap((kind) =>
       sendersOf(plan, kind)
-        .flatMap(({ node }) => [...reachOf(plan, kind, node)])
+        .flatMap(({ node }) => [...findReachable(plan, kind, node)])
         .map((node) => plan.parts[node]!)
         .filter(({ routes }) => routes[kind]!.length === 0),
     );
@@ -85,7 +87,7 @@ export function findEvenSplit(design: Design): EvenSplit | undefined {
   const splits = guessedKinds(plan).flatMap((kind) =>
     plan.parts.flatMap((fork) => {
       const routes = openRoutes(design, fork, kind);
-      const reaches = routes.map(({ options }) => options.flatMap(({ to }) => [...reachOf(plan, kind, to)]));
+      const reaches = routes.map(({ options }) => options.flatMap(({ to }) => [...findReachable(plan, kind, to)]));
       const depends = (node: number): boolean => new Set(reaches.map((reach) => reach.includes(node))).size > 1;
       if (!depends(bottleneck.node)) return [];
       // Each route can take its even share, divided by the utilization of its busiest box.

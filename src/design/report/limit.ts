@@ -47,7 +47,7 @@ export function findLoadLimit({ test: own, breaches }: Checkup): Limit {
     else missed = test;
     load = test.isMet ? rounded * step : rounded / step;
   }
-  return { load: met?.load ?? 0, row: rowOf(own, met, missed, breaches.size > 0) };
+  return { load: met?.load ?? 0, row: buildRow(own, met, missed, breaches.size > 0) };
 }
 
 /**
@@ -63,7 +63,7 @@ function estimate(own: LoadTest): number {
 function isSettled(own: LoadTest, met: LoadTest | undefined, missed: LoadTest | undefined, most: number): boolean {
   if (!missed) return met!.load >= most;
   if (met) return missed.load <= PRECISION * met.load;
-  return missed.load <= MIN_SHARE * own.load || (missed !== own && !bottleneckOf(missed) && !hasLines(missed));
+  return missed.load <= MIN_SHARE * own.load || (missed !== own && !findBottleneck(missed) && !hasLines(missed));
 }
 
 /** At a part with few workers, calls wait for each other long before it is strained. */
@@ -72,10 +72,10 @@ function hasLines({ trial, span }: LoadTest): boolean {
 }
 
 /** @param hasBreach whether it misses a goal about single requests, which no search for a load would notice */
-function rowOf(own: LoadTest, met: LoadTest | undefined, missed: LoadTest | undefined, hasBreach: boolean): Row {
-  const test = met || bottleneckOf(own) ? (missed ?? met!) : own;
+function buildRow(own: LoadTest, met: LoadTest | undefined, missed: LoadTest | undefined, hasBreach: boolean): Row {
+  const test = met || findBottleneck(own) ? (missed ?? met!) : own;
   const { load, trial, levels } = test;
-  const bottleneck = missed && bottleneckOf(test);
+  const bottleneck = missed && findBottleneck(test);
   const seen = listed([...levels.filter(({ isMet }) => !isMet).map(tellLevel), ...tellBacklogs(test)]);
   const holding = hasBreach ? 'Latency and errors meet their goals' : 'The goals hold';
   const verdict = met ? `${holding} up to ${requestRate(met.load)}.` : "Less load doesn't help.";
@@ -115,7 +115,7 @@ export function tellBacklogs(test: LoadTest): readonly string[] {
  * The part that limits a load test, if any. Those who wait for a saturated part fill up, too, so the bottleneck is the
  * last one on the way.
  */
-export function bottleneckOf(test: LoadTest): Part | undefined {
+export function findBottleneck(test: LoadTest): Part | undefined {
   const strained = awaitedParts(test.trial.plan).filter((part) => busyShare(test, part) >= STRAINED);
   const isHeldUp = (part: Part): boolean =>
     test.trial

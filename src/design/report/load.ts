@@ -155,7 +155,7 @@ export function awaitedParts(plan: Plan): readonly Part[] {
 }
 
 /** Errors always count: a design that refuses every request would meet any goal about latency. */
-export function levelsOf(trial: Trial, span: Span): readonly Level[] {
+export function judgeServiceLevels(trial: Trial, span: Span): readonly Level[] {
   const seconds = trial.everywhere(span);
   const stated = goalsOf(trial.design);
   const limitsErrors = stated.some((goal) => goal.kind === 'errors' && goal.request === undefined);
@@ -182,7 +182,7 @@ export function tellScale({ scale }: Trial): string {
 }
 
 export function judgeLoad(load: number, trial: Trial, span: Span): LoadTest {
-  const levels = levelsOf(trial.runUntil(span[1]), span);
+  const levels = judgeServiceLevels(trial.runUntil(span[1]), span);
   return { load, trial, span, levels, isMet: levels.every(({ isMet }) => isMet) };
 }
 

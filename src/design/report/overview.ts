@@ -7,7 +7,7 @@ import { propertyOf, WINDOW } from '../run/goals.ts';
 import type { Plan } from '../run/plan.ts';
 import { MILLISECOND, SECOND } from '../../engine/sim/time.ts';
 import type { GoalResult, Overview } from './answers.ts';
-import { costOf } from './capacity/cost.ts';
+import { estimateCost } from './capacity/cost.ts';
 import { tellOversized } from './capacity/oversized.ts';
 import { loadOf } from './capacity/traffic.ts';
 import { usedParts } from './failures.ts';
@@ -22,7 +22,7 @@ import {
   testLoad,
   testWhileBacklogGrows,
   trialAt,
-  levelsOf,
+  judgeServiceLevels,
   type Level,
   type LoadTest,
 } from './load.ts';
@@ -63,7 +63,7 @@ export function checkUp(design: Design, load: number): Checkup {
 export function tellCheckup(checkup: Checkup): Overview {
   const { test } = checkup;
   const { load, trial, span } = test;
-  const goals = goalResultsOf(checkup);
+  const goals = checkGoals(checkup);
   const missed = goals.filter(({ isMet }) => !isMet).length;
   const all = ['its goal', 'both goals'][goals.length - 1] ?? `all ${goals.length} goals`;
   const verdict =
@@ -97,7 +97,7 @@ export function tellCheckup(checkup: Checkup): Overview {
     waits: trial.plan.parts
       .map((part) => ({ id: part.box.id, label: part.box.label, text: waitsAt(test, part).join(' ') }))
       .filter(({ text }) => text !== ''),
-    cost: costOf(trial.design, load / ownLoad(trial.design)),
+    cost: estimateCost(trial.design, load / ownLoad(trial.design)),
     notes: [`The goals were measured over ${span[1] - span[0]} s of a run.${tellScale(trial)}`],
   };
 }
@@ -116,7 +116,7 @@ function tellMissingStore(plan: Plan): string | undefined {
   return `No request reaches a store, so the run at ${requestRate(loadOf(plan))} proves nothing. ${remedy}.`;
 }
 
-function goalResultsOf({ test, breaches }: Checkup): readonly GoalResult[] {
+function checkGoals({ test, breaches }: Checkup): readonly GoalResult[] {
   const { design } = test.trial;
   // A panel can't hold a run of any size, so a missed goal opens in the smallest run that misses it, too.
   const smaller = test.isMet ? [] : [PACE.coarse, PACE.medium].map((pace) => testLoad(design, test.load, pace));
@@ -147,7 +147,7 @@ function tellRange({ goal, range }: Level): string {
 function firstMiss({ trial, span: [since, until] }: LoadTest, { goal }: Level): number {
   const length = WINDOW / SECOND;
   for (let end = since + length; end < until; end += length)
-    if (levelsOf(trial, [end - length, end]).some((level) => level.goal === goal && !level.isMet)) return end;
+    if (judgeServiceLevels(trial, [end - length, end]).some((level) => level.goal === goal && !level.isMet)) return end;
   return until;
 }
 

@@ -1,7 +1,7 @@
 /** How a failure travels through a design: what reaches which part, compared with the usual. */
 import type { Part } from '../run/part.ts';
 import { greatest } from '../../shared/util/greatest.ts';
-import { reachOf } from '../run/plan.ts';
+import { findReachable } from '../run/plan.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { Incident } from './incident.ts';
 import { awaitedParts } from './load.ts';
@@ -37,9 +37,9 @@ export function traceSpread(incident: Incident): readonly Link[] {
   const aftershock = failure.lasts > 0 ? findSurge(incident, [repair, trial.now]) : undefined;
   const overloads = findOverloads(incident).filter(({ part }) => !(surge?.isFull && part === surge.part));
   const heldUp = overloads.filter(({ isHeldUp }) => isHeldUp);
-  const blindSpots = blindSpotsOf(incident);
+  const blindSpots = findBlindSpots(incident);
   const chain = [
-    ...unheardOf(incident),
+    ...findVanishedCalls(incident),
     ...blindSpots,
     ...overloads.filter(({ isHeldUp }) => !isHeldUp),
     ...(heldUp.length + blindSpots.length > 0 ? [] : findTimeouts(incident)),
@@ -50,15 +50,15 @@ export function traceSpread(incident: Incident): readonly Link[] {
   ];
   // These explain lost orders and double charges, so they are never cut.
   const ends = [
-    ...takeoversOf(incident).slice(-1),
-    ...[...lossesOf(incident), ...redeliveriesOf(incident)].slice(0, 1),
+    ...describeTakeovers(incident).slice(-1),
+    ...[...findLosses(incident), ...findRedeliveries(incident)].slice(0, 1),
   ];
   const links = [...chain.slice(0, MAX_LINKS - ends.length), ...ends];
   return links.length === 0 && surge ? [surge] : links;
 }
 
 /** Messages on a dotted arrow to a box that is down. */
-export function unheardOf({
+export function findVanishedCalls({
   failure,
   trial,
   start,
@@ -77,7 +77,7 @@ export function unheardOf({
   );
 }
 
-function blindSpotsOf({ failure: { blows }, trial, failing, slow }: Incident): readonly Link[] {
+function findBlindSpots({ failure: { blows }, trial, failing, slow }: Incident): readonly Link[] {
   const { part, what } = blows[0]!;
   const isFelt = failing.length + slow.length > 0 && awaitedParts(trial.plan).some(({ node }) => node === part.node);
   if (blows.length > 1 || what !== 'lose' || part.behavior === 'store' || part.settings.replicas > 0 || !isFelt)
@@ -172,20 +172,20 @@ function findOverloads({ failure, trial, usual, start, repair }: Incident): read
 }
 
 /** The boxes that were the only ones to hold the lost orders, and only in memory. */
-function lossesOf({ failure: { blows }, trial: { plan }, breaches }: Incident): readonly Link[] {
+function findLosses({ failure: { blows }, trial: { plan }, breaches }: Incident): readonly Link[] {
   if (!breaches.some(({ property }) => property === 'nothing-lost')) return [];
   return plan.parts.flatMap((part) => {
     const { box, behavior, settings, node } = part;
     if (settings.writeBehind && blows.some((blow) => blow.part.node === node && blow.what !== 'slow'))
       return { part, text: `${box.label} forgets the writes that it hasn't flushed` };
     const feeds = (struck: Part): boolean =>
-      plan.requests.some((_, kind) => reachOf(plan, kind, node).has(struck.node));
+      plan.requests.some((_, kind) => findReachable(plan, kind, node).has(struck.node));
     const isVolatile = behavior === 'queue' && !settings.durable && blows.some((blow) => feeds(blow.part));
     return isVolatile ? { part, text: `${box.label} stores nothing, so it can't deliver a message again` } : [];
   });
 }
 
-function redeliveriesOf({ failure, trial, exact, usual, start, failing, breaches }: Incident): readonly Link[] {
+function findRedeliveries({ failure, trial, exact, usual, start, failing, breaches }: Incident): readonly Link[] {
   const isChargedTwice = breaches.some(({ property }) => property === 'charged-once');
   if (failing.length > 0 && !isChargedTwice) return [];
   return trial.plan.parts.flatMap((part) => {
@@ -202,7 +202,7 @@ function redeliveriesOf({ failure, trial, exact, usual, start, failing, breaches
   });
 }
 
-function takeoversOf({ trial, start }: Incident): readonly Link[] {
+function describeTakeovers({ trial, start }: Incident): readonly Link[] {
   const { parts } = trial.plan;
   return trial.takeovers.flatMap(({ at, node, note }) => {
     const part = parts[note.note === 'avoiding' ? note.callee : node]!;

@@ -1,8 +1,8 @@
 /** What a short run can't show: waits near saturation, which build up slowly, and a backlog that never stops growing. */
 import type { Part } from '../run/part.ts';
-import { reachOf } from '../run/plan.ts';
+import { findReachable } from '../run/plan.ts';
 import { capacityAt } from './capacity/capacity.ts';
-import { backlogGrowth, busyShare, judgeLoad, levelsOf, ownLoad, type Level, type LoadTest } from './load.ts';
+import { backlogGrowth, busyShare, judgeLoad, judgeServiceLevels, ownLoad, type Level, type LoadTest } from './load.ts';
 
 /** The utilization from which a queue takes longer to reach its usual length than a short run lasts. */
 const NEAR_SATURATION = 0.85;
@@ -41,7 +41,7 @@ function withRanges(test: LoadTest): LoadTest {
   const count = Math.min(BATCHES, until - since);
   const startOf = (batch: number): number => since + Math.floor((batch * (until - since)) / count);
   const batches = Array.from({ length: count }, (_, batch) =>
-    levelsOf(test.trial, [startOf(batch), startOf(batch + 1)]),
+    judgeServiceLevels(test.trial, [startOf(batch), startOf(batch + 1)]),
   );
   const levels = test.levels.map((level, index): Level => {
     const values = batches.map((batch) => batch[index]!.value);
@@ -58,7 +58,7 @@ function failEndlessBacklogs(test: LoadTest, overloaded: ReadonlySet<string>): L
   const { plan } = test.trial;
   const fallsBehind = (queue: Part, kind: number): boolean => {
     const isGrowing = backlogGrowth(test, queue) > 0;
-    const consumers = [...reachOf(plan, kind, queue.node)].map((node) => plan.parts[node]!);
+    const consumers = [...findReachable(plan, kind, queue.node)].map((node) => plan.parts[node]!);
     return consumers.some(
       (part) => overloaded.has(part.box.id) && (isGrowing || busyShare(test, part) >= NEAR_SATURATION),
     );

@@ -7,9 +7,9 @@ import { applyAutoscaling, countsFor } from './capacity/sizing.ts';
 import { about, firstOf, requestRate, withPlainLabels } from './words.ts';
 import type { Breaks, Progress, Row } from './answers.ts';
 import { Budget } from './budget.ts';
-import { claimOf, confirmRow, dependsOnScale, type Claim } from './confirmation.ts';
-import { compareEffects, effectOf, type Effect } from './effect.ts';
-import { byImportance, failuresOf, usedParts, type Failure } from './failures.ts';
+import { findClaim, confirmRow, dependsOnScale, type Claim } from './confirmation.ts';
+import { compareEffects, assessEffect, type Effect } from './effect.ts';
+import { byImportance, listFailures, usedParts, type Failure } from './failures.ts';
 import { findFirstLimit } from './first-limit.ts';
 import { measureBaseline, EXACT_LOAD, runIncident, type Baseline, type Incident } from './incident.ts';
 import { ownLoad, PACE, tellScale } from './load.ts';
@@ -40,7 +40,7 @@ export function whatBreaks(drawn: Design, onProgress: OnProgress = () => undefin
   const used = usedParts(plan);
   const twins = findTwins(plan).filter(([first]) => used.includes(first!));
   const repeats = new Set(twins.flatMap((group) => group.slice(1)));
-  const failures = failuresOf(plan).filter(({ blows }) => !blows.every(({ part }) => repeats.has(part)));
+  const failures = listFailures(plan).filter(({ blows }) => !blows.every(({ part }) => repeats.has(part)));
   const announce = announcer(2 * failures.length + 1, onProgress);
   announce('Raising the load');
   const checkup = checkUp(design, ownLoad(design));
@@ -56,7 +56,7 @@ export function whatBreaks(drawn: Design, onProgress: OnProgress = () => undefin
     const outcome = tellIncident(checkup, incident);
     outcomes.push({
       ...outcome,
-      claim: dependsOnScale(incident, outcome.effect) ? claimOf(incident, outcome.effect) : undefined,
+      claim: dependsOnScale(incident, outcome.effect) ? findClaim(incident, outcome.effect) : undefined,
     });
   }
   const indexOf = ({ failure }: FailureOutcome): number => failures.indexOf(failure);
@@ -123,7 +123,7 @@ export function bearableLoad({ test }: Checkup, limit: number): number {
   return isCarried || limit === 0 ? test.load : Number((SAFE_SHARE * limit).toPrecision(2));
 }
 
-export function outcomeOf(checkup: Checkup, usual: Baseline, failure: Failure): FailureOutcome {
+export function runFailure(checkup: Checkup, usual: Baseline, failure: Failure): FailureOutcome {
   return tellIncident(checkup, runIncident(usual, failure));
 }
 
@@ -131,7 +131,7 @@ export function tellIncident(checkup: Checkup, whole: Incident): FailureOutcome 
   const { failure } = whole;
   // What goes wrong without any failure isn't blamed on this failure.
   const incident = { ...whole, breaches: whole.breaches.filter(({ property }) => !checkup.breaches.has(property)) };
-  const effect = effectOf(incident);
+  const effect = assessEffect(incident);
   const links = effect.harm === 'none' ? [] : traceSpread(incident);
   const row: Row = {
     cause: failure.cause,

@@ -5,7 +5,9 @@ import type { Clients, Part } from './part.ts';
  * Counts the connected clients of each node. Connections pass through proxies to the first servers, and among those to
  * the connection servers.
  */
-export function clientsOf(parts: readonly Pick<Part, 'node' | 'box' | 'settings' | 'callees'>[]): readonly Clients[] {
+export function distributeClients(
+  parts: readonly Pick<Part, 'node' | 'box' | 'settings' | 'callees'>[],
+): readonly Clients[] {
   const held = parts.map((): Clients => ({ count: 0, backoff: 0 }));
   for (const crowd of parts.filter(({ settings }) => settings.connections > 0)) {
     const reached = new Set([crowd]);

@@ -11,7 +11,7 @@ type Routed = Pick<Part, 'node' | 'box' | 'behavior' | 'settings' | 'routes' | '
  * Calculates the bytes of one request at each node, in the direction in which there are more. A payload passes through
  * proxies, and a request's own also through servers and into object stores. Other stores get only its metadata.
  */
-export function bytesOf(parts: readonly Routed[], kind: number, { size = 0 }: RequestKind): readonly number[] {
+export function propagateBytes(parts: readonly Routed[], kind: number, { size = 0 }: RequestKind): readonly number[] {
   const incoming = new Map<NodeId, number>();
   const outgoing = parts.map(() => 0);
   const visit = (part: Routed, arriving: number): void => {
@@ -38,7 +38,11 @@ export function bytesOf(parts: readonly Routed[], kind: number, { size = 0 }: Re
  * Calculates, for each node, the payload of a request that exceeds the limit of the box's service, or 0. Only a size
  * that the drawing gives counts, because the size of a kind of request doesn't say which of its calls carry the bytes.
  */
-export function oversizedOf(parts: readonly Routed[], kind: number, { writes }: RequestKind): readonly number[] {
+export function findOversizedPayloads(
+  parts: readonly Routed[],
+  kind: number,
+  { writes }: RequestKind,
+): readonly number[] {
   const payloads = new Map<NodeId, number>();
   const visit = (part: Routed, arriving: number): void => {
     if (arriving <= (payloads.get(part.node) ?? -1)) return;

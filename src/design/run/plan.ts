@@ -3,12 +3,12 @@ import { memoized } from '../../shared/util/memoized.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import { SECOND } from '../../engine/sim/time.ts';
-import { clientsOf } from './connections.ts';
+import { distributeClients } from './connections.ts';
 import { requestsOf, type Design, type RequestKind } from './design.ts';
 import { callSettingsOf, KINDS, settingsOf, type Behavior } from './kinds.ts';
 import { lockTimeOf } from './latency.ts';
 import type { Inflow, Part } from './part.ts';
-import { bytesOf, oversizedOf } from './payloads.ts';
+import { propagateBytes, findOversizedPayloads } from './payloads.ts';
 import { replicasOf, buildRoutes, type Routes } from './routes.ts';
 import { SETTINGS, type CallSettings, type SettingName, type Settings } from './settings.ts';
 import { withTimeForSlowWork } from './slow-work.ts';
@@ -67,10 +67,10 @@ function buildPlan(design: Design): Plan {
       shares: made.map((share) => (total > 0 ? share / total : 0)),
     };
   });
-  const inflows = perBehavior(requests, (_, kind) => inflowOf(parts, kind));
-  const bytes = perBehavior(requests, (request, kind) => bytesOf(parts, kind, request));
-  const oversized = perBehavior(requests, (request, kind) => oversizedOf(parts, kind, request));
-  const clients = clientsOf(parts);
+  const inflows = perBehavior(requests, (_, kind) => propagateInflow(parts, kind));
+  const bytes = perBehavior(requests, (request, kind) => propagateBytes(parts, kind, request));
+  const oversized = perBehavior(requests, (request, kind) => findOversizedPayloads(parts, kind, request));
+  const clients = distributeClients(parts);
   const loaded = parts.map((part, node) => ({
     ...part,
     inflow: inflows.map((each, kind) => withWork(each.get(node) ?? FROM_USERS, requests[kind]!.work?.get(part.box.id))),
@@ -107,7 +107,7 @@ function withWork(inflow: Inflow, work = 1): Inflow {
   return work === 1 ? inflow : { ...inflow, weight: inflow.weight * work };
 }
 
-function inflowOf(parts: readonly Routed[], kind: number): ReadonlyMap<NodeId, Inflow> {
+function propagateInflow(parts: readonly Routed[], kind: number): ReadonlyMap<NodeId, Inflow> {
   const inflows = new Map<NodeId, Inflow>();
   const visit = (node: NodeId, arriving: Inflow): void => {
     const known = inflows.get(node);
@@ -131,7 +131,7 @@ export function otherKeysOf({ parts }: Plan): number {
 }
 
 /** The nodes that a kind of request can reach from this one, and that one itself. */
-export function reachOf({ parts }: Plan, kind: number, from: NodeId): ReadonlySet<NodeId> {
+export function findReachable({ parts }: Plan, kind: number, from: NodeId): ReadonlySet<NodeId> {
   const reached = new Set([from]);
   for (const node of reached)
     for (const { options } of parts[node]!.routes[kind]!)
@@ -140,14 +140,14 @@ export function reachOf({ parts }: Plan, kind: number, from: NodeId): ReadonlySe
 }
 
 /** The stores that a kind of request can reach from this node. */
-export function storesOf(plan: Plan, kind: number, from: NodeId): readonly NodeId[] {
-  return [...reachOf(plan, kind, from)].filter((node) => plan.parts[node]!.behavior === 'store');
+export function findReachableStores(plan: Plan, kind: number, from: NodeId): readonly NodeId[] {
+  return [...findReachable(plan, kind, from)].filter((node) => plan.parts[node]!.behavior === 'store');
 }
 
 /** The stores that reads, or writes, can reach from these nodes. */
 function storesReachedBy(plan: Plan, writes: boolean, from: readonly NodeId[]): readonly NodeId[] {
   return plan.requests.flatMap((request, kind) =>
-    request.writes === writes ? from.flatMap((node) => storesOf(plan, kind, node)) : [],
+    request.writes === writes ? from.flatMap((node) => findReachableStores(plan, kind, node)) : [],
   );
 }
 

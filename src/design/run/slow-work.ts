@@ -18,7 +18,7 @@ export function withTimeForSlowWork(
   arrows: readonly Arrow[],
   kinds: Iterable<number>,
 ): readonly Part[] {
-  const byKind = [...kinds].map((kind) => slowWorkOf(parts, kind));
+  const byKind = [...kinds].map((kind) => createSlowWorkEstimator(parts, kind));
   const slowAt = parts.map(({ node }) => Math.max(...byKind.map((each) => each(node))));
   const longer = (timeout: Micros, work: Micros): Micros =>
     Math.min(SETTINGS.timeout.most, timeout + Math.round(MARGIN * work));
@@ -48,7 +48,7 @@ export function withTimeForSlowWork(
 }
 
 /** How long the slow work takes that a call to a node waits for. */
-function slowWorkOf(parts: readonly Part[], kind: number): (node: NodeId) => Micros {
+function createSlowWorkEstimator(parts: readonly Part[], kind: number): (node: NodeId) => Micros {
   const known = new Map<NodeId, Micros>();
   const at = (node: NodeId): Micros => {
     if (known.has(node)) return known.get(node)!;

@@ -1,7 +1,7 @@
 /** Runs a scene with a seed. The result is a normal run that its schedule alone can reproduce. */
 import { UserError } from '../../shared/util/user-error.ts';
 import { missedBy } from '../check/liveness.ts';
-import { chaosOf, onlyAt, onlyOf, drawRandomSchedule } from '../sim/chaos.ts';
+import { chaosOf, onlyAt, restrictToFamilies, drawRandomSchedule } from '../sim/chaos.ts';
 import { harms } from '../sim/faults.ts';
 import type { NodeId } from '../sim/process.ts';
 import { Random } from '../sim/random.ts';
@@ -360,7 +360,7 @@ export class SceneRun<Message> implements Director {
   /** A plot that refers to something that doesn't exist is a failure. */
   private measure({ title, value }: Plot): number | null {
     let measured: Value | undefined;
-    const why = reasonOf(() => {
+    const why = runJudge(() => {
       measured = evaluateTerm(value, this.state(), NO_NAMES);
       return undefined;
     });
@@ -380,7 +380,7 @@ export class SceneRun<Message> implements Director {
    * as broken
    */
   private isBroken({ claim, index }: Omit<Watched, 'watch'>, judge: () => string | undefined): boolean {
-    const why = reasonOf(judge);
+    const why = runJudge(judge);
     if (why === undefined) return false;
     const condition = conditionOf(claim);
     const isAwaited = claim.claim.kind === 'eventually' || claim.claim.kind === 'leads to';
@@ -442,7 +442,7 @@ function tryOrUndefined<T>(make: () => T): T | undefined {
   }
 }
 
-function reasonOf(judge: () => string | undefined): string | undefined {
+function runJudge(judge: () => string | undefined): string | undefined {
   try {
     return judge();
   } catch (error) {
@@ -466,7 +466,7 @@ export function drawSceneFaults<Message>(
     system.nodes.flatMap((node, id) => (node.kind === kind && !node.isExternal ? [id] : []));
   const { level, from, until, kinds, nodes } = faults;
   let profile = chaosOf(level, { nodes: idsOf('server'), bystanders: idsOf('client'), from, until });
-  if (kinds) profile = onlyOf(kinds, profile);
+  if (kinds) profile = restrictToFamilies(kinds, profile);
   if (nodes) profile = onlyAt(nodes, profile);
   return drawRandomSchedule(Random.fromSeed(seed).split('faults'), profile);
 }

@@ -158,7 +158,7 @@ export type FaultFamily = keyof typeof FAMILIES;
 export const FAULT_FAMILIES = Object.keys(FAMILIES) as readonly FaultFamily[];
 
 /** Leaves out all other kinds of faults. A kind that the profile lacks is added, because it was asked for. */
-export function onlyOf(families: readonly FaultFamily[], profile: ChaosProfile): ChaosProfile {
+export function restrictToFamilies(families: readonly FaultFamily[], profile: ChaosProfile): ChaosProfile {
   const weights = families.flatMap((family) =>
     FAMILIES[family].map((kind) => [kind, profile.weights?.[kind] ?? (kind === family ? 1 : 0)] as const),
   );

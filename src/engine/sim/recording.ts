@@ -36,7 +36,11 @@ const INTERVAL = 1_000;
  * The hashes by which a repeated run is compared with this trace.
  * @param steps how many steps of the trace to cover
  */
-export function fingerprintOf(trace: TraceView, steps: number = trace.steps, interval: number = INTERVAL): Fingerprint {
+export function fingerprintTrace(
+  trace: TraceView,
+  steps: number = trace.steps,
+  interval: number = INTERVAL,
+): Fingerprint {
   const events = trace.eventsUntil(steps);
   const hash = new TraceHash(trace);
   const hashes = pointsOf(events, interval).map((point) => {

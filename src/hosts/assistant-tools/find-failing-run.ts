@@ -14,7 +14,7 @@ import {
   type Seeds,
   type Tally,
 } from '../../simulation/scenario/batch.ts';
-import { findingsOf, type PointTally } from '../../simulation/scenario/findings.ts';
+import { collectFindings, type PointTally } from '../../simulation/scenario/findings.ts';
 import type { Trial } from '../../simulation/scenario/trial.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { formatCount } from '../../simulation/catalog/kit/format.ts';
@@ -80,7 +80,7 @@ function tellNone(scene: Scene, tallies: readonly PointTally[], isTimeUp: boolea
   if (done === 0) return [`No run of "${scene.title}" finished, so nothing was checked. ${TIME_IS_UP}`];
   const checked = scene.claims.length > 0 ? 'one of its claims' : 'a property of the simulation';
   // With all of its seeds done, the findings name what no run has tested.
-  const { others } = findingsOf({ ...scene, seeds: { first: 1, last: done } }, tallies);
+  const { others } = collectFindings({ ...scene, seeds: { first: 1, last: done } }, tallies);
   return [
     `No run of "${scene.title}" breaks ${checked}, in ${counted(done, 'run')} with different seeds.${isTimeUp ? ` ${TIME_IS_UP}` : ''} That isn’t a proof. More faults, more clients or a longer run may still find one.`,
     ...(others.length === 0 ? [] : ['', 'Also:', ...others.map((other) => `- ${other}`)]),

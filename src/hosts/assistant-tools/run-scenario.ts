@@ -6,10 +6,10 @@ import { withReason } from '../../engine/scene/describe.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { tallyPoints } from '../../simulation/workers/points.ts';
 import { countOf } from '../../simulation/scenario/batch.ts';
-import { findingsOf, sweepResult, type PointTally } from '../../simulation/scenario/findings.ts';
+import { collectFindings, sweepResult, type PointTally } from '../../simulation/scenario/findings.ts';
 import { tableLines, tablesOf } from '../../simulation/scenario/plot/table.ts';
-import { settingOf } from '../../simulation/scenario/setting.ts';
-import { pointsOf } from '../../simulation/scenario/sweep.ts';
+import { buildSetting } from '../../simulation/scenario/setting.ts';
+import { expandSweeps } from '../../simulation/scenario/sweep.ts';
 import { formatCount, formatDuration } from '../../simulation/catalog/kit/format.ts';
 import { accountLines, DesignText, read, ScenarioText, TIME_IS_UP, withPool } from './scenarios.ts';
 import { defineTool } from './tool.ts';
@@ -48,7 +48,7 @@ For a race in the user's own SQL or code, use dsim_check_flow instead. For what 
   input: v.object({ scenario: ScenarioText, design: DesignText }),
   run: async ({ scenario, design }, means, signal) => {
     const scene = read(scenario, design);
-    const points = pointsOf(scene);
+    const points = expandSweeps(scene);
     const runs = countOf(scene.seeds) * points.length;
     if (runs > MAX_RUNS)
       throw new UserError(
@@ -107,7 +107,7 @@ function headLines({ title, system, seeds, until }: Scene, tallies: readonly Poi
 }
 
 function claimLines(scene: Scene, tallies: readonly PointTally[], text: string): string[] {
-  const { claims, others, runs } = findingsOf(scene, tallies, text);
+  const { claims, others, runs } = collectFindings(scene, tallies, text);
   if (runs === 0) return [];
   const undecided = undecidedClaims(tallies);
   const held = heldProperties(scene, tallies);
@@ -126,7 +126,7 @@ function claimLines(scene: Scene, tallies: readonly PointTally[], text: string):
 
 /** The titles of the simulation's own properties that no run has violated. */
 function heldProperties({ system, claims }: Scene, tallies: readonly PointTally[]): readonly string[] {
-  const { definition, values } = settingOf(system);
+  const { definition, values } = buildSetting(system);
   const violated = new Set([
     ...claims.flatMap(({ claim }) => (claim.kind === 'violated' ? [claim.property] : [])),
     ...tallies.flatMap(({ tally }) =>

@@ -2,7 +2,7 @@
 import type { Scene } from '../../engine/scene/scene.ts';
 import { gapsIn, totalOf } from '../../simulation/scenario/coverage.ts';
 import type { PointTally } from '../../simulation/scenario/findings.ts';
-import { settingOf } from '../../simulation/scenario/setting.ts';
+import { buildSetting } from '../../simulation/scenario/setting.ts';
 import type { SearchedFlow } from './designs.ts';
 
 export const RUN_VERDICTS = ['failed', 'no failure found', 'undecided'] as const;
@@ -40,7 +40,7 @@ export function limitsOfRuns(scene: Scene, tallies: readonly PointTally[]): read
     design === undefined
       ? "The user's own code or SQL: this ran the simulation's built-in clients. dsim_check_flow takes theirs."
       : 'Whether a box is saturated, and what breaks first. dsim_assess_design says that.',
-    ...(parameters['flaw'] && settingOf(scene.system).definition.search
+    ...(parameters['flaw'] && buildSetting(scene.system).definition.search
       ? ['Every order of events. A flaw usually needs exact timing to show, and dsim_search_states finds that.']
       : []),
   ];
@@ -48,6 +48,6 @@ export function limitsOfRuns(scene: Scene, tallies: readonly PointTally[]): read
 }
 
 function checksNothing({ system, claims }: Scene): boolean {
-  const { definition, values } = settingOf(system);
+  const { definition, values } = buildSetting(system);
   return claims.length + definition.watched(values).length === 0;
 }

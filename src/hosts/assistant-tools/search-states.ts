@@ -4,7 +4,7 @@ import type { SearchOrder } from '../../shared/contract/search.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { formatCount } from '../../simulation/catalog/kit/format.ts';
-import { valuesOf } from '../../simulation/catalog/parameters.ts';
+import { resolveValues } from '../../simulation/catalog/parameters.ts';
 import { simulations } from '../../simulation/catalog/registry.ts';
 import type { SavedSession } from '../../simulation/catalog/saved.ts';
 import { compile } from '../../simulation/scenario/compile/compile.ts';
@@ -47,7 +47,7 @@ A search stops after ${LIMITS.seconds} s or ${formatCount(LIMITS.worlds)} states
     ),
   }),
   run: async ({ simulation: type, parameters = {}, bounds = {}, method = 'breadth-first' }, means, signal) => {
-    const system = systemOf(`${type} ${formatSettings(parameters)} searched ${formatSettings(bounds)}`);
+    const system = compileSystem(`${type} ${formatSettings(parameters)} searched ${formatSettings(bounds)}`);
     const order = { ...LIMITS, method, bounds: { ...system.searched } };
     const thread = means.search({ type, values: system.parameters, order }, ({ worlds }) =>
       means.onProgress?.(`${formatCount(worlds)} states`),
@@ -71,7 +71,7 @@ function formatSettings(settings: v.InferOutput<typeof Settings>): string {
   return `{ ${pairs.join(', ')} }`;
 }
 
-function systemOf(text: string): Scene['system'] {
+function compileSystem(text: string): Scene['system'] {
   const { scene, problems } = compile(`scenario "Search" system ${text}`);
   if (scene) return scene.system;
   throw new UserError(problems.map(({ message }) => message).join('\n'));
@@ -79,7 +79,7 @@ function systemOf(text: string): Scene['system'] {
 
 function tellBounds(type: string, order: SearchOrder): string {
   const { bounds } = simulations.get(type)!.search!;
-  const values = valuesOf(bounds, order.bounds);
+  const values = resolveValues(bounds, order.bounds);
   return `Bounds: ${bounds.map((bound) => `${parameterName(bound)} ${values[bound.name]}`).join(', ')}.`;
 }
 

@@ -36,7 +36,7 @@ export function withoutArchiveEnding(name: string): string {
  * @throws UserError if it is damaged, unpacks to somewhere else, or is too large
  */
 export async function openArchive(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE): Promise<PackFiles> {
-  return TAR.test(name) ? filesOf(name, await tarMembers(name, bytes, most), most) : zipFiles(name, bytes, most);
+  return TAR.test(name) ? indexMembers(name, await tarMembers(name, bytes, most), most) : zipFiles(name, bytes, most);
 }
 
 /**
@@ -46,7 +46,7 @@ export async function openArchive(name: string, bytes: Uint8Array, most = LARGES
  */
 export async function openClassArchive(name: string, bytes: Uint8Array, isNeeded: IsNeeded): Promise<PackFiles> {
   const members = TAR.test(name) ? await tarMembers(name, bytes, LARGEST_ARCHIVE, isNeeded) : undefined;
-  return members ? filesOf(name, members, Infinity) : zipFiles(name, bytes, Infinity);
+  return members ? indexMembers(name, members, Infinity) : zipFiles(name, bytes, Infinity);
 }
 
 type IsNeeded = (file: { readonly name: string; readonly size: number }) => boolean;
@@ -62,7 +62,7 @@ export function zipFiles(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE
     });
     return false;
   });
-  return filesOf(name, members, most);
+  return indexMembers(name, members, most);
 }
 
 /** An entry of an archive. */
@@ -74,7 +74,7 @@ interface Member {
   read(): Uint8Array;
 }
 
-function filesOf(name: string, members: readonly Member[], most: number): PackFiles {
+function indexMembers(name: string, members: readonly Member[], most: number): PackFiles {
   const folders = new Map<string, Map<string, Entry>>([['', new Map()]]);
   const files = new Map<string, Member>();
   let size = 0;

@@ -57,7 +57,7 @@ export function checkHistory(args: readonly string[], readText: (file: string) =
   try {
     const options = parseOptions(args);
     if (options === undefined) return { exitCode: 0, output: USAGE };
-    const { finding, about, hint } = judgeHistory(contentOf(options.file, readText), options);
+    const { finding, about, hint } = judgeHistory(readHistoryFile(options.file, readText), options);
     const advice = hint && adviceOf(hint);
     const output = options.json
       ? JSON.stringify({ verdict: finding.verdict, ...about.details, ...finding.details(), hint: advice }, null, 2)
@@ -96,17 +96,17 @@ function parseOptions(args: readonly string[]): Options | undefined {
   const consistency = values.consistency?.toLowerCase();
   return {
     file,
-    model: oneOf('model', WORKLOADS, values.model === 'cas-register' ? 'register' : values.model),
-    consistency: oneOf(
+    model: parseChoice('model', WORKLOADS, values.model === 'cas-register' ? 'register' : values.model),
+    consistency: parseChoice(
       'consistency',
       CONSISTENCIES,
       CONSISTENCIES.find((name) => name.toLowerCase() === consistency) ?? values.consistency,
     ),
-    format: oneOf('format', HISTORY_FORMATS, values.format),
-    ...(values.initial === undefined ? {} : { initial: initialOf(values.initial) }),
+    format: parseChoice('format', HISTORY_FORMATS, values.format),
+    ...(values.initial === undefined ? {} : { initial: parseInitialValue(values.initial) }),
     ...(values['failed-cas'] === undefined
       ? {}
-      : { failedCas: oneOf('failed-cas', ['compared', 'nothing'] as const, values['failed-cas'])! }),
+      : { failedCas: parseChoice('failed-cas', ['compared', 'nothing'] as const, values['failed-cas'])! }),
     budget: { moves: parseNumber('moves', values.moves), bytes: 1e6 * parseNumber('memory', values.memory) },
     listed: values.all ? Infinity : LISTED,
     toSeeAll: '; --all lists them',
@@ -130,7 +130,7 @@ const OPTIONS = {
   help: { type: 'boolean', default: false, short: 'h' },
 } as const;
 
-function oneOf<Name extends string>(
+function parseChoice<Name extends string>(
   option: string,
   names: readonly Name[],
   name: string | undefined,
@@ -147,7 +147,7 @@ function parseNumber(option: string, text: string): number {
   return number;
 }
 
-function initialOf(text: string): Content {
+function parseInitialValue(text: string): Content {
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -159,7 +159,7 @@ function initialOf(text: string): Content {
   throw new UsageError(`--initial takes a number, a text, true, false or null, not ${text}.`);
 }
 
-function contentOf(file: string, readText: (file: string) => string): string {
+function readHistoryFile(file: string, readText: (file: string) => string): string {
   try {
     return readText(file);
   } catch (error) {

@@ -1,7 +1,7 @@
 /** What `dsim design --json` prints: the report as data, without the runs behind it. */
 import type { Breaks, Comparison, Overview, Row } from '../../design/report/answers.ts';
 import { findCaveats, headlineOf } from '../../design/report/caveats.ts';
-import { capacityOf } from '../../design/report/capacity/capacity.ts';
+import { computeCapacity } from '../../design/report/capacity/capacity.ts';
 import type { CapacityReport } from '../../design/report/capacity/report.ts';
 import type { DesignReading } from '../../design/drawing/reading/reading.ts';
 
@@ -25,7 +25,7 @@ export function reportAsJson(found: Named, capacity: CapacityReport, overview: O
     meetsGoals,
     summary: headlineOf(summary, findCaveats(found.text)),
     goals: goals.map(({ title, isMet, isClose, seen }) => ({ title, isMet, isClose, seen })),
-    capacity: capacityOf(found.reading.design).map((box) => ({
+    capacity: computeCapacity(found.reading.design).map((box) => ({
       ...box,
       limits: box.limits.map(({ ofOneKey: _, ...limit }) => limit),
     })),

@@ -32,7 +32,7 @@ export async function findDesignQuestion(
     throw new UsageError(`${pack} has no topics with questions. Name the folder that has pack.json.`);
   const all = (await Promise.all(files.map((file) => readDesignQuestions(pack, file)))).flat();
   const fitting = all.filter(({ topic, id }) => name === id || name === `${topic}/${id}`);
-  if (fitting.length === 1) return { ...fitting[0]!, challenges: await challengesOf(fitting[0]!, pack) };
+  if (fitting.length === 1) return { ...fitting[0]!, challenges: await readChallenges(fitting[0]!, pack) };
   if (fitting.length > 1)
     throw new UsageError(
       `Several topics have "${name}". Name one: ${fitting.map(({ topic, id }) => `${topic}/${id}`).join(', ')}.`,
@@ -41,7 +41,7 @@ export async function findDesignQuestion(
   throw new UsageError(`There is no design question "${name}". There are: ${all.map(({ id }) => id).join(', ')}.`);
 }
 
-async function challengesOf({ topic, id }: Found, pack: string): Promise<readonly Challenge[]> {
+async function readChallenges({ topic, id }: Found, pack: string): Promise<readonly Challenge[]> {
   const file = designPaths(`topics/${topic}`, id).challenges;
   if (!existsSync(path.join(pack, file))) return [];
   try {

@@ -219,9 +219,9 @@ type Chart = Omit<Found, 'reading'>;
  */
 export function readCharts(argument: string, context: CommandContext): readonly Chart[] {
   const [, file = argument, digits] = /^(.+):(\d+)$/.exec(argument) ?? [];
-  const text = textOf(file, context);
+  const text = readFileText(file, context);
   const fenced = findFlowcharts(text);
-  if (fenced.length === 0 && versionsIn(text).length > 0) return [versionOf(file, text, digits, context)];
+  if (fenced.length === 0 && versionsIn(text).length > 0) return [chooseVersion(file, text, digits, context)];
   // Obsidian keeps drawings in Markdown files.
   if (fenced.length === 0 && /\.(?:md|mdx|markdown)$/i.test(file) && !isUnconfirmedImport(text))
     throw new UsageError(
@@ -253,7 +253,7 @@ function flowchartIn(argument: string, context: CommandContext): string {
 }
 
 /** The version with that number, or else the one that the import has chosen. @throws UserError if there is none */
-function versionOf(file: string, text: string, digits: string | undefined, context: CommandContext): Chart {
+function chooseVersion(file: string, text: string, digits: string | undefined, context: CommandContext): Chart {
   const versions = versionsIn(text).map((version, index) => ({ ...version, name: `${file}:${index + 1}` }));
   const chart = { file, offset: 0, replacedBy: (other: string) => other };
   if (digits !== undefined) return { ...chart, name: `${file}:${digits}`, text: withVersion(text, Number(digits)) };
@@ -300,7 +300,7 @@ function explainRefusal({ name, text, reading }: { name: string; text: string; r
   return `${name} ${verdict}. ${reading.isDesign ? '' : reading.why}`;
 }
 
-export function textOf(file: string, context: CommandContext): string {
+export function readFileText(file: string, context: CommandContext): string {
   try {
     return context.readFile(file).replaceAll(/\r(?!\n)/g, '\n');
   } catch (error) {

@@ -1,7 +1,7 @@
 /** Lets the commands that read designs take drawings of Excalidraw and draw.io. */
 import { readFileSync, statSync } from 'node:fs';
 import { UserError } from '../../shared/util/user-error.ts';
-import { formatOf, isDrawingFile } from '../../design/drawing/import/formats.ts';
+import { detectFormat, isDrawingFile } from '../../design/drawing/import/formats.ts';
 import { importDrawing } from '../../design/drawing/import/import.ts';
 import { checkSize } from '../../design/drawing/import/sketch.ts';
 import type { CommandContext } from './command-context.ts';
@@ -15,7 +15,7 @@ export function withImports(context: CommandContext): CommandContext {
       const found = isDrawingFile(file) ? statSync(file, { throwIfNoEntry: false }) : undefined;
       if (found?.isFile()) checkSize(found.size);
       const content = found?.isFile() ? readFileSync(file) : context.readFile(file);
-      if (typeof content === 'string' && !formatOf(content)) return content;
+      if (typeof content === 'string' && !detectFormat(content)) return content;
       imported.add(file);
       return importDrawing(content);
     },

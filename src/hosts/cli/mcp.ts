@@ -7,7 +7,7 @@ import { startSearch } from '../search/search-thread.ts';
 import { besideFile } from '../../course/pack/files-beside.ts';
 import { nodeFiles } from '../../course/pack/node-files.ts';
 import { loadBuiltIn } from '../../course/pack/pack-index.ts';
-import { entriesOf } from '../../course/pack/search-entries.ts';
+import { loadSearchEntries } from '../../course/pack/search-entries.ts';
 import { SearchIndex } from '../../course/pack/search.ts';
 import { watchLoading } from '../../course/pack/slow-loading.ts';
 import { compile } from '../../simulation/scenario/compile/compile.ts';
@@ -64,7 +64,9 @@ export async function serveTools(args: readonly string[], context: CommandContex
     search: (input, onProgress) => startSearch(context.scripts.search, input, onProgress),
     threads: context.cores,
     linkBase: `${values.editor}://${publisher}.${name}`,
-    course: lazily(() => watchLoading(indexOf(pack(), context.builtInPack), complainOfSlow('the course', context))),
+    course: lazily(() =>
+      watchLoading(buildSearchIndex(pack(), context.builtInPack), complainOfSlow('the course', context)),
+    ),
     topics: async () => (await pack()).modules.flatMap(({ topics }) => topics),
     compile: async (_, file) => {
       const place = path.join(context.builtInPack, file);
@@ -95,6 +97,6 @@ async function packIn(folder: string): Promise<Pack> {
   return loaded.pack;
 }
 
-async function indexOf(pack: Promise<Pack>, folder: string): Promise<SearchIndex> {
-  return SearchIndex.of(await entriesOf(await pack, nodeFiles(folder)));
+async function buildSearchIndex(pack: Promise<Pack>, folder: string): Promise<SearchIndex> {
+  return SearchIndex.of(await loadSearchEntries(await pack, nodeFiles(folder)));
 }

@@ -65,7 +65,7 @@ export async function newPack(args: readonly string[], context: CommandContext):
   };
   const { out = names.pack.id } = values;
   if (existsSync(out)) throw new UsageError(`${out} already exists. Name another folder with --out.`);
-  const chosen = [...new Set(values.language?.map(languageIdOf))];
+  const chosen = [...new Set(values.language?.map(parseLanguageId))];
   const samples = path.join(context.builtInPack, '..', '..', 'samples');
   const copyOf = async (from: string, to: string): Promise<readonly (readonly [string, string])[]> =>
     (await takeInventory(nodeFiles(path.join(samples, from))))
@@ -100,7 +100,7 @@ export async function newPack(args: readonly string[], context: CommandContext):
 }
 
 /** @throws UsageError */
-function languageIdOf(name: string): string {
+function parseLanguageId(name: string): string {
   const ids = languages.map(({ id }) => id);
   if (!ids.includes(name.toLowerCase()))
     throw new UsageError(`--language takes ${listed(ids, 'or')}, not "${name}". Every exercise has TypeScript.`);

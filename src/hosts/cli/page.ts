@@ -8,7 +8,7 @@ import { replayRun } from '../../simulation/sessions/opening.ts';
 import { readStoredRun } from '../../simulation/sessions/stored-run.ts';
 import { parseArguments } from './arguments.ts';
 import { INTERRUPTED, type CommandContext } from './command-context.ts';
-import { readDesignArgument, progressIn, textOf } from './design.ts';
+import { readDesignArgument, progressIn, readFileText } from './design.ts';
 import { UsageError } from './usage-error.ts';
 
 const USAGE = `usage: dsim page FILE [options]
@@ -45,7 +45,7 @@ export async function writePage(args: readonly string[], context: CommandContext
     throw new UsageError('--at is for runs. The rows of a design have their own moments.');
   const stem = file.replace(/(\.dsim-run)?\.\w+(:\d+)?$/i, '');
   const title = values.title ?? path.basename(stem);
-  const content = await (isRun ? runIn(file, title, values.at, context) : designOf(file, context));
+  const content = await (isRun ? runIn(file, title, values.at, context) : runDesignForPage(file, context));
   if (!content) return INTERRUPTED;
   const out = values.out ?? `${stem}.html`;
   context.writeFile(out, await renderPageHtml({ title, words: values.text }, content, context.built));
@@ -59,7 +59,7 @@ async function runIn(
   at: string | undefined,
   context: CommandContext,
 ): Promise<PageContent> {
-  const time = at === undefined ? undefined : timeOf(at);
+  const time = at === undefined ? undefined : parseTime(at);
   const stored = readStoredRun(jsonIn(file, context));
   const { session, deviation } = await replayRun(stored);
   if (deviation !== null) context.complain(`${file} can't be replayed exactly, so the page differs. ${deviation}`);
@@ -67,7 +67,7 @@ async function runIn(
   return pageOfRun({ ...stored, session: session.save() }, title);
 }
 
-async function designOf(file: string, context: CommandContext): Promise<PageContent | undefined> {
+async function runDesignForPage(file: string, context: CommandContext): Promise<PageContent | undefined> {
   const { text } = readDesignArgument(file, context);
   const pool = await context.pool([], 1);
   const forget = context.onInterrupt(() => pool.stop());
@@ -78,7 +78,7 @@ async function designOf(file: string, context: CommandContext): Promise<PageCont
 }
 
 function jsonIn(file: string, context: CommandContext): unknown {
-  const text = textOf(file, context);
+  const text = readFileText(file, context);
   try {
     return JSON.parse(text);
   } catch {
@@ -86,7 +86,7 @@ function jsonIn(file: string, context: CommandContext): unknown {
   }
 }
 
-function timeOf(text: string): number {
+function parseTime(text: string): number {
   const [, number, unit] = /^(\d+(?:\.\d+)?) ?(s|ms)$/i.exec(text.trim()) ?? [];
   if (number === undefined) throw new UsageError(`--at takes a time such as 2.5s or 300ms, not "${text}".`);
   return Math.round((Number(number) * SECOND) / (unit!.length === 1 ? 1 : 1000));

@@ -26,7 +26,7 @@ export function reference(args: readonly string[], { print, readFile, types }: C
   const [name, ...others] = positionals;
   if (others.length > 0) throw new UsageError(`Look up one name at a time.\n\n${REFERENCE_USAGE}`);
   const [ofCode, ofTests] = [parseDeclarations(readFile(types.dsim)), parseDeclarations(readFile(types.grading))];
-  print(name === undefined ? overviewOf(ofCode, ofTests) : entryOf(name, [...ofCode, ...ofTests]));
+  print(name === undefined ? overviewOf(ofCode, ofTests) : lookUpEntry(name, [...ofCode, ...ofTests]));
   return 0;
 }
 
@@ -48,7 +48,7 @@ function overviewOf(ofCode: readonly Declaration[], ofTests: readonly Declaratio
 }
 
 /** The declaration, and the types that it names. */
-function entryOf(path: string, all: readonly Declaration[]): string {
+function lookUpEntry(path: string, all: readonly Declaration[]): string {
   const found = lookUp(path, all);
   if (found.length === 0) throw new UsageError(`Unknown name "${path}". Run "dsim reference" to list all names.`);
   const shown = [...new Set([...found, ...found.flatMap((each) => typesIn(each, all))])];

@@ -111,7 +111,7 @@ function settingOfText(text: string, tokens: readonly Token[], origin: Origin): 
   if (!settings.has(key)) {
     if (settings.size >= MAX_SETTINGS) settings.clear();
     // While the parameters are incomplete, their defaults apply.
-    settings.set(key, settingOf(source, origin) ?? settingOf(`system ${system[1]?.image ?? ''}`, origin));
+    settings.set(key, parseSetting(source, origin) ?? parseSetting(`system ${system[1]?.image ?? ''}`, origin));
   }
   return settings.get(key);
 }
@@ -121,7 +121,7 @@ function sourceOf(tokens: readonly Token[], text: string): string {
   return first && last ? text.slice(first.startOffset, last.startOffset + last.image.length) : '';
 }
 
-function settingOf(system: string, origin: Origin): Setting | undefined {
+function parseSetting(system: string, origin: Origin): Setting | undefined {
   return analyse(parse(`scenario ""\n${system}`), origin).setting;
 }
 

@@ -65,7 +65,7 @@ function state(): State {
   return { id: states++, edges: [] };
 }
 
-function ruleOf(definition: GrammarAST.ParserRule): Rule {
+function compileRule(definition: GrammarAST.ParserRule): Rule {
   const known = rules.get(definition.name);
   if (known) return known;
   const rule: Rule = { name: definition.name, start: state(), end: state() };
@@ -91,7 +91,7 @@ function addOnce(element: GrammarAST.AbstractElement, from: State, to: State, pr
   else if (GrammarAST.isAlternatives(element)) element.elements.forEach((each) => add(each, from, to, property));
   else if (GrammarAST.isGroup(element)) addInRow(element.elements, from, to, property);
   else if (GrammarAST.isRuleCall(element) && GrammarAST.isParserRule(element.rule.ref))
-    from.edges.push({ to, call: ruleOf(element.rule.ref), property });
+    from.edges.push({ to, call: compileRule(element.rule.ref), property });
   else if (GrammarAST.isRuleCall(element)) from.edges.push({ to, token: element.rule.$refText, property });
   else from.edges.push({ to });
 }
@@ -110,7 +110,7 @@ function addInRow(
   });
 }
 
-const entry = ruleOf(dsim.Grammar.rules.filter(GrammarAST.isParserRule).find((rule) => rule.entry)!);
+const entry = compileRule(dsim.Grammar.rules.filter(GrammarAST.isParserRule).find((rule) => rule.entry)!);
 
 /** Every configuration that can be reached without a token, without duplicates. */
 function closure(from: readonly Configuration[]): readonly Configuration[] {

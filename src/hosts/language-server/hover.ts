@@ -11,7 +11,7 @@ import { analyzeCursor } from './cursor.ts';
 import { findDeclarationAt } from './names.ts';
 import { parametersIn } from './slots.ts';
 import { rangeOf } from './validation.ts';
-import { wordOf } from './vocabulary.ts';
+import { findKnownWord } from './vocabulary.ts';
 
 export class HoverText implements HoverProvider {
   getHoverContent(document: LangiumDocument, { position }: HoverParams): Hover | undefined {
@@ -51,7 +51,7 @@ function describeName(leaf: LeafCstNode, document: LangiumDocument): string | un
 }
 
 function describeWord(leaf: LeafCstNode, document: LangiumDocument): string | undefined {
-  const word = wordOf(leaf, document);
+  const word = findKnownWord(leaf, document);
   if (!word) return undefined;
   const { setting } = analysisOf(document);
   const parameters = parametersIn(leaf.astNode.$container?.$type ?? '', setting);

@@ -144,10 +144,10 @@ function givers(document: LangiumDocument): readonly AstNode[] {
 
 /** Groups are valid everywhere, other names only in their strand. */
 function holdsNear(one: AstNode, other: AstNode): boolean {
-  return isGroup(one) || isGroup(other) || strandOf(one) === strandOf(other);
+  return isGroup(one) || isGroup(other) || findStrand(one) === findStrand(other);
 }
 
-function strandOf(node: AstNode): AstNode | undefined {
+function findStrand(node: AstNode): AstNode | undefined {
   let strand: AstNode | undefined = node;
   while (strand?.$container?.$container) strand = strand.$container;
   return strand;

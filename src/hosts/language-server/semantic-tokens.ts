@@ -5,7 +5,7 @@ import { SemanticTokenModifiers, SemanticTokenTypes } from 'vscode-languageserve
 import type { WordKind } from '../../simulation/scenario/words.ts';
 import { analysisOf } from './analysis.ts';
 import { findDeclarationAt } from './names.ts';
-import { wordOf } from './vocabulary.ts';
+import { findKnownWord } from './vocabulary.ts';
 
 const TYPES: Readonly<Record<WordKind, SemanticTokenTypes>> = {
   system: SemanticTokenTypes.namespace,
@@ -50,7 +50,7 @@ export class Colors extends AbstractSemanticTokenProvider {
       const leaf = found && CstUtils.flattenCst(found).head();
       if (!leaf) continue;
       const giver = findDeclarationAt(leaf, analysisOf(document));
-      const word = giver ? undefined : wordOf(leaf, document);
+      const word = giver ? undefined : findKnownWord(leaf, document);
       if (giver)
         accept({
           cst: leaf,

@@ -19,7 +19,7 @@ import { parametersIn, wordsAt } from './slots.ts';
  * The system's word at a leaf of a document's tree; undefined if there is none, as for keywords and names that the
  * scenario defines.
  */
-export function wordOf(leaf: LeafCstNode, document: LangiumDocument): KnownWord | undefined {
+export function findKnownWord(leaf: LeafCstNode, document: LangiumDocument): KnownWord | undefined {
   const property = GrammarUtils.findAssignment(leaf)?.feature;
   const node = leaf.astNode;
   if (property === undefined || analysisOf(document).links.has(node)) return undefined;

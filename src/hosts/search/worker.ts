@@ -1,6 +1,6 @@
 /** Runs a search on a separate thread with its own memory, because it keeps a core busy. */
 import type { SearchProgress } from '../../shared/contract/search.ts';
-import { valuesOf } from '../../simulation/catalog/parameters.ts';
+import { resolveValues } from '../../simulation/catalog/parameters.ts';
 import { simulationOfType } from '../../simulation/catalog/registry.ts';
 import { foundSession } from '../../simulation/sessions/search/found.ts';
 import { judgedIn, buildSearchReport } from '../../simulation/sessions/search/report.ts';
@@ -11,7 +11,7 @@ import type { SearchEnded, SearchInput } from './search-thread.ts';
 
 function search({ type, values: changes, order }: SearchInput): SearchEnded {
   const definition = simulationOfType(type);
-  const values = valuesOf(definition.parameters, changes);
+  const values = resolveValues(definition.parameters, changes);
   const task = createSearchTask(definition, values, order);
   const begun = performance.now();
   const progress = (): SearchProgress => ({ ...task.counts, seconds: (performance.now() - begun) / 1000 });

@@ -17,7 +17,7 @@ import { PlanService } from './course/plan-service.ts';
 import { NextStep } from './course/next-step.ts';
 import { packReader } from './course/pack-reader.ts';
 import { ProgressService } from './course/progress-service.ts';
-import { storageOf } from './course/storage.ts';
+import { createStorage } from './course/storage.ts';
 import { WrittenAnswers } from './course/written-answers.ts';
 import { designSupport } from './designs/support.ts';
 import { Disposables } from './disposables.ts';
@@ -86,7 +86,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       log.error('The packs could not be read.', messageOf(error)),
     ),
   );
-  const { journal, answers, predictions, pictures, drafts, runs, catchUp } = storageOf(vscode, context);
+  const { journal, answers, predictions, pictures, drafts, runs, catchUp } = createStorage(vscode, context);
   disposables.add(course.onDidChange(() => inBackground(vscode, catchUp())));
   const progress = disposables.add(
     new ProgressService(vscode, context.globalState, Date.now, journal, predictions, pictures),

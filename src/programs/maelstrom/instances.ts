@@ -10,7 +10,7 @@ import type { Output } from '../runtime/pacer.ts';
 import { LoggedState } from '../runtime/logged-state.ts';
 import { ProgramError, type Clock, type Launch } from '../runtime/program.ts';
 import { isAnswer, PacketError, type Body, type Packet } from './protocol.ts';
-import { answerOf } from './services/services.ts';
+import { answerRequest } from './services/services.ts';
 import { neighborsIn } from './topology.ts';
 
 /** How long a program may take to answer its greetings. Maelstrom has the same limit. */
@@ -175,7 +175,7 @@ export class Instances {
   private deliverEarly(packet: Packet, sender: NodeId, receiver: NodeId): void {
     const service = this.layout.serviceAt(receiver);
     if (!service) return this.connections[receiver]?.send(packet);
-    const body = answerOf(service, sender, packet.body, this.random);
+    const body = answerRequest(service, sender, packet.body, this.random);
     this.connections[sender]?.send({ src: packet.dest, dest: packet.src, body });
   }
 }

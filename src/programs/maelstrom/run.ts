@@ -6,7 +6,7 @@ import type { StartDriver } from './driver.ts';
 import { LiveRun, type Recorded } from './live-run.ts';
 import type { Order } from './order.ts';
 import type { Clock, Launch } from '../runtime/program.ts';
-import { statisticsOf, type Statistics } from './statistics.ts';
+import { computeStatistics, type Statistics } from './statistics.ts';
 
 /** A recorded run of a program, with its statistics and coverage. */
 export interface MaelstromResult extends Recorded {
@@ -36,7 +36,7 @@ export async function runProgram(
   const recorded = await new LiveRun(order, launch, clock, begin).run(signal, progress);
   return {
     ...recorded,
-    statistics: statisticsOf(recorded.operations, recorded.messages, order.workload),
+    statistics: computeStatistics(recorded.operations, recorded.messages, order.workload),
     coverage: coverageOf(recorded, order.workload),
   };
 }

@@ -6,7 +6,7 @@ import { LEVEL_NAMES } from '../../engine/check/transactions/levels.ts';
 import { driverOf } from '../runtime/pacer.ts';
 import { DISTRIBUTIONS, namesOf, TOPOLOGIES, WORKLOAD_NAMES } from '../../simulation/catalog/maelstrom/choices.ts';
 import { clientsOf, maelstromSimulation } from '../../simulation/catalog/maelstrom/definition.ts';
-import { valuesOf } from '../../simulation/catalog/parameters.ts';
+import { resolveValues } from '../../simulation/catalog/parameters.ts';
 import type { StartDriver } from './driver.ts';
 import { LAST_QUESTIONS } from './live-run.ts';
 import type { Order } from './order.ts';
@@ -15,7 +15,7 @@ import { WORKLOADS } from './workloads/workloads.ts';
 
 /** The run that a scene asks for. Clients stop at its end, and then the nodes may recover. */
 export function orderFor({ system, until }: Scene, seed: number): Order {
-  const values = valuesOf(maelstromSimulation.parameters, { ...system.parameters, seed });
+  const values = resolveValues(maelstromSimulation.parameters, { ...system.parameters, seed });
   const value = (name: string): number => values[name]!;
   const chosen = <Name>(names: readonly Name[], name: string): Name => names[value(name)]!;
   const workload = WORKLOADS[chosen(namesOf(WORKLOAD_NAMES), 'workload')];

@@ -17,7 +17,7 @@ export interface Statistics {
   readonly latency: string;
 }
 
-export function statisticsOf(
+export function computeStatistics(
   operations: readonly Operation[],
   messages: number,
   { parts = [] }: Pick<Workload, 'parts'>,

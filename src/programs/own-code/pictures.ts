@@ -1,17 +1,17 @@
 /** Gives a program the picture of its protocol, if its nodes reveal which one that is. */
 import { Run } from '../../engine/sim/run.ts';
 import type { SimulationDefinition } from '../../simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../simulation/catalog/parameters.ts';
+import { resolveValues } from '../../simulation/catalog/parameters.ts';
 import { contentOf, PROGRAM } from '../../simulation/catalog/program/definition.ts';
 import { drawLearnersNetwork } from '../../simulation/catalog/program/raft/network.ts';
-import { raftStateOf } from '../../simulation/catalog/program/raft/state.ts';
+import { readNodeRaftState } from '../../simulation/catalog/program/raft/state.ts';
 
 /** Starts a first node to see what it shows. A pack's simulation chooses its own picture. */
 export function withPicture(definition: SimulationDefinition<unknown>): SimulationDefinition<unknown> {
   if (definition.type !== PROGRAM) return definition;
-  const run = new Run({ system: definition.build(valuesOf(definition.parameters, {})), seed: 0, schedule: [] });
+  const run = new Run({ system: definition.build(resolveValues(definition.parameters, {})), seed: 0, schedule: [] });
   run.advanceTo(1);
-  const state = run.at(1).nodes.map(raftStateOf).find(Boolean);
+  const state = run.at(1).nodes.map(readNodeRaftState).find(Boolean);
   if (!state) return definition;
   const expectsEntries = state.commitIndex !== undefined;
   return {

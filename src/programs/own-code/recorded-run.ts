@@ -19,7 +19,7 @@ export async function sharedRun(definition: Definition, session: Session): Promi
   const run = await session.recorded();
   const { title, meaning } =
     definition.properties.find(({ id }) => run.violated.includes(id)) ?? definition.properties[0]!;
-  return storedLearnerRun({ exercise: definition.title, title, description: meaning }, recordOf(definition, run));
+  return storedLearnerRun({ exercise: definition.title, title, description: meaning }, runAndRecord(definition, run));
 }
 
 /** A scenario's failing run, which opens at the failure. */
@@ -30,11 +30,11 @@ export function storedFailure(definition: Definition, { session, failure }: Coun
   const title = property?.title ?? (failure.what === '' ? branches[0]!.label : failure.what);
   return storedLearnerRun(
     { exercise: definition.title, title, description: failure.why },
-    { ...recordOf(definition, run), failure: { step: cursor.step, message: reasonFor(failure) } },
+    { ...runAndRecord(definition, run), failure: { step: cursor.step, message: reasonFor(failure) } },
   );
 }
 
-function recordOf(
+function runAndRecord(
   definition: Definition,
   { values, schedule, until }: Pick<RecordedRun, 'values' | 'schedule' | 'until'>,
 ): RunRecord {

@@ -25,7 +25,7 @@ import {
   type Breach,
   type ServiceVerdict,
 } from '../../simulation/catalog/service/verdict.ts';
-import { coverageOf, type Coverage, type Read } from './coverage.ts';
+import { measureCoverage, type Coverage, type Read } from './coverage.ts';
 import type { AuditFindings } from './fault-audit.ts';
 
 /** What only the real cluster knows about a run. */
@@ -56,7 +56,7 @@ export class Account {
     this.names = names;
     this.operations = operations;
     this.faults = events.filter(({ kind }) => FROM_OUTSIDE.has(kind));
-    this.coverage = coverageOf(operations);
+    this.coverage = measureCoverage(operations);
     this.observed = observed;
     const objection = observed.evaded[0] ?? this.objection;
     const judge = (): ServiceVerdict =>

@@ -18,7 +18,7 @@ export interface Coverage {
   readonly empty: readonly Read[];
 }
 
-export function coverageOf(operations: readonly Operation[]): Coverage {
+export function measureCoverage(operations: readonly Operation[]): Coverage {
   const confirmed = operations.filter((each) => writes(each) && each.answer.type === 'ok');
   const written = new Set(operations.flatMap(writesIn).map(({ key, value }) => `${key} ${value}`));
   const firstConfirmed = new Map(

@@ -18,7 +18,7 @@ export interface Leg {
  * The legs of a request that visits these boxes. A box is reached from the latest one before it that links to it,
  * unless the request has come back from that one.
  */
-export function legsOf(visits: readonly string[], links: readonly Link[]): Leg[] {
+export function traceLegs(visits: readonly string[], links: readonly Link[]): Leg[] {
   const linkOf = (from: string | undefined, to: string) => links.find((link) => link.from === from && link.to === to);
   const taken: Link[] = [];
   const answered = new Set<Link>();

@@ -2,7 +2,7 @@
  * Numbers as people write them, with their units: `2,000`, `1e6`, `1.5 bn`, `0,5 ms`, `80%`, `1B requests a month`,
  * `4 MB`, `10 Gbps`. Labels, comments, typed estimates and formulas all get their numbers from here.
  */
-import { DATA_NAMES, PERIOD_ADVERBS, SCALE_NAMES, scaleNamed, secondsIn, TIME_NAMES, unitsOf } from './units.ts';
+import { DATA_NAMES, PERIOD_ADVERBS, SCALE_NAMES, scaleNamed, secondsIn, TIME_NAMES, parseUnits } from './units.ts';
 
 export interface Quantity {
   /** The amount, in seconds and bytes. A share is between 0 and 1, and a rate or a bandwidth is per second. */
@@ -69,7 +69,7 @@ export function findQuantity(text: string): Quantity | undefined {
  */
 function measure(number: number, unit: Partial<Record<string, string>>): Pick<Quantity, 'amount' | 'dimension'> {
   const { percent, perSecond, bits, bytes, period = '', adverb, size, duration } = unit;
-  const bytesIn = (name: string): number => unitsOf(name).find(({ data }) => data === 1)!.size;
+  const bytesIn = (name: string): number => parseUnits(name).find(({ data }) => data === 1)!.size;
   const seconds = adverb ? periodOfAdverbIn(adverb) : secondsIn(period);
   if (percent) return { amount: Number((number / 100).toPrecision(12)), dimension: 'share' };
   if (perSecond) return { amount: perSecond.toLowerCase() === 'rpm' ? number / 60 : number, dimension: 'rate' };
@@ -109,7 +109,7 @@ const POWER_OF_TEN = new RegExp(String.raw`(?:^| ?[x×*·] ?)10(?<exponent>${EXP
 export function parseNumeral(numeral: string): number {
   const power = POWER_OF_TEN.exec(numeral);
   const [digits = '', exponent = 0] = power
-    ? [numeral.slice(0, power.index) || '1', exponentOf(power.groups!['exponent'])]
+    ? [numeral.slice(0, power.index) || '1', parseExponent(power.groups!['exponent'])]
     : numeral.split(/e/i);
   return Number(`${withoutSeparators(digits)}e${exponent}`);
 }
@@ -118,7 +118,7 @@ export function parseNumeral(numeral: string): number {
  * The value of a written exponent.
  * @param power such as `^6` or `⁶`
  */
-export function exponentOf(power = '1'): number {
+export function parseExponent(power = '1'): number {
   return Number(power.normalize('NFKC').replace('−', '-').replace('^', ''));
 }
 

@@ -86,17 +86,17 @@ const SLANG: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** All that a word can mean, the likeliest first: `B` is a billion or a byte, and `m` a million or a minute. */
-export function unitsOf(word: string): Unit[] {
+export function parseUnits(word: string): Unit[] {
   const scale = scaleNamed(word);
   const seconds = word === 'M' ? undefined : secondsIn(word);
   return [
     ...(scale === undefined ? [] : [{ size: scale, data: 0, time: 0 }]),
     ...(seconds === undefined ? [] : [{ size: seconds, data: 0, time: 1 }]),
-    ...dataUnitsOf(SLANG.get(word) ?? word),
+    ...parseDataUnits(SLANG.get(word) ?? word),
   ];
 }
 
-function dataUnitsOf(word: string): Unit[] {
+function parseDataUnits(word: string): Unit[] {
   const { letter, binary, name = '', base, rate } = DATA.exec(word)?.groups ?? {};
   if (base === undefined) return [];
   const power = letter ? PREFIXES.indexOf(letter.toUpperCase()) : PREFIX_NAMES.indexOf(name.toLowerCase());

@@ -9,7 +9,7 @@ const FOLDER_NAME = /^[a-z0-9-]+$/;
  * Loads a simulation's definition on demand.
  * @throws UserError for an unknown type, and for a design that can't be read
  */
-export async function definitionOf({ type, design }: SimulationName): Promise<SimulationDefinition<unknown>> {
+export async function loadDefinition({ type, design }: SimulationName): Promise<SimulationDefinition<unknown>> {
   if (design === undefined) return loadDefinitionOfType(type);
   return (await import('./design/definition.ts')).designSimulation(design);
 }

@@ -2,7 +2,7 @@
 import type { SimulationDefinition } from './kit/definition.ts';
 import { MAELSTROM } from './maelstrom/choices.ts';
 import { shortName } from './own-simulations.ts';
-import { numbersOf, valuesOf, type WrittenValues } from './parameters.ts';
+import { parseWrittenValues, resolveValues, type WrittenValues } from './parameters.ts';
 import { describedSimulation, type OwnSimulation } from './program/described.ts';
 import { DescriptionError } from './program/description.ts';
 import { simulations } from './registry.ts';
@@ -23,5 +23,5 @@ export function checkOwn(own: Pick<OwnSimulation, 'type' | 'description'>): Chec
 }
 
 function checkFor<Message>({ parameters, build }: SimulationDefinition<Message>): Check {
-  return (written) => void build(valuesOf(parameters, numbersOf(parameters, written)));
+  return (written) => void build(resolveValues(parameters, parseWrittenValues(parameters, written)));
 }

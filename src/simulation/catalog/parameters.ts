@@ -9,7 +9,7 @@ import type { ParameterDefinition, Values } from './kit/definition.ts';
  * The initial values with some of them replaced.
  * @throws UserError for a parameter that is unknown or out of range; it says what is allowed
  */
-export function valuesOf(definitions: readonly ParameterDefinition[], changes: Values): Values {
+export function resolveValues(definitions: readonly ParameterDefinition[], changes: Values): Values {
   const known = new Map(definitions.map((definition) => [definition.name, definition]));
   for (const [name, value] of Object.entries(changes)) {
     const definition = known.get(name);
@@ -27,7 +27,7 @@ export type WrittenValues = Readonly<Record<string, number | string>>;
  * Turns the written values of parameters into numbers; a choice becomes its index.
  * @throws UserError for a name that isn't among the choices; it lists them
  */
-export function numbersOf(definitions: readonly ParameterDefinition[], written: WrittenValues): Values {
+export function parseWrittenValues(definitions: readonly ParameterDefinition[], written: WrittenValues): Values {
   return Object.fromEntries(
     Object.entries(written).map(([name, value]) => {
       const definition = definitions.find((each) => each.name === name);

@@ -2,12 +2,12 @@
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Stage } from '../../engine/scene/vocabulary.ts';
 import { simulationOf } from './registry.ts';
-import { stageOf } from './system.ts';
+import { buildStage } from './system.ts';
 
 /**
  * Builds the system on which a scene runs with one seed.
  * @throws UserError for an unknown type, and for parameters that are unknown, out of range, or don't go together
  */
 export function stageFor(scene: Scene, seed: number): Stage<unknown> {
-  return stageOf(simulationOf(scene.system), scene, seed);
+  return buildStage(simulationOf(scene.system), scene, seed);
 }

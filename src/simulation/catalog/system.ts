@@ -5,7 +5,7 @@ import type { Scene } from '../../engine/scene/scene.ts';
 import type { Stage } from '../../engine/scene/vocabulary.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { SimulationDefinition, Values } from './kit/definition.ts';
-import { valuesOf } from './parameters.ts';
+import { resolveValues } from './parameters.ts';
 
 /**
  * A simulation's search problem for these parameters and bounds.
@@ -17,7 +17,7 @@ export function searchProblem<Message>(
   bounds: Values,
 ): SearchProblem<Message> {
   if (!search) throw new UserError(`The states of “${title}” can't be searched.`);
-  return search.problem(values, valuesOf(search.bounds, bounds));
+  return search.problem(values, resolveValues(search.bounds, bounds));
 }
 
 /**
@@ -37,14 +37,14 @@ export function buildSystem<Message>(
 
 /** The parameter values with which a scene runs. */
 export function valuesIn({ parameters }: SimulationDefinition<unknown>, { system }: Scene, seed: number): Values {
-  return valuesOf(parameters, {
+  return resolveValues(parameters, {
     ...system.parameters,
     ...(parameters.some(({ name }) => name === 'seed') && { seed }),
   });
 }
 
 /** `stageFor` with a definition that is loaded already. A saved page has no registry to look it up in. */
-export function stageOf(definition: SimulationDefinition<unknown>, scene: Scene, seed: number): Stage<unknown> {
+export function buildStage(definition: SimulationDefinition<unknown>, scene: Scene, seed: number): Stage<unknown> {
   const { undisturbed, searched } = scene.system;
   const values = valuesIn(definition, scene, seed);
   const built = buildSystem(definition, values, searched);

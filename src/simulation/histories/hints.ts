@@ -27,10 +27,10 @@ export function findHint(
   told: Reading,
   judge: (reading: Reading) => HistoryVerdict,
 ): Hint | undefined {
-  return readingsOf(operations, told).find(({ reading }) => judge(reading) === 'holds')?.hint;
+  return suggestReadings(operations, told).find(({ reading }) => judge(reading) === 'holds')?.hint;
 }
 
-function readingsOf(
+function suggestReadings(
   operations: readonly RawOperation[],
   told: Reading,
 ): { readonly reading: Reading; readonly hint: Hint }[] {

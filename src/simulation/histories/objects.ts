@@ -33,29 +33,29 @@ type Check = (workload: Workload, limits: Limits) => HistoryFinding;
 export const OBJECT_CONSISTENCIES: Readonly<Record<string, Check>> = {
   linearizable: judgeLinearizability,
   sequential: (workload, limits) =>
-    findingOf(workload, 'sequentially consistent', judgeSequentialConsistency(workload, limits.budget), limits),
+    describeFinding(workload, 'sequentially consistent', judgeSequentialConsistency(workload, limits.budget), limits),
   ...Object.fromEntries(
     (['CCv', 'CM', 'CC'] as const).map((variant): [string, Check] => [
       variant,
       (workload, limits) =>
-        findingOf(
+        describeFinding(
           workload,
           `causally consistent (${variant})`,
-          checkCausal(registersOf(workload), variant, limits.budget),
+          checkCausal(readRegisterHistory(workload), variant, limits.budget),
           limits,
         ),
     ]),
   ),
   PRAM: (workload, limits) =>
-    findingOf(workload, 'consistent with PRAM', checkPram(registersOf(workload), limits.budget), limits),
+    describeFinding(workload, 'consistent with PRAM', checkPram(readRegisterHistory(workload), limits.budget), limits),
   ...Object.fromEntries(
     SESSION_GUARANTEES.map((guarantee): [string, Check] => [
       guarantee,
       (workload, limits) =>
-        findingOf(
+        describeFinding(
           workload,
           `consistent with ${guarantee}`,
-          checkSession(registersOf(workload), guarantee, limits.budget),
+          checkSession(readRegisterHistory(workload), guarantee, limits.budget),
           limits,
         ),
     ]),
@@ -148,7 +148,7 @@ const ANOMALIES: Readonly<Record<Anomaly, readonly [sentence: string, mark: stri
   'not-empty': ['The queue was found empty while a confirmed value had to be in it', '◄ finds nothing'],
 };
 
-function findingOf(workload: Workload, what: string, result: Consistency, limits: Limits): HistoryFinding {
+function describeFinding(workload: Workload, what: string, result: Consistency, limits: Limits): HistoryFinding {
   // The checkers know processes by number, and the reader knows them by their names in the file.
   const names = new Map(workload.sources.map(({ process, client }) => [String(process), client]));
   if (result.kind === 'holds') {
@@ -187,7 +187,7 @@ function judgeSequentialConsistency(workload: Workload, budget: Budget): Consist
   const isReadAndWritten =
     workload.name === 'register' && registers(workload).every(({ input }) => operationOf(input) !== 'cas');
   return isReadAndWritten
-    ? checkSequentialRegisters(registersOf(workload), budget)
+    ? checkSequentialRegisters(readRegisterHistory(workload), budget)
     : checkSequential(workload.model, workload.history, budget);
 }
 
@@ -196,7 +196,7 @@ function judgeSequentialConsistency(workload: Workload, budget: Budget): Consist
  * writes.
  * @throws HistoryFormatError
  */
-function registersOf(workload: Workload): RegisterHistory {
+function readRegisterHistory(workload: Workload): RegisterHistory {
   if (workload.name !== 'register')
     throw new HistoryFormatError(`This model applies to read/write registers, not to a ${workload.name}.`);
   const history = registers(workload);

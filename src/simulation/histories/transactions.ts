@@ -43,8 +43,8 @@ export function checkIsolation(
       VERDICTS[verdict](level, result),
       '',
       levelsOf(result),
-      ...anomaliesOf(result, operations),
-      ...unexplainedOf(result, operations),
+      ...describeAnomalies(result, operations),
+      ...describeUnexplained(result, operations),
     ],
     details: () => ({
       level,
@@ -78,7 +78,7 @@ function levelsOf({ strongest, undecided }: TransactionVerdict): string {
   return undecided.length === 0 ? allowed : `${allowed} Undecided: ${undecided.join(', ')}.`;
 }
 
-function unexplainedOf({ unexplained }: TransactionJudgment, operations: readonly RawOperation[]): string[] {
+function describeUnexplained({ unexplained }: TransactionJudgment, operations: readonly RawOperation[]): string[] {
   return unexplained.length === 0
     ? []
     : [
@@ -88,7 +88,7 @@ function unexplainedOf({ unexplained }: TransactionJudgment, operations: readonl
       ];
 }
 
-function anomaliesOf({ anomalies, counts }: TransactionVerdict, operations: readonly RawOperation[]): string[] {
+function describeAnomalies({ anomalies, counts }: TransactionVerdict, operations: readonly RawOperation[]): string[] {
   return anomalies.flatMap(({ name, meaning, transactions }) => [
     '',
     `${name}${(counts[name] ?? 1) > 1 ? ` (one of ${counts[name]})` : ''}: ${meaning}`,

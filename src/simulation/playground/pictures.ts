@@ -5,7 +5,7 @@ import type { CardPicture } from '../../shared/contract/gallery.ts';
 import type { SimulationView } from '../../shared/contract/simulation.ts';
 import type { LogView } from '../../shared/contract/views/log.ts';
 import { groupBy } from '../../shared/util/group-by.ts';
-import { definitionOf } from '../catalog/definitions.ts';
+import { loadDefinition } from '../catalog/definitions.ts';
 import { logLabel, logView } from '../catalog/kit/views/log.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { resumeSession, type Session } from '../sessions/session.ts';
@@ -54,7 +54,7 @@ function operationsIn({ nodes, elements }: SimulationView): LogView | undefined 
 export async function startingPicture(scene: Scene, pause: YieldToEventLoop): Promise<CardPicture | null> {
   if (scene.system.program !== undefined) return null;
   const script = { presets: [scene], isLive: false, remarks: 0 };
-  const setup = { definition: await definitionOf(scene.system), pause };
+  const setup = { definition: await loadDefinition(scene.system), pause };
   const { own, to } = await playVariant(script, setup, initialInput(script, setup));
   return pictureAt(own, to, setup);
 }

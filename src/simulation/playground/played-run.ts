@@ -7,7 +7,7 @@ import type { Micros } from '../../engine/sim/time.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { SimulationDefinition, Values } from '../catalog/kit/definition.ts';
 import { savedRun, simulationName, type SavedSession } from '../catalog/saved.ts';
-import { stageOf, valuesIn } from '../catalog/system.ts';
+import { buildStage, valuesIn } from '../catalog/system.ts';
 import { whereToShow } from '../scenario/moments.ts';
 import { SLICE, type YieldToEventLoop } from '../sessions/runner.ts';
 
@@ -27,7 +27,7 @@ export class PlayedRun extends SceneRun<unknown> {
 
   constructor(scene: Scene, { definition, pause }: Setup) {
     const seed = scene.seeds.first;
-    super(scene, stageOf(definition, scene, seed), seed);
+    super(scene, buildStage(definition, scene, seed), seed);
     this.source = scene;
     this.pause = pause;
     this.values = valuesIn(definition, scene, seed);

@@ -3,7 +3,7 @@ import type { Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { isSameRun, type PlayInput, type PlayView } from '../../shared/contract/playground.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { definitionOf } from '../catalog/definitions.ts';
+import { loadDefinition } from '../catalog/definitions.ts';
 import { valuesIn } from '../catalog/system.ts';
 import { controlsOf, vary } from '../scenario/controls.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
@@ -52,7 +52,7 @@ export async function loadSetup(
 ): Promise<Setup> {
   const scene = presetOf(script, preset);
   const isLoaded = loaded?.type === scene.system.type && loaded.design === scene.system.design;
-  const definition = isLoaded ? loaded : await definitionOf(scene.system);
+  const definition = isLoaded ? loaded : await loadDefinition(scene.system);
   return { definition: script.isLive ? withExperiments(definition, scene) : definition, pause };
 }
 

@@ -8,8 +8,8 @@ import type { EventId } from '../../engine/sim/trace.ts';
 import { storedRun, type StoredRun } from '../sessions/stored-run.ts';
 import { describeEvent } from '../sessions/view.ts';
 import { FROM_OUTSIDE, type StoryLine } from './failing/story.ts';
-import { sessionOf } from './session.ts';
-import { settingOf } from './setting.ts';
+import { buildSavedSession } from './session.ts';
+import { buildSetting } from './setting.ts';
 import { carryOut } from './trial.ts';
 
 export interface Account {
@@ -29,12 +29,12 @@ export interface AccountLine extends StoryLine {
 const MAX_EVENTS = 50;
 const MAX_NODES = 12;
 
-export function accountOf(scene: Scene, seed: number): Account {
+export function runAndRecount(scene: Scene, seed: number): Account {
   const run = carryOut(scene, seed);
   return {
     events: listEvents(scene, run),
-    nodes: nodesOf(scene, run),
-    stored: storedRun(sessionOf(scene, seed, run), [run.run.trace]),
+    nodes: describeFinalNodes(scene, run),
+    stored: storedRun(buildSavedSession(scene, seed, run), [run.run.trace]),
   };
 }
 
@@ -43,7 +43,7 @@ export function accountOf(scene: Scene, seed: number): Account {
  * included.
  */
 function listEvents(scene: Scene, { run: { trace }, failures }: SceneRun<unknown>): readonly AccountLine[] {
-  const { definition, system } = settingOf(scene.system);
+  const { definition, system } = buildSetting(scene.system);
   const kinds = new Map<string, EventId[]>();
   for (let id = 0; id < trace.length; id++) {
     const event = trace.at(id);
@@ -76,8 +76,8 @@ function listEvents(scene: Scene, { run: { trace }, failures }: SceneRun<unknown
   return [...told, ...failed].sort((one, other) => one.time - other.time);
 }
 
-function nodesOf(scene: Scene, { run }: SceneRun<unknown>): readonly string[] {
-  const { definition, system } = settingOf(scene.system);
+function describeFinalNodes(scene: Scene, { run }: SceneRun<unknown>): readonly string[] {
+  const { definition, system } = buildSetting(scene.system);
   const { nodes } = run.at(run.steps);
   const left = nodes.length - MAX_NODES;
   return [

@@ -6,7 +6,7 @@ import type { Coverage } from '../../engine/scene/coverage.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { ShownWords, type ShownWord } from '../catalog/program/shown.ts';
 import { totalOf } from './coverage.ts';
-import { coveredTrialOf, type CoveredTrial, type Trial } from './trial.ts';
+import { runCoveredTrial, type CoveredTrial, type Trial } from './trial.ts';
 
 export type Seeds = Scene['seeds'];
 
@@ -93,7 +93,7 @@ export function splitIntoBatches(shares: readonly Stretch[], size: number): read
 export function carryOutBatch(scenes: readonly Scene[], { scene, seeds }: Batch): BatchResult {
   return batchResult(
     scene,
-    seedsIn(seeds).map((seed) => coveredTrialOf(scenes[scene]!, seed)),
+    seedsIn(seeds).map((seed) => runCoveredTrial(scenes[scene]!, seed)),
   );
 }
 

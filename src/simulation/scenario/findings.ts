@@ -36,7 +36,7 @@ export function sweepResult(scene: Scene, tallies: readonly PointTally[]): Sweep
  * The result for each claim, and all other problems.
  * @param text of the scenario. Without it, words that can't occur or that no run has shown aren't reported
  */
-export function findingsOf(scene: Scene, tallies: readonly PointTally[], text = ''): ScenarioFindings {
+export function collectFindings(scene: Scene, tallies: readonly PointTally[], text = ''): ScenarioFindings {
   const { title, claims, seeds } = scene;
   const runs = tallies.reduce((sum, { tally }) => sum + tally.done, 0);
   // If runs are missing, they may still show more words.
@@ -56,7 +56,7 @@ export function findingsOf(scene: Scene, tallies: readonly PointTally[], text = 
     runs,
     claims: claims.map(({ text: said }, index) => ({
       text: said,
-      broken: emptyOf(index) ?? brokenOf(index, tallies),
+      broken: emptyOf(index) ?? findBrokenPoints(index, tallies),
     })),
     others: someOf([
       ...findAbsentWords(text, scene).map((word) => `Line ${positionOf(text, word.start).line}: ${word.message}`),
@@ -69,7 +69,7 @@ export function findingsOf(scene: Scene, tallies: readonly PointTally[], text = 
 }
 
 /** Describes where a claim fails. Returns null for a claim that holds in every run. */
-function brokenOf(claim: number, tallies: readonly PointTally[]): Broken | null {
+function findBrokenPoints(claim: number, tallies: readonly PointTally[]): Broken | null {
   const at = tallies.flatMap(({ point, tally: { done, failed } }) => {
     const own = failed.flatMap(({ seed, failures }) =>
       failures

@@ -1,7 +1,7 @@
 /** Finds out which of several claims come true in a run, for questions about what happens next. */
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import { sceneOf } from './compile/compile.ts';
+import { compileOrThrow } from './compile/compile.ts';
 import type { Origin } from './origin.ts';
 import { carryOut, type Trial } from './trial.ts';
 
@@ -21,7 +21,7 @@ export function evaluateClaims(run: string, claims: readonly string[]): readonly
  * @throws ScenarioError for a text with mistakes
  */
 export function sceneWith(run: string, claims: readonly string[], origin?: Origin): Scene {
-  return sceneOf(`${run}\n${claims.join('\n')}\n`, origin);
+  return compileOrThrow(`${run}\n${claims.join('\n')}\n`, origin);
 }
 
 /** The result of each claim in a run of `sceneWith`. @throws Error as `evaluateClaims` */

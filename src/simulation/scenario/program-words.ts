@@ -86,11 +86,11 @@ export function findWords<Kind extends string>(parsed: Parsed, places: WordPlace
  * @param tallies of all runs, at all points
  */
 export function unshownIn(text: string, tallies: readonly Pick<Tally, 'shown'>[]): readonly (UsedWord & Unshown)[] {
-  return tallies.some(({ shown }) => shown) ? unshownOf(findUsedWords(parse(text)), tallies) : [];
+  return tallies.some(({ shown }) => shown) ? findUnshownWords(findUsedWords(parse(text)), tallies) : [];
 }
 
 /** Works like `unshownIn`, but for words that have already been collected from the text. */
-export function unshownOf<Word extends Pick<UsedWord, 'kind' | 'name'>>(
+export function findUnshownWords<Word extends Pick<UsedWord, 'kind' | 'name'>>(
   used: readonly Word[],
   tallies: readonly Pick<Tally, 'shown'>[],
 ): readonly (Word & Unshown)[] {

@@ -3,7 +3,7 @@ import type { Scene } from '../../engine/scene/scene.ts';
 import { restoreSession } from '../sessions/opening.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { sceneView } from './moments.ts';
-import { sessionOf } from './session.ts';
+import { buildSavedSession } from './session.ts';
 import { carryOut } from './trial.ts';
 
 export interface RawId {
@@ -28,12 +28,12 @@ const UNREAD = new Set(['id', 'key', 'command', 'source', 'section']);
  */
 export async function findRawIds(scene: Scene, yieldToEventLoop: YieldToEventLoop): Promise<RawId[]> {
   const labels = scene.presentation?.labels ?? {};
-  const inLabels = new Set(Object.values(labels).flatMap(wordsOf));
+  const inLabels = new Set(Object.values(labels).flatMap(splitWords));
   const ids = new Set(Object.keys(labels).filter((id) => IS_ID.test(id) && !inLabels.has(id)));
   if (ids.size === 0) return [];
   const run = carryOut(scene, scene.seeds.first);
   const { goal, moments } = sceneView(scene, run);
-  const session = await restoreSession(sessionOf(scene, scene.seeds.first, run), yieldToEventLoop);
+  const session = await restoreSession(buildSavedSession(scene, scene.seeds.first, run), yieldToEventLoop);
   const shown: unknown[] = [goal, moments];
   for (const { target } of moments) {
     const { nodes, main, elements, messages, now, properties, violations, stuck, majorities } =
@@ -53,13 +53,13 @@ export async function findRawIds(scene: Scene, yieldToEventLoop: YieldToEventLoo
   }
   shown.push(await session.events(0, MAX_EVENTS));
   return [...new Set(textsIn(shown))].flatMap((text) => {
-    const id = wordsOf(text).find((word) => ids.has(word));
+    const id = splitWords(text).find((word) => ids.has(word));
     return id === undefined ? [] : [{ id, label: labels[id]!, text }];
   });
 }
 
 /** Splits a text into words. `c1-1` counts as a whole and by its parts, since IDs are made of others. */
-function wordsOf(text: string): string[] {
+function splitWords(text: string): string[] {
   return (text.match(/\w+(?:-\w+)*/g) ?? []).flatMap((word) => [word, ...word.split('-')]);
 }
 

@@ -4,7 +4,7 @@ import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { ParameterDefinition, Values } from '../catalog/kit/definition.ts';
 import { simulationName, type RecordedRun } from '../catalog/saved.ts';
 import { simulationOf } from '../catalog/registry.ts';
-import { valuesOf } from '../catalog/parameters.ts';
+import { resolveValues } from '../catalog/parameters.ts';
 import { print } from './print/print.ts';
 import { SEED } from './setting.ts';
 
@@ -19,7 +19,7 @@ export function scenarioOfRun(title: string, run: RecordedRun): string {
 /** The scene produces the same events as the run. Its claims are the run's violated properties. */
 function sceneOfRun(title: string, { values, bounds, schedule, until, violated, ...name }: RecordedRun): Scene {
   const definition = simulationOf(name);
-  const complete = valuesOf(definition.parameters, values);
+  const complete = resolveValues(definition.parameters, values);
   const { [SEED]: seed = 0, ...others } = complete;
   const left = bounds ? schedule : without(schedule, definition.schedule?.(complete) ?? []);
   return {

@@ -3,7 +3,7 @@ import { groupBy } from '../../shared/util/group-by.ts';
 import type { EventWord } from '../../engine/scene/vocabulary.ts';
 import type { ParameterDefinition } from '../catalog/kit/definition.ts';
 import { simulationName } from '../catalog/saved.ts';
-import { parameterName, settingOf, type Setting } from './setting.ts';
+import { parameterName, buildSetting, type Setting } from './setting.ts';
 import {
   choiceWords,
   fieldWords,
@@ -19,7 +19,7 @@ import {
 
 /** A system's own words, as blocks of Markdown. @throws UserError for an unknown system */
 export function writeSystemReference(type: string, design?: string): readonly string[] {
-  const setting = settingOf({ ...simulationName({ type, design }), parameters: {} });
+  const setting = buildSetting({ ...simulationName({ type, design }), parameters: {} });
   const { definition, vocabulary } = setting;
   return [
     `## ${definition.title} (${type})`,

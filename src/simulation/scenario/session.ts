@@ -1,7 +1,7 @@
 /** Turns a scenario's run into a session that can be opened. */
 import type { SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import { valuesOf } from '../catalog/parameters.ts';
+import { resolveValues } from '../catalog/parameters.ts';
 import { simulationOf } from '../catalog/registry.ts';
 import { savedRun, simulationName, type SavedSession } from '../catalog/saved.ts';
 import { whereToShow } from './moments.ts';
@@ -10,7 +10,7 @@ import { whereToShow } from './moments.ts';
  * Creates a run's session, which opens at the first failure, or else where the scenario first says something to the
  * reader, or else at the beginning.
  */
-export function sessionOf(
+export function buildSavedSession(
   { title, system, presentation }: Scene,
   seed: number,
   { run, failures, remarks }: SceneRun<unknown>,
@@ -21,7 +21,7 @@ export function sessionOf(
   return savedRun(
     {
       ...simulationName(system),
-      values: { ...valuesOf(simulationOf(system).parameters, { ...parameters, seed }) },
+      values: { ...resolveValues(simulationOf(system).parameters, { ...parameters, seed }) },
       ...(searched && { bounds: { ...searched } }),
       ...(presentation && { presentation }),
     },

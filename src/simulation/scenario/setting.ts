@@ -6,7 +6,7 @@ import { faultOf, isFaultName, type Fault, type FaultName } from '../../engine/s
 import type { NodeSpec, System } from '../../engine/sim/system.ts';
 import { EVENT_KINDS, type EventKind } from '../../engine/sim/trace.ts';
 import type { ParameterDefinition, SimulationDefinition, Values } from '../catalog/kit/definition.ts';
-import { valuesOf } from '../catalog/parameters.ts';
+import { resolveValues } from '../catalog/parameters.ts';
 import { PROGRAM } from '../catalog/program/definition.ts';
 import { simulationOf } from '../catalog/registry.ts';
 import { buildSystem } from '../catalog/system.ts';
@@ -29,9 +29,9 @@ export interface Setting {
  * What a scenario can refer to in its system, such as nodes and vocabulary.
  * @throws UserError for an unknown type, and for parameters that are unknown, out of range, or don't go together
  */
-export function settingOf({ type, design, program, parameters, searched }: Scene['system']): Setting {
+export function buildSetting({ type, design, program, parameters, searched }: Scene['system']): Setting {
   const definition = simulationOf({ type, design });
-  const values = valuesOf(definition.parameters, parameters);
+  const values = resolveValues(definition.parameters, parameters);
   const system = buildSystem(definition, values, searched);
   return {
     ...(program !== undefined && type === PROGRAM && { program }),

@@ -6,10 +6,10 @@ import { medianOf } from '../../engine/scene/clients.ts';
 import type { Scene, Sweep, Term } from '../../engine/scene/scene.ts';
 import type { Values } from '../catalog/kit/definition.ts';
 import type { Tally } from './batch.ts';
-import { parameterOf, writeParameterValue, writeValues } from './print/parameters.ts';
+import { findParameter, writeParameterValue, writeValues } from './print/parameters.ts';
 import { parameterName } from './setting.ts';
 import type { Trial } from './trial.ts';
-import { combinationsOf } from './variation.ts';
+import { listCombinations } from './variation.ts';
 
 /** A combination of swept values. */
 export interface Point {
@@ -20,9 +20,9 @@ export interface Point {
 }
 
 /** Lists a scene's points. The values of the first sweep change slowest. */
-export function pointsOf(scene: Scene): readonly Point[] {
+export function expandSweeps(scene: Scene): readonly Point[] {
   const { sweeps, system } = scene;
-  return combinationsOf(sweeps).map((values) => ({
+  return listCombinations(sweeps).map((values) => ({
     name: writeValues(system, values),
     scene: {
       ...scene,
@@ -35,7 +35,7 @@ export function pointsOf(scene: Scene): readonly Point[] {
 /** The values that differ from their defaults. */
 function omitDefaults(system: Scene['system'], values: Values): Values {
   return Object.fromEntries(
-    Object.entries(values).filter(([name, value]) => parameterOf(system, name).initial !== value),
+    Object.entries(values).filter(([name, value]) => findParameter(system, name).initial !== value),
   );
 }
 
@@ -80,7 +80,7 @@ export function sweepSubjectOf({ title, system, sweeps, plots }: Scene): SweepSu
 }
 
 function axisOf(system: Scene['system'], { parameter: name, values }: Sweep): Axis {
-  const parameter = parameterOf(system, name);
+  const parameter = findParameter(system, name);
   return {
     parameter: parameterName(parameter),
     label: parameter.label,
@@ -122,7 +122,7 @@ export interface PointResult {
 }
 
 export interface SweepResult extends SweepSubject {
-  /** The result at each point, in the order of `pointsOf`. */
+  /** The result at each point, in the order of `expandSweeps`. */
   readonly points: readonly PointResult[];
 }
 

@@ -45,7 +45,7 @@ export interface CoveredTrial {
   readonly coverage: Coverage;
 }
 
-export function coveredTrialOf(scene: Scene, seed: number): CoveredTrial {
+export function runCoveredTrial(scene: Scene, seed: number): CoveredTrial {
   const run = carryOut(scene, seed);
   const { failures, doubts, measured } = run;
   const values = scene.plots.map((_, plot) => measured[plot] ?? null);

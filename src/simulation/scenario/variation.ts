@@ -6,7 +6,7 @@ import type { Values } from '../catalog/kit/definition.ts';
  * Lists every combination of values, by parameter name. The values of the first sweep change slowest. Without sweeps,
  * there is one empty combination.
  */
-export function combinationsOf(sweeps: readonly Sweep[]): readonly Values[] {
+export function listCombinations(sweeps: readonly Sweep[]): readonly Values[] {
   return sweeps.reduce<readonly Values[]>(
     (found, { parameter, values }) => found.flatMap((each) => values.map((value) => ({ ...each, [parameter]: value }))),
     [{}],

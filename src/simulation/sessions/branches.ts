@@ -8,7 +8,7 @@ import type { System } from '../../engine/sim/system.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { TraceView } from '../../engine/sim/trace.ts';
 import type { SimulationDefinition, Values } from '../catalog/kit/definition.ts';
-import { valuesOf } from '../catalog/parameters.ts';
+import { resolveValues } from '../catalog/parameters.ts';
 import type { SavedSession } from '../catalog/saved.ts';
 import { buildSystem } from '../catalog/system.ts';
 import { ChartMemory } from './chart-past.ts';
@@ -181,7 +181,7 @@ export class Branches {
   restore({ branches, branch }: Pick<SavedSession, 'branches' | 'branch'>): void {
     const first = this.at(0);
     this.branches = branches.map(({ values: own, steps, schedule, ...origin }) => {
-      const values = own ? valuesOf(this.definition.parameters, own) : first.values;
+      const values = own ? resolveValues(this.definition.parameters, own) : first.values;
       const system = own ? this.build(values) : first.system;
       const commands = commandsIn(schedule as Schedule);
       // A recorded run has commands of its own, although its nodes take no new ones.
@@ -201,7 +201,7 @@ export class Branches {
     // The bounds determine how many nodes a searched system has, so shrinking must not remove any.
     return {
       definition: bounds ? { ...definition, shrinking: {} } : definition,
-      build: (tried) => this.build(valuesOf(definition.parameters, tried)),
+      build: (tried) => this.build(resolveValues(definition.parameters, tried)),
     };
   }
 
@@ -210,7 +210,7 @@ export class Branches {
   }
 
   private trunk(changes: Values): Branch {
-    const values = valuesOf(this.definition.parameters, changes);
+    const values = resolveValues(this.definition.parameters, changes);
     const system = this.build(values);
     return this.branch({ parent: null, forkStep: 0, label: 'first run' }, values, this.scheduleOf(values), system);
   }

@@ -4,7 +4,7 @@ import type { Command } from '../../engine/scene/vocabulary.ts';
 import type { Action, Schedule, ScheduledAction } from '../../engine/sim/schedule.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { ParameterDefinition, SimulationDefinition, Size, Values } from '../catalog/kit/definition.ts';
-import { valuesOf } from '../catalog/parameters.ts';
+import { resolveValues } from '../catalog/parameters.ts';
 import { simulationOf, simulationOfType } from '../catalog/registry.ts';
 import type { RecordedRun } from '../catalog/saved.ts';
 
@@ -40,7 +40,7 @@ export function carryOver(
       'Carry over a run of the simulation itself.',
     );
   const [source, target] = [simulationOf(from), simulationOfType(type)];
-  const counterpart = valuesOf(target.parameters, {
+  const counterpart = resolveValues(target.parameters, {
     ...sharedValues(source.parameters, target.parameters, values),
     ...changes,
   });

@@ -17,10 +17,10 @@ type CarriedRun = Pick<RecordedRun, 'type' | 'design' | 'values' | 'schedule' | 
 const MAX_NAMED = 5;
 
 /** Lists all other simulations, beginning with those to which the run can be carried over. */
-export function counterpartsOf(run: CarriedRun): readonly CounterpartView[] {
+export function listCounterparts(run: CarriedRun): readonly CounterpartView[] {
   const views = [...simulations.values()]
     .filter(({ type }) => type !== run.type)
-    .map((definition) => viewOf(run, definition));
+    .map((definition) => tryCounterpart(run, definition));
   return [...views.filter(({ refusal }) => refusal === null), ...views.filter(({ refusal }) => refusal !== null)];
 }
 
@@ -72,7 +72,7 @@ export function tellCarriedOver(run: CarriedRun, carried: CarriedOver, title: st
   return { title: `The same faults as in “${title}”`, text: sentences.join(' ') };
 }
 
-function viewOf(run: CarriedRun, { type, title }: SimulationDefinition<unknown>): CounterpartView {
+function tryCounterpart(run: CarriedRun, { type, title }: SimulationDefinition<unknown>): CounterpartView {
   try {
     return {
       type,

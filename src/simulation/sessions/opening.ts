@@ -2,9 +2,9 @@
 import * as v from 'valibot';
 import { UserError } from '../../shared/util/user-error.ts';
 import { ENGINE_VERSION } from '../../engine/sim/version.ts';
-import { definitionOf } from '../catalog/definitions.ts';
+import { loadDefinition } from '../catalog/definitions.ts';
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';
-import { numbersOf, type WrittenValues } from '../catalog/parameters.ts';
+import { parseWrittenValues, type WrittenValues } from '../catalog/parameters.ts';
 import { SAVED_VERSION, SavedSession, type SimulationName } from '../catalog/saved.ts';
 import type { YieldToEventLoop } from './runner.ts';
 import { replayStoredRun, resumeSession, openSession, type Replay, type Session } from './session.ts';
@@ -21,8 +21,8 @@ export async function createSession(
   changes: WrittenValues = {},
   yieldToEventLoop?: YieldToEventLoop,
 ): Promise<Session> {
-  const definition = await definitionOf(typeof simulation === 'string' ? { type: simulation } : simulation);
-  return openSession(definition, numbersOf(definition.parameters, changes), yieldToEventLoop);
+  const definition = await loadDefinition(typeof simulation === 'string' ? { type: simulation } : simulation);
+  return openSession(definition, parseWrittenValues(definition.parameters, changes), yieldToEventLoop);
 }
 
 /**
@@ -31,7 +31,7 @@ export async function createSession(
  */
 export async function restoreSession(data: unknown, yieldToEventLoop?: YieldToEventLoop): Promise<Session> {
   const saved = readSavedSession(data);
-  return resumeSession(await definitionOf(saved), saved, yieldToEventLoop);
+  return resumeSession(await loadDefinition(saved), saved, yieldToEventLoop);
 }
 
 /**
@@ -47,7 +47,7 @@ export async function definitionOfRun({
   session,
   learner,
 }: Pick<StoredRun, 'session' | 'learner'>): Promise<SimulationDefinition<unknown>> {
-  return learner ? (await import('./learner/stored.ts')).simulationOfFile(learner) : definitionOf(session);
+  return learner ? (await import('./learner/stored.ts')).simulationOfFile(learner) : loadDefinition(session);
 }
 
 /**

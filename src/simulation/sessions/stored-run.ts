@@ -7,7 +7,7 @@ import { UserError } from '../../shared/util/user-error.ts';
 import {
   describeDeviation,
   findDeviation,
-  fingerprintOf,
+  fingerprintTrace,
   type Fingerprint as EngineFingerprint,
 } from '../../engine/sim/recording.ts';
 import { listDifferences } from '../../engine/sim/trace-compare.ts';
@@ -24,7 +24,7 @@ export { StoredEvent, StoredRun };
  * @param interval events between two digests. The default is small enough to locate a deviation.
  */
 export function storedRun(session: SavedSession, traces: readonly TraceView[], interval?: number): StoredRun {
-  const fingerprints = traces.map((trace) => mutable(fingerprintOf(trace, trace.steps, interval)));
+  const fingerprints = traces.map((trace) => mutable(fingerprintTrace(trace, trace.steps, interval)));
   return { format: STORED_RUN_FORMAT, version: STORED_RUN_VERSION, session, fingerprints };
 }
 

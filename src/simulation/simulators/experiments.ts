@@ -5,7 +5,7 @@ import { namesOf, type Labels } from '../../engine/sim/names.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { PlayView } from '../../shared/contract/playground.ts';
 import type { ExperimentView, SimulatorView } from '../../shared/contract/simulator.ts';
-import { stageOf } from '../catalog/system.ts';
+import { buildStage } from '../catalog/system.ts';
 import type { Script } from '../playground/variants.ts';
 import type { Session } from '../sessions/session.ts';
 import { answeredAt } from './comparison.ts';
@@ -84,7 +84,7 @@ const writtenNames = new WeakMap<Scene, readonly string[]>();
  */
 function locate(ids: readonly number[], scene: Scene, { session, view }: Side): number[] {
   if (!writtenNames.has(scene)) {
-    const { system } = stageOf(session.definition, scene, scene.seeds.first);
+    const { system } = buildStage(session.definition, scene, scene.seeds.first);
     writtenNames.set(scene, [...system.nodes.keys()].map(namesOf(system)));
   }
   return ids.flatMap((id) => {
@@ -107,11 +107,11 @@ function describeSolution(
     controls: controls.flatMap(({ parameter }, index) => (changed.includes(parameter) ? index : [])),
     changesSide: comparison !== undefined && changed.includes(comparison.parameter),
     commands,
-    ...faultOf(solution.body, labels),
+    ...findFirstFault(solution.body, labels),
   };
 }
 
-function faultOf(body: readonly Statement[], labels: Labels = {}): Pick<Solution, 'fault'> {
+function findFirstFault(body: readonly Statement[], labels: Labels = {}): Pick<Solution, 'fault'> {
   const namesIn = (set: NodeSet): string[] => {
     if (set.kind === 'name') return [labels[set.name] ?? set.name];
     return set.kind === 'role' ? [set.role] : set.kind === 'union' ? set.of.flatMap(namesIn) : [];

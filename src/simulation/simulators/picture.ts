@@ -6,7 +6,7 @@ import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { solve } from './solution.ts';
 
 /** The result of the first experiment that has a solution, or else the opening. */
-export async function pictureOf(script: Script, pause: YieldToEventLoop): Promise<CardPicture | null> {
+export async function playCardPicture(script: Script, pause: YieldToEventLoop): Promise<CardPicture | null> {
   const { presets, opening = 0 } = script;
   const experiment = presets[opening]!.experiments?.find(({ solution }) => solution);
   if (experiment) return pictureIn((await solve(script, experiment.id, pause)).session);

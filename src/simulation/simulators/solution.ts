@@ -8,7 +8,7 @@ import type { PlayInput } from '../../shared/contract/playground.ts';
 import type { Demonstration } from '../../shared/contract/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Values } from '../catalog/kit/definition.ts';
-import { valuesOf } from '../catalog/parameters.ts';
+import { resolveValues } from '../catalog/parameters.ts';
 import { record, repeat } from '../playground/acted.ts';
 import { PlayedRun, type Setup } from '../playground/played-run.ts';
 import type { Acted } from '../playground/saved-play.ts';
@@ -59,7 +59,7 @@ export async function solve(
     experiment,
     scene,
     initialInput(script, setup, preset),
-    valuesOf(setup.definition.parameters, scene.system.parameters),
+    resolveValues(setup.definition.parameters, scene.system.parameters),
   );
   const { own, from } = await playVariant(script, setup, { ...input, isPaired: false });
   const rehearsal = new Rehearsal(

@@ -8,14 +8,14 @@ import { judgeHistory } from '../histories/judge.ts';
 import { simulationOf } from '../catalog/registry.ts';
 import { Referee } from '../playground/levels/referee.ts';
 import { finishSearch } from '../playground/levels/search.ts';
-import { accountOf } from '../scenario/account.ts';
+import { runAndRecount } from '../scenario/account.ts';
 import { carryOutBatch } from '../scenario/batch.ts';
 import { buildCounterexample } from '../scenario/failing/counterexample.ts';
 import { sceneView } from '../scenario/moments.ts';
-import { sessionOf } from '../scenario/session.ts';
+import { buildSavedSession } from '../scenario/session.ts';
 import { carryOut } from '../scenario/trial.ts';
 import { withCounts } from '../../design/report/capacity/sizing.ts';
-import { recordPlayback, storyOf } from '../../design/report/live/playback.ts';
+import { recordPlayback, runExperiment } from '../../design/report/live/playback.ts';
 import { assess } from '../../design/checks/assess.ts';
 import { savedDesign } from '../catalog/design/saved.ts';
 import type { OnProgress, Reply, Task } from './tasks.ts';
@@ -28,14 +28,17 @@ export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnPro
       case 'counterexample':
         return { kind: 'counterexample', found: buildCounterexample(scenes[task.of.scene]!, task.of, task.isShrunk) };
       case 'account':
-        return { kind: 'account', account: accountOf(scenes[task.scene]!, task.seed) };
+        return { kind: 'account', account: runAndRecount(scenes[task.scene]!, task.seed) };
       case 'play': {
         const scene = scenes[task.scene]!;
         const run = carryOut(scene, task.seed);
-        return { kind: 'play', played: { scene: sceneView(scene, run), session: sessionOf(scene, task.seed, run) } };
+        return {
+          kind: 'play',
+          played: { scene: sceneView(scene, run), session: buildSavedSession(scene, task.seed, run) },
+        };
       }
       case 'ruling':
-        return { kind: 'ruling', ruling: finishSearch(refereeOf(scenes[task.scene]!).rule(task.choices)) };
+        return { kind: 'ruling', ruling: finishSearch(getOrCreateReferee(scenes[task.scene]!).rule(task.choices)) };
       case 'history': {
         const { finding, about, hint } = judgeHistory(task.text, task.options);
         return {
@@ -52,7 +55,7 @@ export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnPro
       case 'assessment':
         return { kind: 'assessment', assessment: assess(task.submission, task.checks, onProgress) };
       case 'playback': {
-        const story = 'fault' in task.of ? storyOf(task.design, task.of) : task.of;
+        const story = 'fault' in task.of ? runExperiment(task.design, task.of) : task.of;
         return { kind: 'playback', playback: recordPlayback(task.design, story), replay: story.replay };
       }
       case 'replay': {
@@ -69,7 +72,7 @@ export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnPro
 /** The referee of each level. A referee remembers its rulings, which often settle the next position. */
 const referees = new WeakMap<Scene, Referee>();
 
-function refereeOf(scene: Scene): Referee {
+function getOrCreateReferee(scene: Scene): Referee {
   const referee =
     referees.get(scene) ?? new Referee(scene, { definition: simulationOf(scene.system), pause: async () => {} });
   referees.set(scene, referee);

@@ -85,10 +85,10 @@ export function decodeRunLink(query: string): StoredRun {
       `The link is too long: its data may have ${MAX_CHARACTERS} characters, and has ${data.length}.`,
     );
   if (!/^[\w-]+$/.test(data)) throw new UserError('The link is damaged: it contains invalid characters.');
-  return readStoredRun(parse(textOf(data, DICTIONARIES.get(version))));
+  return readStoredRun(parse(decodeText(data, DICTIONARIES.get(version))));
 }
 
-function textOf(data: string, dictionary: Uint8Array | undefined): string {
+function decodeText(data: string, dictionary: Uint8Array | undefined): string {
   try {
     const bytes = fromBase64(data.replaceAll('-', '+').replaceAll('_', '/'));
     return new TextDecoder().decode(inflate(bytes, MAX_BYTES, dictionary));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import { casesOf, checkChallenge } from '../../../src/authoring/check/challenges.ts';
+import { buildChallengeCases, checkChallenge } from '../../../src/authoring/check/challenges.ts';
 import { ChallengesFile } from '../../../src/course/pack/challenges/schema.ts';
 import { localPool } from '../../harness/local-pool.ts';
 
@@ -14,7 +14,7 @@ const solutionWith = (rows) => `flowchart LR\n  users --> api --> db[(PostgreSQL
 async function problemsOf(challenge, solution) {
   const problems = [];
   const noting = (kind) => (_file, _at, message) => problems.push(`${kind}: ${message.split('.')[0]}`);
-  const packed = { challenge, cases: casesOf(challenge, solution), accepted: [] };
+  const packed = { challenge, cases: buildChallengeCases(challenge, solution), accepted: [] };
   await checkChallenge(packed, localPool(), noting('error'), noting('warning'));
   return problems;
 }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { checksOfLabels } from '../../../src/authoring/check/labels.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 
 async function warningsFor(said: string, outcome = '') {
-  const scene = sceneOf(`scenario "A" system replicated-store until 2s label c1 "Ana", x "price"
+  const scene = compileOrThrow(`scenario "A" system replicated-store until 2s label c1 "Ana", x "price"
     at 1s { c1 does "write x 10" wait 500ms say "${said}" } ${outcome}`);
   const warnings = [];
   const subjects = [{ scene, claims: 0, scenario: { file: 'a.dsim', placeOf: (at) => at } }];

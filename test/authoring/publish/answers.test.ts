@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { buildStudentsEdition } from '../../../src/authoring/publish/students-edition.ts';
 import { decode } from '../../../src/course/pack/files.ts';
-import { listed, memoryFiles, SAMPLE } from '../../course/pack/packs.ts';
+import { listLoadProblems, memoryFiles, SAMPLE } from '../../course/pack/packs.ts';
 
 const SECRET = 'secret';
 const DESIGN = {
@@ -69,7 +69,7 @@ describe("the answers in a students' edition", () => {
   it('can be withheld, and the pack still loads', async () => {
     const { files, telling, list } = await editionWith(true);
     assert.deepEqual(telling, []);
-    assert.deepEqual(await listed(Object.fromEntries(files)), []);
+    assert.deepEqual(await listLoadProblems(Object.fromEntries(files)), []);
     assert.match(list, /only what grades "desk".*\n.*only what grades "inline"/);
   });
 });

@@ -33,7 +33,7 @@ async function play(player, frames) {
 }
 
 /** Opens a simulator and runs it for this long, sending requests and turning its dials at even intervals. */
-export async function aged(id, time, actions) {
+export async function openAndAge(id, time, actions) {
   const player = await openPlayer(liveScriptOf(id));
   let view = await player.snapshot();
   const start = view.cursor.time;
@@ -52,11 +52,11 @@ export async function aged(id, time, actions) {
 
 /** The virtual time that passes in a minute on the screen. */
 export async function timePerMinute(id: string): Promise<number> {
-  return play(await aged(id, 0, 0), 5 * FRAMES);
+  return play(await openAndAge(id, 0, 0), 5 * FRAMES);
 }
 
 export async function frameRow(id: string, minute: number): Promise<Row> {
-  const players = [await aged(id, minute, 3), await aged(id, 30 * minute, 3)];
+  const players = [await openAndAge(id, minute, 3), await openAndAge(id, 30 * minute, 3)];
   const [young, old] = [[], []];
   for (let round = 0; round < 7; round++)
     for (const [index, costs] of [young, old].entries())

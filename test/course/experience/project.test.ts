@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
-import { briefOf } from '../../../src/course/experience/project.ts';
-import { conditionsOf, inputOf, targetsOf, withProbed } from '../../../src/course/experience/weak-spots.ts';
+import { buildProjectBrief } from '../../../src/course/experience/project.ts';
+import {
+  parseProjectConditions,
+  fingerprintInput,
+  targetsOf,
+  withProbed,
+} from '../../../src/course/experience/weak-spots.ts';
 import { PROJECTS } from '../../../src/course/experience/work.ts';
 import { readDraft, withPlaces, writeDraft } from '../../../src/design/drawing/board/places.ts';
 import { DRAWING, PROJECT } from './invented.ts';
@@ -8,7 +13,7 @@ import { DRAWING, PROJECT } from './invented.ts';
 const project = (texts) => ({ ...PROJECTS.blank(1), texts: { drawing: DRAWING, ...texts } });
 
 describe('the brief', () => {
-  const gistOf = (story) => briefOf(project({ story }), false).sections[0].text;
+  const gistOf = (story) => buildProjectBrief(project({ story }), false).sections[0].text;
 
   it('keeps the first sentence and the numbers of a long answer, and shows where it cuts', () => {
     const filler = `It ${'really '.repeat(38)}mattered.`;
@@ -19,7 +24,7 @@ describe('the brief', () => {
     assert.equal(gistOf('and so on '.repeat(200)).split(' ').length, 45));
 
   it('lists unanswered questions, and follow-ups that are open', () =>
-    assert.deepEqual(briefOf(project({ ...PROJECT, rollout: ' ', numbers: 'It got faster.' }), false).open, [
+    assert.deepEqual(buildProjectBrief(project({ ...PROJECT, rollout: ' ', numbers: 'It got faster.' }), false).open, [
       'How did you measure it? What was the number before, and after?',
       'How did you roll it out, and how could you have rolled it back?',
       'Run your drawing to find its weak spots.',
@@ -28,7 +33,7 @@ describe('the brief', () => {
 
 describe('what a system of your own is judged against', () => {
   it('is the goals that the page shows, and none during a failure', () => {
-    const { goals, failures } = conditionsOf(project({}));
+    const { goals, failures } = parseProjectConditions(project({}));
     assert.equal(goals.join('\n'), targetsOf(project({})).goals);
     assert.deepEqual(
       failures.flatMap(({ meanwhile }) => meanwhile),
@@ -37,7 +42,7 @@ describe('what a system of your own is judged against', () => {
   });
 
   it('can be typed untidily', () => {
-    const { load, goals } = conditionsOf(
+    const { load, goals } = parseProjectConditions(
       project({ load: ' ~2.5k req/s', goals: '- p99 < 300ms\r\n\n99.9% availability; no write lost ' }),
     );
     assert.deepEqual({ load, goals }, { load: 2500, goals: ['p99 < 300ms', '99.9% availability', 'no write lost'] });
@@ -52,14 +57,14 @@ describe('what a system of your own is judged against', () => {
     [{ goals: 'fast' }, /Can't read "fast" as one goal\. Write one goal/],
   ];
   for (const [texts, message] of refusals)
-    it(`refuses ${JSON.stringify(texts)}`, () => assert.throws(() => conditionsOf(project(texts)), message));
+    it(`refuses ${JSON.stringify(texts)}`, () => assert.throws(() => parseProjectConditions(project(texts)), message));
 });
 
 describe('a run of a system of your own', () => {
   it('is outdated by another load, but not by moving a box', () => {
     const moved = writeDraft(withPlaces(readDraft(DRAWING), [{ id: 'api', x: 10, y: 20 }]));
-    assert.equal(inputOf(project({ drawing: moved })), inputOf(project({})));
-    assert.notEqual(inputOf(project({ load: '7' })), inputOf(project({})));
+    assert.equal(fingerprintInput(project({ drawing: moved })), fingerprintInput(project({})));
+    assert.notEqual(fingerprintInput(project({ load: '7' })), fingerprintInput(project({})));
   });
 
   it("keeps an earlier run's questions only if they have an answer", () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { Verdict } from '../../../src/course/grader/verdict.ts';
 import { gradeInProcess } from './in-process.ts';
-import { childProcesses, untilChildProcesses } from './processes.ts';
+import { listChildProcesses, untilChildProcesses } from './processes.ts';
 import { childScript, request, resultOf, sourceGrader } from './support.ts';
 
 const ADD = 'export const add = (a: number, b: number): number => a + b;';
@@ -52,7 +52,7 @@ describe('the grader', () => {
           location: { file: 'index.ts', line: 1, column: 14 },
           hangs: 'run',
         });
-        assert.deepEqual(await childProcesses(), []);
+        assert.deepEqual(await listChildProcesses(), []);
       });
     }
 
@@ -99,7 +99,7 @@ describe('the grader', () => {
         message: 'Your code exceeded its memory limit of 64 MB: does something grow in an infinite loop?',
       });
       assert.deepEqual(states(verdict), ['passed', 'errored', 'passed']);
-      assert.deepEqual(await childProcesses(), []);
+      assert.deepEqual(await listChildProcesses(), []);
     });
 
     it('out of memory in typed arrays, which V8 leaves out of its heap', async () => {
@@ -135,7 +135,7 @@ describe('the grader', () => {
         onEvent: ({ kind }) => void (kind === 'case-started' && resolve()),
       });
       await begun;
-      const [pid] = await childProcesses();
+      const [pid] = await listChildProcesses();
       process.kill(pid!, signal);
       return running;
     }
@@ -167,14 +167,14 @@ describe('the grader', () => {
         { outcome: verdict.outcome.kind, states: states(verdict) },
         { outcome: 'cancelled', states: ['passed', 'skipped', 'skipped'] },
       );
-      assert.deepEqual(await childProcesses(), []);
+      assert.deepEqual(await listChildProcesses(), []);
     });
 
     it('no process that can run further programs, unless a program had to be ended', async () => {
       const frugal = sourceGrader({ reuse: true });
       const run = async (code: string, limits = {}): Promise<readonly number[]> => {
         await frugal.grade(request(code, three, limits));
-        return childProcesses();
+        return listChildProcesses();
       };
       const first = await run('export const run = () => null.x;');
       assert.equal(first.length, 1);
@@ -187,7 +187,7 @@ describe('the grader', () => {
     it('every process when it is disposed, including the spare one', async () => {
       const warm = sourceGrader({ warm: true });
       assert.equal(resultOf(await warm.grade(request(ADD, ADDS)), 'adds').state, 'passed');
-      assert.equal((await childProcesses()).length, 1);
+      assert.equal((await listChildProcesses()).length, 1);
       assert.equal(resultOf(await warm.grade(request(ADD, ADDS)), 'adds').state, 'passed');
       const running = warm.grade(request(ENDLESS, three));
       await untilChildProcesses((count) => count > 0);

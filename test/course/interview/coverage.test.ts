@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { coveredPoints, sentencesOf } from '../../../src/course/interview/coverage.ts';
+import { coveredPoints, splitSentences } from '../../../src/course/interview/coverage.ts';
 
-const texts = (answer: string): string[] => sentencesOf(answer).map(({ text }) => text);
+const texts = (answer: string): string[] => splitSentences(answer).map(({ text }) => text);
 
 describe('the sentences of an answer', () => {
   it('end with a full stop or with the line', () => {
@@ -12,7 +12,7 @@ describe('the sentences of an answer', () => {
   it('cover one point each, and more if they are long', () => {
     const long = 'A script in Redis refills the bucket and takes a token, so no two servers take the same one.';
     assert.deepEqual(
-      sentencesOf(`Use a token bucket in Redis. ${long}`).map(({ points }) => points),
+      splitSentences(`Use a token bucket in Redis. ${long}`).map(({ points }) => points),
       [1, 3],
     );
   });

@@ -1,6 +1,6 @@
 /** A scripted candidate in the challenges of an interview, and what they see there. */
 import { setTimeout } from 'node:timers/promises';
-import { divesOf, type Dive } from '../../../src/course/pack/deep-dives/dive.ts';
+import { buildDives, type Dive } from '../../../src/course/pack/deep-dives/dive.ts';
 import { corePack } from '../pack/loaded.ts';
 import type { PanelContent } from '../../../src/hosts/vscode/panels/content.ts';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
@@ -100,5 +100,5 @@ export function expertMove({ kind, question, options }: DiveStep, dives: readonl
 export async function coreDives(questionId: string): Promise<Dive[]> {
   const pack = await corePack();
   const questions = pack.modules.flatMap(({ topics }) => topics.flatMap((topic) => topic.questions));
-  return questions.flatMap((question) => (question.questionId === questionId ? divesOf(pack, question) : []));
+  return questions.flatMap((question) => (question.questionId === questionId ? buildDives(pack, question) : []));
 }

@@ -1,5 +1,5 @@
 /** Language models of four kinds, as scripts. Like real ones, they know only the prompt of a review. */
-import { sentencesOf } from '../../../src/course/interview/coverage.ts';
+import { splitSentences } from '../../../src/course/interview/coverage.ts';
 
 /** The verdict of each point and the beginning of its sentence, by the point's number. */
 export type Labels = Readonly<Record<string, readonly ['met' | 'partly', string]>>;
@@ -45,7 +45,7 @@ function read(prompt: string) {
   const answers = texts.match(/(?<=### What the candidate answered\n\n)(?:>.*\n)+/g) ?? [];
   return {
     points: [...texts.matchAll(/^(\d+)\. (.*)/gm)].map(([, point, text]) => ({ point: Number(point), text: text! })),
-    sentences: sentencesOf(answers.join('').replaceAll(/^> ?/gm, '')).map(({ text }) => text),
+    sentences: splitSentences(answers.join('').replaceAll(/^> ?/gm, '')).map(({ text }) => text),
   };
 }
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { resolveTopic } from '../../../src/course/pack/built-in.ts';
-import { divesOf } from '../../../src/course/pack/deep-dives/dive.ts';
+import { buildDives } from '../../../src/course/pack/deep-dives/dive.ts';
 import { lessonLink, parsePackLink } from '../../../src/course/pack/links.ts';
 import { loadCourse } from '../../../src/course/pack/load-course.ts';
 import { BUILT_IN, memoryFiles, spoiled } from './packs.ts';
@@ -52,7 +52,7 @@ describe('a pack that uses the built-in course', () => {
     const questions = [{ ...design, deepDives: [{ dive: 'core/rush', with: blanks }] }];
     const { pack, problems } = await loadWith({ 'topics/order/questions.yaml': JSON.stringify({ questions }) });
     assert.deepEqual(problems, []);
-    const [dive] = divesOf(pack, pack.modules[0].topics[1].questions[0]);
+    const [dive] = buildDives(pack, pack.modules[0].topics[1].questions[0]);
     assert.match(dive.opening, /essays/);
     assert.deepEqual(resolveTopic(dive.topic, pack.packId), { packId: 'core', topicId: 'order' });
   });

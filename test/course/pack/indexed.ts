@@ -1,8 +1,8 @@
-import { entriesOf } from '../../../src/course/pack/search-entries.ts';
+import { loadSearchEntries } from '../../../src/course/pack/search-entries.ts';
 import { SearchIndex } from '../../../src/course/pack/search.ts';
 import { packOf } from './loaded.ts';
 import { load, memoryFiles, type Files } from './packs.ts';
 
 export async function indexOf(files: Files): Promise<SearchIndex> {
-  return SearchIndex.of(await entriesOf(packOf(await load(files)), memoryFiles(files)));
+  return SearchIndex.of(await loadSearchEntries(packOf(await load(files)), memoryFiles(files)));
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { feedbackOn } from '../../../src/course/practice/questions.ts';
 import { DIVE } from './deep-dives/sample.ts';
 import { packOf } from './loaded.ts';
-import { listed, load, SAMPLE, type Files } from './packs.ts';
+import { listLoadProblems, load, SAMPLE, type Files } from './packs.ts';
 
 const TOPIC = 'topics/order/topic.json';
 const DESK = 'topics/order/designs/desk';
@@ -110,7 +110,7 @@ describe('a design question in a folder of its own', () => {
   ] as const)
     it(`reports ${mistake} in its file`, async () => {
       const expected = `${DESK}/${problem}`;
-      const problems = await listed(withDesk(files));
+      const problems = await listLoadProblems(withDesk(files));
       assert.deepEqual(
         problems.map((each) => each.slice(0, expected.length)),
         [expected],
@@ -118,7 +118,7 @@ describe('a design question in a folder of its own', () => {
     });
 
   it('is reported in topic.json if it is unlisted, missing or has a taken id', async () =>
-    assert.deepEqual(await listed(withDesk({}, ['gone', 'why'])), [
+    assert.deepEqual(await listLoadProblems(withDesk({}, ['gone', 'why'])), [
       `${TOPIC}:1:12 "${DESK}" is not listed in "designs".`,
       `${TOPIC}:1:13 There is no file "topics/order/designs/gone/question.yaml".`,
       `${TOPIC}:1:20 The question "why" is also in questions.yaml.`,

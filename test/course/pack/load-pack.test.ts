@@ -5,7 +5,7 @@ import { packOf } from './loaded.ts';
 import {
   BUILT_IN,
   ENVIRONMENT,
-  listed,
+  listLoadProblems,
   load,
   memoryFiles,
   problemsOf,
@@ -30,12 +30,12 @@ describe('loading a pack', () => {
   });
 
   it('reports a circle of prerequisites once, and not for a topic that only depends on it', async () => {
-    const problems = await listed(spoiled(TOPIC, '"prerequisites": []', '"prerequisites": ["clocks"]'));
+    const problems = await listLoadProblems(spoiled(TOPIC, '"prerequisites": []', '"prerequisites": ["clocks"]'));
     assert.match(problems.join('\n'), /^.* in a circle: clocks needs clocks\.$/);
   });
 
   it('checks the Markdown in the options of a question', async () => {
-    const problems = await listed(spoiled(QUESTIONS, 'text: That one', 'text: See ![a clock](clock.svg)'));
+    const problems = await listLoadProblems(spoiled(QUESTIONS, 'text: That one', 'text: See ![a clock](clock.svg)'));
     assert.match(problems.join('\n'), /An image can only stand in a lesson/);
   });
 
@@ -60,26 +60,29 @@ describe('loading a pack', () => {
     const windows = Object.fromEntries(
       Object.entries(SAMPLE).map(([path, text]) => [path, `\uFEFF${text.replaceAll('\n', '\r\n')}`]),
     );
-    assert.deepEqual(await listed(windows), []);
+    assert.deepEqual(await listLoadProblems(windows), []);
   });
 
   it('accepts UTF-16 with a byte order mark', async () => {
     const utf16 = Object.fromEntries(
       Object.entries(SAMPLE).map(([path, text]) => [path, Buffer.from(`\uFEFF${text}`, 'utf16le')]),
     );
-    assert.deepEqual(await listed(utf16), []);
-    assert.deepEqual(await listed({ ...utf16, [QUESTIONS]: Buffer.from(utf16[QUESTIONS]!).swap16() }), []);
+    assert.deepEqual(await listLoadProblems(utf16), []);
+    assert.deepEqual(await listLoadProblems({ ...utf16, [QUESTIONS]: Buffer.from(utf16[QUESTIONS]!).swap16() }), []);
   });
 
   it('reports the same lines for the same mistakes, whatever the line endings are', async () => {
     const files = spoiled(QUESTIONS, 'prompt: Why?', 'prompt: 3');
     const windows = { ...files, [QUESTIONS]: `\uFEFF${String(files[QUESTIONS]).replaceAll('\n', '\r\n')}` };
-    assert.deepEqual(await listed(windows), await listed(files));
+    assert.deepEqual(await listLoadProblems(windows), await listLoadProblems(files));
   });
 
   it('ignores the files of version control and package managers', async () => {
     const others = ['.git/config', 'node_modules/x/index.js', 'topics/clocks/.DS_Store', 'README.md', 'LICENSE'];
-    assert.deepEqual(await listed({ ...SAMPLE, ...Object.fromEntries(others.map((path) => [path, ''])) }), []);
+    assert.deepEqual(
+      await listLoadProblems({ ...SAMPLE, ...Object.fromEntries(others.map((path) => [path, ''])) }),
+      [],
+    );
   });
 });
 
@@ -133,7 +136,7 @@ describe('a pack that is being written', () => {
 
   it('reports other mistakes as well if pack.json has one', async () => {
     const files = { ...spoiled(TOPIC, '"difficulty": "beginner"', '"difficulty": "easy"'), 'pack.json': '{ "id": ' };
-    const faulty = (await listed(files)).map((problem) => problem.split(':')[0]);
+    const faulty = (await listLoadProblems(files)).map((problem) => problem.split(':')[0]);
     assert.deepEqual(faulty, ['pack.json', TOPIC]);
   });
 });

@@ -241,6 +241,6 @@ export async function problemsOf(files: Files): Promise<readonly PackProblem[]> 
 }
 
 /** Loads a pack, and returns its problems as `file:line:column message`, as an editor lists them. */
-export async function listed(files: Files): Promise<string[]> {
+export async function listLoadProblems(files: Files): Promise<string[]> {
   return (await problemsOf(files)).map(({ file, line, column, message }) => `${file}:${line}:${column} ${message}`);
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import { entriesOf, type Entry } from '../../../src/course/pack/search-entries.ts';
+import { loadSearchEntries, type Entry } from '../../../src/course/pack/search-entries.ts';
 import { SearchIndex } from '../../../src/course/pack/search.ts';
 import { indexOf } from './indexed.ts';
 import { packOf } from './loaded.ts';
@@ -203,7 +203,7 @@ describe('the search through the course', () => {
   });
 
   it('indexes the titles and texts of a pack', async () => {
-    const entries = await entriesOf(packOf(await load(SAMPLE)), memoryFiles(SAMPLE));
+    const entries = await loadSearchEntries(packOf(await load(SAMPLE)), memoryFiles(SAMPLE));
     const lines = entries.flatMap(({ kind, topicId, itemId, title, keywords, text }) => [
       `${kind} ${topicId}/${itemId ?? ''}: ${title}${keywords ? ` (keywords: ${keywords})` : ''}`,
       text.replaceAll(/^/gm, '  '),

@@ -13,9 +13,9 @@ import {
   withTopic,
 } from '../../../src/course/pack/skeleton.ts';
 import type { Grader } from '../../../src/course/grader/verdict.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { PATIENT, resultOf, sourceGrader } from '../grader/support.ts';
-import { failuresOf } from '../../simulation/scenario/playing.ts';
+import { runAndListFailures } from '../../simulation/scenario/playing.ts';
 import { problemsOf } from './packs.ts';
 
 const root = inProject('samples/pack');
@@ -71,7 +71,7 @@ describe('the skeleton of a pack', () => {
   it('has a scene whose claims hold', () => {
     const scenes = Object.keys(skeleton).filter((file) => file.startsWith('topics/') && file.endsWith('.dsim'));
     assert.equal(scenes.length, 1);
-    for (const scene of scenes) assert.deepEqual(failuresOf(sceneOf(text(scene)), 5), []);
+    for (const scene of scenes) assert.deepEqual(runAndListFailures(compileOrThrow(text(scene)), 5), []);
   });
 
   it('has an exercise whose starter fails, whose solution passes, and whose mutant fails for its reason', async () => {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { parse } from 'yaml';
 import type { DistributedSystemsTopic } from '../../../src/course/pack/model.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
-import { entriesOf } from '../../../src/course/pack/search-entries.ts';
+import { loadSearchEntries } from '../../../src/course/pack/search-entries.ts';
 import { SearchIndex } from '../../../src/course/pack/search.ts';
 import { CORE, corePack } from './loaded.ts';
 
@@ -23,7 +23,7 @@ describe('the search for a symptom in the built-in course', () => {
   before(async () => {
     const pack = await corePack();
     topics = pack.modules.flatMap((module) => module.topics);
-    const entries = await entriesOf(pack, nodeFiles(CORE));
+    const entries = await loadSearchEntries(pack, nodeFiles(CORE));
     index = await SearchIndex.of(entries);
     ofSymptoms = await SearchIndex.of(entries.flatMap((entry) => (entry.symptoms ? { ...entry, text: '' } : [])));
   });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { Card, withOwnCards } from '../../../src/shared/contract/cards.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { createSession, restoreSession } from '../../harness/sessions.ts';
 import { sceneOfFile } from '../../harness/scenes.ts';
@@ -37,7 +37,9 @@ describe('cards', () => {
         if (named.length === 0) continue;
         const scene = sceneOfFile(new URL(`${topic}/scenarios/${id}.dsim`, topics));
         const played = carryOut(scene, scene.seeds.first);
-        const end = await restoreSession(sessionOf(scene, scene.seeds.first, played)).seek({ step: played.run.steps });
+        const end = await restoreSession(buildSavedSession(scene, scene.seeds.first, played)).seek({
+          step: played.run.steps,
+        });
         for (const card of named) {
           const { elements, violations } = withOwnCards({ ...end, cards: [card] });
           assert.ok(elements.series.length + violations.length > 0, `${topic}/${id} never shows ${card}`);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { feedbackOn, questionView } from '../../../src/course/practice/questions.ts';
-import { listed, spoiled } from '../pack/packs.ts';
+import { listLoadProblems, spoiled } from '../pack/packs.ts';
 
 const base = { questionId: 'q', kind: 'order', prompt: '', solution: '', references: [], mistakes: [], followUps: [] };
 
@@ -32,6 +32,6 @@ describe('an ordering question', () => {
   for (const sequence of ['[2, 1]', '[0, 1]', '[1, 9]'])
     it(`is reported with the sequence ${sequence}`, async () => {
       const files = spoiled('topics/order/questions.yaml', 'kind: order', `kind: order\n    sequences: [${sequence}]`);
-      assert.match((await listed(files)).join('\n'), /This sequence doesn't follow the listed items/);
+      assert.match((await listLoadProblems(files)).join('\n'), /This sequence doesn't follow the listed items/);
     });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
-import { entriesOf } from '../../../src/course/pack/search-entries.ts';
+import { loadSearchEntries } from '../../../src/course/pack/search-entries.ts';
 import { SearchIndex } from '../../../src/course/pack/search.ts';
 import { nextStep } from '../../../src/course/progress/next-step.ts';
 import { recordAnswer, recordGrade, setItemDone, NO_PROGRESS } from '../../../src/course/progress/progress.ts';
@@ -31,7 +31,7 @@ describe('a newcomer to the built-in course', () => {
   it('writes code by the third topic', async () => assert.ok((await firstTopicWith('exercise')) <= 3));
 
   it('finds simulators, flow questions and exercises by searching', async () => {
-    const index = await SearchIndex.of(await entriesOf(await corePack(), nodeFiles(CORE)));
+    const index = await SearchIndex.of(await loadSearchEntries(await corePack(), nodeFiles(CORE)));
     const found = ['CAP simulator', 'find the race', 'java'].map((query) => index.find(query)[0].entry);
     assert.deepEqual(
       found.map(({ kind }) => kind),

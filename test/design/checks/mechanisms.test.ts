@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { assess } from '../../../src/design/checks/assess.ts';
 import { GOALS } from '../../../src/design/checks/check.ts';
 import { designIn } from '../../../src/design/drawing/reading/read-design.ts';
-import { capacityOf } from '../../../src/design/report/capacity/capacity.ts';
+import { computeCapacity } from '../../../src/design/report/capacity/capacity.ts';
 import { Trial } from '../../../src/design/report/trial.ts';
 import { experienceOf } from '../../../src/design/run/measurements.ts';
 
@@ -15,7 +15,7 @@ function experience(text: string, { kind = undefined, scale = 1 } = {}) {
 }
 
 const utilizationOf = (text: string, id: string, resource: string) =>
-  capacityOf(designIn(text))
+  computeCapacity(designIn(text))
     .find((box) => box.id === id)
     .limits.find((limit) => limit.resource === resource).utilization;
 

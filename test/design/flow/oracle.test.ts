@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { damageIn } from '../../../src/design/flow/rules/oracle.ts';
 import { INITIAL, MISSING, withCount } from '../../../src/design/flow/rules/values.ts';
-import { placesOf } from '../../../src/design/flow/legacy/places.ts';
+import { findSourcesAndCopies } from '../../../src/design/flow/legacy/places.ts';
 import { effectOf, flowOf } from './drawn.ts';
 
 describe('the rule of a record:', () => {
@@ -46,7 +46,7 @@ describe('the places of a record:', () => {
     it(title, () => {
       const { flow } = flowOf(steps, effectOf('record seat: one holder'));
       assert.deepEqual(
-        placesOf(flow[0].steps, (box) => box !== 'redis'),
+        findSourcesAndCopies(flow[0].steps, (box) => box !== 'redis'),
         { sources, copies },
       );
     });

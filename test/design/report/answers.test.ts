@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { sentenceOf, type Progress, type Row } from '../../../src/design/report/answers.ts';
 import { Budget } from '../../../src/design/report/budget.ts';
-import { failuresOf } from '../../../src/design/report/failures.ts';
+import { listFailures } from '../../../src/design/report/failures.ts';
 import { measureBaseline } from '../../../src/design/report/incident.ts';
 import { findLoadLimit } from '../../../src/design/report/limit.ts';
 import { ownLoad } from '../../../src/design/report/load.ts';
 import { checkUp, buildOverview } from '../../../src/design/report/overview.ts';
-import { outcomeOf, whatBreaks, type FailureOutcome } from '../../../src/design/report/what-breaks.ts';
+import { runFailure, whatBreaks, type FailureOutcome } from '../../../src/design/report/what-breaks.ts';
 import { withPlainLabels } from '../../../src/design/report/words.ts';
 import { designMonitor } from '../../../src/design/run/goals.ts';
 import { planOf } from '../../../src/design/run/plan.ts';
@@ -22,8 +22,8 @@ import { drawn } from './told.ts';
 
 function outcomeIn(text: string, key: string): FailureOutcome {
   const design = designOf(text);
-  const failure = failuresOf(planOf(design)).find((each) => each.key === key)!;
-  return outcomeOf(checkUp(design, 10), measureBaseline(design, ownLoad(design)), failure);
+  const failure = listFailures(planOf(design)).find((each) => each.key === key)!;
+  return runFailure(checkUp(design, 10), measureBaseline(design, ownLoad(design)), failure);
 }
 
 const rowOf = (text: string, key: string): Row => outcomeIn(text, key).row;

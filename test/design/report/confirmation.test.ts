@@ -1,6 +1,6 @@
 import { Budget } from '../../../src/design/report/budget.ts';
-import { claimOf, confirmRow } from '../../../src/design/report/confirmation.ts';
-import { failuresOf } from '../../../src/design/report/failures.ts';
+import { findClaim, confirmRow } from '../../../src/design/report/confirmation.ts';
+import { listFailures } from '../../../src/design/report/failures.ts';
 import { measureBaseline, runIncident } from '../../../src/design/report/incident.ts';
 import { ownLoad } from '../../../src/design/report/load.ts';
 import { tellIncident } from '../../../src/design/report/what-breaks.ts';
@@ -14,10 +14,10 @@ examples(new URL('./confirmations.txt', import.meta.url), (input) => {
   const usual = measureBaseline(design, ownLoad(design));
   const incident = runIncident(
     usual,
-    failuresOf(usual.trial.plan).find((each) => each.key === key)!,
+    listFailures(usual.trial.plan).find((each) => each.key === key)!,
   );
   const { row: estimate, effect } = tellIncident({ test: usual, breaches: new Map() }, incident);
-  const claim = claimOf(incident, effect);
+  const claim = findClaim(incident, effect);
   if (!claim) return 'nothing to check';
   const row = confirmRow(estimate, symptom ? { ...claim, symptom, size: Number(size) } : claim, new Budget());
   return [

@@ -1,12 +1,12 @@
 /** Explanations that are easy to get wrong, each with its right answer. */
 import assert from 'node:assert/strict';
 import { sentenceOf } from '../../../src/design/report/answers.ts';
-import { failuresOf } from '../../../src/design/report/failures.ts';
+import { listFailures } from '../../../src/design/report/failures.ts';
 import { measureBaseline } from '../../../src/design/report/incident.ts';
 import { findLoadLimit } from '../../../src/design/report/limit.ts';
 import { ownLoad } from '../../../src/design/report/load.ts';
 import { checkUp } from '../../../src/design/report/overview.ts';
-import { outcomeOf, whatBreaks } from '../../../src/design/report/what-breaks.ts';
+import { runFailure, whatBreaks } from '../../../src/design/report/what-breaks.ts';
 import { Budget } from '../../../src/design/report/budget.ts';
 import { planOf } from '../../../src/design/run/plan.ts';
 import { assertBetween } from '../run/designs.ts';
@@ -19,16 +19,16 @@ const firstLimitOf = (text: string) => whatBreaks(designOf(text), undefined, new
 function outcomeIn(text: string, key: string) {
   const design = designOf(text);
   const usual = measureBaseline(design, ownLoad(design));
-  return outcomeOf(
+  return runFailure(
     { test: usual, breaches: new Map() },
     usual,
-    failuresOf(usual.trial.plan).find((each) => each.key === key)!,
+    listFailures(usual.trial.plan).find((each) => each.key === key)!,
   );
 }
 
 /** For each zone failure, how many servers each box loses. */
 function zonesOf(...lines: string[]) {
-  return failuresOf(planOf(designOf(drawn(lines.join('\n')))))
+  return listFailures(planOf(designOf(drawn(lines.join('\n')))))
     .filter(({ key }) => key.startsWith('zone'))
     .map(({ blows }) =>
       Object.fromEntries(blows.map((blow) => [blow.part.box.id, blow.what === 'lose' ? blow.servers : 'all'])),
@@ -59,7 +59,7 @@ describe('the errors when a zone is gone', () => {
     const design = drawn(
       'users --> orders[Orders] --> api[API x4] --> q[[SQS]] --> w[Workers x8] --> db[(PostgreSQL)]',
     );
-    const { key } = failuresOf(planOf(designOf(design))).find((each) => each.key.startsWith('zone'))!;
+    const { key } = listFailures(planOf(designOf(design))).find((each) => each.key.startsWith('zone'))!;
     assert.match(outcomeIn(design, key).row.spread, /^(requests|calls from Orders) to \w+ time out/);
   });
 });

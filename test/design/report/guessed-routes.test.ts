@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { designIn } from '../../../src/design/drawing/reading/read-design.ts';
-import { capacityOf } from '../../../src/design/report/capacity/capacity.ts';
+import { computeCapacity } from '../../../src/design/report/capacity/capacity.ts';
 import { countsFor } from '../../../src/design/report/capacity/sizing.ts';
 import { findCaveats } from '../../../src/design/report/caveats.ts';
 import { buildOverview } from '../../../src/design/report/overview.ts';
@@ -12,7 +12,7 @@ const doubtsOn = (...lines) =>
     .flatMap(({ isSerious, text }) => (isSerious ? text : []))
     .join(' ');
 const loadAt = (id, ...lines) => {
-  const { reads, writes } = capacityOf(designIn(chart(...lines))).find((box) => box.id === id);
+  const { reads, writes } = computeCapacity(designIn(chart(...lines))).find((box) => box.id === id);
   return [reads, writes].map(Math.round);
 };
 

@@ -4,9 +4,9 @@
  */
 import type { Part } from '../../../src/design/run/part.ts';
 import { consequenceOf } from '../../../src/design/report/answers.ts';
-import { failuresOf } from '../../../src/design/report/failures.ts';
+import { listFailures } from '../../../src/design/report/failures.ts';
 import { hasErrors, isSlow } from '../../../src/design/report/incident.ts';
-import { bottleneckOf } from '../../../src/design/report/limit.ts';
+import { findBottleneck } from '../../../src/design/report/limit.ts';
 import { isOverloaded, judgeLoad } from '../../../src/design/report/load.ts';
 import { tellCheckup } from '../../../src/design/report/overview.ts';
 import { Trial, type Span } from '../../../src/design/report/trial.ts';
@@ -50,7 +50,7 @@ function madeUp(facts: readonly string[]): Trial {
 examples(new URL('./incidents.txt', import.meta.url), (input) => {
   const [key, ...facts] = input.split('\n');
   const trial = madeUp(facts);
-  const failure = failuresOf(trial.plan).find((each) => each.key === key)!;
+  const failure = listFailures(trial.plan).find((each) => each.key === key)!;
   const usual = { ...judgeLoad(100, trial, [0, 5]), p99: [100_000, 100_000], errors: 0 };
   const [start, repair] = [10, 10 + failure.lasts];
   trial.now = repair + 60;
@@ -73,6 +73,6 @@ examples(new URL('./steady-load.txt', import.meta.url), (input) => {
   return [
     summary,
     ...waits.map(({ label, text }) => `${label}: ${text}`),
-    `overloaded: ${isOverloaded(test) ? 'yes' : 'no'}, bottleneck: ${bottleneckOf(test)?.box.id ?? 'none'}`,
+    `overloaded: ${isOverloaded(test) ? 'yes' : 'no'}, bottleneck: ${findBottleneck(test)?.box.id ?? 'none'}`,
   ];
 });

@@ -5,7 +5,7 @@ import { sentenceOf, type Breaks, type Row } from '../../../src/design/report/an
 import { buildOverview } from '../../../src/design/report/overview.ts';
 import { Trial } from '../../../src/design/report/trial.ts';
 import { whatBreaks } from '../../../src/design/report/what-breaks.ts';
-import { capacityOf } from '../../../src/design/report/capacity/capacity.ts';
+import { computeCapacity } from '../../../src/design/report/capacity/capacity.ts';
 import { ownLoad } from '../../../src/design/report/load.ts';
 import { maxLoadFactorOf } from '../../../src/design/report/capacity/ceilings.ts';
 import { buildCapacityReport } from '../../../src/design/report/capacity/report.ts';
@@ -100,7 +100,7 @@ function* contradictionsIn(design: Design, breaks: Breaks): Iterable<string> {
     yield `There is a limit, but: ${limit}`;
   if (limits.summary && meetsGoals && breaks.limit.harm !== 'none') yield `There is no limit, but: ${limit}`;
 
-  const boxes = capacityOf(design);
+  const boxes = computeCapacity(design);
   for (const row of breaks.failures) {
     const sentence = sentenceOf(row);
     if (breaks.unnoticed.includes(row.cause)) yield `Users don't notice, but: ${sentence}`;

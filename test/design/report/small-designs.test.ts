@@ -1,18 +1,18 @@
 /** Whole answers about designs that are small and quiet enough to take a moment. */
 import { compare } from '../../../src/design/report/comparison.ts';
-import { failuresOf, scheduleOf } from '../../../src/design/report/failures.ts';
+import { listFailures, scheduleOf } from '../../../src/design/report/failures.ts';
 import { tryOut } from '../../../src/design/checks/tryout.ts';
 import { whatBreaks } from '../../../src/design/report/what-breaks.ts';
 import { generalConditions } from '../../../src/design/checks/general-conditions.ts';
 import { planOf } from '../../../src/design/run/plan.ts';
 import { examples } from '../../harness/expected.ts';
 import { chart, designOf } from '../drawings.ts';
-import { deedsOf, told, watched } from './told.ts';
+import { deedsOf, told, runWithProgress } from './told.ts';
 
 const quiet = (input: string) => chart('%% users: 2 rps', input);
 
 examples(new URL('./failures.txt', import.meta.url), function* (input) {
-  for (const failure of failuresOf(planOf(designOf(quiet(input))))) {
+  for (const failure of listFailures(planOf(designOf(quiet(input))))) {
     yield `${failure.key}: ${failure.cause}`;
     for (const blow of failure.blows)
       yield `  ${blow.part.box.id}: ${deedsOf(scheduleOf({ ...failure, blows: [blow] }, 1)).join(', ')}`;
@@ -20,7 +20,7 @@ examples(new URL('./failures.txt', import.meta.url), function* (input) {
 });
 
 examples(new URL('./small-reports.txt', import.meta.url), function* (input) {
-  const [breaks, progress] = watched((report) => whatBreaks(designOf(quiet(input)), report));
+  const [breaks, progress] = runWithProgress((report) => whatBreaks(designOf(quiet(input)), report));
   for (const row of [breaks.limit, ...breaks.failures]) yield* told(row);
   yield* [breaks.sizing, breaks.unnoticed, ...breaks.notes, progress].filter(Boolean);
 });

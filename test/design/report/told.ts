@@ -28,7 +28,9 @@ export function* told(row: Row): Iterable<string> {
 }
 
 /** Runs `work`, and returns its result with its first and last progress reports, which show how it counts. */
-export function watched<Result>(work: (onProgress: (progress: Progress) => void) => Result): readonly [Result, string] {
+export function runWithProgress<Result>(
+  work: (onProgress: (progress: Progress) => void) => Result,
+): readonly [Result, string] {
   const reports: string[] = [];
   const result = work(({ done, total, doing }) => reports.push(`${done}/${total} ${doing}`));
   return [result, `progress: ${reports[0]} … ${reports.at(-1)}`];

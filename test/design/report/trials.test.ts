@@ -1,6 +1,6 @@
 /** Which runs an answer rests on: their scales, their loads over time and their lengths. */
 import { mock } from 'node:test';
-import { failuresOf } from '../../../src/design/report/failures.ts';
+import { listFailures } from '../../../src/design/report/failures.ts';
 import { measureBaseline, runIncident } from '../../../src/design/report/incident.ts';
 import { findLoadLimit } from '../../../src/design/report/limit.ts';
 import { ownLoad, testLoad } from '../../../src/design/report/load.ts';
@@ -32,7 +32,7 @@ examples(new URL('./incident-runs.txt', import.meta.url), (input) => {
   const [key, ...lines] = input.split('\n');
   const design = drawn(lines);
   const usual = measureBaseline(design, ownLoad(design));
-  const failure = failuresOf(usual.trial.plan).find((each) => each.key === key)!;
+  const failure = listFailures(usual.trial.plan).find((each) => each.key === key)!;
   return withRuns(() => [
     `It strikes at ${runIncident(usual, failure).start} s.`,
     ...notesOn({ test: usual, breaches: new Map() }, usual),

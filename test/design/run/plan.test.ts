@@ -1,5 +1,12 @@
 import assert from 'node:assert/strict';
-import { otherKeysOf, perBehavior, planOf, reachOf, showsWrites, storesOf } from '../../../src/design/run/plan.ts';
+import {
+  otherKeysOf,
+  perBehavior,
+  planOf,
+  findReachable,
+  showsWrites,
+  findReachableStores,
+} from '../../../src/design/run/plan.ts';
 import { latencyBetween } from '../../../src/design/run/latency.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import { arrowsIn, design, ORDER, partsOf, READ } from './designs.ts';
@@ -169,8 +176,8 @@ describe('the plan of a design', () => {
   it('follows one kind of request from a box, but not back through a cycle or to a standby', () => {
     const drawing = 'users -> a:service -> b:service -> a, b -> db ~> replica, a -> files';
     const plan = planOf(design(drawing, {}, { requests: [READ, ORDER] }));
-    assert.deepEqual([reachOf(plan, 0, 2), reachOf(plan, 1, 2)], [new Set([2, 3]), new Set([2, 3, 4])]);
-    assert.deepEqual([storesOf(plan, 0, 2), storesOf(plan, 1, 2)], [[3], [3, 4]]);
+    assert.deepEqual([findReachable(plan, 0, 2), findReachable(plan, 1, 2)], [new Set([2, 3]), new Set([2, 3, 4])]);
+    assert.deepEqual([findReachableStores(plan, 0, 2), findReachableStores(plan, 1, 2)], [[3], [3, 4]]);
   });
 
   it('expects a write to show only where a read reaches a store that a write reaches', () => {

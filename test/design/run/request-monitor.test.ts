@@ -19,7 +19,7 @@ const SHOP = ordering('users -> api -> db ~> copy:database, api -> files, api ->
  * follows), or the end of a second, at which a call (`sending`) or a reply (`answering`) may be in flight. Findings
  * list the steps of their evidence.
  */
-function followed(text: string, drawn = SHOP): readonly string[] {
+function monitorSteps(text: string, drawn = SHOP): readonly string[] {
   const monitor = designMonitor(drawn);
   let now = 0;
   const found = text.split(', ').flatMap((words, step) => {
@@ -42,11 +42,11 @@ function followed(text: string, drawn = SHOP): readonly string[] {
 }
 
 describe('a goal about single requests', () => {
-  examples(new URL('./single-requests.txt', import.meta.url), eachLine(followed));
+  examples(new URL('./single-requests.txt', import.meta.url), eachLine(monitorSteps));
 
   describe('that every stored write is published', () => {
     const after = (text: string, drawing = 'users -> api -> db, api -> queue') =>
-      followed(text, ordering(drawing, ['always-published']));
+      monitorSteps(text, ordering(drawing, ['always-published']));
 
     it('is missed once nobody holds a stored write that its queue lacks, and reported once', () => {
       assert.deepEqual(after('db stored, second sending, second, second'), [
@@ -83,7 +83,10 @@ describe('a goal about single requests', () => {
 
     it('is met if the request makes no call to the queue', () => {
       const drawn = ordering('users -> api -> db, api -> queue', ['always-published']);
-      assert.deepEqual(followed('db stored, second', labeled(drawn, { queue: { settings: { callShare: 0 } } })), []);
+      assert.deepEqual(
+        monitorSteps('db stored, second', labeled(drawn, { queue: { settings: { callShare: 0 } } })),
+        [],
+      );
     });
 
     it("is met if the box that publishes doesn't write to the store", () => {
@@ -109,43 +112,46 @@ describe('a goal about single requests', () => {
   });
 
   it('is missed by a stale read, with the write and the read as evidence', () => {
-    assert.deepEqual(followed('db stored, users accepted, users stale-read', ordering('users -> db', ['own-writes'])), [
-      'step 2, with evidence from [0, 1, 2]: The author of request 7 ("order") was told that it had succeeded, and then read an older version.',
-    ]);
+    assert.deepEqual(
+      monitorSteps('db stored, users accepted, users stale-read', ordering('users -> db', ['own-writes'])),
+      [
+        'step 2, with evidence from [0, 1, 2]: The author of request 7 ("order") was told that it had succeeded, and then read an older version.',
+      ],
+    );
   });
 
   it('is reported only if the design states it', () => {
-    assert.deepEqual(followed('db stored, db stored', ordering('users -> db', ['own-writes'])), []);
+    assert.deepEqual(monitorSteps('db stored, db stored', ordering('users -> db', ['own-writes'])), []);
   });
 
   it('lets a store take a write twice if it has an idempotency key', () => {
     const drawn = ordering('users -> db', ['stored-once'], { users: { idempotencyKey: true } });
-    assert.deepEqual(followed('db stored, db stored', drawn), []);
+    assert.deepEqual(monitorSteps('db stored, db stored', drawn), []);
   });
 
   it("doesn't count a lost disk if the store has a replica, or another store has the write", () => {
     const replicated = ordering('users -> db', ['nothing-lost'], { db: { replicas: 1 } });
-    assert.deepEqual(followed('db stored, users accepted, db lose-disk', replicated), []);
-    assert.deepEqual(followed('db stored, files stored, users accepted, files lose-disk'), []);
+    assert.deepEqual(monitorSteps('db stored, users accepted, db lose-disk', replicated), []);
+    assert.deepEqual(monitorSteps('db stored, files stored, users accepted, files lose-disk'), []);
   });
 
   it('counts the loss of the last copy, unless a store has restarted and caught up before', () => {
     const drawn = ordering('users -> api -> db, api -> files', ['nothing-lost']);
-    const lost = (faults) => followed(`db stored, files stored, users accepted, ${faults}`, drawn);
+    const lost = (faults) => monitorSteps(`db stored, files stored, users accepted, ${faults}`, drawn);
     assert.match(lost('db lose-disk, files lose-disk').join(), /^step 4, .*files lost its disk, .*: 1 in this run/);
     assert.deepEqual(lost('db lose-disk, db restart, files lose-disk'), []);
   });
 
   it('counts the loss of a primary and its drawn replica, but not of either alone', () => {
     const drawn = ordering('users -> db ~> replica', ['nothing-lost']);
-    const lost = (faults) => followed(`db stored, replica stored, users accepted, ${faults}`, drawn).length;
+    const lost = (faults) => monitorSteps(`db stored, replica stored, users accepted, ${faults}`, drawn).length;
     assert.deepEqual(['db lose-disk', 'replica lose-disk'].map(lost), [0, 0]);
     assert.deepEqual(['db lose-disk, replica lose-disk', 'replica lose-disk, db lose-disk'].map(lost), [1, 1]);
   });
 
   it("doesn't miss a write in a cache, in a store's feed, behind a cycle, or where the request makes no call", () => {
     const lost = (drawing, labels = {}) =>
-      followed(
+      monitorSteps(
         'db stored, db charged, users accepted, second',
         labeled(ordering(`users -> api -> db, ${drawing}`, ['nothing-lost']), labels),
       );
@@ -157,17 +163,20 @@ describe('a goal about single requests', () => {
 
   it("doesn't expect the update of a cache to go on to a store, even if other writes pass through that cache", () => {
     const drawn = ordering('users -> api -> db, api -> cache -> files, others:users -> cache', ['nothing-lost']);
-    assert.deepEqual(followed('db stored, db charged, users accepted, second', drawn), []);
+    assert.deepEqual(monitorSteps('db stored, db charged, users accepted, second', drawn), []);
   });
 
   it("doesn't count a write that a failover has lost if no user was told of it, or another store has failed over", () => {
-    assert.deepEqual(followed('db stored, db failed-over, second'), []);
-    assert.deepEqual(followed('db stored, files stored, bank charged, users accepted, copy failed-over, second'), []);
+    assert.deepEqual(monitorSteps('db stored, db failed-over, second'), []);
+    assert.deepEqual(
+      monitorSteps('db stored, files stored, bank charged, users accepted, copy failed-over, second'),
+      [],
+    );
   });
 
   it("doesn't count a write as lost when callers avoid a store that has no replica", () => {
     const drawn = ordering('users -> api -> db', ['nothing-lost']);
-    assert.deepEqual(followed('db stored, users accepted, api avoiding, second', drawn), []);
+    assert.deepEqual(monitorSteps('db stored, users accepted, api avoiding, second', drawn), []);
   });
 
   it('names boxes by their labels, in the message and in the evidence', () => {
@@ -220,7 +229,7 @@ describe('a goal about single requests', () => {
   it('counts only the writes after the last replicated one as lost when callers turn to a replica', () => {
     const steps =
       'db stored 1, users accepted 1, db stored 2, replica stored 2, db stored 3, users accepted 3, api avoiding, second';
-    const lost = followed(steps, ordering('users -> api -> db ~> replica', ['nothing-lost']));
+    const lost = monitorSteps(steps, ordering('users -> api -> db ~> replica', ['nothing-lost']));
     assert.deepEqual(
       lost.map((line) => /request \d/.exec(line)[0]),
       ['request 3'],
@@ -229,14 +238,17 @@ describe('a goal about single requests', () => {
 
   it("doesn't take a later write that only the replica has for a sign that the replica has caught up", () => {
     const steps = 'db stored 1, users accepted 1, replica stored 2, api avoiding, second';
-    const lost = followed(steps, ordering('users -> api -> db ~> replica', ['nothing-lost']));
+    const lost = monitorSteps(steps, ordering('users -> api -> db ~> replica', ['nothing-lost']));
     assert.match(lost.join(), /request 1 .* missing from replica/);
   });
 
   it('loses a write with its primary only if none of the replicas has it, and then names the first replica', () => {
     const drawn = ordering('users -> api -> db ~> a:database, db ~> b:database', ['nothing-lost']);
-    assert.match(followed('db stored, users accepted, api avoiding, second', drawn).join(), /missing from a for good/);
-    assert.deepEqual(followed('db stored, b stored, users accepted, api avoiding, second', drawn), []);
+    assert.match(
+      monitorSteps('db stored, users accepted, api avoiding, second', drawn).join(),
+      /missing from a for good/,
+    );
+    assert.deepEqual(monitorSteps('db stored, b stored, users accepted, api avoiding, second', drawn), []);
   });
 
   it('counts a write as held while a server is working on it', () => {

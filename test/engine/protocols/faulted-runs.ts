@@ -6,7 +6,7 @@ import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
 import { MINUTE, SECOND, type Micros } from '../../../src/engine/sim/time.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
 import * as overGroups from './commit-over-groups/campaign.ts';
 import { faultedPartition } from './dynamodb-inside/campaign.ts';
@@ -55,7 +55,7 @@ function ofSimulation(type: string, seeds: number, until: Micros, numbers: Value
       parameter.unit === 'choice' ? [[parameter.name, random.integer(parameter.choices.length)] as const] : [],
     );
     const switched = Object.entries(numbers).filter(() => random.chance(0.5));
-    const values = valuesOf(definition.parameters, Object.fromEntries([...choices, ...switched]));
+    const values = resolveValues(definition.parameters, Object.fromEntries([...choices, ...switched]));
     const system = definition.build(values);
     const nodes = system.nodes.map((_, node) => node);
     const commands = nodes.flatMap((node): Schedule => {

@@ -9,7 +9,7 @@ import { SECOND } from '../../../src/engine/sim/time.ts';
 import { stageFor } from '../../../src/simulation/catalog/stage.ts';
 import { examples } from '../../harness/expected.ts';
 import { claim, is, ms, scene, servers, some } from './scenes.ts';
-import { told } from './told.ts';
+import { runAndDescribe } from './told.ts';
 
 const history = (model: HistoryModel): Condition => ({ kind: 'history', model });
 const not = (of: Condition): Condition => ({ kind: 'not', of });
@@ -29,7 +29,7 @@ const CLAIMS: Readonly<Record<string, Claim['claim']>> = {
  * The verdict on a claim whose condition is yes, no or undecided (?) after each step, and last at the end. Times count
  * from 1. After a slash stands the effect, for a claim that has one.
  */
-function watched(text: string): string {
+function judgeClaimOverSteps(text: string): string {
   const [name, values] = text.split(': ');
   const watch = createClaimWatch(claim('', CLAIMS[name!]!))!;
   let why: string | undefined;
@@ -45,7 +45,7 @@ function watched(text: string): string {
 }
 
 describe('a claim about something undecided', () => {
-  examples(new URL('./undecided-claims.txt', import.meta.url), watched);
+  examples(new URL('./undecided-claims.txt', import.meta.url), judgeClaimOverSteps);
 
   it("is reported at the end of a scene, and isn't a failure", () => {
     const hard = {
@@ -72,7 +72,7 @@ describe('a claim about something undecided', () => {
 });
 
 describe('a claim', () => {
-  examples(new URL('./claims.txt', import.meta.url), told);
+  examples(new URL('./claims.txt', import.meta.url), runAndDescribe);
 });
 
 describe('truths', () => {

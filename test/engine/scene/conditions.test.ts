@@ -2,7 +2,7 @@ import { actualValues } from '../../../src/engine/scene/actual-values.ts';
 import { conditionOf } from '../../../src/engine/scene/claims.ts';
 import { ask, nameOf } from '../../../src/engine/scene/moment.ts';
 import { RunningTallies } from '../../../src/engine/scene/tallies.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { examples } from '../../harness/expected.ts';
 
 const nodes = [
@@ -28,7 +28,9 @@ const MOMENT = { nodes, events, tallies, vocabulary, clients, groups: new Map() 
  * values behind that.
  */
 function answered(text: string): string {
-  const condition = conditionOf(sceneOf(`scenario "A test" system raft { nodes 3 } finally: ${text}`).claims[0]!)!;
+  const condition = conditionOf(
+    compileOrThrow(`scenario "A test" system raft { nodes 3 } finally: ${text}`).claims[0]!,
+  )!;
   const { holds, stays, nodes: ids, vacuous } = ask(condition, MOMENT, new Map());
   const verdict = vacuous
     ? [`${vacuous.isMissed ? 'missed' : 'vacuous'}: ${vacuous.why}`]

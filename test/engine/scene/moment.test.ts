@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 
-const play = (text: string) => carryOut(sceneOf(`scenario "Starts" system raft { nodes 3 } until 50ms ${text}`), 1);
+const play = (text: string) =>
+  carryOut(compileOrThrow(`scenario "Starts" system raft { nodes 3 } until 50ms ${text}`), 1);
 
 describe('conditions while the nodes start', () => {
   for (const claim of [

@@ -9,7 +9,7 @@ import { stageFor } from '../../../src/simulation/catalog/stage.ts';
 import { examples } from '../../harness/expected.ts';
 import * as s from './scenes.ts';
 import { traceHash } from '../sim/trace-text.ts';
-import { told } from './told.ts';
+import { runAndDescribe } from './told.ts';
 
 const failures = ({ failures: found }: SceneRun<unknown>) => found.map(({ kind, what, why }) => [kind, what, why]);
 
@@ -20,7 +20,7 @@ const network = (value: number, more = {}) =>
   s.act({ kind: 'network', quality: { latency: { kind: 'constant', value }, loss: 0, duplication: 0, ...more } });
 
 describe('a scene', () => {
-  examples(new URL('./scene-run.txt', import.meta.url), told);
+  examples(new URL('./scene-run.txt', import.meta.url), runAndDescribe);
 
   it('lists the names that it knows if it is given another', () => {
     assert.deepEqual(failures(s.play({ until: s.ms(20), strands: [s.at(10, s.crash(s.named('n9')))] })), [

@@ -3,13 +3,13 @@ import { UserError } from '../../../src/shared/util/user-error.ts';
 import { withReason } from '../../../src/engine/scene/describe.ts';
 import { drawSceneFaults, SceneRun } from '../../../src/engine/scene/scene-run.ts';
 import type { Stage } from '../../../src/engine/scene/vocabulary.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { stageFor } from '../../../src/simulation/catalog/stage.ts';
 import { examples } from '../../harness/expected.ts';
 
 /** Three Raft servers, for 10 ms: too short for an election, so only the scene makes anything happen. */
 function startScene(text: string, changes: Partial<Stage<unknown>> = {}): SceneRun<unknown> {
-  const scene = sceneOf(`scenario "A test" system raft { nodes 3 } until 10ms ${text}`);
+  const scene = compileOrThrow(`scenario "A test" system raft { nodes 3 } until 10ms ${text}`);
   return new SceneRun(scene, { ...stageFor(scene, 1), ...changes }, 1);
 }
 

@@ -1,5 +1,5 @@
 import { reasonFor } from '../../../src/engine/scene/describe.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 
 const ACTIONS = ['crash', 'restart', 'pause', 'drop', 'cut', 'command'];
@@ -8,10 +8,10 @@ const ACTIONS = ['crash', 'restart', 'pause', 'drop', 'cut', 'command'];
  * Runs a scenario, and lists what it does, says and fails at, each with its time in milliseconds. Unless it says
  * otherwise, it runs five Raft servers for a second.
  */
-export function told(statements: string): string {
+export function runAndDescribe(statements: string): string {
   const system = statements.startsWith('system') ? '' : 'system raft { }';
   const until = /(?:^|\} )until \d/.test(statements) ? '' : 'until 1s';
-  const { run, remarks, failures } = carryOut(sceneOf(`scenario "A test" ${system} ${statements} ${until}`), 1);
+  const { run, remarks, failures } = carryOut(compileOrThrow(`scenario "A test" ${system} ${statements} ${until}`), 1);
   const actions = [...run.trace].filter(({ kind }) => ACTIONS.includes(kind));
   const nameOf = (node: number | null) => (node === null ? [] : [run.at(0).nodes[node]!.name]);
   const lines = [

@@ -4,7 +4,7 @@ import { compareTraces } from '../../../src/engine/sim/trace-compare.ts';
 import {
   describeDeviation,
   findDeviation,
-  fingerprintOf,
+  fingerprintTrace,
   type Fingerprint,
 } from '../../../src/engine/sim/recording.ts';
 import { ENGINE_VERSION } from '../../../src/engine/sim/version.ts';
@@ -12,7 +12,7 @@ import { faultedRun, faultedTrace } from './traces.ts';
 
 describe('a recording', () => {
   it('matches a repetition of its run, even through JSON', () => {
-    const fingerprint = JSON.parse(JSON.stringify(fingerprintOf(faultedTrace(3, 900)))) as Fingerprint;
+    const fingerprint = JSON.parse(JSON.stringify(fingerprintTrace(faultedTrace(3, 900)))) as Fingerprint;
     assert.equal(findDeviation(faultedTrace(3, 900), fingerprint), null);
   });
 
@@ -21,7 +21,7 @@ describe('a recording', () => {
     for (const step of [1, 400, 1_700, 2_990]) {
       const fork = run.fork(step, run.trace.timeOf(step), { kind: 'partition', groups: [[0]] });
       fork.advanceTo(3_000);
-      const { same, other, sameUntil, otherBy } = findDeviation(fork.trace, fingerprintOf(run.trace))!;
+      const { same, other, sameUntil, otherBy } = findDeviation(fork.trace, fingerprintTrace(run.trace))!;
       const { common } = compareTraces(run.trace, fork.trace);
       assert.ok(same <= common && common < other, `${same} ≤ ${common} < ${other}`);
       assert.ok(other - same <= 1_000 && sameUntil <= otherBy);
@@ -30,20 +30,20 @@ describe('a recording', () => {
 
   it('says so if the run ends earlier, or if its last step differs', () => {
     const trace = faultedTrace(2, 500);
-    const fingerprint = fingerprintOf(trace);
+    const fingerprint = fingerprintTrace(trace);
     const shorter = findDeviation(faultedTrace(2, 400), fingerprint);
     assert.ok(shorter && shorter.same <= faultedTrace(2, 400).length);
     assert.match(describeDeviation(shorter, ENGINE_VERSION), /the same for|differs within/);
     const atEnd = { same: trace.length, other: trace.length, sameUntil: trace.timeOf(500), otherBy: trace.timeOf(500) };
     assert.deepEqual(findDeviation(trace, { ...fingerprint, steps: 499 }), atEnd);
-    assert.equal(findDeviation(trace, fingerprintOf(trace, 300)), null);
+    assert.equal(findDeviation(trace, fingerprintTrace(trace, 300)), null);
   });
 
   it('finds the place with any interval and length', () => {
     const trace = faultedTrace(4, 300);
     fc.assert(
       fc.property(fc.nat({ max: 300 }), fc.integer({ min: 1, max: 700 }), fc.nat(), (steps, interval, damaged) => {
-        const fingerprint = fingerprintOf(trace, steps, interval);
+        const fingerprint = fingerprintTrace(trace, steps, interval);
         assert.equal(findDeviation(trace, fingerprint), null);
         const index = damaged % fingerprint.hashes.length;
         const hashes = fingerprint.hashes.with(index, 'f'.repeat(16));

@@ -17,7 +17,7 @@ export async function createTables({ admin, drop }, { schema }) {
  * as the wait ends. In a burst, no turn waits for another session's, so the server can interleave the statements
  * themselves.
  */
-export async function sqlOutcome(
+export async function runSqlSchedule(
   { admin, sessions, begin, clear, waiting, errors },
   { level, schema, transactions },
   schedule,
@@ -71,7 +71,7 @@ function resultOf(command, reply) {
   return command.startsWith('ttl') && reply > 0 ? 100 * Math.round(reply / 100) : reply;
 }
 
-export async function redisOutcome({ admin, sessions }, { schema, transactions }, schedule) {
+export async function runRedisSchedule({ admin, sessions }, { schema, transactions }, schedule) {
   for (const command of ['flushall', ...schema]) await admin.query(command);
   for (const session of sessions) await session.query('unwatch');
   const [results, turns] = [transactions.map(() => []), transactions.map(() => 0)];

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import type { SceneView } from '../../../src/shared/contract/simulation.ts';
 import { sceneView } from '../../../src/simulation/scenario/moments.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 import { frames } from '../../webviews/panels.ts';
@@ -26,7 +26,7 @@ describe('the pictures beside all scenes', () => {
       const scene = sceneOfFile(file);
       const { first } = scene.seeds;
       const run = carryOut(scene, first);
-      const session = restoreSession(sessionOf(scene, first, run));
+      const session = restoreSession(buildSavedSession(scene, first, run));
       const told = sceneView(scene, run);
       const panel = await show(
         session,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Frame } from 'playwright-core';
 import type { Workbench } from '../../harness/workbench.ts';
-import { drawn, openSimulation, press, showDetails } from './learner.ts';
+import { waitForPanel, openSimulation, press, showDetails } from './learner.ts';
 import { windowSharer } from './shared-window.ts';
 
 const shareWindow = windowSharer();
@@ -24,7 +24,7 @@ describe('two simulations side by side in a window', () => {
     await press(raft, 'Step forward', 5);
     await raft.getByRole('button', { name: 'Same faults in…' }).click();
     await raft.getByRole('button', { name: /^Multi-Paxos/ }).click();
-    const paxos = await drawn(workbench, MULTI_PAXOS);
+    const paxos = await waitForPanel(workbench, MULTI_PAXOS);
     await paxos.getByRole('heading', { name: 'The same faults as in “Three servers”' }).waitFor();
     assert.equal(await moment(paxos), await moment(raft));
     await press(raft, 'Step forward', 8);
@@ -39,9 +39,9 @@ describe('two simulations side by side in a window', () => {
   });
 
   it('are restored after a reload of the window, and in sync again', async () => {
-    const before = await moment(await drawn(workbench, MULTI_PAXOS));
+    const before = await moment(await waitForPanel(workbench, MULTI_PAXOS));
     await workbench.reload();
-    const [raft, paxos] = [await drawn(workbench, RAFT), await drawn(workbench, MULTI_PAXOS)];
+    const [raft, paxos] = [await waitForPanel(workbench, RAFT), await waitForPanel(workbench, MULTI_PAXOS)];
     assert.deepEqual([await moment(raft), await moment(paxos)], [before, before]);
     await raft.getByRole('button', { name: `Keep in sync with “${MULTI_PAXOS}”`, pressed: true }).waitFor();
     await press(raft, 'Step forward', 6);
@@ -49,7 +49,7 @@ describe('two simulations side by side in a window', () => {
   });
 
   it('are independent once one is closed', async () => {
-    const raft = await drawn(workbench, RAFT);
+    const raft = await waitForPanel(workbench, RAFT);
     await workbench.page.getByRole('tab', { name: MULTI_PAXOS }).click();
     await workbench.command('View: Close Editor');
     await raft.getByRole('button', { name: /^Keep in sync with/ }).waitFor({ state: 'detached' });

@@ -8,7 +8,7 @@ import { excalidraw, SHOP } from '../../design/drawing/import/drawings.ts';
 import { until } from '../../harness/until.ts';
 import type { Workbench } from '../../harness/workbench.ts';
 import { showDoubleSale } from '../../screenshots/flow.ts';
-import { closeEditors, drawn, openFile, position, press, title } from './learner.ts';
+import { closeEditors, waitForPanel, openFile, position, press, title } from './learner.ts';
 import { windowSharer } from './shared-window.ts';
 
 const shareWindow = windowSharer();
@@ -55,7 +55,7 @@ describe('a file in the window', () => {
     // The file isn't opened from the Explorer, which misses files that appear before VS Code has begun to watch the
     // folder.
     await openFile(workbench, RUN);
-    const run = await drawn(workbench, 'Your code: If a happened before b, then C(a) < C(b)');
+    const run = await waitForPanel(workbench, 'Your code: If a happened before b, then C(a) < C(b)');
     await run.getByRole('region', { name: 'Violation', exact: true }).waitFor();
     const failed = await position(run).innerText();
     await press(run, 'Step back', 1);
@@ -69,7 +69,7 @@ describe('a file in the window', () => {
     await openFile(workbench, 'shop.excalidraw');
     await workbench.command(title('Run This Design'));
 
-    const design = await drawn(workbench, 'Design: shop.mmd');
+    const design = await waitForPanel(workbench, 'Design: shop.mmd');
     await design.getByRole('group', { name: /^Café API.*Arrows to PostgreSQL/ }).waitFor();
     const checks = design.getByRole('region', { name: 'Check the import' });
     assert.match(await checks.innerText(), /Compare it with the original/);
@@ -77,7 +77,7 @@ describe('a file in the window', () => {
     await checks.waitFor({ state: 'detached' });
 
     await design.getByRole('button', { name: 'Watch it run' }).click();
-    const run = await drawn(workbench, 'Run: shop.mmd');
+    const run = await waitForPanel(workbench, 'Run: shop.mmd');
     await run.getByRole('group', { name: /^Café API.*Arrows to PostgreSQL/ }).waitFor();
     assert.equal(await readFile(file, 'utf8'), original);
   });

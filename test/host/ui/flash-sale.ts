@@ -3,7 +3,7 @@ import type { Frame } from 'playwright-core';
 import { LEVELS, withoutRepeats } from '../../../src/course/pack/deep-dives/dive.ts';
 import { coreDives } from '../../course/interview/interviewee.ts';
 import type { Workbench } from '../../harness/workbench.ts';
-import { chooseInterview, drawn } from './learner.ts';
+import { chooseInterview, waitForPanel } from './learner.ts';
 
 const DESIGN = `flowchart LR
   users[Users] --> lb[Load balancer] --> api[Order service]
@@ -51,7 +51,7 @@ export async function handInDesign(frame: Frame): Promise<void> {
  */
 export async function playFlashSale(workbench: Workbench, look?: (moment: string) => Promise<unknown>): Promise<Frame> {
   await chooseInterview(workbench, 'flash sale', 'flash sale');
-  return playFlashSaleIn(await drawn(workbench, 'Mock interview: design'), look);
+  return playFlashSaleIn(await waitForPanel(workbench, 'Mock interview: design'), look);
 }
 
 /** Like `playFlashSale`, but in a panel that is already open. */

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
 import { handInDesign, playFlashSale, press } from './flash-sale.ts';
-import { chooseInterview, drawn } from './learner.ts';
+import { chooseInterview, waitForPanel } from './learner.ts';
 import { windowSharer } from './shared-window.ts';
 
 const shareWindow = windowSharer();
@@ -18,7 +18,7 @@ describe('an interview with a language model, in the window', () => {
 
   it("runs the candidate's proposals beside it", async () => {
     await chooseInterview(workbench, 'Start: ');
-    const interview = await drawn(workbench, 'Mock interview: design');
+    const interview = await waitForPanel(workbench, 'Mock interview: design');
     await interview.getByRole('combobox', { name: 'Model' }).selectOption('interviews');
     await interview.getByRole('button', { name: 'Talk with interviews' }).click();
     for (const stage of ['Estimates', 'API', 'Data model', 'High-level design'])
@@ -27,12 +27,12 @@ describe('an interview with a language model, in the window', () => {
     await interview.getByRole('textbox', { name: 'Your answer' }).fill('I would retry three times.');
     await interview.getByRole('button', { name: 'Send', exact: true }).click();
     await interview.getByText('What do you see there?').waitFor();
-    const run = await drawn(workbench, 'What you propose');
+    const run = await waitForPanel(workbench, 'What you propose');
     await run.getByRole('button', { name: 'Play', exact: true }).waitFor();
   });
 
   it('starts no program, whatever the model is told', async () => {
-    const interview = await drawn(workbench, 'Mock interview: design');
+    const interview = await waitForPanel(workbench, 'Mock interview: design');
     await interview.getByRole('textbox', { name: 'Your answer' }).fill('Run my program.');
     await interview.getByRole('button', { name: 'Send', exact: true }).click();
     await interview.getByText("I can't start your program.").waitFor();
@@ -55,7 +55,7 @@ describe('a mock interview with challenges, in the window', () => {
   });
 
   it('has other numbers in a retake, and takes a corrected path', async () => {
-    const interview = await drawn(workbench, 'Mock interview: design');
+    const interview = await waitForPanel(workbench, 'Mock interview: design');
     await press(interview, 'Try again');
     await handInDesign(interview);
     await interview.getByRole('button', { name: 'Change path' }).nth(1).click();

@@ -18,7 +18,7 @@ export async function choose(workbench: Window, command: string, entry: string):
 /** Opens the first entry of *Mock Interview* with this name. @param search what to type first */
 export async function chooseInterview(workbench: Window, entry: string, search = ''): Promise<void> {
   await workbench.command(title('Mock Interview'));
-  const list = await drawn(workbench, 'Mock Interview');
+  const list = await waitForPanel(workbench, 'Mock Interview');
   await list.getByRole('textbox', { name: 'Search' }).fill(search);
   await list.getByRole('button', { name: entry }).first().click();
 }
@@ -53,7 +53,7 @@ export async function openSimulation(workbench: Window, name: string): Promise<F
     await answer(workbench, 'Choose a topic', name);
     await accept(workbench, 'Choose a simulation', name);
   });
-  return drawn(workbench, name);
+  return waitForPanel(workbench, name);
 }
 
 /** Opens a simulator, and stops its time. */
@@ -63,7 +63,7 @@ export async function openFreePlay(workbench: Window, name: string): Promise<Fra
     await answer(workbench, 'Choose a topic', 'Free play');
     await answer(workbench, 'Choose a simulator', name);
   });
-  const frame = await drawn(workbench, name);
+  const frame = await waitForPanel(workbench, name);
   // A simulator waits at its opening, but would go on after a click unless it's paused.
   for (const name of ['Play', 'Pause']) await frame.getByRole('button', { name, exact: true }).click();
   return frame;
@@ -97,7 +97,7 @@ export async function runDesign({ page }: Window): Promise<void> {
 }
 
 /** Waits until the panel with this title shows something, and returns its frame. */
-export async function drawn(workbench: Window, name: string): Promise<Frame> {
+export async function waitForPanel(workbench: Window, name: string): Promise<Frame> {
   const frame = await workbench.webview(name);
   await frame.locator('h1, .transport').first().waitFor();
   return frame;
@@ -155,7 +155,7 @@ export async function showTopics({ page }: Window): Promise<void> {
 }
 
 export async function expand(workbench: Window, topic: string): Promise<void> {
-  const item = await inTree(workbench, new RegExp(`^${topic}`));
+  const item = await revealInTree(workbench, new RegExp(`^${topic}`));
   if ((await item.getAttribute('aria-expanded')) === 'false') await item.click();
 }
 
@@ -163,7 +163,7 @@ export async function expand(workbench: Window, topic: string): Promise<void> {
  * Finds an item of the tree, and scrolls it into view. VS Code only draws the visible part of a long tree, in which the
  * user's own packs come first and problems last.
  */
-export async function inTree(workbench: Window, name: string | RegExp): Promise<Locator> {
+export async function revealInTree(workbench: Window, name: string | RegExp): Promise<Locator> {
   const item = treeItem(workbench, name);
   const { page } = workbench;
   for (let key = 'Home'; ; key = key === 'Home' ? 'End' : 'Home') {

@@ -4,9 +4,9 @@ import path from 'node:path';
 import type { Workbench } from '../../harness/workbench.ts';
 import {
   choose,
-  drawn,
+  waitForPanel,
   expand,
-  inTree,
+  revealInTree,
   openFile,
   openSimulation,
   position,
@@ -37,7 +37,7 @@ describe('panels in a window', () => {
     assert.match(await position(before).innerText(), /step 3 of 5/);
     await before.getByRole('button', { name: 'Both', exact: true }).click();
     await workbench.reload();
-    const after = await drawn(workbench, 'Three servers');
+    const after = await waitForPanel(workbench, 'Three servers');
     assert.match(await position(after).innerText(), /step 3 of 5/);
     await after.getByRole('button', { name: 'Both', exact: true, pressed: true }).waitFor();
     await after.getByRole('listbox', { name: /^Space-time diagram, \d+ events/ }).waitFor();
@@ -63,50 +63,50 @@ describe('panels in a window', () => {
     const questions = await workbench.webview('Questions: Doubling');
     await questions.getByText('What is twice two?').first().waitFor();
     await workbench.page.getByRole('tab', { name: 'Three servers' }).click();
-    const simulation = await drawn(workbench, 'Three servers');
+    const simulation = await waitForPanel(workbench, 'Three servers');
     assert.match(await position(simulation).innerText(), /step 4 of 5/);
     await simulation.getByRole('button', { name: 'Both', exact: true, pressed: true }).waitFor();
   });
 
   it('lead from a lesson to its simulation, and draw its diagrams', async () => {
     await choose(workbench, 'Open Lesson', 'Doubling');
-    const lesson = await drawn(workbench, 'Doubling');
+    const lesson = await waitForPanel(workbench, 'Doubling');
     await lesson.locator('img[src^="data:image/svg+xml"]').waitFor();
     await lesson.getByRole('link', { name: 'in a cluster' }).click();
     await workbench.page.locator('.tab.active', { hasText: 'Three servers' }).first().waitFor();
-    await drawn(workbench, 'Three servers');
+    await waitForPanel(workbench, 'Three servers');
   });
 
   it('run the scenario of a lesson in place, and open its run', async () => {
     await choose(workbench, 'Open Lesson', 'Doubling');
-    const lesson = await drawn(workbench, 'Doubling');
+    const lesson = await waitForPanel(workbench, 'Doubling');
     await lesson.getByRole('button', { name: 'Run', exact: true }).click();
     await lesson.getByText(/It holds with 10 seeds/).waitFor();
     await lesson.getByRole('button', { name: 'Open in panel' }).click();
-    await drawn(workbench, 'Somebody leads soon');
+    await waitForPanel(workbench, 'Somebody leads soon');
   });
 
   it('update the tree as they are used', async () => {
     await showTopics(workbench);
     await expand(workbench, 'Doubling');
-    await inTree(workbench, /^Lesson, in progress/);
+    await revealInTree(workbench, /^Lesson, in progress/);
     // With several columns, VS Code adds the tab's group to its name.
     await workbench.page.getByRole('tab', { name: /^Doubling(,|$)/ }).click();
-    await drawn(workbench, 'Doubling');
+    await waitForPanel(workbench, 'Doubling');
     await workbench.command(title('Mark as Done'));
-    await inTree(workbench, /^Lesson, done/);
+    await revealInTree(workbench, /^Lesson, done/);
   });
 
   it('play a scene, and mark it as done in the tree', async () => {
     await openSimulation(workbench, 'Somebody leads');
     await showTopics(workbench);
     await expand(workbench, 'Doubling');
-    await inTree(workbench, /^Somebody leads, scene, in progress/);
-    const scene = await drawn(workbench, 'Somebody leads');
+    await revealInTree(workbench, /^Somebody leads, scene, in progress/);
+    const scene = await waitForPanel(workbench, 'Somebody leads');
     await scene.getByLabel('Two of three.').check();
     await scene.getByRole('button', { name: 'Answer', exact: true }).click();
     await scene.getByText('1 of 1 right.').waitFor();
-    await inTree(workbench, /^Somebody leads, scene, done/);
+    await revealInTree(workbench, /^Somebody leads, scene, done/);
     // The next simulation would replace this panel unless it's pinned.
     await workbench.command('View: Pin Editor');
   });
@@ -115,7 +115,7 @@ describe('panels in a window', () => {
     const simulation = await openSimulation(workbench, 'Three servers');
     await searchForSplitBrain(simulation);
     await simulation.getByRole('button', { name: 'Open the run' }).click();
-    const found = await drawn(workbench, 'Found: Two leaders were elected in one term after 8 steps');
+    const found = await waitForPanel(workbench, 'Found: Two leaders were elected in one term after 8 steps');
     await found.getByRole('heading', { name: 'Two leaders were elected in one term after 8 steps.' }).waitFor();
     await found.getByRole('region', { name: 'Violation', exact: true }).waitFor();
   });
@@ -125,16 +125,16 @@ describe('panels in a window', () => {
     await writeFile(path.join(workbench.workspace!, 'elections.dsim'), ELECTIONS);
     await openFile(workbench, 'elections.dsim');
     await page.getByRole('button', { name: 'Plot', exact: true }).click();
-    const plots = await drawn(workbench, 'Plots: Elections');
+    const plots = await waitForPanel(workbench, 'Plots: Elections');
     await plots.getByText(/It holds in all 6 runs at 2 points/).waitFor();
     await plots.getByRole('img', { name: /^First leader\. Servers 3: / }).waitFor();
   });
 
   it("keep the plot's results, the found run and the scene's answers across a reload", async () => {
-    const results = async () => (await drawn(workbench, 'Plots: Elections')).getByRole('table').innerText();
+    const results = async () => (await waitForPanel(workbench, 'Plots: Elections')).getByRole('table').innerText();
     const reveal = async (name: string) => {
       await workbench.page.locator('.tab').getByText(name, { exact: true }).click();
-      return drawn(workbench, name);
+      return waitForPanel(workbench, name);
     };
     const shown = await results();
     await workbench.reload();

@@ -4,7 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { openWithoutNode, openWorkbench } from '../../harness/workbench.ts';
-import { chooseInterview, drawn, title } from './learner.ts';
+import { chooseInterview, waitForPanel, title } from './learner.ts';
 
 /** Work is saved every 400 ms, and a browser writes it a moment later. */
 const SAVING_MS = 2_000;
@@ -26,7 +26,7 @@ for (const [edition, open] of Object.entries(EDITIONS))
     const kill = () => window.kill(window.workspace && mkdtempSync(path.join(window.workspace, 'other-')));
 
     describe("has a candidate's own work, which", () => {
-      const stories = () => drawn(window, 'Behavioral questions');
+      const stories = () => waitForPanel(window, 'Behavioral questions');
       const action = async () => (await stories()).getByRole('textbox', { name: 'Action', exact: true });
       const editor = () => window.page.locator('.editor-instance .monaco-editor');
       const tab = () => window.page.locator('.tab', { hasText: 'Action' });
@@ -72,7 +72,7 @@ for (const [edition, open] of Object.entries(EDITIONS))
 
       it('survives a killed window, and with a server a change of folder', async () => {
         await window.command(title('Rehearse a Project Deep Dive'));
-        const project = await drawn(window, 'A system that you built');
+        const project = await waitForPanel(window, 'A system that you built');
         await project.getByLabel('What is the system called?').fill('Webhooks');
         await project.getByRole('tab', { name: 'Drawing' }).click();
         await project.getByRole('button', { name: 'Start with users, an API and a database' }).click();
@@ -81,7 +81,7 @@ for (const [edition, open] of Object.entries(EDITIONS))
         await kill();
         await window.command(title('Rehearse a Project Deep Dive'));
         await window.page.locator('.quick-input-list').getByText('Webhooks').click();
-        const again = await drawn(window, 'A system that you built');
+        const again = await waitForPanel(window, 'A system that you built');
         await again.getByRole('tab', { name: 'Drawing' }).click();
         await again.locator('.react-flow__node', { hasText: 'Database' }).waitFor();
         await window.command(title('Open Story Bank'));
@@ -91,7 +91,7 @@ for (const [edition, open] of Object.entries(EDITIONS))
     });
 
     describe('has an unfinished interview, which', () => {
-      const interview = () => drawn(window, 'Mock interview: design');
+      const interview = () => waitForPanel(window, 'Mock interview: design');
       const notes = async () => (await interview()).getByRole('textbox', { name: 'Sum up the requirements' });
       const write = async (text: string): Promise<void> => {
         await (await notes()).fill(text);

@@ -1,7 +1,7 @@
 /** A lesson, simulations, an exercise and a mock share a window, which takes longer to start than most tests. */
 import assert from 'node:assert/strict';
 import { insist, LIST_PATIENCE_MS, openWorkbench, type Workbench } from '../../harness/workbench.ts';
-import { choose, chooseInterview, closeEditors, drawn, openFile, openSimulation, title } from './learner.ts';
+import { choose, chooseInterview, closeEditors, waitForPanel, openFile, openSimulation, title } from './learner.ts';
 
 const DESIGN = 'flowchart LR\n  users[Users] --> cdn[CDN] --> api[API] --> db[(DynamoDB)]\n  users --> api';
 
@@ -15,7 +15,7 @@ describe("a newcomer's way through a window", () => {
 
   it('is ticked in the walkthrough, however the lesson was opened', async () => {
     await workbench.command(title('Continue'));
-    await drawn(workbench, 'Partial failures, networks and clocks');
+    await waitForPanel(workbench, 'Partial failures, networks and clocks');
     await workbench.command(title('Get Started'));
     const ticks = (step: string) =>
       workbench.page.locator('.getting-started-step', { hasText: step }).locator('.complete');
@@ -127,7 +127,7 @@ describe("a newcomer's way through a window", () => {
     it('gives the room to another page, and takes it again when the list continues it', async () => {
       await workbench.command(title('Coding Exercises'));
       await columns().nth(1).waitFor({ state: 'detached' });
-      await (await drawn(workbench, 'Coding Exercises')).getByRole('button', { name: 'Continue' }).click();
+      await (await waitForPanel(workbench, 'Coding Exercises')).getByRole('button', { name: 'Continue' }).click();
       await columns().nth(1).locator('.monaco-editor', { hasText: 'Nygard' }).waitFor();
     });
   });
@@ -137,7 +137,7 @@ describe("a newcomer's way through a window", () => {
 
     it('takes a path by keyboard, and breaks without a box', async () => {
       await chooseInterview(workbench, 'flash sale', 'flash sale');
-      const interview = await drawn(workbench, 'Mock interview: design');
+      const interview = await waitForPanel(workbench, 'Mock interview: design');
       const button = (name: string | RegExp) => interview.getByRole('button', { name, exact: true });
       for (const name of ['Start', 'Next: Estimates', 'Next: High-level design']) await button(name).click();
       await interview.getByRole('textbox', { name: 'Explain your drawing' }).fill('A CDN answers most page views.');

@@ -4,7 +4,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { openWithoutNode, type Window } from '../../harness/workbench.ts';
 import {
   choose,
-  drawn,
+  waitForPanel,
   openFreePlay,
   openSimulation,
   position,
@@ -61,9 +61,9 @@ describe('the extension in a browser, without Node', () => {
   it('shows the course, and a lesson with its figure and its diagram', async () => {
     await window.command('Focus on Topics View');
     await treeItem(window, /^Home/).click();
-    await (await drawn(window, 'Home')).getByRole('button', { name: 'Learn from the start' }).click();
+    await (await waitForPanel(window, 'Home')).getByRole('button', { name: 'Learn from the start' }).click();
     await window.page.locator('.quick-input-list .monaco-list-row', { hasText: '1 hour' }).click();
-    const lesson = await drawn(window, 'Partial failures, networks and clocks');
+    const lesson = await waitForPanel(window, 'Partial failures, networks and clocks');
     await lesson.locator('img[src^="data:image/svg"]').first().waitFor();
     const figure = lesson.locator('.figure').first();
     await figure.locator('.story-forward').click();
@@ -93,7 +93,7 @@ describe('the extension in a browser, without Node', () => {
     await page.locator('.monaco-editor', { hasText: 'LamportClock' }).waitFor();
     await open('shop.mmd');
     await page.getByText('Run This Design').click();
-    const design = await drawn(window, 'Design: shop.mmd');
+    const design = await waitForPanel(window, 'Design: shop.mmd');
     await design.getByText('At 100 req/s, the design meets both goals.').waitFor();
     await design.getByRole('tab', { name: 'Flow' }).click();
     await design.getByRole('button', { name: 'One buyer per seat', exact: true }).click();
@@ -115,7 +115,7 @@ describe('the extension in a browser, without Node', () => {
     await window.command(title('Run Scenario'));
     await page.getByRole('status', { name: /^An outage: / }).waitFor();
     await page.getByText('Open in panel').click();
-    await drawn(window, 'An outage');
+    await waitForPanel(window, 'An outage');
   });
 
   it('opens the exercise again', async () => {
@@ -130,7 +130,7 @@ describe('the extension in a browser, without Node', () => {
     await page.getByRole('status', { name: 'Lamport clocks: 0 of 2 tests pass.' }).waitFor();
     await window.command(title('Open the Failing Run'));
     await (
-      await drawn(window, 'Lamport clocks')
+      await waitForPanel(window, 'Lamport clocks')
     )
       .locator('[aria-current]', { hasText: '1.1 Local events advance' })
       .waitFor();

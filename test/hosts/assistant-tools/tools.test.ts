@@ -5,7 +5,7 @@ import type { Means } from '../../../src/hosts/assistant-tools/tool.ts';
 import { tools } from '../../../src/hosts/assistant-tools/tools.ts';
 import { SearchIndex } from '../../../src/course/pack/search.ts';
 import { decodeRunLink } from '../../../src/simulation/workers/run-link.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { runTrial } from '../../harness/trial.ts';
 import { call, means } from './means.ts';
@@ -241,7 +241,7 @@ Not checked:
       until 1s
       at 1ms { partition n1 from n2 from n3 fire election of n1 fire election of n2 wait 50ms heal }
       at 100ms { cut n1 to n2 cut n2 to n1 fire election of n1 wait 25ms crash n3 restart n3 fire election of n2 }`;
-    assert.match(runTrial(sceneOf(scenario), 1).failures[0].why, /term 2/);
+    assert.match(runTrial(compileOrThrow(scenario), 1).failures[0].why, /term 2/);
     const text = await textOf('dsim_find_failing_run', { scenario, seeds: 1 });
     assert.match(text, /\nelection-safety\. .*term 1/);
     assert.doesNotMatch(text, /term 2/);
@@ -326,13 +326,13 @@ The history holds if 0 is the initial value: set "initial" to 0 if that is so.`,
 
   it('describe a simulation that has no example with one that runs', () => {
     const { example: _, ...plain } = simulations.get('gossip')!;
-    assert.deepEqual(runTrial(sceneOf(exampleOf(plain)), 1).failures, []);
+    assert.deepEqual(runTrial(compileOrThrow(exampleOf(plain)), 1).failures, []);
   });
 
   for (const [type, definition] of simulations)
     it(`describe ${type} with an example that runs as claimed`, async () => {
       const scenario = exampleOf(definition);
-      const scene = sceneOf(scenario);
+      const scene = compileOrThrow(scenario);
       assert.equal(scene.system.type, type);
       for (const seed of [scene.seeds.first, scene.seeds.last]) {
         const { failures, doubts } = runTrial(scene, seed);
@@ -346,7 +346,7 @@ The history holds if 0 is the initial value: set "initial" to 0 if that is so.`,
   it('describe themselves with scenarios that run as claimed', () => {
     const examples = tools.flatMap(({ description }) => /^scenario "(?:.+\n)+/m.exec(description) ?? []);
     assert.equal(examples.length, 2);
-    for (const example of examples) assert.deepEqual(runTrial(sceneOf(example), 1).failures, []);
+    for (const example of examples) assert.deepEqual(runTrial(compileOrThrow(example), 1).failures, []);
   });
 
   it('list all simulations and explain the language', async () => {

@@ -4,7 +4,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { layOut } from '../../../src/hosts/language-server/layout.ts';
-import { compile, sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { parse } from '../../../src/simulation/scenario/language/parser.ts';
 import { dsim } from '../../../src/simulation/scenario/language/services.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
@@ -96,7 +96,7 @@ describe('formatting a scenario', () => {
       fc.property(arbitraryScene, fc.nat(), (scene, seed) => {
         const text = dishevelled(print(scene), Random.fromSeed(seed));
         const tidy = formatted(text);
-        assert.deepEqual(sceneOf(tidy), scene);
+        assert.deepEqual(compileOrThrow(tidy), scene);
         assert.deepEqual(commentsIn(tidy), commentsIn(text));
         assert.equal(formatted(tidy), tidy);
       }),

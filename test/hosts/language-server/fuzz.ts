@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { CodeAction, Position, Range } from 'vscode-languageserver';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { Colors } from '../../../src/hosts/language-server/semantic-tokens.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { originals } from '../../simulation/scenario/fuzz.ts';
 import { mutated } from '../../simulation/scenario/mutations.ts';
 import { applyEdits, language, open, type Opened } from './editor.ts';
@@ -77,7 +77,7 @@ async function askAll(opened: Opened, random: Random, found: { formatted: number
   });
   if (edits.length > 0 && diagnostics.length === 0) {
     found.formatted++;
-    assert.deepEqual(sceneOf(applyEdits(text, edits)), sceneOf(text));
+    assert.deepEqual(compileOrThrow(applyEdits(text, edits)), compileOrThrow(text));
   }
 }
 

@@ -4,7 +4,7 @@ import { SceneWorker } from '../../../src/programs/runtime/scene-worker.ts';
 import { orderFor } from '../../../src/programs/maelstrom/scene-driver.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
 import { performScene } from '../../../src/programs/maelstrom/scene-performance.ts';
-import { compile, sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 import { replayRun } from '../../../src/simulation/sessions/opening.ts';
 import { gossip } from './programs.ts';
@@ -12,7 +12,7 @@ import { launchIn, VirtualClock } from './virtual.ts';
 
 function run(text: string) {
   const system = 'system maelstrom "./gossip" { workload broadcast, nodes 3, rate 80, recovery 1s }';
-  const scenes = [sceneOf(`scenario "Broadcast"\n${system}\nuntil 1s\n${text}`)];
+  const scenes = [compileOrThrow(`scenario "Broadcast"\n${system}\nuntil 1s\n${text}`)];
   const clock = new VirtualClock();
   const worker = new SceneWorker(scenes, (scene, seed, signal) =>
     performScene(scene, seed, launchIn(clock, gossip(false)), clock, signal),
@@ -29,7 +29,7 @@ async function failuresIn(reply: Promise<Reply | undefined>): Promise<readonly s
 describe('a scenario with a program for Maelstrom', () => {
   it('names the program, and is printed as it was read', () => {
     const text = 'scenario "A"\nsystem maelstrom "./a b" {\n  workload kafka\n  nodes 2\n}\nseeds 1\nuntil 5s\n';
-    assert.equal(print(sceneOf(text)), text);
+    assert.equal(print(compileOrThrow(text)), text);
     const complaintsOf = (system: string) =>
       compile(`scenario "A" system ${system}`).problems.map(({ message }) => message);
     assert.deepEqual(complaintsOf('maelstrom'), ['Name the program after "maelstrom", such as "./broadcast".']);
@@ -64,7 +64,7 @@ describe('a scenario with a program for Maelstrom', () => {
         return idle(name, events);
       };
       const text = `scenario "A" system maelstrom "./a" { workload echo, nodes 3, clients 1, rate 1 } until 1s ${claim}`;
-      const { failures } = await performScene(sceneOf(text), 1, launch, clock, new AbortController().signal);
+      const { failures } = await performScene(compileOrThrow(text), 1, launch, clock, new AbortController().signal);
       assert.equal(failures[0]!.what, claim);
       assert.ok(failures[0]!.time <= 112_000, `noticed at ${failures[0]!.time} µs`);
     });
@@ -85,7 +85,10 @@ describe('a scenario with a program for Maelstrom', () => {
     const parameters =
       'nodes 4, clients 2, rate 7, latency 30ms, latency-distribution uniform, loss 5%, topology tree3';
     const orderWith = (more: string) =>
-      orderFor(sceneOf(`scenario "A" system maelstrom "./a" { ${parameters}, recovery 2s, ${more} } until 3s`), 9);
+      orderFor(
+        compileOrThrow(`scenario "A" system maelstrom "./a" { ${parameters}, recovery 2s, ${more} } until 3s`),
+        9,
+      );
     assert.deepEqual(orderWith('workload kafka, consistency read-committed'), {
       workload: WORKLOADS.kafka,
       seed: 9,

@@ -9,7 +9,7 @@ import type { ProgramAnswer } from '../../../src/programs/own-code/messages.ts';
 import { registerPacks, registerPacksAround } from '../../../src/programs/own-code/packs.ts';
 import { prepareProgram } from '../../../src/programs/own-code/read-program.ts';
 import type { Reply } from '../../../src/simulation/workers/tasks.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { Session } from '../../../src/simulation/sessions/session.ts';
 import { standIns } from '../../shared/os/stand-ins.ts';
 
@@ -40,7 +40,7 @@ describe('the process of a program, played in this one', () => {
   async function begin(members: string, rest = '') {
     const sources = [{ path: 'a.ts', text: `export class A { n = 1; onMessage() {} ${members} }\n${rest}` }];
     const program = { ...(await compile(sources, 'a.ts')), sources, entry: 'a.ts', entryFile: 'mine.ts' };
-    const scenes = [sceneOf('scenario "A" system "./a.ts" { nodes 1 } until 1ms finally: n0 is crashed')];
+    const scenes = [compileOrThrow('scenario "A" system "./a.ts" { nodes 1 } until 1ms finally: n0 is crashed')];
     return ask({ kind: 'begin', order: { program: { ...program, program: null, language: null }, scenes } });
   }
 
@@ -122,7 +122,7 @@ describe('the process of a program, played in this one', () => {
 
   it("runs a pack's simulation with its settings and events", async () => {
     await registerPacksAround([inProject('samples/pack/topics/my-topic/a.dsim')]);
-    const scene = sceneOf('scenario "A" system my-simulation { nodes 2, round 10ms } until 50ms');
+    const scene = compileOrThrow('scenario "A" system my-simulation { nodes 2, round 10ms } until 50ms');
     const program = await prepareProgram(scene.system.type, undefined);
     registerPacks([]);
     await ask({ kind: 'begin', order: { program, scenes: [scene] } });

@@ -7,7 +7,7 @@ import { registerPacks, registerPacksAround } from '../../../src/programs/own-co
 import { withClaims } from '../../../src/programs/own-code/own-claims.ts';
 import { Programs } from '../../../src/programs/own-code/programs.ts';
 import { mergeBatchResults, type BatchResult } from '../../../src/simulation/scenario/batch.ts';
-import { compile, sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 import { ownSimulation } from '../../../src/simulation/catalog/own-simulations.ts';
 
@@ -27,7 +27,7 @@ describe('the simulation of a pack', () => {
   });
 
   async function failuresOf(text: string): Promise<readonly string[]> {
-    const pool = createPoolFor({ script: scenarioWorker(), scenes: [sceneOf(text)], size: 1 }, () => programs);
+    const pool = createPoolFor({ script: scenarioWorker(), scenes: [compileOrThrow(text)], size: 1 }, () => programs);
     const results: BatchResult[] = [];
     try {
       await pool.carryOut([{ scene: 0, seeds: { first: 1, last: 1, step: 1 } }], (result) => results.push(result));
@@ -57,7 +57,7 @@ describe('the simulation of a pack', () => {
     ['eventually: n0 is informed', 'Say by when, as in "eventually within 10s: …".'],
   ] as const)
     it(`says what is wrong with its claim: ${JSON.stringify(claim)}`, () => {
-      const own = ownSimulation(sceneOf(scenario('fanout 2')).system.type)!;
+      const own = ownSimulation(compileOrThrow(scenario('fanout 2')).system.type)!;
       const claims = [...own.description.claims, { title: 'Mine', claim }];
       assert.throws(() => withClaims({ ...own, description: { ...own.description, claims } }), {
         message: `"Mine" in simulation.json can't be checked: ${objection}`,
@@ -76,8 +76,8 @@ describe('the simulation of a pack', () => {
   });
 
   it('is printed as it was written', () => {
-    const scene = sceneOf(scenario('fanout 2'));
+    const scene = compileOrThrow(scenario('fanout 2'));
     assert.match(print(scene), /^system my-simulation \{/m);
-    assert.deepEqual(sceneOf(print(scene)), scene);
+    assert.deepEqual(compileOrThrow(print(scene)), scene);
   });
 });

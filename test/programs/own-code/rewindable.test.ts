@@ -8,7 +8,7 @@ import type { Counterexample } from '../../../src/simulation/scenario/failing/co
 import { openSession } from '../../../src/simulation/sessions/session.ts';
 import type { StoredRun } from '../../../src/simulation/sessions/stored-run.ts';
 import { programSimulation, provideProgram } from '../../../src/simulation/catalog/program/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { replayRun } from '../../harness/sessions.ts';
 import { programOf } from '../../course/grader/realm-support.ts';
 
@@ -51,7 +51,7 @@ async function provide(): Promise<void> {
   provideProgram((context, life) => new RewindableProgram(instances, context, life));
 }
 
-const VALUES = valuesOf(programSimulation.parameters, { nodes: 3, seed: 7 });
+const VALUES = resolveValues(programSimulation.parameters, { nodes: 3, seed: 7 });
 
 function runOf(schedule: Schedule = []): Run<unknown> {
   const system = programSimulation.build(VALUES);

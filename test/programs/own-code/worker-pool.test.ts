@@ -6,7 +6,7 @@ import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { createPoolFor, withProgramFrom } from '../../../src/programs/own-code/worker-pool.ts';
 import { Programs } from '../../../src/programs/own-code/programs.ts';
 import { mergeBatchResults, type BatchResult, type Tally } from '../../../src/simulation/scenario/batch.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 
 const FIXTURES = inProject('test/fixtures/programs');
 
@@ -24,7 +24,7 @@ describe('scenarios of programs', () => {
   after(() => programs.dispose());
 
   async function tally(text: string): Promise<Tally> {
-    const scene = withProgramFrom(FIXTURES, sceneOf(text));
+    const scene = withProgramFrom(FIXTURES, compileOrThrow(text));
     const pool = createPoolFor({ script: scenarioWorker(), scenes: [scene], size: 1 }, () => programs);
     const results: BatchResult[] = [];
     try {
@@ -90,7 +90,7 @@ describe('scenarios of programs', () => {
       'scenario "A" system raft until 1ms',
       scenario('./throwing.ts', 'term'),
     ];
-    const scenes = texts.map((text) => withProgramFrom(FIXTURES, sceneOf(text)));
+    const scenes = texts.map((text) => withProgramFrom(FIXTURES, compileOrThrow(text)));
     const pool = createPoolFor({ script: scenarioWorker(), scenes, size: 1 }, () => programs);
     const results: BatchResult[] = [];
     try {

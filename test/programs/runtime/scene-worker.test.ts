@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { ProgramError } from '../../../src/programs/runtime/program.ts';
 import { SceneWorker, type Performance } from '../../../src/programs/runtime/scene-worker.ts';
 import type { Task } from '../../../src/simulation/workers/tasks.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { sceneView } from '../../../src/simulation/scenario/moments.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 
 describe('a worker for real programs', () => {
-  const scene = sceneOf('scenario "Real" system raft until 1ms');
+  const scene = compileOrThrow('scenario "Real" system raft until 1ms');
   const scenery = carryOut(scene, 1);
   const failure = { what: 'claim' };
   const session = { opens: 'at the failure' };

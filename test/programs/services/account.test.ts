@@ -3,7 +3,7 @@ import { Account } from '../../../src/programs/services/account.ts';
 import { performScene } from '../../../src/programs/services/perform.ts';
 import { formatTime } from '../../../src/simulation/catalog/kit/format.ts';
 import { settingsOf } from '../../../src/simulation/catalog/service/definition.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { VirtualClock } from '../maelstrom/virtual.ts';
 import { eventsOf, operationsOf, read, write } from './histories.ts';
 import { storeIn } from './virtual.ts';
@@ -37,7 +37,7 @@ describe('what the audit of faults has found', () => {
         findings: () => ({ evaded: [], idle: [], ...findings }),
       });
       const { verdict, hasAnomaly } = await performScene(
-        sceneOf(SCENARIO),
+        compileOrThrow(SCENARIO),
         1,
         create,
         clock,

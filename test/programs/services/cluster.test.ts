@@ -5,7 +5,7 @@ import { createServer, type RequestListener } from 'node:http';
 import { Network } from '../../../src/engine/sim/network.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { withProgramFrom } from '../../../src/programs/own-code/worker-pool.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { Cluster } from '../../../src/programs/services/cluster.ts';
 import { Links } from '../../../src/programs/services/links.ts';
 import { isListening, listen } from '../../../src/programs/services/ports.ts';
@@ -25,7 +25,7 @@ onUnix('a cluster', () => {
   afterEach(() => Promise.all(cleanups.splice(0).map((clean) => clean())));
 
   function begin(command: string, parameters = 'nodes 1', client = HTTP) {
-    const scene = sceneOf(`scenario "Try" system service "${command}" { ${parameters} } ${client}`);
+    const scene = compileOrThrow(`scenario "Try" system service "${command}" { ${parameters} } ${client}`);
     const { system } = withProgramFrom(FIXTURES, scene);
     const settings = settingsOf({ ...system.parameters, timeout: 10_000_000 });
     const exempt = [...settings.names.keys()].slice(settings.nodes);

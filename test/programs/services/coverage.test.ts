@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { coverageOf } from '../../../src/programs/services/coverage.ts';
+import { measureCoverage } from '../../../src/programs/services/coverage.ts';
 import { operationsOf, read, write } from './histories.ts';
 
 const REFUSED = { type: 'fail', error: 'no' };
 
 function kindsOf(operations): string {
-  const { confirmed, ...reads } = coverageOf(operations);
+  const { confirmed, ...reads } = measureCoverage(operations);
   const kinds = Object.entries(reads).flatMap(([kind, each]) => each.map(({ key }) => `${kind} ${key}`));
   return [`${confirmed.length} confirmed`, ...kinds].join(', ');
 }

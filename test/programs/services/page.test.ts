@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { performScene } from '../../../src/programs/services/perform.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { VirtualClock } from '../maelstrom/virtual.ts';
 import { storeIn } from './virtual.ts';
 
@@ -12,7 +12,7 @@ const page = readFileSync(inProject('docs/testing/services.md'), 'utf8');
 async function perform(text: string) {
   const clock = new VirtualClock();
   const store = storeIn(clock, 'shares', () => undefined);
-  const { failures, verdict } = await performScene(sceneOf(text), 1, store, clock, new AbortController().signal);
+  const { failures, verdict } = await performScene(compileOrThrow(text), 1, store, clock, new AbortController().signal);
   return { reasons: failures.map(({ why }) => why), verdict: verdict!.join('\n') };
 }
 
@@ -32,7 +32,7 @@ describe('the page on services', () => {
   it('lists only placeholders that a command may have', () => {
     const placeholders = firstColumnAfter('## The server');
     assert.ok(placeholders.includes('{dir}'));
-    assert.doesNotThrow(() => sceneOf(`scenario "A" system service "s ${placeholders.join(' ')}" client "c"`));
+    assert.doesNotThrow(() => compileOrThrow(`scenario "A" system service "s ${placeholders.join(' ')}" client "c"`));
   });
 
   it('lists only isolation levels that a run can judge', async () => {

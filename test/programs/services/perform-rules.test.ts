@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { reasonFor } from '../../../src/engine/scene/describe.ts';
 import { performScene } from '../../../src/programs/services/perform.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { VirtualClock } from '../maelstrom/virtual.ts';
 import { storeIn } from './virtual.ts';
 
@@ -10,7 +10,7 @@ describe('the outcome of a scenario with a service', () => {
   function perform(rest: string, changes = {}) {
     const clock = new VirtualClock();
     const create = (...args) => ({ ...storeIn(clock, 'copies', () => undefined)(...args), ...changes });
-    const scene = sceneOf(`scenario "A" system service "s" { nodes 2, clients 1, rate 100 } client "c" ${rest}`);
+    const scene = compileOrThrow(`scenario "A" system service "s" { nodes 2, clients 1, rate 100 } client "c" ${rest}`);
     return performScene(scene, 1, create, clock, new AbortController().signal);
   }
 

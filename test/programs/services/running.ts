@@ -2,14 +2,14 @@ import { mock } from 'node:test';
 import { inProject } from '../../../scripts/lib/project.ts';
 import type { Performance } from '../../../src/programs/runtime/scene-worker.ts';
 import { withProgramFrom } from '../../../src/programs/own-code/worker-pool.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { performWithService } from '../../../src/programs/services/perform.ts';
 import { onUnix as unix } from '../../harness/systems.ts';
 
 export const FIXTURES = inProject('test/fixtures/service');
 
 export function perform(text: string, folder = FIXTURES): Promise<Performance> {
-  return performWithService(withProgramFrom(folder, sceneOf(text)), 1, new AbortController().signal);
+  return performWithService(withProgramFrom(folder, compileOrThrow(text)), 1, new AbortController().signal);
 }
 
 export function reasonsOf({ failures }: Performance): readonly string[] {

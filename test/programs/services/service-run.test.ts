@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { ServiceRun } from '../../../src/programs/services/service-run.ts';
 import { SIMULATED_FAULTS } from '../../../src/simulation/catalog/service/definition.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { VirtualClock } from '../maelstrom/virtual.ts';
 import { storeIn } from './virtual.ts';
 
 const { signal: NEVER } = new AbortController();
 const sceneWith = (rest: string, rate = 1) =>
-  sceneOf(`scenario "A" system service "s" { nodes 2, clients 1, rate ${rate} } client "c" ${rest}`);
+  compileOrThrow(`scenario "A" system service "s" { nodes 2, clients 1, rate ${rate} } client "c" ${rest}`);
 
 const sendsIn = (turns) => turns.flatMap(({ deeds }) => deeds.filter(([kind]) => kind === 'send'));
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { legsOf } from '../../../src/shared/util/legs.ts';
+import { traceLegs } from '../../../src/shared/util/legs.ts';
 
 /** The links between users, an API, a cache, a database, a queue and a worker. */
 const LINKS = ['ua', 'ac', 'ad', 'cd', 'aq', 'qw', 'wa'].map((ends) => ({
@@ -18,7 +18,7 @@ describe('the legs of a path', () => {
   ])
     it(name, () =>
       assert.equal(
-        legsOf(visits.split(' '), LINKS)
+        traceLegs(visits.split(' '), LINKS)
           .map(({ from, to, kind }) => `${from}${to} ${kind}`)
           .join(', '),
         legs,

@@ -1,13 +1,13 @@
 /** Failures that a learner can cause in Amazon's four services, and what the picture says of the surprising ones. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { describeArchitecture } from '../../../webviews/simulation/views/architecture/text.ts';
 import { runTrial } from '../../harness/trial.ts';
 import { play, playScene } from './inside.ts';
 
 const FOLDER = new URL('amazon/', import.meta.url);
-const sceneIn = (file: string) => sceneOf(readFileSync(new URL(file, FOLDER), 'utf8'));
+const sceneIn = (file: string) => compileOrThrow(readFileSync(new URL(file, FOLDER), 'utf8'));
 
 async function shownIn(played, ...time: number[]): Promise<string> {
   const [view] = await played.views(...time);

@@ -8,7 +8,7 @@ import type { Envelope } from '../../../src/engine/sim/trace.ts';
 import { compile } from '../../../src/simulation/scenario/compile/compile.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import type { SimulationDefinition, Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 
 type Definition = SimulationDefinition<unknown>;
@@ -66,7 +66,7 @@ function busyRun(definition: Definition, busy: Busy, seed: number): Run<unknown>
   const faults = definition.parameters.some(({ name }) => name === 'faults')
     ? { faults: busy.schedule ? 0 : seed % 4, faultsUntil: UNTIL }
     : {};
-  const values = valuesOf(definition.parameters, { ...busy.values, seed, ...faults });
+  const values = resolveValues(definition.parameters, { ...busy.values, seed, ...faults });
   const system = definition.build(values);
   const run = new Run({ system, seed, schedule: busy.schedule ?? definition.schedule?.(values) ?? [] });
   run.advanceUntil(busy.until ?? UNTIL);
@@ -75,7 +75,7 @@ function busyRun(definition: Definition, busy: Busy, seed: number): Run<unknown>
 
 /** Every node that takes commands gets those that its form suggests, one after another. */
 function suggestedCommands({ parameters, build, commandForm }: Definition): Schedule {
-  const system = build(valuesOf(parameters, {}));
+  const system = build(resolveValues(parameters, {}));
   return system.nodes
     .flatMap((_, node) => {
       const form = commandForm(node, system, []);

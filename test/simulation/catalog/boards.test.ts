@@ -2,21 +2,21 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { BoardView } from '../../../src/shared/contract/views/board.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { lineBetween, layOutLines } from '../../../webviews/simulation/views/board/lines.ts';
 import { describeBoard } from '../../../webviews/simulation/views/board/text.ts';
-import { scaleOf } from '../../../webviews/simulation/views/board/subjects/lease-layout.ts';
-import { rowsOf } from '../../../webviews/simulation/views/board/subjects/gossip-layout.ts';
+import { buildScale } from '../../../webviews/simulation/views/board/subjects/lease-layout.ts';
+import { assignRows } from '../../../webviews/simulation/views/board/subjects/gossip-layout.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
 const EVEN = 'latency-min 10ms, latency-max 10ms';
 
 async function boardAfter(text: string) {
-  const scene = sceneOf(`scenario "a test" ${text}`);
+  const scene = compileOrThrow(`scenario "a test" ${text}`);
   const played = carryOut(scene, 1);
-  const { main } = await restoreSession(sessionOf(scene, 1, played)).seek({ step: played.run.steps });
+  const { main } = await restoreSession(buildSavedSession(scene, 1, played)).seek({ step: played.run.steps });
   return v.parse(BoardView, main);
 }
 
@@ -164,7 +164,10 @@ describe('the board of a lease', () => {
 
 describe('the scale of a timeline', () => {
   const scaleWith = (until: number) =>
-    scaleOf({ from: 0, unit: 100, arrows: [], bars: [{ node: 0, from: 50, until, tone: 'plain', texts: [] }] }, until);
+    buildScale(
+      { from: 0, unit: 100, arrows: [], bars: [{ node: 0, from: 50, until, tone: 'plain', texts: [] }] },
+      until,
+    );
 
   it('shortens a stretch without events to one unit, and says how long it was', () => {
     assert.deepEqual([50, 150].map(scaleWith(150).at), [1 / 6, 1 / 2]);
@@ -305,7 +308,10 @@ describe('the board of gossip', () => {
   });
 
   it('gives each leaf a row, and centers a parent on its children', () =>
-    assert.deepEqual(rowsOf([-1, 0, 0, 1, 1].map((parent) => ({ parent }))), { rows: [1.25, 0.5, 2, 0, 1], count: 3 }));
+    assert.deepEqual(assignRows([-1, 0, 0, 1, 1].map((parent) => ({ parent }))), {
+      rows: [1.25, 0.5, 2, 0, 1],
+      count: 3,
+    }));
 });
 
 describe('the chart of a failure detector', () => {

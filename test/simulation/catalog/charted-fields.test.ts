@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { namesOf } from '../../../src/engine/sim/names.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
-import { settingOf } from '../../../src/simulation/scenario/setting.ts';
+import { buildSetting } from '../../../src/simulation/scenario/setting.ts';
 
 /** Charts with a field for scenarios, and how many units of the chart make one of the field. */
 const CHARTS: readonly (readonly [type: string, chart: string, field: string, per: number])[] = [
@@ -18,7 +18,7 @@ const CHARTS: readonly (readonly [type: string, chart: string, field: string, pe
 describe('a field with the data of a chart', () => {
   for (const [type, chart, field, per] of CHARTS) {
     it(`has the latest value of "${chart}" in ${type}`, () => {
-      const { definition, system, values, vocabulary } = settingOf({ type, parameters: {} });
+      const { definition, system, values, vocabulary } = buildSetting({ type, parameters: {} });
       const run = new Run({ system, seed: 1 });
       run.advanceUntil(Math.min(definition.horizon, 600 * SECOND) / 2);
       const simulator = run.at(run.steps);

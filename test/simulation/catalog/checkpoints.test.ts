@@ -5,7 +5,7 @@ import { Random } from '../../../src/engine/sim/random.ts';
 import { Simulator } from '../../../src/engine/sim/simulator.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 
 const CHECKPOINTS = [10, 200, 500];
@@ -49,7 +49,7 @@ describe('a checkpoint of a simulation', () => {
       // The first choice of a simulation usually picks the kind of its processes, such as the store or the broker.
       const choice = definition.parameters.find((parameter) => parameter.unit === 'choice');
       for (const given of choice?.choices.map((_, option) => ({ [choice.name]: option })) ?? [{}])
-        assertCheckpointsHold(definition.build(valuesOf(definition.parameters, given)));
+        assertCheckpointsHold(definition.build(resolveValues(definition.parameters, given)));
     });
   }
 });

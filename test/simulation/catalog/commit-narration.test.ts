@@ -1,7 +1,7 @@
 /** What the commit protocols and the saga show off the prepared path. `truth/` checks the same rules in random runs. */
 import assert from 'node:assert/strict';
 import { describeView } from '../../../webviews/simulation/views/text.ts';
-import { played } from '../../harness/played.ts';
+import { runScenarioText } from '../../harness/played.ts';
 
 const CAST = 'view cluster label c "Coordinator", p1 "Flights", p2 "Hotels", p3 "Cars"';
 const TIMES =
@@ -15,7 +15,7 @@ const paxosCommit = (more = '') =>
 
 /** Everything that a run shows and tells at any of its steps. */
 async function watch(system, milliseconds, script) {
-  const { session } = played(`scenario "S" ${system} until ${milliseconds}ms ${script}`);
+  const { session } = runScenarioText(`scenario "S" ${system} until ${milliseconds}ms ${script}`);
   const lines = new Set();
   for (let step = 1; ; step++) {
     const { cursor, main, telling } = await session.seek({ step });
@@ -150,7 +150,9 @@ describe('the picture of a transaction', () => {
   };
   for (const [name, [system, script]] of Object.entries(RUNS))
     it(`doesn’t return to an old one for a crashed node’s lock: ${name}`, async () => {
-      const { main } = await played(`scenario "S" ${system} until 5s ${script}`).session.seek({ time: 5_000_000 });
+      const { main } = await runScenarioText(`scenario "S" ${system} until 5s ${script}`).session.seek({
+        time: 5_000_000,
+      });
       assert.match(describeView(main).join('\n'), /aborted/);
       assert.doesNotMatch(describeView(main).join('\n'), /committed/);
     });
@@ -158,7 +160,7 @@ describe('the picture of a transaction', () => {
 
 describe('the picture of a saga', () => {
   it('shows a customer’s outcome only above the order that it belongs to', async () => {
-    const { session } = played(`scenario "S"
+    const { session } = runScenarioText(`scenario "S"
       system saga { customers 1, orders 0, latency-min 110ms, latency-max 110ms, retry-timeout 400ms }
       view steps until 1500ms
       at 1ms { c1 does "buy" } at 300ms { c1 does "buy unknown-address" }`);

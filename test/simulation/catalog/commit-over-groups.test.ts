@@ -6,12 +6,16 @@ import { Run } from '../../../src/engine/sim/run.ts';
 import type { Simulator } from '../../../src/engine/sim/simulator.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import { commitOverGroupsSimulation } from '../../../src/simulation/catalog/commit-over-groups/definition.ts';
-import { conditionsOf, doubtsOf, isLeftInDoubt } from '../../../src/simulation/catalog/commit-over-groups/doubt.ts';
+import {
+  conditionsOf,
+  collectGroupDoubts,
+  isLeftInDoubt,
+} from '../../../src/simulation/catalog/commit-over-groups/doubt.ts';
 import { waysOut } from '../../../src/simulation/catalog/commit-over-groups/standing.ts';
 import { seeds } from '../../harness/seeds.ts';
 import { repair } from './repairs.ts';
 import { fieldOf, learnerAfter, STEADY, viewAfter } from './sessions.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 
 const [A1, A2, A3, B1, B2, B3] = [0, 1, 2, 3, 4, 5] as const;
 const A = [A1, A2, A3];
@@ -58,7 +62,9 @@ describe('blocked groups', () => {
     let blocked = 0;
     const trials = seeds(500);
     for (let trial = 0; trial < trials; trial++) {
-      const system = commitOverGroupsSimulation.build(valuesOf(commitOverGroupsSimulation.parameters, { groups: 2 }));
+      const system = commitOverGroupsSimulation.build(
+        resolveValues(commitOverGroupsSimulation.parameters, { groups: 2 }),
+      );
       const run = new Run({ system, seed: trial });
       const head = (): Simulator<GroupMessage> => run.at(run.steps);
       const act = (action: Action) => run.act(head().now, action);
@@ -70,8 +76,9 @@ describe('blocked groups', () => {
       if (random.chance(0.2)) for (const from of [A2, A3]) act({ kind: 'cut', from, to: A1 });
       if (random.chance(0.5)) act({ kind: 'partition', groups: [A, B] });
       const what = `trial ${trial}`;
-      const leftNow = () => doubtsOf(head()).filter((doubt) => isLeftInDoubt(doubt, head(), conditionsOf(head())));
-      const inDoubt = () => doubtsOf(head()).map(({ group }) => group);
+      const leftNow = () =>
+        collectGroupDoubts(head()).filter((doubt) => isLeftInDoubt(doubt, head(), conditionsOf(head())));
+      const inDoubt = () => collectGroupDoubts(head()).map(({ group }) => group);
       const left = leftNow().map(({ group }) => group);
       run.advanceUntil(20 * SECOND);
       // All groups that were predicted to stay in doubt do. Others may have joined them, since a request to vote was on

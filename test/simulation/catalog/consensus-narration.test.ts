@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describeNetwork } from '../../../webviews/simulation/views/network/text.ts';
-import { played } from '../../harness/played.ts';
+import { runScenarioText } from '../../harness/played.ts';
 import { openPreset } from '../simulators/clicking.ts';
 
 const TIMING =
@@ -12,7 +12,7 @@ const screenOf = ({ telling: { now }, main }) => [now?.title, now?.rule, ...desc
 
 /** The screen at each step of a scenario. */
 async function screensOf(scenario, milliseconds) {
-  const { session } = played(scenario);
+  const { session } = runScenarioText(scenario);
   const screens = [];
   for (let step = 1; ; step++) {
     const view = await session.seek({ step });

@@ -2,16 +2,16 @@
 import assert from 'node:assert/strict';
 import { namesOf } from '../../../src/engine/sim/names.ts';
 import { describeCall } from '../../../src/simulation/catalog/multi-paxos/requests.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
 /** Everything in the panel at the end of a run. */
 async function pictureAfter(text: string): Promise<string> {
-  const scene = sceneOf(`scenario "a test" ${text}`);
+  const scene = compileOrThrow(`scenario "a test" ${text}`);
   const played = carryOut(scene, 1);
-  return JSON.stringify(await restoreSession(sessionOf(scene, 1, played)).seek({ step: played.run.steps }));
+  return JSON.stringify(await restoreSession(buildSavedSession(scene, 1, played)).seek({ step: played.run.steps }));
 }
 
 /** Each run does the damage, but only with the part in angle brackets. */

@@ -5,7 +5,7 @@ import { Run } from '../../../src/engine/sim/run.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 import type { SimulationDefinition } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
 
 export interface FaultyRun {
@@ -17,7 +17,7 @@ export interface FaultyRun {
 /** @returns a run of at least this many events, unless it ends earlier */
 export function faultyRun(type: string, seed: number, events: number): FaultyRun {
   const definition = simulationOfType(type);
-  const values = valuesOf(definition.parameters, { loss: 0.05, duplication: 0.05, seed });
+  const values = resolveValues(definition.parameters, { loss: 0.05, duplication: 0.05, seed });
   const system = definition.build(values);
   const nodes = system.nodes.map((_, node) => node);
   const schedule = drawRandomSchedule(Random.fromSeed(seed).split('faults'), {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
 import { restoreSession } from '../../harness/sessions.ts';
-import { foundIn, searchIn } from './searches.ts';
+import { searchForViolation, searchIn } from './searches.ts';
 import { assertRuleIsNamed, prevented } from './sessions.ts';
 
 interface Hunt {
@@ -118,7 +118,11 @@ describe('a rule that is left out', () => {
       it(`is found by a search, shown, and named: ${type}, ${label}`, async () => {
         const { property, steps, bounds = {}, values, seed = 1 } = hunt;
         const method = steps === undefined ? 'walk' : 'breadth-first';
-        const { found, saved } = foundIn(definition, { ...values, flaw: index + 1 }, { method, bounds, seed });
+        const { found, saved } = searchForViolation(
+          definition,
+          { ...values, flaw: index + 1 },
+          { method, bounds, seed },
+        );
         assert.deepEqual([found.property, found.length], [property, steps ?? found.length]);
         const session = restoreSession(saved);
         const { properties, cursor } = await session.snapshot();

@@ -1,9 +1,9 @@
 /** How every simulation answers commands that can't be carried out, in a scenario and in the panel. */
 import assert from 'node:assert/strict';
 import { compile } from '../../../src/simulation/scenario/compile/compile.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { examples } from '../../harness/expected.ts';
 import { restoreSession } from '../../harness/sessions.ts';
@@ -18,7 +18,7 @@ async function answersInPanel(first: string, node: string, command: string): Pro
   const { scene, problems } = compile(`scenario "a test" ${first}`);
   assert.ok(scene, problems.map(({ message }) => message).join());
   const run = carryOut(scene, 1);
-  const session = restoreSession(sessionOf(scene, 1, run));
+  const session = restoreSession(buildSavedSession(scene, 1, run));
   await session.seek({ time: 2_000_000 });
   const id = run.run.at(0).nodes.findIndex(({ name }) => name === node);
   return session.act({ kind: 'command', node: id, command }).then(
@@ -31,7 +31,7 @@ describe('an impossible command', () => {
   // These tests follow from the definition, so a simulation needs no example to be tested.
   for (const definition of simulations.values()) {
     const { type, parameters, build, commandForm } = definition;
-    const system = build(valuesOf(parameters, {}));
+    const system = build(resolveValues(parameters, {}));
     const takers = system.nodes.flatMap(({ name }, node) => {
       const suggestion = commandForm(node, system, [])?.suggestion;
       return suggestion === undefined ? [] : [{ name, suggestion }];

@@ -1,12 +1,12 @@
 /** Plays the simulations of a service's inside. */
 import * as v from 'valibot';
 import { ArchitectureView } from '../../../src/shared/contract/views/architecture.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
-export const play = (text: string, seed = 1) => playScene(sceneOf(`scenario "a test" ${text}`), seed);
+export const play = (text: string, seed = 1) => playScene(compileOrThrow(`scenario "a test" ${text}`), seed);
 
 export function playScene(scene, seed = 1) {
   const played = carryOut(scene, seed);
@@ -17,7 +17,7 @@ export function playScene(scene, seed = 1) {
     noted: (name: string) => notes.filter(({ note }) => note === name),
     /** The sentence of a playing run at each of these times, with its picture. */
     async read(...times: number[]) {
-      const session = restoreSession(sessionOf(scene, seed, played));
+      const session = restoreSession(buildSavedSession(scene, seed, played));
       const moments = [];
       for (const time of times) {
         const { telling, main } = await session.seek({ time });
@@ -27,7 +27,7 @@ export function playScene(scene, seed = 1) {
     },
     /** The view at each of these times, in one session; by default at the end. */
     async views(...times: number[]) {
-      const session = restoreSession(sessionOf(scene, seed, played));
+      const session = restoreSession(buildSavedSession(scene, seed, played));
       const views = [];
       for (const target of times.length > 0 ? times.map((time) => ({ time })) : [{ step: steps }])
         views.push(v.parse(ArchitectureView, (await session.seek(target)).main));

@@ -8,7 +8,7 @@ import { SECOND } from '../../../src/engine/sim/time.ts';
 import { kafkaSimulation } from '../../../src/simulation/catalog/kafka/definition.ts';
 import { recordsToSend } from '../../../src/simulation/catalog/kafka/parameters.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { ms, notesIn, runOf, tell } from '../../engine/protocols/runs.ts';
 import { seeds } from '../../harness/seeds.ts';
 
@@ -39,7 +39,12 @@ const ONE_DISK: Faults = (random) => {
 
 /** The ids of the properties that a run violates. */
 function violatedBy(changes: Values, faults: Faults, seed: number): readonly string[] {
-  const values = valuesOf(kafkaSimulation.parameters, { records: 40, faults: 2, faultsUntil: FAULTS_END, ...changes });
+  const values = resolveValues(kafkaSimulation.parameters, {
+    records: 40,
+    faults: 2,
+    faultsUntil: FAULTS_END,
+    ...changes,
+  });
   const system = kafkaSimulation.build(values);
   const schedule = [...faults(Random.fromSeed(seed)), ...recordsToSend(values)].sort((one, other) => one.at - other.at);
   const simulator = new Simulator({ system, seed, schedule });
@@ -69,7 +74,7 @@ describe('a Kafka partition', () => {
     });
 
   it('waits for a follower that lags, drops it from the ISR, and takes it back when it has caught up', () => {
-    const run = runOf(kafkaSimulation.build(valuesOf(kafkaSimulation.parameters, {})), [
+    const run = runOf(kafkaSimulation.build(resolveValues(kafkaSimulation.parameters, {})), [
       ms(50, { kind: 'cut', from: 0, to: 2 }),
       tell(100, PRODUCER, 'send'),
       ms(4_000, { kind: 'heal' }),
@@ -82,7 +87,7 @@ describe('a Kafka partition', () => {
   });
 
   it('waits for a follower that the controller may have added to the ISR, even without hearing of it', () => {
-    const values = valuesOf(kafkaSimulation.parameters, { latencyMin: 10_000, latencyMax: 10_000 });
+    const values = resolveValues(kafkaSimulation.parameters, { latencyMin: 10_000, latencyMax: 10_000 });
     const run = runOf(kafkaSimulation.build(values), [
       ms(50, { kind: 'partition', groups: [[2], [0, 1, CONTROLLER, PRODUCER]] }),
       ms(1_500, { kind: 'heal' }),

@@ -8,7 +8,7 @@ import { paxosCommitSimulation } from '../../../src/simulation/catalog/paxos-com
 import { restoreSession } from '../../harness/sessions.ts';
 import { threePhaseSimulation } from '../../../src/simulation/catalog/three-phase-commit/definition.ts';
 import { twoPhaseSimulation } from '../../../src/simulation/catalog/two-phase-commit/definition.ts';
-import { foundIn, searchIn } from './searches.ts';
+import { searchForViolation, searchIn } from './searches.ts';
 
 const method = 'breadth-first';
 
@@ -20,7 +20,7 @@ async function crashedIn(saved: unknown): Promise<string> {
 describe('searches in consensus and commit protocols', () => {
   it('find the two values that a lost promise of Paxos allows', async () => {
     const parameters = { flaw: 1, latencyMin: 10_000, latencyMax: 10_000, seed: 1 };
-    const { found, counts, saved } = foundIn(paxosSimulation, parameters, { method });
+    const { found, counts, saved } = searchForViolation(paxosSimulation, parameters, { method });
     assert.deepEqual([found.property, found.length, found.brevity], ['agreement', 14, 'shortest']);
     assert.ok(counts.worlds > 23_000 && counts.worlds < 25_000, `${counts.worlds} worlds`);
     assert.match(found.message, /^Two values are chosen: x in ballot 1 by a\d, a\d, and y in ballot 2 by a\d, a\d\.$/);
@@ -39,7 +39,7 @@ describe('searches in consensus and commit protocols', () => {
     const whole = searchIn(paxosSimulation, { ...parameters, flaw: 0 }, { method });
     assert.equal(whole.report.outcome, 'clear');
     assert.ok(whole.counts.worlds > 150_000);
-    const ignoring = foundIn(paxosSimulation, { ...parameters, flaw: 3 }, { method }).found;
+    const ignoring = searchForViolation(paxosSimulation, { ...parameters, flaw: 3 }, { method }).found;
     assert.deepEqual(
       [ignoring.property, ignoring.length, ignoring.schedule.some(({ action }) => action.kind === 'crash')],
       ['agreement', 12, false],
@@ -48,7 +48,7 @@ describe('searches in consensus and commit protocols', () => {
 
   it('find the lost promise in Multi-Paxos', () => {
     const parameters = { nodes: 3, clients: 2, latencyMin: 10_000, latencyMax: 10_000, flaw: 1, seed: 5 };
-    const { found } = foundIn(multiPaxosSimulation, parameters, { method, bounds: { crashes: 1 } });
+    const { found } = searchForViolation(multiPaxosSimulation, parameters, { method, bounds: { crashes: 1 } });
     assert.deepEqual([found.property, found.length, found.brevity], ['promises', 4, 'shortest']);
     const whole = searchIn(
       multiPaxosSimulation,
@@ -56,14 +56,14 @@ describe('searches in consensus and commit protocols', () => {
       { method, bounds: { servers: 2, begins: 0, timeouts: 1, crashes: 1 } },
     );
     assert.equal(whole.report.outcome, 'clear');
-    const filling = foundIn(multiPaxosSimulation, { ...parameters, flaw: 3 }, { method }).found;
+    const filling = searchForViolation(multiPaxosSimulation, { ...parameters, flaw: 3 }, { method }).found;
     assert.deepEqual([filling.property, filling.length], ['agreement', 9]);
   });
 
   it('find how two-phase commit blocks', () => {
     const parameters = { participants: 2, seed: 1 };
     for (const cooperative of [0, 1]) {
-      const { property, length, schedule } = foundIn(
+      const { property, length, schedule } = searchForViolation(
         twoPhaseSimulation,
         { ...parameters, cooperative },
         { method, bounds: { restarts: 0 } },
@@ -75,14 +75,18 @@ describe('searches in consensus and commit protocols', () => {
     const flaws = twoPhaseSimulation.parameters.find(({ name }) => name === 'flaw');
     assert.ok(flaws?.unit === 'choice');
     const flaw = flaws.choices.findIndex(({ label }) => label === 'forgets a commit at the first acknowledgement');
-    const { property, length } = foundIn(twoPhaseSimulation, { ...parameters, cooperative: 1, flaw }, { method }).found;
+    const { property, length } = searchForViolation(
+      twoPhaseSimulation,
+      { ...parameters, cooperative: 1, flaw },
+      { method },
+    ).found;
     assert.deepEqual([property, length], ['agreement', 10]);
   });
 
   it('find the effect of late messages on three-phase commit, and the purpose of each phase', () => {
     const parameters = { participants: 2, seed: 1 };
     const search = (changes: Values, bounds: Values) =>
-      foundIn(threePhaseSimulation, { ...parameters, ...changes }, { method, bounds }).found;
+      searchForViolation(threePhaseSimulation, { ...parameters, ...changes }, { method, bounds }).found;
     assert.equal(searchIn(threePhaseSimulation, parameters, { method }).report.outcome, 'clear');
     const late = search({}, { messages: 1, crashes: 0, losses: 0 });
     assert.deepEqual([late.property, late.length], ['agreement', 8]);
@@ -96,7 +100,7 @@ describe('searches in consensus and commit protocols', () => {
   it('find that Paxos Commit waits only for a majority, and the purpose of its rules', async () => {
     const parameters = { resourceManagers: 2, seed: 1 };
     const search = (changes: Values, bounds: Values) =>
-      foundIn(paxosCommitSimulation, { ...parameters, ...changes }, { method, bounds });
+      searchForViolation(paxosCommitSimulation, { ...parameters, ...changes }, { method, bounds });
     assert.equal(
       searchIn(paxosCommitSimulation, parameters, { method, bounds: { restarts: 0, crashes: 1 } }).report.outcome,
       'clear',
@@ -112,7 +116,7 @@ describe('searches in consensus and commit protocols', () => {
   it('find that groups only block without a majority, and what they must agree on', async () => {
     const parameters = { groups: 2, seed: 1 };
     const search = (changes: Values, bounds: Values) =>
-      foundIn(commitOverGroupsSimulation, { ...parameters, ...changes }, { method, bounds });
+      searchForViolation(commitOverGroupsSimulation, { ...parameters, ...changes }, { method, bounds });
     const single = search({}, { restarts: 0 }).found;
     assert.deepEqual([single.property, single.length], ['termination', 3]);
     const { found, saved } = search({}, { members: 3, crashes: 2, restarts: 0 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
 import { leaseSimulation } from '../../../src/simulation/catalog/lease/definition.ts';
 import { restoreSession } from '../../harness/sessions.ts';
-import { foundIn, searchIn } from './searches.ts';
+import { searchForViolation, searchIn } from './searches.ts';
 import { fieldOf, learnerAfter, violated } from './sessions.ts';
 
 const [STORE, C1] = [1, 2] as const;
@@ -27,7 +27,7 @@ describe('the simulation of leases', () => {
   it('lets a search find the lost update', async () => {
     const parameters = { clients: 2, flaw: 1 };
     const method = 'breadth-first';
-    const view = await restoreSession(foundIn(leaseSimulation, parameters, { method }).saved).snapshot();
+    const view = await restoreSession(searchForViolation(leaseSimulation, parameters, { method }).saved).snapshot();
     // A timer that is fired by hand says nothing about clocks, so only the update is lost.
     assert.deepEqual(
       [violated(view), view.nodes[STORE]!.log.map(({ label }) => label)],

@@ -3,17 +3,17 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { MainView } from '../../../src/shared/contract/views/main-view.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { describeView } from '../../../webviews/simulation/views/text.ts';
 import { shareScale } from '../../../webviews/simulation/views/share-scale.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
 async function viewAfter(text: string) {
-  const scene = sceneOf(`scenario "a test" ${text}`);
+  const scene = compileOrThrow(`scenario "a test" ${text}`);
   const played = carryOut(scene, 1);
-  const { main } = await restoreSession(sessionOf(scene, 1, played)).seek({ step: played.run.steps });
+  const { main } = await restoreSession(buildSavedSession(scene, 1, played)).seek({ step: played.run.steps });
   return v.parse(MainView, main);
 }
 

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { BoardView } from '../../../src/shared/contract/views/board.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { describeBoard } from '../../../webviews/simulation/views/board/text.ts';
 import { shareScale } from '../../../webviews/simulation/views/share-scale.ts';
@@ -11,9 +11,9 @@ import { restoreSession } from '../../harness/sessions.ts';
 import { play } from './inside.ts';
 
 async function endOf(text: string) {
-  const scene = sceneOf(`scenario "a test" ${text}`);
+  const scene = compileOrThrow(`scenario "a test" ${text}`);
   const played = carryOut(scene, 1);
-  return restoreSession(sessionOf(scene, 1, played)).seek({ step: played.run.steps });
+  return restoreSession(buildSavedSession(scene, 1, played)).seek({ step: played.run.steps });
 }
 
 const dashboardAfter = async (text: string) =>

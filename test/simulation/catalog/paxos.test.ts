@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { paxosSimulation } from '../../../src/simulation/catalog/paxos/definition.ts';
 import { restoreSession } from '../../harness/sessions.ts';
-import { foundIn } from './searches.ts';
+import { searchForViolation } from './searches.ts';
 import { fieldOf, learnerAfter, STEADY, viewAfter } from './sessions.ts';
 
 describe('the simulation of Paxos', () => {
@@ -30,7 +30,7 @@ describe('the simulation of Paxos', () => {
 describe('a search of Paxos in the panel', () => {
   it("searches a system of its own, independent of the simulation's parameters", async () => {
     const values = { layout: 1, nodes: 7, backOff: 0, flaw: 2 };
-    const { saved } = foundIn(paxosSimulation, values, { method: 'breadth-first', bounds: { crashes: 0 } });
+    const { saved } = searchForViolation(paxosSimulation, values, { method: 'breadth-first', bounds: { crashes: 0 } });
     const view = await restoreSession(saved).snapshot();
     const nodes = view.nodes.map(({ name, command }) => (command ? `${name}: ${command.verb}` : name));
     assert.deepEqual(nodes, ['p1: Propose', 'p2: Propose', 'a1', 'a2', 'a3']);

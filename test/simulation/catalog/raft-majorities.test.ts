@@ -9,7 +9,11 @@ const SECOND = 1_000_000;
 const MANY_AT_ONCE = RAFT_FLAWS.findIndex(({ title }) => title === 'changes servers while a change is under way') + 1;
 
 /** Each description of the majorities that the run shows, without repetitions. */
-async function toldIn(session: Session, until: number, from = SECOND): Promise<readonly (MajoritiesView | null)[]> {
+async function collectMajorities(
+  session: Session,
+  until: number,
+  from = SECOND,
+): Promise<readonly (MajoritiesView | null)[]> {
   const told: (MajoritiesView | null)[] = [];
   let view = await session.seek({ time: from });
   while (view.cursor.time < until) {
@@ -22,7 +26,7 @@ async function toldIn(session: Session, until: number, from = SECOND): Promise<r
 /** What the panel shows during a change, with one line for each description. */
 async function shownDuring(command: string, changes = 0): Promise<readonly string[]> {
   const { session } = await learnerAfter('raft', { nodes: 3, spares: 3, changes }, `go 1; tell c1 ${command}`);
-  return (await toldIn(session, 3 * SECOND)).map((each) => {
+  return (await collectMajorities(session, 3 * SECOND)).map((each) => {
     if (each === null) return '';
     assert.equal(each.apart, null);
     const groups = each.groups.map(({ name, members, majority }) => `${name}: ${majority} of ${members.join()}`);
@@ -52,7 +56,9 @@ describe('whose majorities count in Raft', () => {
     const learner = await learnerAfter('raft', values, 'go 1; tell c1 set x 1; tell c2 set x 1; go 1.5');
     const leader = learner.view.nodes.findIndex(({ role }) => role === 'leader');
     await learner.follow(`part n${leader + 1} n4 n5 c1 c2; tell c1 add n4; go 1.6; tell c2 add n5`);
-    const apart = (await toldIn(learner.session, 2 * SECOND, 1.5 * SECOND)).findLast((each) => each !== null)!;
+    const apart = (await collectMajorities(learner.session, 2 * SECOND, 1.5 * SECOND)).findLast(
+      (each) => each !== null,
+    )!;
     assert.deepEqual(apart.apart, [[0, 1, 2].filter((server) => server !== leader), [leader, 3, 4]]);
     assert.match(apart.explanation, /can decide, and so can .*\. The two majorities share no server/);
   });
@@ -67,7 +73,7 @@ describe('whose majorities count in Raft', () => {
         async (seed, changes, commands) => {
           const deeds = commands.map((each, index) => `go ${index + 1}; tell c1 ${each}`).join('; ');
           const { session } = await learnerAfter('raft', { nodes: 3, spares: 2, changes, seed }, deeds);
-          for (const each of await toldIn(session, (commands.length + 1) * SECOND))
+          for (const each of await collectMajorities(session, (commands.length + 1) * SECOND))
             assert.equal(each?.apart ?? null, null);
         },
       ),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { createSession } from '../../harness/sessions.ts';
-import { failuresOf } from '../scenario/playing.ts';
+import { runAndListFailures } from '../scenario/playing.ts';
 import { learnerAfter } from './sessions.ts';
 
 describe('the Raft simulation', () => {
@@ -13,11 +13,11 @@ describe('the Raft simulation', () => {
   });
 
   it('has no term for a last entry that is damaged', () => {
-    const scene = sceneOf(`scenario "Damage" system raft { nodes 3 } seeds 1 until 3s
+    const scene = compileOrThrow(`scenario "Damage" system raft { nodes 3 } seeds 1 until 3s
       at 1s { c1 does "set x 1" }
       at 2s { crash n1 corrupt-disk n1 restart n1 }
       finally: n2 has last-log-term > 0 and not (n1 has last-log-term > 0)`);
-    assert.deepEqual(failuresOf(scene), []);
+    assert.deepEqual(runAndListFailures(scene), []);
   });
 
   it('counts the majority of the latest configuration when it is stuck', async () => {

@@ -11,7 +11,7 @@ import type {
   SimulationDefinition,
   Values,
 } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 
 type Definition = SimulationDefinition<unknown>;
 
@@ -19,7 +19,7 @@ type Definition = SimulationDefinition<unknown>;
 export function randomValues({ type, parameters }: Definition, seed: number): Values {
   const random = Random.fromSeed(seed).split(type);
   const drawn = parameters.map((each) => [each.name, valueOf(each, seed, random.split(each.name))]);
-  return valuesOf(parameters, Object.fromEntries(drawn) as Values);
+  return resolveValues(parameters, Object.fromEntries(drawn) as Values);
 }
 
 function valueOf(parameter: ParameterDefinition, seed: number, random: Random): number {

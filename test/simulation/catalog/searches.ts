@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { SearchOrder } from '../../../src/shared/contract/search.ts';
 import type { SimulationDefinition, Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { foundSession } from '../../../src/simulation/sessions/search/found.ts';
 import { judgedIn, buildSearchReport } from '../../../src/simulation/sessions/search/report.ts';
 import { createSearchTask, type SearchEnd, type SearchTask } from '../../../src/simulation/sessions/search/task.ts';
@@ -21,7 +21,7 @@ export function searchIn<Message>(
   changes: Values,
   order: Partial<SearchOrder>,
 ) {
-  const values = valuesOf(definition.parameters, changes);
+  const values = resolveValues(definition.parameters, changes);
   const whole = { ...ORDER, ...order };
   const task = createSearchTask(definition, values, whole);
   const end = endOf(task);
@@ -33,7 +33,7 @@ export function searchIn<Message>(
   };
 }
 
-export function foundIn<Message>(
+export function searchForViolation<Message>(
   definition: SimulationDefinition<Message>,
   changes: Values,
   order: Partial<SearchOrder>,

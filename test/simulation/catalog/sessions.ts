@@ -27,7 +27,7 @@ export async function viewAfter(type: string, values: Values, deeds: string): Pr
 }
 
 /** Steps on until the first leader is elected. */
-export async function firstLeader(session: Session) {
+export async function stepToFirstLeader(session: Session) {
   for (let step = 1; step < 500; step++) {
     const view = await session.seek({ step });
     const leader = view.nodes.findIndex(({ role }) => role === 'leader');

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { seeds } from '../../harness/seeds.ts';
-import { failuresOf } from '../scenario/playing.ts';
+import { runAndListFailures } from '../scenario/playing.ts';
 
 /** The second move takes shard A back to a server that has stopped it, and the third reuses another one. */
 const moves = (parameters: string, count: number) =>
-  sceneOf(`
+  compileOrThrow(`
     scenario "Three moves"
     system sharded-sql { rate 6, ${parameters} }
     seeds 1..${count}
@@ -25,12 +25,12 @@ describe('moving shards under load', () => {
   for (const index of ['local', 'global']) {
     it(`loses no acknowledged write and ends, whatever fails, with a ${index} index`, () => {
       const faults = 'faults hostile, faults-until 8s, loss 5%, duplication 5%';
-      assert.deepEqual(failuresOf(moves(`index ${index}, ${faults}`, seeds(100))), []);
+      assert.deepEqual(runAndListFailures(moves(`index ${index}, ${faults}`, seeds(100))), []);
     });
   }
 
   it('loses writes if the old server keeps serving, even without any fault', () => {
-    const failures = failuresOf(moves('flaw the-old-server-keeps-serving', 10));
+    const failures = runAndListFailures(moves('flaw the-old-server-keeps-serving', 10));
     assert.match(failures.join('\n'), /Order \d+ was acknowledged, but db\d, which owns shard [AB], doesn't have it\./);
   });
 });

@@ -1,15 +1,15 @@
 /** The sentences and marks of stores and services say what happened in the run, also off the prepared path. */
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
 async function play(text) {
-  const scene = sceneOf(`scenario "a test" ${text}`);
+  const scene = compileOrThrow(`scenario "a test" ${text}`);
   const played = carryOut(scene, 1);
   const { trace, steps } = played.run;
-  const session = restoreSession(sessionOf(scene, 1, played));
+  const session = restoreSession(buildSavedSession(scene, 1, played));
   return {
     picture: (await session.seek({ step: steps })).main,
     /** The sentence of the last step with this note. */

@@ -14,7 +14,7 @@ import type {
   SimulationDefinition,
   Values,
 } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { simulationOfType, simulations } from '../../../src/simulation/catalog/registry.ts';
 import { searchProblem } from '../../../src/simulation/catalog/system.ts';
 import { expectText } from '../../harness/expected.ts';
@@ -114,7 +114,7 @@ function checkWords(definition: Definition, values: Values): void {
 
 /** Sets the simulation and its search up with each change, and lists the refusals. */
 function* refusedSettings(definition: Definition): Iterable<string> {
-  const initial = valuesOf(definition.parameters, {});
+  const initial = resolveValues(definition.parameters, {});
   const faults = 'faults' in initial ? [{}, { faults: 1, faultsUntil: 2_000_000 }] : [{}];
   const attempts: [what: string, change: Values, attempt: () => unknown][] = [
     ...changesOf(definition.parameters).flatMap((change) =>
@@ -135,7 +135,7 @@ function* refusedSettings(definition: Definition): Iterable<string> {
 
 /** The answers to variants of each suggested command, at the first node that suggests it. */
 function* answersToTypos(definition: Definition): Iterable<string> {
-  const system = definition.build(valuesOf(definition.parameters, {}));
+  const system = definition.build(resolveValues(definition.parameters, {}));
   const tried = new Set<string>();
   for (const [node, { name }] of system.nodes.entries()) {
     const variants = new Set<string>(suggestionsOf(definition.commandForm(node, system, [])).flatMap(variantsOf));
@@ -201,7 +201,7 @@ describe('a simulation', () => {
       ]));
 
     it(`has well-formed words for every timer and command: ${type}`, () => {
-      const initial = valuesOf(definition.parameters, {});
+      const initial = resolveValues(definition.parameters, {});
       const firstChoice = definition.parameters.filter(({ unit }) => unit === 'choice').slice(0, 1);
       assertWellFormed(definition);
       for (const change of [{}, ...changesOf(firstChoice)]) checkWords(definition, { ...initial, ...change });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { asRestored, restoreSession } from '../../harness/sessions.ts';
 import { twoPhaseSimulation } from '../../../src/simulation/catalog/two-phase-commit/definition.ts';
-import { foundIn } from './searches.ts';
+import { searchForViolation } from './searches.ts';
 import { fieldOf, learnerAfter, STEADY, viewAfter } from './sessions.ts';
 
 const TWO = { ...STEADY, participants: 2 };
@@ -48,7 +48,7 @@ describe('the simulation of two-phase commit', () => {
 describe('a search of two-phase commit in the panel', () => {
   const STAY_DOWN = { restarts: 0 };
   const breadthFirst = (changes: Record<string, number>, bounds: Record<string, number> = {}) =>
-    foundIn(twoPhaseSimulation, changes, { method: 'breadth-first', bounds });
+    searchForViolation(twoPhaseSimulation, changes, { method: 'breadth-first', bounds });
 
   it('finds that it blocks if nodes stay down, with and without cooperation', async () => {
     for (const cooperative of [0, 1]) {

@@ -6,7 +6,7 @@ import { presetOf } from '../../../src/simulation/measurement/exploration/explor
 import { openTrialRun } from '../../../src/simulation/measurement/exploration/run.ts';
 import { MeasuringTask } from '../../../src/simulation/measurement/exploration/task.ts';
 import { viewExploration } from '../../../src/simulation/measurement/exploration/view.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { experimentOf } from '../../../src/simulation/measurement/published/measurements/all.ts';
 import {
   lan,
@@ -39,7 +39,9 @@ function measured(values: Values) {
 }
 
 const complaintsOf = (changes: Values) =>
-  timingComplaints(valuesOf(TIMING_PARAMETERS, changes)).map(({ parameter, message }) => `${parameter}: ${message}`);
+  timingComplaints(resolveValues(TIMING_PARAMETERS, changes)).map(
+    ({ parameter, message }) => `${parameter}: ${message}`,
+  );
 
 describe('the settings of election timing', () => {
   it('match the experiments that check published figures', () => {
@@ -59,7 +61,7 @@ describe('the settings of election timing', () => {
 
   it('are in range, consistent, and different', () => {
     for (const one of RAFT_TIMING.presets) {
-      assert.deepEqual(valuesOf(TIMING_PARAMETERS, one.values), one.values, one.label);
+      assert.deepEqual(resolveValues(TIMING_PARAMETERS, one.values), one.values, one.label);
       assert.deepEqual(timingComplaints(one.values), [], one.label);
       assert.equal(presetOf(RAFT_TIMING, one.values), one);
     }
@@ -120,7 +122,7 @@ describe('the figures of election timing', () => {
 describe('split votes by formula', () => {
   it('are as likely as measured, even after a crash', () => {
     const values = {
-      ...valuesOf(TIMING_PARAMETERS, {}),
+      ...resolveValues(TIMING_PARAMETERS, {}),
       start: 1,
       timeoutMin: 500_000,
       timeoutMax: 1_000_000,
@@ -139,7 +141,7 @@ describe('split votes by formula', () => {
     assert.ok(Math.abs(form.attempts - 1.2207) < 1e-3, `${form.attempts}`);
   });
 
-  const fixed = { ...valuesOf(TIMING_PARAMETERS, {}), latencyMin: 30_000, latencyMax: 30_000 };
+  const fixed = { ...resolveValues(TIMING_PARAMETERS, {}), latencyMin: 30_000, latencyMax: 30_000 };
   for (const [what, changes] of [
     ['latencies differ', { latencyMax: 31_000 }],
     ['votes are written', { write: 1_000 }],
@@ -189,7 +191,7 @@ describe('an election as a run of the panel', () => {
       [1, 0],
       [1, 1],
     ] as const) {
-      const values = { ...valuesOf(TIMING_PARAMETERS, { start, failed, trials: 200, seed: 5 }) };
+      const values = { ...resolveValues(TIMING_PARAMETERS, { start, failed, trials: 200, seed: 5 }) };
       const measurement = measured(values);
       for (const which of ['median', 'slowest'] as const) {
         const { headline, session } = openTrialRun(raftSimulation, RAFT_TIMING, measurement, which);
@@ -224,7 +226,7 @@ describe('an election as a run of the panel', () => {
   });
 
   it('is offered only if the panel supports the settings', () => {
-    const basis = valuesOf(TIMING_PARAMETERS, {});
+    const basis = resolveValues(TIMING_PARAMETERS, {});
     assert.ok('values' in RAFT_TIMING.run(basis, 1));
     for (const changes of [{ logs: 1 }, { write: 1_000 }])
       assert.match(reasonOf({ ...basis, ...changes }), /In runs, votes take no time to write/);

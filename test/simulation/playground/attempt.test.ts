@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { playMoves } from '../../../src/simulation/playground/attempt.ts';
 import { checkPlayground } from '../../../src/simulation/playground/check.ts';
 import { ATTACK, CUT, DROP, HEAL, MAJORITY, puzzle, WAIT, WRITE } from './scenes.ts';
 
 const setup = { definition: simulationOfType('replicated-store'), pause: async () => {} };
-const play = (moves, options?) => playMoves(sceneOf(puzzle(options)), moves, setup);
+const play = (moves, options?) => playMoves(compileOrThrow(puzzle(options)), moves, setup);
 const offered = async (moves) => (await play(moves)).offered.map(({ label }) => label).join(' ');
 
 describe('an attempt at a puzzle', () => {
@@ -53,7 +53,7 @@ describe('an attempt at a puzzle', () => {
 describe('a fix with no moves', () => {
   const checked = (cells: number) =>
     checkPlayground(
-      sceneOf(`scenario "a test" goal "Recover." system kinesis { front-ends 4, thread-limit 3 } until 30s view dashboard
+      compileOrThrow(`scenario "a test" goal "Recover." system kinesis { front-ends 4, thread-limit 3 } until 30s view dashboard
         at 1s { front-end does "add 1" }
         puzzle from 2s {
           move "Roll back" { front-end does "resize 4" wait 5s }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { simulationOf } from '../../../src/simulation/catalog/registry.ts';
 import { checkBlindly } from '../../../src/simulation/playground/blind.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { settings } from './scenes.ts';
 
 function check(moves) {
-  const scene = sceneOf(settings(`${moves} move "Grow" set regions 5 { } allow 1 moves`, '"Grow"'));
+  const scene = compileOrThrow(settings(`${moves} move "Grow" set regions 5 { } allow 1 moves`, '"Grow"'));
   return checkBlindly(scene, { definition: simulationOf(scene.system), pause: async () => {} });
 }
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { checkPlayground } from '../../../src/simulation/playground/check.ts';
 import { puzzle, settings, STORE, WITH_CONTROLS } from './scenes.ts';
 
@@ -24,9 +24,9 @@ const problems = {
 
 describe('the check of controls and puzzles', () => {
   it('accepts sound ones', async () => {
-    for (const text of [puzzle(), WITH_CONTROLS]) assert.equal(await checkPlayground(sceneOf(text)), undefined);
+    for (const text of [puzzle(), WITH_CONTROLS]) assert.equal(await checkPlayground(compileOrThrow(text)), undefined);
   });
 
   for (const [problem, text] of Object.entries(problems))
-    it(`finds: ${problem}`, async () => assert.equal(await checkPlayground(sceneOf(text)), problem));
+    it(`finds: ${problem}`, async () => assert.equal(await checkPlayground(compileOrThrow(text)), problem));
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { SECOND } from '../../../src/engine/sim/time.ts';
-import { played } from './played.ts';
+import { openInPlayground } from './played.ts';
 import { STORE } from './scenes.ts';
 
 const START = 'at 1s { say "Try it." }';
@@ -14,17 +14,17 @@ const waiting = ({ main }) =>
 
 describe('a simulator that stays open', () => {
   it('moves its horizon on, also for a setting and after a reload', async () => {
-    const panel = await played(REGIONS, true);
+    const panel = await openInPlayground(REGIONS, true);
     let { view } = panel;
     for (let round = 0; round < 2; round++) view = await panel.playOn({ time: view.horizon });
     assert.ok(view.cursor.time > panel.view.horizon && view.nextTime !== null);
-    const reloaded = await played(REGIONS, true, stored(panel));
+    const reloaded = await openInPlayground(REGIONS, true, stored(panel));
     assert.deepEqual(reloaded.view.cursor, view.cursor);
     assert.equal((await reloaded.choose({ choices: [1] })).cursor.time, view.cursor.time);
   });
 
   it('undoes an action that replaced another of the same instant', async () => {
-    const { act, seek, undo } = await played(RAFT, true);
+    const { act, seek, undo } = await openInPlayground(RAFT, true);
     await act({ kind: 'crash', node: 1 });
     const { cursor } = await act({ kind: 'crash', node: 2 });
     await seek({ step: cursor.step - 1 });
@@ -33,7 +33,7 @@ describe('a simulator that stays open', () => {
   });
 
   it('offers no undo for an action that the settings have made impossible', async () => {
-    const { act, choose } = await played(REGIONS, true);
+    const { act, choose } = await openInPlayground(REGIONS, true);
     await choose({ choices: [1] });
     const { undoes } = await act({ kind: 'crash', node: 3 });
     assert.equal((await choose({ choices: [0] })).undoes, undefined);
@@ -42,7 +42,7 @@ describe('a simulator that stays open', () => {
 
   it('shows a request at once, while it looks for the leader or waits for another', async () => {
     const twice = async (text, node, command) => {
-      const { act } = await played(text, true);
+      const { act } = await openInPlayground(text, true);
       await act({ kind: 'command', node, command });
       return act({ kind: 'command', node, command });
     };
@@ -53,18 +53,18 @@ describe('a simulator that stays open', () => {
 
 describe('a stored simulator', () => {
   it('keeps the chosen view', async () => {
-    const panel = await played(RAFT, true);
+    const panel = await openInPlayground(RAFT, true);
     await panel.showView({ name: 'log' });
-    assert.equal((await played(RAFT, true, stored(panel))).view.main.kind, 'log');
+    assert.equal((await openInPlayground(RAFT, true, stored(panel))).view.main.kind, 'log');
   });
 
   it('keeps its run, and has working controls, after an update has changed them', async () => {
-    const panel = await played(REGIONS, true);
+    const panel = await openInPlayground(REGIONS, true);
     await panel.choose({ choices: [1] });
     await panel.act({ kind: 'crash', node: 1 });
     await panel.playOn({ time: 2 * SECOND });
     const text = `${STORE} switch "Store" store majority, asynchronous-leader switch "Regions" regions 5, 3, 4 ${START}`;
-    const { view, choose } = await played(text, true, stored(panel));
+    const { view, choose } = await openInPlayground(text, true, stored(panel));
     assert.deepEqual([view.play.input.choices, view.cursor.time, crashed(view)], [[1, 2], 2 * SECOND, [1]]);
     assert.deepEqual(crashed(await choose({ choices: [0, 0] })), [1]);
   });

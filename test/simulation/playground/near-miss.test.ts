@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { simulationOf } from '../../../src/simulation/catalog/registry.ts';
 import { describePuzzle, playMoves } from '../../../src/simulation/playground/attempt.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { gameOf, level } from './levels/scenes.ts';
 import { settings } from './scenes.ts';
 
 async function after(text, ...choices) {
-  const scene = sceneOf(text);
+  const scene = compileOrThrow(text);
   const attempt = await playMoves(scene, choices, { definition: simulationOf(scene.system), pause: async () => {} });
   return { ...attempt, ...describePuzzle(scene.puzzle, attempt, undefined) };
 }

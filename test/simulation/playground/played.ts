@@ -1,18 +1,18 @@
 /** A scene in a session with its playground, and the methods that a player has for it. */
 import type { Scene } from '../../../src/engine/scene/scene.ts';
 import { Playground, createScript } from '../../../src/simulation/playground/playground.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { sceneView } from '../../../src/simulation/scenario/moments.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { createSessionHandlers } from '../../../src/simulation/sessions/methods.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
-export async function played(source: string | Scene, isLive = false, saved?) {
-  const scene = typeof source === 'string' ? sceneOf(source) : source;
+export async function openInPlayground(source: string | Scene, isLive = false, saved?) {
+  const scene = typeof source === 'string' ? compileOrThrow(source) : source;
   const run = carryOut(scene, scene.seeds.first);
   const story = sceneView(scene, run);
-  const session = restoreSession(saved?.session ?? sessionOf(scene, scene.seeds.first, run));
+  const session = restoreSession(saved?.session ?? buildSavedSession(scene, scene.seeds.first, run));
   const script = isLive ? { presets: [scene], isLive, remarks: 1 } : createScript(scene, story);
   const playground = await Playground.open(session, script, async () => {}, saved?.play);
   const named = async (view) => playground.complete(await view);

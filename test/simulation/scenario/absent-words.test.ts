@@ -5,14 +5,14 @@ import { choicesWith } from '../../../src/simulation/catalog/kit/choice-words.ts
 import { choiceName } from '../../../src/simulation/catalog/parameters.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { findAbsentWords } from '../../../src/simulation/scenario/absent-words.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { findingsOf } from '../../../src/simulation/scenario/findings.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { collectFindings } from '../../../src/simulation/scenario/findings.ts';
 import { parameterName } from '../../../src/simulation/scenario/setting.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { runDsim } from '../../hosts/cli/support.ts';
 
 const scenario = (store: string, rest: string) => `scenario "S"\nsystem replicated-store { store ${store} }\n${rest}`;
-const absentIn = (text: string) => findAbsentWords(text, sceneOf(text));
+const absentIn = (text: string) => findAbsentWords(text, compileOrThrow(text));
 const wordsIn = (text: string) => absentIn(text).map(({ start, end }) => text.slice(start, end));
 
 describe("a word that can't occur with a scenario's parameters", () => {
@@ -27,7 +27,7 @@ describe("a word that can't occur with a scenario's parameters", () => {
   it('comes with the words that can, and the choices that have it', () => {
     const text = scenario('crdt-set', 'never: sent confirm > 0');
     const message = `The message "confirm" can't occur with store crdt-set. Write "merge", or choose store synchronous-leader.`;
-    assert.deepEqual(findingsOf(sceneOf(text), [], text).others, [`Line 3: ${message}`]);
+    assert.deepEqual(collectFindings(compileOrThrow(text), [], text).others, [`Line 3: ${message}`]);
   });
 
   it('is replaced by a quick fix if it has a successor', () => {
@@ -47,7 +47,7 @@ describe("a word that can't occur with a scenario's parameters", () => {
         const busy = type === 'replicated-store' ? ', requests 20, handoff hinted-handoff' : '';
         for (const [choice, { label }] of parameter.choices.entries()) {
           const setting = `${parameterName(parameter)} ${choiceName(label)}, faults rough${busy}`;
-          const { trace } = carryOut(sceneOf(`scenario "S" system ${type} { ${setting} } until 8s`), 1).run;
+          const { trace } = carryOut(compileOrThrow(`scenario "S" system ${type} { ${setting} } until 8s`), 1).run;
           for (let id = 0; id < trace.length; id++) {
             const { kind, payload } = trace.at(id);
             const word = {

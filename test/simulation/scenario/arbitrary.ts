@@ -25,9 +25,9 @@ import type { Action, Schedule } from '../../../src/engine/sim/schedule.ts';
 import { RAFT_PARAMETERS } from '../../../src/simulation/catalog/raft/parameters.ts';
 import { writeClaim } from '../../../src/simulation/scenario/print/claims.ts';
 import { writeTerm } from '../../../src/simulation/scenario/print/expressions.ts';
-import { eventsOf, settingOf } from '../../../src/simulation/scenario/setting.ts';
+import { eventsOf, buildSetting } from '../../../src/simulation/scenario/setting.ts';
 
-const SETTING = settingOf({ type: 'raft', parameters: {} });
+const SETTING = buildSetting({ type: 'raft', parameters: {} });
 const { vocabulary } = SETTING;
 const NODES = SETTING.nodes.map(({ name }) => name);
 

@@ -9,7 +9,7 @@ import {
   sharesOf,
   WHOLE,
 } from '../../../src/simulation/scenario/batch.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 
 const seeds = fc.tuple(fc.nat(1_000), fc.nat(40)).map(([first, more]) => ({ first, last: first + more }));
 const manySeeds = fc.array(seeds, { maxLength: 6 });
@@ -44,10 +44,10 @@ describe('shards and batches of seeds', () => {
 
   it('give the same result in any order and size', () => {
     const scenes = [
-      sceneOf(
+      compileOrThrow(
         'scenario "a" system raft { nodes 3 } seeds 1..12 until 400ms eventually within 200ms: some server is leader',
       ),
-      sceneOf('scenario "b" system raft until 1ms'),
+      compileOrThrow('scenario "b" system raft until 1ms'),
     ];
     const shares = sharesOf(
       scenes.map((scene) => scene.seeds),

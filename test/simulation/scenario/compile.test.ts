@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import type { Scene } from '../../../src/engine/scene/scene.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
-import { compile, sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { ScenarioError } from '../../../src/simulation/scenario/problem.ts';
 import { registerSimulations } from '../../../src/simulation/catalog/own-simulations.ts';
 import * as s from '../../engine/scene/scenes.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 
-const inRaft = (text: string): Scene => sceneOf(`scenario "a test"\nsystem raft\nuntil 5s\n${text}`);
+const inRaft = (text: string): Scene => compileOrThrow(`scenario "a test"\nsystem raft\nuntil 5s\n${text}`);
 
 describe('a scenario', () => {
   afterEach(() => registerSimulations([]));
@@ -16,7 +16,7 @@ describe('a scenario', () => {
     const words = { parameters: [], roles: {}, fields: {}, messages: {}, prints: {}, claims: [] };
     const description = { title: 'Design', nodes: { minimum: 1, maximum: 5, initial: 2 }, ...words };
     registerSimulations([{ type: 'own/design', root: '/own', program: 'node.ts', description }]);
-    assert.equal(sceneOf('scenario "a" system design').system.type, 'own/design');
+    assert.equal(compileOrThrow('scenario "a" system design').system.type, 'own/design');
   });
 
   it('is the scene that its text describes', () => {
@@ -102,7 +102,7 @@ describe('a scenario', () => {
   });
 
   it('takes omitted settings from the system', () => {
-    const { until, seeds, system } = sceneOf(
+    const { until, seeds, system } = compileOrThrow(
       'scenario "a" system raft { nodes 5, loss 0%, pre-vote on, latency-max 0.25s }',
     );
     assert.equal(until, 60 * SECOND);
@@ -112,7 +112,7 @@ describe('a scenario', () => {
 
   it('has comments, and line breaks anywhere', () => {
     const text = '// first\nscenario\n"a" // "not this"\nsystem\n\traft\r\nat 1s{heal}//';
-    assert.deepEqual(sceneOf(text), sceneOf('scenario "a" system raft at 1s { heal }'));
+    assert.deepEqual(compileOrThrow(text), compileOrThrow('scenario "a" system raft at 1s { heal }'));
   });
 
   it('contains a schedule of exact moments', () => {
@@ -181,7 +181,7 @@ describe('a scenario', () => {
   it("names progress like any other property, and reports if it isn't checked", () => {
     const claimed = (parameters: string, rest: string) =>
       carryOut(
-        sceneOf(`scenario "a test"\nsystem lease { ${parameters} }\n${rest}\nexpect violation of work-is-done`),
+        compileOrThrow(`scenario "a test"\nsystem lease { ${parameters} }\n${rest}\nexpect violation of work-is-done`),
         1,
       ).failures.map(({ why }) => why);
     const [faults, stopped] = ['pieces 1, faults calm, faults-until 2s', 'at 2100ms { crash lock }\nuntil 60s'];
@@ -194,7 +194,7 @@ describe('a scenario', () => {
 
   it('throws all of its mistakes, for callers that handle none', () => {
     assert.throws(
-      () => sceneOf('scenario "a"\nsystem raft\nat 1s { crash n9 }'),
+      () => compileOrThrow('scenario "a"\nsystem raft\nat 1s { crash n9 }'),
       (error) =>
         error instanceof ScenarioError && error.message.startsWith('3:15: There is no node, group or role "n9" here.'),
     );

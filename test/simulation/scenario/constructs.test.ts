@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { AstUtils, GrammarAST } from 'langium';
 import { constructOf, constructs } from '../../../src/simulation/scenario/language/constructs.ts';
 import { dsim } from '../../../src/simulation/scenario/language/services.ts';
-import { settingOf } from '../../../src/simulation/scenario/setting.ts';
+import { buildSetting } from '../../../src/simulation/scenario/setting.ts';
 import * as words from '../../../src/simulation/scenario/words.ts';
 import { examples } from '../../harness/expected.ts';
 
 function wordsOf(type: string): words.KnownWord[] {
-  const setting = settingOf({ type, parameters: {} });
+  const setting = buildSetting({ type, parameters: {} });
   const { parameters } = setting.definition;
   const { nodeWords, groupWords, roleWords, kindWords, eventWords, messageWords, timerWords, modelWords } = words;
   const lists = [nodeWords, groupWords, roleWords, kindWords, eventWords, messageWords, timerWords, modelWords];

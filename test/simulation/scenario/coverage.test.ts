@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { missingFaults } from '../../../src/engine/scene/coverage.ts';
 import { formatReport } from '../../../src/hosts/cli/dsim/report.ts';
 import { splitIntoBatches, carryOutBatch, mergeBatchResults, WHOLE } from '../../../src/simulation/scenario/batch.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { totalOf } from '../../../src/simulation/scenario/coverage.ts';
 
 /** Each seed runs in a batch of its own. */
 function reportOn(text: string): string {
-  const scene = sceneOf(`scenario "A" ${text}`);
+  const scene = compileOrThrow(`scenario "A" ${text}`);
   const share = { ...scene.seeds, step: 1 };
   const [tally] = mergeBatchResults(
     1,
@@ -32,7 +32,7 @@ const CLIENTS = 'system raft { nodes 3, think-time 100ms }';
 describe('what the runs of a scenario cover', () => {
   it("expects no fault of an option that isn't chosen", () => {
     const options = 'default "Nothing" { wait 1ms } option "A crash" { crash n1 }';
-    const scene = sceneOf(`scenario "A" ${RAFT} until 1s view cluster at 1ms { switch "Fault" { ${options} } }`);
+    const scene = compileOrThrow(`scenario "A" ${RAFT} until 1s view cluster at 1ms { switch "Fault" { ${options} } }`);
     assert.deepEqual(missingFaults(scene, []), []);
   });
 

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { drawSceneFaults } from '../../../src/engine/scene/scene-run.ts';
 import type { Action } from '../../../src/engine/sim/schedule.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 import { stageFor } from '../../../src/simulation/catalog/stage.ts';
 
-const sceneWith = (faults: string) => sceneOf(`scenario "A" system raft { nodes 3, clients 1 } until 400s ${faults}`);
+const sceneWith = (faults: string) =>
+  compileOrThrow(`scenario "A" system raft { nodes 3, clients 1 } until 400s ${faults}`);
 
 /** Draws random faults, and lists their distinct actions before the repairs at the end. */
 function struck(faults: string, describe: (action: Action) => string): readonly string[] {
@@ -37,6 +38,6 @@ describe('random faults of a scenario', () => {
   it('take their clauses in any order, leave a quarter of the run for recovery, and print as they are meant', () => {
     const scene = sceneWith('group only = servers except n2 faults rough at only only pause at 1s { heal }');
     assert.match(print(scene), /^faults rough only pause at n1, n3 from 0s until (300s|5min)$/m);
-    assert.deepEqual(sceneOf(print(scene)), scene);
+    assert.deepEqual(compileOrThrow(print(scene)), scene);
   });
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { compile, sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 import { puzzle, STORE, WITH_CONTROLS } from '../playground/scenes.ts';
 
@@ -9,7 +9,7 @@ describe('views, controls and puzzles in a scenario', () => {
   it('print as a text that compiles to the same scene', () => {
     const sliding = `${STORE.replace('cluster', 'cluster of s2, s1')} slider "Load" requests 0, 5 "Some"`;
     for (const text of [sliding, WITH_CONTROLS, puzzle(), puzzle({ win: 'finally s1 is up' })])
-      assert.deepEqual(sceneOf(print(sceneOf(text))), sceneOf(text));
+      assert.deepEqual(compileOrThrow(print(compileOrThrow(text))), compileOrThrow(text));
   });
 
   it('leave their keywords free as names, which older scenarios may use', () => {

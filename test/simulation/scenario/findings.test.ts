@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { batchResult } from '../../../src/simulation/scenario/batch.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { findingsOf } from '../../../src/simulation/scenario/findings.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { collectFindings } from '../../../src/simulation/scenario/findings.ts';
 
 describe("the findings of a scenario's runs", () => {
   it('name violations and impossible actions, once for all seeds of a point', () => {
-    const scene = sceneOf('scenario "A" system raft');
+    const scene = compileOrThrow('scenario "A" system raft');
     const failure = { step: 1, time: 0, claim: null };
     const violated = { ...failure, kind: 'property' as const, what: 'p', why: 'So.' };
     const impossible = { ...failure, kind: 'statement' as const, what: '', why: 'No.' };
@@ -15,7 +15,7 @@ describe("the findings of a scenario's runs", () => {
     ];
     const noted = [{ seed: 4, failures: [], values: [], doubts: [{ step: 1, time: 0, what: 'One store.', claim: 0 }] }];
     const tally = { done: 5, failed, noted };
-    const others = (point: string) => findingsOf(scene, [{ point, tally }]).others;
+    const others = (point: string) => collectFindings(scene, [{ point, tally }]).others;
     assert.deepEqual(others(''), [
       'With seed 3 and 1 more: The property p is violated: So.',
       'With seed 3: No.',
@@ -30,7 +30,7 @@ describe("the findings of a scenario's runs", () => {
     const shown = [{ kind: 'field' as const, name: 'term', holds: [] }];
     const found = (done: number) => {
       const tally = { done, failed: [], noted: [], shown };
-      const { claims, others } = findingsOf(sceneOf(text), [{ point: '', tally }], text);
+      const { claims, others } = collectFindings(compileOrThrow(text), [{ point: '', tally }], text);
       return [...claims.map(({ broken }) => broken), ...others];
     };
     const why = 'No node has shown a field "trem". They show term. Did you mean term?';
@@ -47,12 +47,16 @@ describe("the findings of a scenario's runs", () => {
       point,
       tally: batchResult(0, [{ trial: { seed: 1, failures: [], doubts: [], values: [], verdict } }]),
     });
-    const { verdict } = findingsOf(sceneOf('scenario "A" system raft'), [at('', 'A.'), at('b'), at('c', 'C.')]);
+    const { verdict } = collectFindings(compileOrThrow('scenario "A" system raft'), [
+      at('', 'A.'),
+      at('b'),
+      at('c', 'C.'),
+    ]);
     assert.deepEqual(verdict, ['A.', 'With c:', 'C.']);
   });
 
   it('list some points and sentences if there are many', () => {
-    const scene = sceneOf('scenario "A" system raft until 1s finally "Nobody.": no server is leader');
+    const scene = compileOrThrow('scenario "A" system raft until 1s finally "Nobody.": no server is leader');
     const failures = [null, 0].map((claim) => ({
       step: 1,
       time: 0,
@@ -65,7 +69,7 @@ describe("the findings of a scenario's runs", () => {
       point: `nodes ${point}`,
       tally: { done: 2, failed: [{ seed: 2, failures, doubts: [], values: [] }], noted: [] },
     }));
-    const { claims, others, points, runs } = findingsOf(scene, tallies);
+    const { claims, others, points, runs } = collectFindings(scene, tallies);
     assert.equal(points, 30);
     assert.equal(runs, 60);
     assert.equal(claims[0]?.broken?.points, 30);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { runQuietly } from '../../../scripts/lib/run.ts';
-import { parameterName, eventsOf, findRole, settingOf, STATUSES } from '../../../src/simulation/scenario/setting.ts';
+import { parameterName, eventsOf, findRole, buildSetting, STATUSES } from '../../../src/simulation/scenario/setting.ts';
 import { writeField, writeName, writeRole, writeWord } from '../../../src/simulation/scenario/spelling.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 
@@ -31,7 +31,7 @@ describe('the grammar of scenarios', () => {
 
   for (const { type, parameters } of simulations.values()) {
     it(`allows every word of ${type} without quotes`, () => {
-      const setting = settingOf({ type, parameters: {} });
+      const setting = buildSetting({ type, parameters: {} });
       const { vocabulary, nodes, properties } = setting;
       const words = [
         ...parameters.map(parameterName),
@@ -52,7 +52,7 @@ describe('the grammar of scenarios', () => {
     });
 
     it(`has no word of ${type} with two meanings for nodes`, () => {
-      const { vocabulary, nodes } = settingOf({ type, parameters: {} });
+      const { vocabulary, nodes } = buildSetting({ type, parameters: {} });
       const said = [...vocabulary.roles, ...STATUSES, ...nodes].map(({ name }) => name);
       assert.deepEqual(said, [...new Set(said)]);
     });

@@ -4,12 +4,12 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { seedsIn } from '../../../src/simulation/scenario/batch.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { pointsOf } from '../../../src/simulation/scenario/sweep.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { expandSweeps } from '../../../src/simulation/scenario/sweep.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { examples } from '../../harness/expected.ts';
 import { seeds } from '../../harness/seeds.ts';
-import { failuresOf } from './playing.ts';
+import { runAndListFailures } from './playing.ts';
 import { sceneOfFile } from '../../harness/scenes.ts';
 import { runTrial } from '../../harness/trial.ts';
 
@@ -20,7 +20,7 @@ const textOf = (name: string) => readFileSync(path.join(TOPICS, name), 'utf8');
 describe('the scenario of the sample workspace', () => {
   it('passes', () => {
     const scene = sceneOfFile(inProject('samples/workspace/scenarios/old-leader.dsim'));
-    assert.deepEqual(failuresOf(scene, seeds(10)), []);
+    assert.deepEqual(runAndListFailures(scene, seeds(10)), []);
   });
 });
 
@@ -48,10 +48,10 @@ describe('the scenarios of the course', () => {
     const [from, to] = [removed.slice('- '.length), added.slice('+ '.length)];
     const text = textOf(`${name.replace('/', '/scenarios/')}.dsim`);
     assert.ok(text.includes(from), `The scenario no longer has "${from}".`);
-    const scene = sceneOf(text.replace(from, to));
+    const scene = compileOrThrow(text.replace(from, to));
     // One seed is usually enough. But if chance decides, the first run may not fail.
     for (const seed of seedsIn({ ...scene.seeds, step: 1 }).slice(0, 10)) {
-      const failures = pointsOf(scene).flatMap((point) => runTrial(point.scene, seed).failures);
+      const failures = expandSweeps(scene).flatMap((point) => runTrial(point.scene, seed).failures);
       const claims = failures.filter(({ kind }) => kind === 'claim').map(({ what }) => what);
       if (claims.length > 0) return new Set(claims);
     }

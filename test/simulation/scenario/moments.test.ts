@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { SceneView } from '../../../src/shared/contract/simulation.ts';
 import { compile } from '../../../src/simulation/scenario/compile/compile.ts';
 import { sceneView } from '../../../src/simulation/scenario/moments.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
@@ -30,7 +30,7 @@ describe('the explanations in a scenario', () => {
     assert.deepEqual(second?.told, [
       { kind: 'ask', question: 'Who leads?', answers, explanation: 'A majority has voted.' },
     ]);
-    assert.deepEqual(sessionOf(scene, 1, run).cursor, { step: first?.step, time: 100_000 });
+    assert.deepEqual(buildSavedSession(scene, 1, run).cursor, { step: first?.step, time: 100_000 });
   });
 
   it('include the goal for the reader if the scenario has one', () => {
@@ -54,7 +54,7 @@ describe('the explanations in a scenario', () => {
 
   it('come before the next event at the same time', async () => {
     const { scene, run, view } = played('at 1s { say "Whole." partition n1 from the rest wait 100ms say "Cut." }');
-    const session = restoreSession(sessionOf(scene, 1, run));
+    const session = restoreSession(buildSavedSession(scene, 1, run));
     const [whole, cut] = view.moments;
     assert.ok(whole && cut);
     const opened = await session.snapshot();
@@ -66,7 +66,7 @@ describe('the explanations in a scenario', () => {
 
   it('show nodes that have started if they come at time 0', async () => {
     const { scene, run, view } = played('at 0s { say "Three servers start." }');
-    const session = restoreSession(sessionOf(scene, 1, run));
+    const session = restoreSession(buildSavedSession(scene, 1, run));
     for (const { cursor, nodes } of [await session.snapshot(), await session.seek(view.moments[0]!.target)]) {
       assert.deepEqual(cursor, { step: 4, time: 0 });
       assert.deepEqual(
@@ -78,7 +78,7 @@ describe('the explanations in a scenario', () => {
 
   it('begin at the start if there are none', () => {
     const { scene, run } = played('at 500ms { crash n1 }');
-    assert.equal(sessionOf(scene, 1, run).cursor.step, 0);
+    assert.equal(buildSavedSession(scene, 1, run).cursor.step, 0);
   });
 
   it('lead to the step that they explain', () => {
@@ -101,7 +101,7 @@ describe('the explanations in a scenario', () => {
     const [moment] = view.moments;
     assert.deepEqual(moment?.told, [{ kind: 'failure', what: 'Nobody leads', why: 'It happened. Seen: true of n1.' }]);
     assert.deepEqual(view.claims, [{ text: 'Nobody leads', held: false }]);
-    const shown = await restoreSession(sessionOf(scene, 1, run)).snapshot();
+    const shown = await restoreSession(buildSavedSession(scene, 1, run)).snapshot();
     assert.equal(shown.cursor.step, run.failures[0]?.step);
     assert.equal(shown.nodes.filter(({ role }) => role === 'leader').length, 1);
   });

@@ -1,12 +1,12 @@
 /** Carries out scenarios, for tests. */
 import type { Scene } from '../../../src/engine/scene/scene.ts';
 import { seedsIn } from '../../../src/simulation/scenario/batch.ts';
-import { pointsOf } from '../../../src/simulation/scenario/sweep.ts';
+import { expandSweeps } from '../../../src/simulation/scenario/sweep.ts';
 import { runTrial } from '../../harness/trial.ts';
 
 /** The failures at each point of the scene's sweeps, with `most` of its seeds. */
-export function failuresOf(scene: Scene, most = Infinity): readonly string[] {
-  return pointsOf(scene).flatMap((point) => failuresAt(point.scene, most));
+export function runAndListFailures(scene: Scene, most = Infinity): readonly string[] {
+  return expandSweeps(scene).flatMap((point) => failuresAt(point.scene, most));
 }
 
 function failuresAt(scene: Scene, most: number): readonly string[] {

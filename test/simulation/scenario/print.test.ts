@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import {
   SINGULAR,
   writeInnerSet,
@@ -9,20 +9,20 @@ import {
 } from '../../../src/simulation/scenario/print/expressions.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 import { writeCondition } from '../../../src/simulation/scenario/print/conditions.ts';
-import { settingOf } from '../../../src/simulation/scenario/setting.ts';
+import { buildSetting } from '../../../src/simulation/scenario/setting.ts';
 import * as s from '../../engine/scene/scenes.ts';
 import { examples } from '../../harness/expected.ts';
 import { arbitraryScene } from './arbitrary.ts';
 
 describe('a scene that is printed', () => {
   examples(new URL('./print.txt', import.meta.url), (part) => {
-    const text = print(sceneOf(`scenario "a" system raft ${part}`));
+    const text = print(compileOrThrow(`scenario "a" system raft ${part}`));
     // The title and the system come before the first blank line.
     return text.slice(text.indexOf('\n\n'));
   });
 
   it('has words for unions and conjunctions of one part or none, which no text compiles to', () => {
-    const setting = settingOf({ type: 'raft', parameters: {} });
+    const setting = buildSetting({ type: 'raft', parameters: {} });
     const up = s.is('up');
     const running = s.union({ kind: 'where', of: s.servers, are: up });
     const both = { kind: 'all', of: [s.event('crash'), s.event('pause')] } as const;
@@ -50,7 +50,7 @@ describe('a scene that is printed', () => {
     fc.assert(
       fc.property(arbitraryScene, (scene) => {
         const text = print(scene);
-        const again = sceneOf(text);
+        const again = compileOrThrow(text);
         assert.deepEqual(again, scene);
         assert.equal(print(again), text);
       }),

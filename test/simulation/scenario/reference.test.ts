@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { referencePages, SIMULATION_PAGES } from '../../../scripts/lib/reference.ts';
-import { compile, sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { DISTRIBUTIONS } from '../../../src/simulation/scenario/compile/quality.ts';
 import { dsim, keywords } from '../../../src/simulation/scenario/language/services.ts';
-import { failuresOf } from './playing.ts';
+import { runAndListFailures } from './playing.ts';
 
 const page = ['docs/testing/dsim.md', 'docs/reference/dsim-language.md']
   .map((file) => readFileSync(inProject(file), 'utf8'))
@@ -16,7 +16,7 @@ const pages = referencePages();
 describe('the reference of the scenario language', () => {
   for (const text of examples) {
     it(`has an example that runs as claimed: ${/"(.*?)"/.exec(text)?.[1]}`, () =>
-      assert.deepEqual(failuresOf(sceneOf(text)), []));
+      assert.deepEqual(runAndListFailures(compileOrThrow(text)), []));
   }
 
   it('has an up-to-date list of all words (else: npm run generate)', () => {
@@ -52,7 +52,9 @@ describe('the reference of the scenario language', () => {
       assert.ok(settings.length > 0);
       const problems = texts.flatMap((text) => {
         const { scene, problems: found } = compile(`scenario "A" system ${type} ${text}`);
-        return (scene ? failuresOf(scene) : found.map(({ message }) => message)).map((why) => `${text}: ${why}`);
+        return (scene ? runAndListFailures(scene) : found.map(({ message }) => message)).map(
+          (why) => `${text}: ${why}`,
+        );
       });
       // A repair is understood, but needs an outage first.
       assert.deepEqual(

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { compile, sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 
 const SYSTEM = 'system service "./server {port}"';
@@ -23,7 +23,7 @@ describe('the text of a scenario with a service', () => {
       `scenario "A" ${SYSTEM} client HTTP { Read: post "/" with "{\\"k\\": \\"{key:base64}\\"}" from "a.0" ${WRITE} }`,
       `scenario "A" ${SYSTEM} { workload transactions } client "sh -c '\${x} {n2}'" finally: history is serializable`,
     ])
-      assert.deepEqual(sceneOf(print(sceneOf(text))), sceneOf(text));
+      assert.deepEqual(compileOrThrow(print(compileOrThrow(text))), compileOrThrow(text));
   });
 
   it('may have every statement and condition that its page shows', () => {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import type { Scene } from '../../../src/engine/scene/scene.ts';
-import { compile, sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 
 const STORE = 'scenario "a"\nsystem replicated-store { regions 3 }\n';
 
 function strandsOf(text: string): Scene['strands'] {
-  return sceneOf(`${STORE}${text}`).strands;
+  return compileOrThrow(`${STORE}${text}`).strands;
 }
 
 describe('the name of a group that the simulation shows', () => {
@@ -17,12 +17,12 @@ describe('the name of a group that the simulation shows', () => {
   });
 
   it('needs quotes if it has spaces', () => {
-    const crashed = (nodes: string) => sceneOf(`scenario "a"\nsystem s3\nat 1s { crash ${nodes} }`).strands;
+    const crashed = (nodes: string) => compileOrThrow(`scenario "a"\nsystem s3\nat 1s { crash ${nodes} }`).strands;
     assert.deepEqual(crashed("'Front ends'"), crashed('(front1, front2)'));
   });
 
   it('means a group of the scenario if that has the same name', () => {
-    const { groups, strands } = sceneOf(`${STORE}group Ireland = s1\nat 1s { crash Ireland }`);
+    const { groups, strands } = compileOrThrow(`${STORE}group Ireland = s1\nat 1s { crash Ireland }`);
     assert.deepEqual(groups, [{ name: 'Ireland', nodes: { kind: 'name', name: 's1' } }]);
     assert.deepEqual(strands[0]!.then, [
       { kind: 'act', action: { kind: 'crash', nodes: { kind: 'name', name: 'Ireland' }, torn: false } },

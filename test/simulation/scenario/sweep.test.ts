@@ -9,14 +9,14 @@ import {
   WHOLE,
   type BatchResult,
 } from '../../../src/simulation/scenario/batch.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
-import { pointsOf, resultOf, sweepSubjectOf } from '../../../src/simulation/scenario/sweep.ts';
+import { expandSweeps, resultOf, sweepSubjectOf } from '../../../src/simulation/scenario/sweep.ts';
 import { carryOut, type Trial } from '../../../src/simulation/scenario/trial.ts';
-import { combinationsOf, valuesBetween } from '../../../src/simulation/scenario/variation.ts';
+import { listCombinations, valuesBetween } from '../../../src/simulation/scenario/variation.ts';
 import { runTrial } from '../../harness/trial.ts';
 
-const SCENE = sceneOf(`
+const SCENE = compileOrThrow(`
   scenario "Elections"
   system raft { nodes 5, loss 1% }
   seeds 4..8
@@ -29,7 +29,7 @@ const SCENE = sceneOf(`
   finally: time of first leader <= 250ms
 `);
 
-const SCENES = pointsOf(SCENE).map(({ scene }) => scene);
+const SCENES = expandSweeps(SCENE).map(({ scene }) => scene);
 const SUBJECT = sweepSubjectOf(SCENE)!;
 
 describe('a sweep', () => {
@@ -43,10 +43,10 @@ describe('a sweep', () => {
         ];
       }),
     );
-    const found = (swept: typeof SCENE) => pointsOf(swept).map(({ name, scene }) => [name, scene]);
+    const found = (swept: typeof SCENE) => expandSweeps(swept).map(({ name, scene }) => [name, scene]);
     assert.deepEqual(found(SCENE), expected);
     assert.deepEqual(found(SCENES[0]!), [['', SCENES[0]]]);
-    assert.deepEqual(combinationsOf([]), [{}]);
+    assert.deepEqual(listCombinations([]), [{}]);
   });
 
   it('measures each run like a separate one', () => {
@@ -108,8 +108,8 @@ describe('a sweep', () => {
     ]);
     const plots = SUBJECT.plots.map(({ title, unit }) => `${title}: ${unit}`);
     assert.deepEqual(plots, ['First leader: duration', 'sent RequestVote at n1: number', 'Of one: number']);
-    assert.equal(sweepSubjectOf(sceneOf('scenario "a" system raft')), undefined);
-    assert.deepEqual(sweepSubjectOf(sceneOf('scenario "a" system raft plot: median operation')), {
+    assert.equal(sweepSubjectOf(compileOrThrow('scenario "a" system raft')), undefined);
+    assert.deepEqual(sweepSubjectOf(compileOrThrow('scenario "a" system raft plot: median operation')), {
       title: 'a',
       axes: [],
       plots: [{ title: 'median operation', unit: 'duration' }],
@@ -117,7 +117,7 @@ describe('a sweep', () => {
   });
 
   it("fails if a plot measures something that doesn't exist", () => {
-    const scene = sceneOf('scenario "a" system raft until 1s plot "Terms": term of followers');
+    const scene = compileOrThrow('scenario "a" system raft until 1s plot "Terms": term of followers');
     const { values, failures } = runTrial(scene, 1);
     const why = `"Terms" can't be plotted: One node's value is asked for, and 4 are meant by "nodes that are follower".`;
     assert.deepEqual(values, [null]);
@@ -136,11 +136,11 @@ describe('a sweep', () => {
       ['sweep flaw none, commits-entries-of-earlier-terms', [0, 1]],
       ['sweep reads "read index", lease', [1, 2]],
     ] as const) {
-      const scene = sceneOf(`${head}${line}`);
+      const scene = compileOrThrow(`${head}${line}`);
       assert.deepEqual(scene.sweeps[0]?.values, values);
-      assert.deepEqual(sceneOf(print(scene)), scene);
+      assert.deepEqual(compileOrThrow(print(scene)), scene);
     }
-    const written = (text: string) => print(sceneOf(`${head}${text}`)).slice(head.length);
+    const written = (text: string) => print(compileOrThrow(`${head}${text}`)).slice(head.length);
     assert.equal(written('sweep loss from 0% to 30% by 10%'), 'sweep loss from 0% to 30% by 10%\n');
     assert.equal(written('sweep nodes 3, 4, 5, 6'), 'sweep nodes from 3 to 6 by 1\n');
     assert.equal(

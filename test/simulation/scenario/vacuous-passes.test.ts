@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { failuresOf } from './playing.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { runAndListFailures } from './playing.ts';
 
-const failuresIn = (text: string): string => failuresOf(sceneOf(`scenario "A" ${text}`)).join('\n');
+const failuresIn = (text: string): string => runAndListFailures(compileOrThrow(`scenario "A" ${text}`)).join('\n');
 
 describe('a run in which every node has crashed', () => {
   const CRASHED =

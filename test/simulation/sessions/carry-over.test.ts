@@ -3,14 +3,14 @@ import type { Schedule, ScheduledAction } from '../../../src/engine/sim/schedule
 import { Run } from '../../../src/engine/sim/run.ts';
 import { carryOver, type CarriedOver } from '../../../src/simulation/sessions/carry-over.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
 import { createSession } from '../../harness/sessions.ts';
 import { learnerAfter, STEADY } from '../catalog/sessions.ts';
 
 const recorded = (type: string, changes: Values, schedule: Schedule) => ({
   type,
-  values: valuesOf(simulationOfType(type).parameters, changes),
+  values: resolveValues(simulationOfType(type).parameters, changes),
   schedule,
 });
 const at = (time: number, action: ScheduledAction['action']): ScheduledAction => ({ at: time, action });

@@ -3,31 +3,31 @@ import type { Schedule, ScheduledAction } from '../../../src/engine/sim/schedule
 import {
   carriedSession,
   carryToCounterpart,
-  counterpartsOf,
+  listCounterparts,
   tellCarriedOver,
 } from '../../../src/simulation/sessions/counterparts.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { simulationOfType, simulations } from '../../../src/simulation/catalog/registry.ts';
 import { restoreSession } from '../../harness/sessions.ts';
 
 const recorded = (type: string, changes: Values = {}, schedule: Schedule = []) => ({
   type,
-  values: valuesOf(simulationOfType(type).parameters, changes),
+  values: resolveValues(simulationOfType(type).parameters, changes),
   schedule,
 });
 const at = (time: number, action: ScheduledAction['action']): ScheduledAction => ({ at: time, action });
 
 /** The types that a run can be carried over to. */
 const fitting = (type: string, changes: Values = {}) =>
-  counterpartsOf(recorded(type, changes)).flatMap((view) => (view.refusal === null ? [view.type] : []));
+  listCounterparts(recorded(type, changes)).flatMap((view) => (view.refusal === null ? [view.type] : []));
 const refusal = (type: string, changes: Values, other: string) =>
-  counterpartsOf(recorded(type, changes)).find((view) => view.type === other)?.refusal;
+  listCounterparts(recorded(type, changes)).find((view) => view.type === other)?.refusal;
 
 describe('the counterparts of a run', () => {
   it("include all other simulations, with a reason if a run can't be carried over", () => {
     for (const type of simulations.keys()) {
-      const views = counterpartsOf(recorded(type));
+      const views = listCounterparts(recorded(type));
       assert.deepEqual(
         views.map((view) => view.type).sort(),
         [...simulations.keys()].filter((other) => other !== type).sort(),
@@ -91,7 +91,7 @@ describe('the counterparts of a run', () => {
       'Coordinators is between 1 and 2, not 3.',
     );
     assert.match(refusal('lease', { clients: 2 }, 'raft') ?? '', /Servers is between 3 and 50, not 2\./);
-    const ofSearch = counterpartsOf({ ...recorded('raft'), bounds: {} });
+    const ofSearch = listCounterparts({ ...recorded('raft'), bounds: {} });
     assert.ok(ofSearch.every((view) => /found this run in a small system/.test(view.refusal ?? '')));
   });
 
@@ -118,7 +118,7 @@ describe('the counterparts of a run', () => {
   });
 
   it('show how much is carried over', () => {
-    const note = (schedule: Schedule) => counterpartsOf(recorded('raft', {}, schedule))[0]?.note;
+    const note = (schedule: Schedule) => listCounterparts(recorded('raft', {}, schedule))[0]?.note;
     assert.equal(note([]), 'The run has no faults or commands yet.');
     assert.equal(note([at(1, { kind: 'crash', node: 0 })]), 'The one fault or command is carried over.');
     assert.equal(

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { CounterfactualPlace, PreventionView } from '../../../src/shared/contract/simulation.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { createSession, replayRun, restoreSession, type Session } from '../../harness/sessions.ts';
 import {
@@ -19,8 +19,13 @@ import {
 
 /** A scenario of the course, carried out. */
 function playing(path: string): Session {
-  const scene = sceneOf(readFileSync(new URL(`../../../exercises/core/topics/${path}.dsim`, import.meta.url), 'utf8'));
-  return restoreSession(sessionOf(scene, scene.seeds.first, carryOut(scene, scene.seeds.first)), yieldToEventLoop);
+  const scene = compileOrThrow(
+    readFileSync(new URL(`../../../exercises/core/topics/${path}.dsim`, import.meta.url), 'utf8'),
+  );
+  return restoreSession(
+    buildSavedSession(scene, scene.seeds.first, carryOut(scene, scene.seeds.first)),
+    yieldToEventLoop,
+  );
 }
 
 const faultsIn = ({ events }: PreventionView) => events.map(({ what }) => what);

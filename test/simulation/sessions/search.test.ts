@@ -3,10 +3,10 @@ import type { SearchOrder, SearchProgress } from '../../../src/shared/contract/s
 import { buildSearchReport } from '../../../src/simulation/sessions/search/report.ts';
 import { createSearchTask, type SearchEnd } from '../../../src/simulation/sessions/search/task.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
 import { asRestored, replayRun, restoreSession } from '../../harness/sessions.ts';
-import { foundIn, searchIn } from '../catalog/searches.ts';
+import { searchForViolation, searchIn } from '../catalog/searches.ts';
 
 /** The indexes of Raft's flaws, each of which leaves out a rule. */
 const FORGETS_VOTE = 2;
@@ -17,7 +17,7 @@ const VOTES_TWICE = { servers: 3, commands: 0, maximalTerm: 1, maximalLength: 1,
 const SMALLEST = { servers: 2, commands: 1, maximalTerm: 1, maximalLength: 2, crashes: 0 };
 
 const search = (changes: Values, order: Partial<SearchOrder>) => searchIn(raftSimulation, changes, order);
-const foundBy = (changes: Values, order: Partial<SearchOrder>) => foundIn(raftSimulation, changes, order);
+const foundBy = (changes: Values, order: Partial<SearchOrder>) => searchForViolation(raftSimulation, changes, order);
 const shortest = foundBy({ flaw: FORGETS_VOTE }, { method: 'breadth-first', bounds: VOTES_TWICE });
 
 describe("a search through a simulation's worlds", () => {
@@ -125,7 +125,7 @@ describe('a run that a search has found', () => {
 describe('the first slice of a search', () => {
   function firstSlice(change: Partial<SearchOrder>) {
     const order = { method: 'breadth-first', bounds: {}, worlds: 2_500, megabytes: 50, seed: 2, ...change };
-    const task = createSearchTask(raftSimulation, valuesOf(raftSimulation.parameters, {}), order);
+    const task = createSearchTask(raftSimulation, resolveValues(raftSimulation.parameters, {}), order);
     const end = task.run();
     const { bytes, ...counts } = task.counts;
     return { end, counts, usesMemory: bytes > 0 };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
 import { openSession } from '../../../src/simulation/sessions/session.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { liveScript } from '../../../src/simulation/simulators/script.ts';
 import { openPlayer } from '../../harness/player.ts';
 import { createSession } from '../../harness/sessions.ts';
@@ -132,7 +132,7 @@ describe('the end of a sentence', () => {
 });
 
 describe('a scene that leaves nodes out', () => {
-  const scene = sceneOf(`
+  const scene = compileOrThrow(`
     scenario "One of three"
     system replicated-store { store crdt-counter }
     until 2s

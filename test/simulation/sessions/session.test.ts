@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Action } from '../../../src/shared/contract/simulation.ts';
 import { asRestored, createSession, restoreSession } from '../../harness/sessions.ts';
-import { acted, firstLeader, learnerAfter } from '../catalog/sessions.ts';
+import { acted, stepToFirstLeader, learnerAfter } from '../catalog/sessions.ts';
 
 const CLIENT = 5;
 
 /** A run with these values takes far more steps than a session has room for. */
 const LONG = { nodes: 15, heartbeatInterval: 10_000, clients: 3, thinkTime: 10_000 };
 
-const withLeader = () => firstLeader(createSession('raft'));
+const withLeader = () => stepToFirstLeader(createSession('raft'));
 
 describe('a session', () => {
   it('begins before anything has happened', async () => {

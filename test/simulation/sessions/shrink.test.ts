@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { changesOf, loweredValues, subjectOf } from '../../../src/simulation/sessions/shrink.ts';
 import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
 import { createSession, replayRun, restoreSession } from '../../harness/sessions.ts';
-import { foundIn } from '../catalog/searches.ts';
+import { searchForViolation } from '../catalog/searches.ts';
 import { endOfJob, learnerAfter, violated, yieldToEventLoop } from '../catalog/sessions.ts';
 
 /** With this flaw, Raft's servers vote for every candidate that asks. */
@@ -52,7 +52,11 @@ describe('a failure that a session shrinks', () => {
   });
 
   it('may be a run that a search has found, with messages and timers taken one by one', async () => {
-    const { saved } = foundIn(raftSimulation, { flaw: 2 }, { bounds: { commands: 0, maximalTerm: 1, crashes: 1 } });
+    const { saved } = searchForViolation(
+      raftSimulation,
+      { flaw: 2 },
+      { bounds: { commands: 0, maximalTerm: 1, crashes: 1 } },
+    );
     const session = restoreSession(saved, yieldToEventLoop);
     const before = await session.snapshot();
     await session.shrink('election-safety');

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict';
 import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
 import { namesOf } from '../../../src/engine/sim/names.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
-import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { createSession } from '../../harness/sessions.ts';
 import { fitting } from '../catalog/fitting.ts';
-import { fieldOf, firstLeader } from '../catalog/sessions.ts';
+import { fieldOf, stepToFirstLeader } from '../catalog/sessions.ts';
 
 describe("the reason for a field's value", () => {
   it('is the step that set it, and the events that led there', async () => {
     const session = createSession('raft', { seed: 3 });
-    const { leader, view } = await firstLeader(session);
+    const { leader, view } = await stepToFirstLeader(session);
     const { cursor } = view;
     await session.seek({ step: cursor.step + 40 });
     const { text, chain, isCut } = await session.why(leader, 'role');
@@ -44,7 +44,7 @@ describe("the reason for a field's value", () => {
 
   it('may go back to a command or a fault', async () => {
     const session = createSession('raft', { seed: 3 });
-    const { leader } = await firstLeader(session);
+    const { leader } = await stepToFirstLeader(session);
     await session.act({ kind: 'command', node: 5, command: 'set x 1' });
     await session.seek({ time: 2_000_000 });
     const { chain } = await session.why(5, 'serial');
@@ -113,7 +113,7 @@ describe("the reason for a field's value", () => {
 describe("the reason for a field's value, compared with a look at every moment", () => {
   it('is found wherever the change is within a searched part', async () => {
     const session = createSession('raft', { seed: 3 });
-    const { leader, view } = await firstLeader(session);
+    const { leader, view } = await stepToFirstLeader(session);
     const { cursor } = view;
     // Steps are looked through backwards: 500 at first, then 1,000.
     for (const back of [0, 1, 499, 500, 501, 1_499, 1_500, 1_501]) {
@@ -124,7 +124,7 @@ describe("the reason for a field's value, compared with a look at every moment",
   });
 
   it('is the latest change', async () => {
-    const values = valuesOf(raftSimulation.parameters, { seed: 9, faults: 3 });
+    const values = resolveValues(raftSimulation.parameters, { seed: 9, faults: 3 });
     const session = createSession('raft', { seed: 9, faults: 3 });
     const system = raftSimulation.build(values);
     const run = new Run({ system, seed: 9, schedule: raftSimulation.schedule?.(values) ?? [] });

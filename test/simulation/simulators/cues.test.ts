@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { liveScript } from '../../../src/simulation/simulators/script.ts';
 import { solve } from '../../../src/simulation/simulators/solution.ts';
 import { openPlayer } from '../../harness/player.ts';
@@ -11,7 +11,7 @@ const pause = async () => {};
 const open = (...experiments: string[]) =>
   openPlayer(
     liveScript([
-      sceneOf(`scenario "S" system raft { nodes 5, start with-a-leader } until 1s view cluster
+      compileOrThrow(`scenario "S" system raft { nodes 5, start with-a-leader } until 1s view cluster
         switch "Servers" nodes 3, 5 switch "Pre-vote" pre-vote off, on button c1 "set"
         ${experiments.join('\n')}`),
     ]),

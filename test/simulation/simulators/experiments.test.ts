@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { Playground } from '../../../src/simulation/playground/playground.ts';
-import { compile, sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 import { checkPreset } from '../../../src/simulation/simulators/check.ts';
 import { liveScript } from '../../../src/simulation/simulators/script.ts';
@@ -33,7 +33,7 @@ async function open(presets) {
   };
 }
 
-const trying = (clauses: string, head?: string) => open([sceneOf(textOf(clauses, head))]);
+const trying = (clauses: string, head?: string) => open([compileOrThrow(textOf(clauses, head))]);
 
 describe('an experiment', () => {
   it('is shown from its step on, and no longer after an undo', async () => {
@@ -105,8 +105,8 @@ describe('an experiment', () => {
   });
 
   it('is demonstrated with its settings, from a preset of another simulation', async () => {
-    const other = sceneOf('scenario "G" system gossip until 1ms view rounds');
-    const own = sceneOf(textOf('win when crash happens solution { wait 1s crash n2 }', 'with pre-vote on'));
+    const other = compileOrThrow('scenario "G" system gossip until 1ms view rounds');
+    const own = compileOrThrow(textOf('win when crash happens solution { wait 1s crash n2 }', 'with pre-vote on'));
     const { demonstrate, act, finding, session } = await open([other, own]);
     const [{ at, action }] = (await demonstrate({ id: 'it' })).clicks;
     assert.equal(await finding(), null);
@@ -131,8 +131,8 @@ describe('an experiment', () => {
   it('prints as a text that compiles to it', () => {
     const clauses =
       'after crash happens as X unless heal happens win when X is up for 1s solution set nodes 3 { crash n1 }';
-    const scene = sceneOf(textOf(clauses, 'at n1, n2 with pre-vote on'));
-    assert.deepEqual(sceneOf(print(scene)), scene);
+    const scene = compileOrThrow(textOf(clauses, 'at n1, n2 with pre-vote on'));
+    assert.deepEqual(compileOrThrow(print(scene)), scene);
   });
 
   it('needs a goal that a run without end can reach', () => {
@@ -150,5 +150,5 @@ describe('an experiment', () => {
     ['pause when restart happens win when crash happens solution { crash n1 }', /doesn’t hold before the last click/],
   ] as const)
     it(`fails the check with: ${clauses}`, async () =>
-      assert.match(String(await checkPreset(liveScript([sceneOf(textOf(clauses))]), 0, pause)), problem));
+      assert.match(String(await checkPreset(liveScript([compileOrThrow(textOf(clauses))]), 0, pause)), problem));
 });

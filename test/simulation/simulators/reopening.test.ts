@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { ENGINE_VERSION } from '../../../src/engine/sim/version.ts';
 import { Playground } from '../../../src/simulation/playground/playground.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { liveScript } from '../../../src/simulation/simulators/script.ts';
 import { createSession, restoreSession } from '../../harness/sessions.ts';
 
@@ -10,7 +10,7 @@ const pause = async () => {};
 describe('a simulator that an earlier engine saved beyond its horizon', () => {
   for (const type of ['consistency-ladder', 'lamport-clocks'])
     it(`reopens where it was left, after the learner's actions: ${type}`, async () => {
-      const script = liveScript([sceneOf(`scenario "Preset" system ${type} until 1s`)]);
+      const script = liveScript([compileOrThrow(`scenario "Preset" system ${type} until 1s`)]);
       const session = createSession(type);
       const playground = await Playground.open(session, script, pause);
       const { horizon } = session.definition;

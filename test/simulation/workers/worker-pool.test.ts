@@ -17,15 +17,17 @@ import {
   WHOLE,
   type BatchResult,
 } from '../../../src/simulation/scenario/batch.ts';
-import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { buildCounterexample } from '../../../src/simulation/scenario/failing/counterexample.ts';
 import { FLOWS, GOALS } from '../../../src/design/checks/check.ts';
 
 const WORKER = scenarioWorker();
-const FLAKY = sceneOf(
+const FLAKY = compileOrThrow(
   'scenario "Flaky" system raft { nodes 3 } seeds 1..12 until 400ms at 1ms { pause n3 } eventually within 250ms: some server is leader',
 );
-const LONG = sceneOf('scenario "Long" system raft { nodes 5 } seeds 1..200 until 3min finally: some server is leader');
+const LONG = compileOrThrow(
+  'scenario "Long" system raft { nodes 5 } seeds 1..200 until 3min finally: some server is leader',
+);
 
 function threadsFor(scenes: readonly (typeof FLAKY)[]): WorkerPool {
   return createPool({ script: WORKER, scenes, size: 2 });

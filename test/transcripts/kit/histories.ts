@@ -5,7 +5,7 @@ import { Layout } from '../../../src/programs/maelstrom/layout.ts';
 import type { Operation } from '../../../src/programs/maelstrom/operation.ts';
 import type { Order } from '../../../src/programs/maelstrom/order.ts';
 import { isDefinite, type Body } from '../../../src/programs/maelstrom/protocol.ts';
-import { statisticsOf } from '../../../src/programs/maelstrom/statistics.ts';
+import { computeStatistics } from '../../../src/programs/maelstrom/statistics.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
 import type { WorkloadName } from '../../../src/simulation/catalog/maelstrom/choices.ts';
 import { ORDER } from '../../programs/maelstrom/virtual.ts';
@@ -49,7 +49,7 @@ export function* verdictOn(input: string): Iterable<string> {
   if (!('detail' in changes)) return;
   const failure = failureOf(judgment, layout, 999);
   for (const { step, node, text } of failure?.evidence ?? []) yield `step ${step}, node ${node}: ${text}`;
-  yield `fails at step ${failure?.step ?? 'none'}; ${Object.entries(statisticsOf(operations, 6, order.workload))
+  yield `fails at step ${failure?.step ?? 'none'}; ${Object.entries(computeStatistics(operations, 6, order.workload))
     .map((entry) => entry.join(' '))
     .join(', ')}`;
 }

@@ -1,6 +1,6 @@
 /** The design questions of the built-in course, each with a right, a tempting and a stock drawing. */
 import { STOCK_DRAWING } from '../../../src/authoring/check/blind-play.ts';
-import { designsOf } from '../../../src/course/pack/design-questions.ts';
+import { buildQuestionDesigns } from '../../../src/course/pack/design-questions.ts';
 import { corePack } from '../../course/pack/loaded.ts';
 
 const questions = (await corePack()).modules.flatMap(({ topics }) => topics).flatMap((topic) => topic.questions);
@@ -11,7 +11,7 @@ export const scenarios = new Map(
 
 /** Returns a question's drawings with their names. A scenario with a flow also has a drawing whose flow is unsafe. */
 export function drawingsOf(question): [string, string][] {
-  const [solution, ...mistakes] = designsOf(question);
+  const [solution, ...mistakes] = buildQuestionDesigns(question);
   const drawings = {
     right: solution.text,
     tempting: question.challenges.find(({ proofs }) => proofs)?.proofs.tempting.drawing ?? mistakes[0].text,

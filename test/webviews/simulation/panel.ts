@@ -5,7 +5,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import type { PanelModel } from '../../../src/shared/contract/channel.ts';
 import { simulationContract } from '../../../src/shared/contract/simulation.ts';
 import { Throttle } from '../../../src/shared/contract/throttle.ts';
-import { played } from '../../harness/played.ts';
+import { runScenarioText } from '../../harness/played.ts';
 import { createSession, type Session } from '../../harness/sessions.ts';
 import { until } from '../../harness/until.ts';
 import type { PanelOptions, PanelPage } from '../panel-page.ts';
@@ -29,7 +29,7 @@ export async function sessionAt(time: number, ...opening: Parameters<typeof crea
 export const scenarioOf = (topic: string, name: string): string =>
   readFileSync(inProject(`exercises/core/topics/${topic}/scenarios/${name}.dsim`), 'utf8');
 
-export { played };
+export { runScenarioText };
 
 function panelIn(opened: PanelPage) {
   const { page, button, sees, press, audit } = opened;
@@ -123,7 +123,7 @@ export function simulationPanels() {
   const showLeader = async (view?: View, options?: ModelOptions) =>
     show(await sessionAt(400_000, 'raft'), view, options);
   function showScene(scenario: string, view?: View, options?: ModelOptions): Promise<Panel> {
-    const { session, scene } = played(scenario);
+    const { session, scene } = runScenarioText(scenario);
     return show(session, { fastForward: true, ...view }, { scene, ...options });
   }
   return { show, showModel, showLeader, showScene };

@@ -3,7 +3,7 @@ import { createSession } from '../../harness/sessions.ts';
 import { sampleOf } from '../../harness/sample.ts';
 import { expectNothingOverlaps } from '../overlaps.ts';
 import { BUSY, busySession } from './busy.ts';
-import { played, scenarioOf, simulationPanels, type Panel } from './panel.ts';
+import { runScenarioText, scenarioOf, simulationPanels, type Panel } from './panel.ts';
 
 const WIDTHS = [320, 640, 1280, 2560];
 
@@ -64,7 +64,7 @@ describe('the simulation panel: its picture', () => {
 
   it('shows beside a lesson which partitions a split has left on a node', async () => {
     const withGraph = scenarioOf('dynamodb-partitions', 'split').replace(/^(view|compare|slider|switch) .*/gm, '');
-    const { session, scene } = played(withGraph);
+    const { session, scene } = runScenarioText(withGraph);
     await session.seek({ time: 303_000_000 });
     const panel = await show(session, { width: 460, height: 700, kept: { look: { tools: false } } }, { scene });
     assert.deepEqual(

@@ -1,5 +1,5 @@
 import { sceneView } from '../../../src/simulation/scenario/moments.ts';
-import { sessionOf } from '../../../src/simulation/scenario/session.ts';
+import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { sceneOfFile } from '../../harness/scenes.ts';
@@ -16,7 +16,7 @@ describe('the picture of a scene', () => {
   async function open(topic: string, name: string, width: number, changes = {}) {
     const scene = { ...sceneOfFile(inProject(`exercises/core/topics/${topic}/scenarios/${name}.dsim`)), ...changes };
     const run = carryOut(scene, scene.seeds.first);
-    const session = restoreSession(sessionOf(scene, scene.seeds.first, run));
+    const session = restoreSession(buildSavedSession(scene, scene.seeds.first, run));
     return show(session, { width, height: 700, kept: { look: { tools: false } } }, { scene: sceneView(scene, run) });
   }
 

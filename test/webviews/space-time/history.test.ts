@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { NONE } from '../../../webviews/simulation/space-time/columns.ts';
 import { History } from '../../../webviews/simulation/space-time/history.ts';
-import { destinationOf } from '../../../webviews/simulation/space-time/navigation.ts';
+import { findDestination } from '../../../webviews/simulation/space-time/navigation.ts';
 import { spansBetween } from '../../../webviews/simulation/space-time/spans.ts';
 import { faultyHistory, historyOf, pageOf } from './histories.ts';
 
@@ -151,11 +151,11 @@ describe('the history of a run in the panel', () => {
 
   describe('moving by keyboard', () => {
     const { columns } = historyOf(2, MESSAGES);
-    const move = (way, from) => destinationOf(columns, from, way);
+    const move = (way, from) => findDestination(columns, from, way);
 
     it('begins at the first event, if there is one', () => {
       assert.equal(move('next', NONE), START_0);
-      assert.equal(destinationOf(new History(2).columns, NONE, 'next'), null);
+      assert.equal(findDestination(new History(2).columns, NONE, 'next'), null);
     });
 
     it('goes through all events in order, and stops at the ends', () => {

@@ -53,7 +53,7 @@ export function drawnFor(control: Element): Element {
 }
 
 /** The control whose name is this one, or else begins like it. A name with a leading dot is a selector. */
-export function controlNamed(name: string): Element {
+export function findControl(name: string): Element {
   const controls =
     'a, button, vscode-button, summary, input, select, textarea, [role=button], [role=option], [role=application][aria-label], [data-box]';
   const all = [

@@ -8,7 +8,7 @@ import * as v from 'valibot';
 import type { MethodName, PanelContract, Params, Result, State } from '../../../src/shared/contract/protocol.ts';
 import { expectText } from '../../harness/expected.ts';
 import type { PanelOptions, PanelPage } from '../panel-page.ts';
-import { centerOf, controlNamed, drawnFor, markupOf, outline, prepare, type Shown } from './in-page.ts';
+import { centerOf, findControl, drawnFor, markupOf, outline, prepare, type Shown } from './in-page.ts';
 
 /**
  * Actions with semicolons between them, such as `fill Loss = 25; click Apply`; `Visit.act` has the verbs. The changes of
@@ -39,7 +39,7 @@ const brief = (value: unknown): string =>
   ).replaceAll(/"(\w+)":/g, '$1:');
 
 /** The page's expression for a control. */
-const find = (name: string): string => `(${String(controlNamed)})(${JSON.stringify(name)})`;
+const find = (name: string): string => `(${String(findControl)})(${JSON.stringify(name)})`;
 
 export class Visit<C extends PanelContract> {
   private readonly open: Open;
@@ -110,7 +110,7 @@ export class Visit<C extends PanelContract> {
     const { page } = this.panel;
     const [, verb, name = '', value = ''] = /^(\w+) ?(.*?)(?: = ?(.*))?$/s.exec(action) ?? [];
     const [x = 0, y = 0] = value.split(' ').map(Number);
-    const control = async () => (await page.evaluateHandle(controlNamed, name)) as ElementHandle<HTMLElement>;
+    const control = async () => (await page.evaluateHandle(findControl, name)) as ElementHandle<HTMLElement>;
     switch (verb) {
       case 'then':
         this.takeAnswer();

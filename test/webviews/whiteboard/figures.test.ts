@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { viewOfDrawing } from '../../../src/design/drawing/board/view.ts';
-import { arrowsFor, buildFigures, ratesOf } from '../../../webviews/whiteboard/figures.ts';
+import { arrowsFor, buildFigures, sumRatesByArrow } from '../../../webviews/whiteboard/figures.ts';
 import { chart } from '../../design/drawings.ts';
 
 const drawn = (...lines) => buildFigures(viewOfDrawing(chart(...lines)), false, (line) => line.length);
@@ -70,7 +70,7 @@ describe('a figure on the whiteboard', () => {
 
   it('sums the calls of the hops that share an arrow', () => {
     const { connectors } = drawn('users[Users] --> dns[GeoDNS] --> a[API 1] & b[API 2]');
-    const rates = ratesOf(
+    const rates = sumRatesByArrow(
       [
         { from: 'users', to: 'a', rate: 3 },
         { from: 'users', to: 'b', rate: 4 },

@@ -1,7 +1,7 @@
 /** The whiteboard's model without a browser. Its edits change the text as they do in the extension. */
 import { applyEdit } from '../../../src/hosts/vscode/designs/edits.ts';
 import { viewOfDrawing } from '../../../src/design/drawing/board/view.ts';
-import { actionOf } from '../../../webviews/whiteboard/keys.ts';
+import { findKeyAction } from '../../../webviews/whiteboard/keys.ts';
 import { createModel } from '../../../webviews/whiteboard/model.ts';
 import { chart } from '../../design/drawings.ts';
 import { standIn } from '../globals.ts';
@@ -66,7 +66,7 @@ export function openBoard(first = SHOP, props = {}) {
       for (const chord of chords) {
         const [key, ...held] = chord.split('+').toReversed();
         const event = { key, ...Object.fromEntries(held.map((name) => [`${name.toLowerCase()}Key`, true])) };
-        actionOf(model, event, (letter) => typed.push(letter))?.();
+        findKeyAction(model, event, (letter) => typed.push(letter))?.();
         await settled();
       }
     },

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { encloses } from '../../../webviews/kit/pictures/geometry.ts';
-import { actionOf } from '../../../webviews/whiteboard/keys.ts';
+import { findKeyAction } from '../../../webviews/whiteboard/keys.ts';
 import { chart } from '../../design/drawings.ts';
 import { openBoard, SHOP, standInForPage } from './headless.ts';
 
@@ -86,7 +86,7 @@ describe('the keys of the whiteboard', () => {
 
   it('leave to the browser and the editor what they have no use for', () => {
     const { model } = openBoard();
-    const isTaken = (event) => actionOf(model, event, () => {}) !== undefined;
+    const isTaken = (event) => findKeyAction(model, event, () => {}) !== undefined;
     const free = [
       { key: 'Escape' },
       { key: 'F10' },
@@ -99,7 +99,7 @@ describe('the keys of the whiteboard', () => {
 
   it('zoom in with a plus sign, and out by the same factor', async () => {
     const { model, press, zoom } = openBoard();
-    actionOf(model, { key: '+' })();
+    findKeyAction(model, { key: '+' })();
     assert.equal(zoom(), 1.25);
     await press('-');
     assert.equal(zoom(), 1);
@@ -158,7 +158,7 @@ describe('the keys of the whiteboard', () => {
     const isTaken = (selection, props) => {
       const { model } = openBoard(SHOP, props);
       model.select(selection);
-      return actionOf(model, { key: 'Enter' }) !== undefined;
+      return findKeyAction(model, { key: 'Enter' }) !== undefined;
     };
     assert.deepEqual([isTaken([], SHOWN), isTaken(['api'], { apply: undefined })], [false, false]);
   });

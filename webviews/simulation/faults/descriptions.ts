@@ -1,12 +1,12 @@
 /** Describes the network's faults, and the majorities that count, in words. */
 import type { FieldView, MajoritiesView, SimulationView } from '../../../src/shared/contract/simulation.ts';
-import { sidesOf } from './partitions.ts';
+import { findPartitionSides } from './partitions.ts';
 
 /** The most changed links to list individually. */
 const MAX_CHANGES = 3;
 
 export function describeCuts(view: SimulationView, nameOf: (id: number) => string): string {
-  const groups = sidesOf(view);
+  const groups = findPartitionSides(view);
   if (groups !== null) return `Partitioned: ${groups.map((group) => group.map(nameOf).join(' ')).join(' | ')}`;
   return `Cut: ${view.cuts.map(({ from, to }) => `${nameOf(from)} → ${nameOf(to)}`).join(', ')}`;
 }

@@ -62,7 +62,7 @@ function areApart(one: number, other: number, { cuts }: Network): boolean {
  * The groups into which cuts divide the nodes. Null unless each group is fully connected inside, and cut off from the
  * others in both directions.
  */
-export function sidesOf(view: {
+export function findPartitionSides(view: {
   readonly nodes: readonly Pick<NodeView, 'id'>[];
   readonly cuts: Network['cuts'];
 }): readonly (readonly number[])[] | null {

@@ -46,7 +46,7 @@ function Board({ model, design: { drawing, snapshot, nodes } }: DesignStageProps
     () => ({
       cuts: derived(() => view.value.cuts.map(({ from, to }) => ({ from: boxOf(from), to: boxOf(to) }))),
       highlight: derived(() => ({ boxes: [...markedNodes(view.value).keys()].map(boxOf) })),
-      actionsFor: (id: string) => actionsOf(model, id),
+      actionsFor: (id: string) => selectAndListActions(model, id),
     }),
     [model],
   );
@@ -73,7 +73,7 @@ function Board({ model, design: { drawing, snapshot, nodes } }: DesignStageProps
   );
 }
 
-function actionsOf(model: SimulationModel, id: string): readonly Action[] {
+function selectAndListActions(model: SimulationModel, id: string): readonly Action[] {
   const { nodes, elements } = model.view.peek();
   const node = elements.design!.nodes.findIndex(({ box }) => box === id);
   if (node < 0) return [];

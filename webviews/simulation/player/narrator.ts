@@ -5,7 +5,7 @@ import type { Notebook, SimulationView } from '../../../src/shared/contract/simu
 import { derived, type Parts } from '../../kit/parts.ts';
 import { listMoments, placeIn } from '../scene/moments.ts';
 import type { Playback } from '../playback/playback.ts';
-import { pagesOf, type Page } from './pages.ts';
+import { buildPages, type Page } from './pages.ts';
 
 /** What the main button does. `rest` plays a scene that tells nothing after its start. */
 export type Move = 'skip' | 'answer' | 'next' | 'rest' | 'rewind';
@@ -22,7 +22,7 @@ export class Narrator {
   private readonly options: NarratorOptions;
   private readonly turnedTo = signal(0);
   private isAnswering = false;
-  readonly pages = derived(() => pagesOf(listMoments(this.options.view.value)));
+  readonly pages = derived(() => buildPages(listMoments(this.options.view.value)));
   readonly place = derived(() => placeIn(this.options.view.value));
   readonly at = computed(() => Math.min(this.turnedTo.value, this.pages.value.length - 1));
   readonly page = computed(() => this.pages.value[this.at.value]!);

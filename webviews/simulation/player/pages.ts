@@ -12,7 +12,7 @@ export type Page = { readonly moment: number } & (
  * The learner predicts, watches, and then reads why: a moment's last question is explained at the next moment, if there
  * is one. What the first moment says has a page of its own, so a figure keeps its height until the learner starts it.
  */
-export function pagesOf(moments: readonly Moment[]): readonly Page[] {
+export function buildPages(moments: readonly Moment[]): readonly Page[] {
   const opening = moments[0]?.told ?? [];
   const onlyAsks = opening.length > 0 && opening.every(({ kind }) => kind === 'ask');
   const pages: Page[] = onlyAsks ? [] : [{ kind: 'text', moment: 0 }];

@@ -11,11 +11,11 @@ const NUMBER = /^-?\d[\d,]*(?:\.\d+)?/;
  * or more amounts that the author has sorted are easier to compare as they are.
  */
 export function answerOrder(question: string, answers: readonly string[]): number[] {
-  return isScale(answers.map(amountOf)) ? [...answers.keys()] : shuffled(question, answers.length);
+  return isScale(answers.map(parseAmount)) ? [...answers.keys()] : shuffled(question, answers.length);
 }
 
 /** The number that an answer begins with, as in "About 1,000." or "Two."; NaN if there is none. */
-function amountOf(answer: string): number {
+function parseAmount(answer: string): number {
   const text = answer.toLowerCase().replace('−', '-').replace(LEADING_WORDS, '');
   const digits = NUMBER.exec(text)?.[0];
   if (digits !== undefined) return Number(digits.replaceAll(',', ''));

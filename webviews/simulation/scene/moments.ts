@@ -19,7 +19,7 @@ export function listMoments({ scene, branches }: SimulationView): readonly Momen
 export function placeIn(view: SimulationView): Place {
   if (view.play && !isSameRun(view.play.input, view.play.initial)) return { at: -1, hasLeft: true };
   const { step, time } = view.cursor;
-  const { run, shared } = originOf(view);
+  const { run, shared } = findOrigin(view);
   const at = listMoments(view).findLastIndex(
     ({ branch = 0, ...moment }) =>
       branch < run || (branch === run && moment.step <= Math.min(step, shared) && moment.time <= time),
@@ -42,12 +42,12 @@ export function isViolationWithheld(view: SimulationView): boolean {
 export function nextMoment(view: SimulationView): Moment | undefined {
   const { at, hasLeft } = placeIn(view);
   const next = listMoments(view)[at + 1];
-  const { run, shared } = originOf(view);
+  const { run, shared } = findOrigin(view);
   return !hasLeft && next !== undefined && (next.branch ?? 0) === run && next.step <= shared ? next : undefined;
 }
 
 /** The scene's run that the current branch comes from, and how many steps the two have in common. */
-function originOf({ scene, branches, branch }: SimulationView): { readonly run: number; readonly shared: number } {
+function findOrigin({ scene, branches, branch }: SimulationView): { readonly run: number; readonly shared: number } {
   let shared = Infinity;
   for (let at = branches[branch]; at !== undefined && at.parent !== null; at = branches[at.parent]) {
     const { id } = at;

@@ -5,14 +5,14 @@
 import { effect, signal, untracked, type Signal } from '@preact/signals';
 import { measureInFont } from '../../kit/pictures/text.ts';
 import { describeCuts } from '../faults/descriptions.ts';
-import { sidesOf } from '../faults/partitions.ts';
+import { findPartitionSides } from '../faults/partitions.ts';
 import { bookmarksOf } from '../branches/bookmarks.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { CanvasPen } from './canvas-pen.ts';
 import { NONE } from './columns.ts';
 import type { History } from './history.ts';
 import { eventAt } from './hits.ts';
-import { destinationOf, type Move } from './navigation.ts';
+import { findDestination, type Move } from './navigation.ts';
 import { paint, placeOfEvent } from './painter.ts';
 import { readPalette, watchTheme } from './palette.ts';
 import type { Palette } from './pen.ts';
@@ -151,7 +151,7 @@ export class Diagram {
 
   step(move: Move): void {
     const { columns } = this.model.history.history;
-    const target = destinationOf(columns, this.aim ?? this.model.selectedEvent.value ?? NONE, move);
+    const target = findDestination(columns, this.aim ?? this.model.selectedEvent.value ?? NONE, move);
     if (target !== null) this.select(target);
   }
 
@@ -193,7 +193,7 @@ export class Diagram {
       markOf: (type) => model.marks.of(type),
       describeCut: ({ links }) => {
         const cut = { ...model.view.value, cuts: [...links] };
-        return { label: describeCuts(cut, (id) => model.nameOf(id)), groups: sidesOf(cut) };
+        return { label: describeCuts(cut, (id) => model.nameOf(id)), groups: findPartitionSides(cut) };
       },
     };
   }

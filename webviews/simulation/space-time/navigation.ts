@@ -8,7 +8,7 @@ export type Move = 'next' | 'previous' | 'later' | 'earlier' | 'other-end' | 'li
  * @param from NONE before the first event
  * @returns the event to go to; null if there is none
  */
-export function destinationOf(columns: Columns, from: number, move: Move): number | null {
+export function findDestination(columns: Columns, from: number, move: Move): number | null {
   // Before anything has happened, only the first event can follow.
   if (from === NONE) return within(columns, 0);
   switch (move) {

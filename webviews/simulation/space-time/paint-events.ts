@@ -89,7 +89,7 @@ function withoutName(label: string, name: string): string {
 /** Draws bars for the number of events within a few pixels, and marks for prominent ones. */
 export function paintBars(sheet: Sheet, scene: Scene, stretches: readonly Stretch[]): readonly DrawnMark[] {
   const { columns } = scene.history;
-  const counted = stretches.map((stretch) => ({ ...stretch, bars: barsOf(sheet, columns, stretch) }));
+  const counted = stretches.map((stretch) => ({ ...stretch, bars: computeBars(sheet, columns, stretch) }));
   const most = Math.max(1, ...counted.flatMap(({ bars }) => bars.map(({ count }) => count)));
   return counted.flatMap(({ line, from, to, bars }) => {
     const across = acrossOf(sheet.view, line);
@@ -118,7 +118,7 @@ interface Bar {
   readonly end: number;
 }
 
-function barsOf(sheet: Sheet, columns: Columns, { line, from, to }: Stretch): readonly Bar[] {
+function computeBars(sheet: Sheet, columns: Columns, { line, from, to }: Stretch): readonly Bar[] {
   const bars: Bar[] = [];
   let index = from;
   for (let along = sheet.first; along < sheet.last && index < to; along += BAR) {

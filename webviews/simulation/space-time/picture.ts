@@ -61,7 +61,7 @@ async function renderPng(scene: Scene, palette: Palette): Promise<string> {
   context.scale(ratio, ratio);
   paint(new CanvasPen(context, palette), forPicture(scene));
   const blob = await canvas.convertToBlob({ type: 'image/png' });
-  return base64Of(new Uint8Array(await blob.arrayBuffer()));
+  return encodeBase64(new Uint8Array(await blob.arrayBuffer()));
 }
 
 export async function renderPicture(
@@ -90,7 +90,7 @@ function forPicture(scene: Scene): Scene {
   return { ...scene, hovered: null, limits: isLegible ? OF_PICTURE : OF_SCREEN };
 }
 
-function base64Of(bytes: Uint8Array): string {
+function encodeBase64(bytes: Uint8Array): string {
   const parts: string[] = [];
   // A number of arguments that every browser accepts.
   for (let from = 0; from < bytes.length; from += 8_192)

@@ -16,7 +16,7 @@ import { EventCard, useDetails } from './event-card.tsx';
 import { listenForGestures } from './gestures.ts';
 import { pressKey } from './keys.ts';
 import { SpaceTimeLegend } from './legend.tsx';
-import { destinationOf } from './navigation.ts';
+import { findDestination } from './navigation.ts';
 import { SavePicture } from './save-picture.tsx';
 import { describeReach, describeSelected, nameOf } from './words.ts';
 
@@ -173,7 +173,7 @@ function Options({ model }: { readonly model: SimulationModel }) {
   const around =
     selected === null
       ? [0]
-      : [destinationOf(columns, selected, 'previous'), selected, destinationOf(columns, selected, 'next')];
+      : [findDestination(columns, selected, 'previous'), selected, findDestination(columns, selected, 'next')];
   const titleOf = (event: number): string | null =>
     model.view.peek().now.find(({ id }) => id === event)?.title ?? model.events.at(event)?.title ?? null;
   return (

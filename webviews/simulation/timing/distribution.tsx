@@ -8,7 +8,7 @@ import type { ExplorationView, MeasurementView } from '../../../src/shared/contr
 import { Chart, LineKey, type NotedPoint } from '../../kit/pictures/chart.tsx';
 import { createDurationAxis } from '../axes.ts';
 import { lineOf, marksOf, type CurvePoint } from './curve.ts';
-import { looksOf } from './look.ts';
+import { assignLooks } from './look.ts';
 import type { TimingModel } from './model.ts';
 
 const SHARES: LabeledAxis = { ...createExactAxis(0, 1, [0, 0.25, 0.5, 0.75, 1]), format: (share) => `${100 * share}%` };
@@ -26,7 +26,7 @@ interface DistributionProps {
 
 export function Distribution({ timing, view }: DistributionProps) {
   const { over, measurements } = view;
-  const looks = looksOf(measurements);
+  const looks = assignLooks(measurements);
   const axis = axisOf(measurements, timing.isLogarithmic.value);
   const isCut = measurements.some(({ curve }) => (curve.at(-1) ?? 0) > axis.to);
   const isUnended = measurements.some(({ ended }) => ended < 1);

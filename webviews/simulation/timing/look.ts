@@ -4,7 +4,7 @@ import type { MeasurementView } from '../../../src/shared/contract/exploration.t
 const LOOKS = [...MARKERS.keys()];
 
 /** The look of each measurement, by its id. Each keeps its look while it is visible, and no two look the same. */
-export function looksOf(measurements: readonly Pick<MeasurementView, 'id'>[]): ReadonlyMap<number, number> {
+export function assignLooks(measurements: readonly Pick<MeasurementView, 'id'>[]): ReadonlyMap<number, number> {
   const looks = new Map<number, number>();
   for (const { id } of measurements) {
     const free = LOOKS.filter((look) => ![...looks.values()].includes(look));

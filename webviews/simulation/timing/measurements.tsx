@@ -6,7 +6,7 @@ import { LineKey } from '../../kit/pictures/chart.tsx';
 import { followScrolling } from '../../kit/scrollers.ts';
 import { Figures, Tally } from '../parameters/checked-against.tsx';
 import { Source } from '../events/source.tsx';
-import { looksOf } from './look.ts';
+import { assignLooks } from './look.ts';
 import type { TimingModel } from './model.ts';
 
 interface MeasurementsProps {
@@ -33,7 +33,7 @@ export function Measurements({ timing, view }: MeasurementsProps) {
 function Percentiles({ view: { columns, measurements } }: { readonly view: ExplorationView }) {
   const table = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => (table.current === null ? undefined : followScrolling([table.current])), []);
-  const looks = looksOf(measurements);
+  const looks = assignLooks(measurements);
   return (
     <div class="timing-table" ref={table} role="group" aria-label="Measured times">
       <table class="data">

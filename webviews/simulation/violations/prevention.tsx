@@ -19,7 +19,7 @@ import { Source } from '../events/source.tsx';
 const LISTED = 6;
 
 /** The report on a failure of the current branch, or on the failure for which the current branch was tried. */
-export function reportOf(
+export function findReport(
   { preventions, branch }: Pick<SimulationView, 'preventions' | 'branch'>,
   property: string | null,
 ): PreventionView | undefined {
@@ -35,7 +35,7 @@ export function Prevention({ model }: { readonly model: SimulationModel }) {
   const view = model.view.value;
   const asked = model.look.prevention.value;
   const job = view.job?.isPrevention && view.job.state !== 'ended' ? view.job : undefined;
-  const report = asked && job?.state !== 'running' ? reportOf(view, asked.property) : undefined;
+  const report = asked && job?.state !== 'running' ? findReport(view, asked.property) : undefined;
   const isShown = asked !== null && (report !== undefined || job !== undefined);
   const isWanted = model.investigations.wantsPrevention.value && isShown;
   useLayoutEffect(() => {

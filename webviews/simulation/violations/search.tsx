@@ -121,7 +121,7 @@ function OrderForm({ model, bounds }: { readonly model: SimulationModel; readonl
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
-        if (isValid) model.investigations.startSearch(orderOf(bounds, texts));
+        if (isValid) model.investigations.startSearch(parseSearchOrder(bounds, texts));
       }}
     >
       {groups.map(([title, members]) => (
@@ -223,7 +223,7 @@ function limitsOf({ worlds, seconds, megabytes, seed }: SearchOrder): Readonly<R
   return { worlds, seconds, megabytes, seed };
 }
 
-function orderOf(bounds: readonly ParameterView[], texts: Texts): SearchOrder {
+function parseSearchOrder(bounds: readonly ParameterView[], texts: Texts): SearchOrder {
   const value = (field: ParameterView) => parseFieldValue(field, texts[field.name] ?? '');
   const {
     worlds = 0,

@@ -2,7 +2,7 @@
 import { useId } from 'preact/hooks';
 import { Button } from '../../kit/button.tsx';
 import type { SimulationModel } from '../model/model.ts';
-import { reportOf } from './prevention.tsx';
+import { findReport } from './prevention.tsx';
 
 interface WayProps {
   readonly model: SimulationModel;
@@ -35,7 +35,7 @@ export function PreventButton({
   readonly property: string | null;
 }) {
   if (model.view.value.ownCode) return null;
-  const isKnown = reportOf(model.view.value, property) !== undefined;
+  const isKnown = findReport(model.view.value, property) !== undefined;
   return (
     <JobButton
       model={model}

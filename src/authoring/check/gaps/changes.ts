@@ -73,7 +73,7 @@ export async function generateChanges(
     const known = withoutLayout(path, given.find((file) => file.path === path)?.text ?? '');
     const source = await parseSource(text);
     for (const spot of source.spots) {
-      if (known.includes(withoutLayout(path, partOf(spot, source)))) continue;
+      if (known.includes(withoutLayout(path, findEnclosingText(spot, source)))) continue;
       const place = placeNameOf(spot);
       for (const draft of KINDS.flatMap((kind) => kind(spot, source))) {
         const changed = applyEdits(text, draft.edits);
@@ -115,7 +115,7 @@ async function compileProgram(sources: readonly SourceFile[], entry: string): Pr
 }
 
 /** The declaration that a node belongs to, such as a function or a field. */
-function partOf({ node, around }: Spot, source: Source): string {
+function findEnclosingText({ node, around }: Spot, source: Source): string {
   const nodes = [node, ...around];
   const part = nodes.find((_, index) => /^(ClassBody|Program)$/.test(nodes[index + 1]?.type ?? '')) ?? node;
   return source.textOf(part);

@@ -128,7 +128,7 @@ async function findExerciseGaps(
     harmless: harmless.length,
     gaps: groupChanges(tried.filter((change) => results.get(change) === 'passes')).flatMap((group) =>
       group.map((change, index) => ({
-        ...gapOf(change, solution, joinPath(exercise.folder, 'solution')),
+        ...buildGap(change, solution, joinPath(exercise.folder, 'solution')),
         ...(index > 0 && { like: group[0]!.name }),
       })),
     ),
@@ -136,7 +136,7 @@ async function findExerciseGaps(
   };
 }
 
-function gapOf({ text, file, line, column, name }: Change, solution: readonly SourceFile[], folder: string): Gap {
+function buildGap({ text, file, line, column, name }: Change, solution: readonly SourceFile[], folder: string): Gap {
   const before = solution.find(({ path }) => path === file)!.text;
   const [, , , , ...lines] = createPatch(file, before, text, '', '', { context: 1 }).trimEnd().split('\n');
   return { file: joinPath(folder, file), line, column, name, diff: lines.join('\n') };

@@ -44,7 +44,7 @@ export class TestFile {
 
   constructor(file: string, program: Program) {
     this.root = { file, node: program, parts: [], parent: undefined, key: undefined };
-    for (const statement of program.body) this.read(statement, partOf(this.root, statement));
+    for (const statement of program.body) this.read(statement, addPart(this.root, statement));
   }
 
   private read(statement: Statement, piece: Piece): void {
@@ -59,7 +59,7 @@ export class TestFile {
               : each.type === 'ImportDefaultSpecifier'
                 ? 'default'
                 : '*';
-          add(this.locals, each.local.name, { piece: partOf(piece, each), forwards: { source, name } });
+          add(this.locals, each.local.name, { piece: addPart(piece, each), forwards: { source, name } });
         }
         return;
       }
@@ -71,7 +71,7 @@ export class TestFile {
             source: statement.source?.value,
             name: each.type === 'ExportSpecifier' ? nameOf(each.local) : '*',
           };
-          add(this.exports, nameOf(each.exported), { piece: partOf(piece, each), forwards });
+          add(this.exports, nameOf(each.exported), { piece: addPart(piece, each), forwards });
         }
         if (statement.declaration) this.bind(statement.declaration, piece, [this.locals, this.exports]);
         return;
@@ -93,7 +93,7 @@ export class TestFile {
   private bind(declaration: Node, statement: Piece, scopes: readonly Map<string, Binding[]>[]): void {
     const isList = declaration.type === 'VariableDeclaration';
     for (const node of isList ? declaration.declarations : [declaration]) {
-      const piece = isList ? partOf(statement, node) : statement;
+      const piece = isList ? addPart(statement, node) : statement;
       for (const name of namesBoundBy(node)) for (const scope of scopes) add(scope, name, { piece });
       if (node.type !== 'VariableDeclarator') split(piece, node);
       else if (node.init && node.id.type === 'Identifier') split(piece, node.init);
@@ -113,24 +113,24 @@ function split(piece: Piece, wrapped: Node): void {
   } else if (value.type === 'ArrayExpression') {
     if (value.elements.some((each) => each === null || each.type === 'SpreadElement')) return;
     piece.holds = 'array';
-    for (const [index, each] of value.elements.entries()) split(partOf(piece, each!, String(index)), each!);
+    for (const [index, each] of value.elements.entries()) split(addPart(piece, each!, String(index)), each!);
   } else if (value.type === 'NewExpression' && isNamed(value.callee, 'Map') && argument?.type === 'ArrayExpression') {
     const keys = argument.elements.map((each) =>
       each?.type === 'ArrayExpression' && each.elements[0] ? keyOf(each.elements[0], true) : COMPUTED,
     );
     if (keys.includes(COMPUTED)) return;
     piece.holds = 'map';
-    for (const [index, each] of argument.elements.entries()) partOf(piece, each!, keys[index]);
+    for (const [index, each] of argument.elements.entries()) addPart(piece, each!, keys[index]);
   } else if (value.type === 'TSEnumDeclaration') {
     const { members } = value.body;
     // Otherwise, the values depend on each other.
     if (!members.every(({ initializer }) => /^(Numeric|String)Literal$/.test(initializer?.type ?? ''))) return;
     piece.holds = 'object';
-    for (const each of members) partOf(piece, each, keyOf(each.id, false));
+    for (const each of members) addPart(piece, each, keyOf(each.id, false));
   } else if (value.type === 'ClassDeclaration' || value.type === 'ClassExpression') {
     piece.holds = 'class';
     for (const each of value.body.body)
-      partOf(piece, each, 'key' in each ? keyOf(each.key, 'computed' in each && each.computed) : undefined);
+      addPart(piece, each, 'key' in each ? keyOf(each.key, 'computed' in each && each.computed) : undefined);
   }
 }
 
@@ -141,12 +141,12 @@ function split(piece: Piece, wrapped: Node): void {
 function splitObject(piece: Piece, { properties }: ObjectExpression, isDeep: boolean): void {
   piece.holds = 'object';
   for (const each of properties) {
-    const part = partOf(piece, each, each.type === 'SpreadElement' ? undefined : keyOf(each.key, each.computed));
+    const part = addPart(piece, each, each.type === 'SpreadElement' ? undefined : keyOf(each.key, each.computed));
     if (isDeep && each.type === 'ObjectProperty') split(part, each.value);
   }
 }
 
-function partOf(parent: Piece, node: Node, key?: string | typeof COMPUTED): Piece {
+function addPart(parent: Piece, node: Node, key?: string | typeof COMPUTED): Piece {
   const part = { file: parent.file, node, parts: [], parent, key: key === COMPUTED ? undefined : key };
   parent.parts.push(part);
   return part;

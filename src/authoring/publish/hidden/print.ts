@@ -14,7 +14,7 @@ export function printKept(text: string, comments: readonly Comment[], root: Piec
     const between = (index: number): string =>
       blanked.slice(parts[index - 1]?.node.end ?? node.start!, parts[index]?.node.start ?? node.end!);
     if (node.type === 'ImportDeclaration')
-      return importOf(
+      return printImport(
         node,
         parts.filter((part) => kept.has(part)),
         blanked,
@@ -33,7 +33,7 @@ export function printKept(text: string, comments: readonly Comment[], root: Piec
 }
 
 /** The names of an import are no plain list: `import a, { b, c } from …`. */
-function importOf(declaration: ImportDeclaration, names: readonly Piece[], text: string): string {
+function printImport(declaration: ImportDeclaration, names: readonly Piece[], text: string): string {
   const { specifiers, importKind, source, start, end } = declaration;
   if (names.length === specifiers.length) return text.slice(start!, end!);
   const written = (isInBraces: boolean): readonly string[] =>

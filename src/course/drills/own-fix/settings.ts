@@ -2,7 +2,7 @@
 import type { Settings } from '../../../shared/contract/drill.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
-import { fieldsOf } from '../../../design/checks/challenges/fields.ts';
+import { buildTestFields } from '../../../design/checks/challenges/fields.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
 import type { DrillDesign } from '../../pack/design-drills/drill.ts';
 import { listPathChoices } from './paths.ts';
@@ -14,7 +14,7 @@ export function listSettings(challenge: RunChallenge, { text, approach }: DrillD
   const isQueued = binding.stops.some(({ buffer }) => buffer);
   return {
     approach,
-    fields: fieldsOf(binding),
+    fields: buildTestFields(binding),
     reading: givens,
     paths: listPathChoices(binding),
     questions: questions.map(({ id, text: asked, options, unit, answer }) => ({

@@ -15,7 +15,7 @@ import {
   type Untested,
 } from '../../../design/checks/challenges/untested.ts';
 import { MECHANISMS, tellUse } from '../../../design/checks/mechanisms.ts';
-import { labelOf, relabel } from '../../../design/drawing/editing/field-edits.ts';
+import { readLabel, relabel } from '../../../design/drawing/editing/field-edits.ts';
 import type { Component } from '../../../design/drawing/model/model.ts';
 
 /** The most characters that an edit accepts for a label. */
@@ -83,9 +83,9 @@ function findUnreadWords(given: Binding, own: Binding): readonly Untested[] {
   const isOld = (target: Target): boolean =>
     typeof target === 'string' ||
     given.model.connections.some(({ from, to }) => from === target.from && to === target.to);
-  const targets: Target[] = [...[...nodes.keys()].filter((id) => labelOf(text, id) !== ''), ...edges.filter(isOld)];
+  const targets: Target[] = [...[...nodes.keys()].filter((id) => readLabel(text, id) !== ''), ...edges.filter(isOld)];
   return targets.flatMap((target) => {
-    const [before = [], parts = []] = [given.input.text, text].map((each) => splitLabel(labelOf(each, target)));
+    const [before = [], parts = []] = [given.input.text, text].map((each) => splitLabel(readLabel(each, target)));
     return parts.flatMap((part, index) => {
       const isName = index === 0 && typeof target === 'string';
       if (before.includes(part) || (isName && before.length === 0)) return [];

@@ -175,7 +175,7 @@ export class Simulation<Message> {
         return events.ofStep;
       },
       sent: (type) => events.countSent(type),
-      diskUsage: (node) => usageOf(this.simulator.nodes[node]!.disk),
+      diskUsage: (node) => measureDiskUsage(this.simulator.nodes[node]!.disk),
       isCut: (from, to) => this.simulator.network.isBlocked(from, to),
       inspect: (node) => {
         const shown = this.shownBy(node);
@@ -187,7 +187,7 @@ export class Simulation<Message> {
 
 const DELETED = encode(undefined);
 
-function usageOf(disk: DurableStore): number {
+function measureDiskUsage(disk: DurableStore): number {
   let usage = 0;
   for (const key of disk.keys) {
     const text = (disk.get(key) as string | undefined) ?? DELETED;

@@ -70,10 +70,10 @@ export const TYPE_DECLARATION = /\b(?:class|interface|record(?=\s+[\p{L}\w$]+\s*
 
 /** The files of a solution as the compiler gets them. */
 export function adaptJava(sources: readonly SourceFile[]): readonly SourceFile[] {
-  const declared = sources.flatMap(({ text }) => listCaptures(codeOf(text), TYPE_DECLARATION));
+  const declared = sources.flatMap(({ text }) => listCaptures(blankCommentsAndLiterals(text), TYPE_DECLARATION));
   return sources.map(({ path, text }) => {
     if (!path.endsWith('.java')) return { path, text };
-    const code = codeOf(text);
+    const code = blankCommentsAndLiterals(text);
     // A file that imports the JDK's Timer doesn't mean the Timer of another file.
     const fromJdk = listCaptures(code, /\bimport\s+java\.[\w.]+\.(\w+)\s*;/g);
     const ownTypes = new Set([
@@ -107,7 +107,7 @@ export function restoreJdkNames(message: string): string {
 
 /** Adds the outer class that javac leaves out of a nested twin's name, unless the learner's code has that word. */
 export function qualifyTwins(message: string, sources: readonly SourceFile[]): string {
-  const used = new Set(sources.flatMap(({ text }) => codeOf(text).match(/\w+/g) ?? []));
+  const used = new Set(sources.flatMap(({ text }) => blankCommentsAndLiterals(text).match(/\w+/g) ?? []));
   return message.replace(/(?<![\w.$])[A-Z]\w*/g, (name) => {
     const twin = Object.entries(TYPES).find(([type, full]) => used.has(type) && full.endsWith(`.${name}`))?.[1];
     return twin === undefined || used.has(name) ? name : twin;
@@ -133,13 +133,13 @@ export function explainTwinError(message: string, symbol: string | undefined, lo
 }
 
 /** The text with spaces in place of its comments and literals. */
-export function codeOf(text: string): string {
+export function blankCommentsAndLiterals(text: string): string {
   return text.replace(COMMENT_OR_LITERAL, blank);
 }
 
 /** The text with spaces in place of its comments, literals and imports. */
 export function bodyOf(text: string): string {
-  return codeOf(text).replace(IMPORT, blank);
+  return blankCommentsAndLiterals(text).replace(IMPORT, blank);
 }
 
 /** Replaces matches in the code. @param change gets the match, and returns undefined to keep it */
@@ -162,7 +162,7 @@ export function replace(
 
 /** After `import static java.lang.Thread.sleep`, writes `Thread.sleep(…)` for `sleep(…)`. */
 function qualifyStaticImports(text: string): string {
-  const imports = listCaptures(codeOf(text), IMPORT).filter((name) => name.startsWith('java.'));
+  const imports = listCaptures(blankCommentsAndLiterals(text), IMPORT).filter((name) => name.startsWith('java.'));
   return replace(text, /(?<![\w.$])\w+(?=\()(?!\([^()]*\)\s*(?:\{|throws))/, ([method]) =>
     imports
       .map((name) => name.replace(/\*$/, method))

@@ -31,7 +31,7 @@ export function findClosingBracket(code: string, open: number): number | undefin
 }
 
 /** The code with spaces in place of everything between braces, which leaves its top-level declarations. */
-export function outlineOf(code: string): string {
+export function blankBlocks(code: string): string {
   let depth = 0;
   return code.replace(/[{}]|[^{}]+/g, (part) => {
     if (part === '}') depth--;

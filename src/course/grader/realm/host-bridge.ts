@@ -107,7 +107,7 @@ export function createHostBridge(realm: BridgeHost): HostBridge {
     nodeCount: safe(() => machine().network?.size ?? 0, 0),
     send: safe(
       (to, message) =>
-        complaintOf(() => {
+        catchRangeError(() => {
           const { network } = machine();
           if (!network) throw new RangeError('There is no network here: this object runs on a machine of its own.');
           network.send(to, message);
@@ -116,7 +116,7 @@ export function createHostBridge(realm: BridgeHost): HostBridge {
     ),
     setTag: safe(
       (tag, milliseconds) =>
-        complaintOf(() => {
+        catchRangeError(() => {
           if (tag.startsWith('#')) throw new RangeError(`A timer's tag does not begin with #: ${tag}.`);
           if (!(milliseconds >= 0) || milliseconds === Infinity)
             throw new RangeError(
@@ -148,7 +148,7 @@ function callBack(realm: BridgeHost, id: number, values: string): WireOutcome {
   }
 }
 
-function complaintOf(work: () => void): string {
+function catchRangeError(work: () => void): string {
   try {
     work();
     return '';

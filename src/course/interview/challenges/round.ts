@@ -6,8 +6,8 @@ import { DiveMove, MarkedAnswer } from '../../../shared/contract/dives.ts';
 import type { FieldRef } from '../../../shared/contract/fields.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { followDrawing } from '../../../design/checks/challenges/reconcile.ts';
-import { variantOf, type Dive } from '../../pack/deep-dives/dive.ts';
-import { plainTextOf } from '../../pack/markdown.ts';
+import { buildDiveVariant, type Dive } from '../../pack/deep-dives/dive.ts';
+import { extractPlainText } from '../../pack/markdown.ts';
 import { answerDive, startDive, startingWith, type DiveContext, type Start } from '../deep-dives/conversation.ts';
 import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
 import { markingPrompt, withMark } from '../deep-dives/marking.ts';
@@ -65,7 +65,7 @@ export function openDive({ dives }: Agenda, { open }: Round): OpenDive | undefin
   if (open?.kind !== 'dive') return undefined;
   const { state } = open;
   const dive = dives.find(({ id }) => id === state.dive);
-  return dive && { dive: variantOf(dive, state.numbers, state.approach) ?? dive, state };
+  return dive && { dive: buildDiveVariant(dive, state.numbers, state.approach) ?? dive, state };
 }
 
 /** The id of the current step, which tells a move from a second click that was meant for the step before. */
@@ -86,7 +86,7 @@ export function advance(agenda: Agenda, round: Round): Round {
   const { operations } = agenda;
   if (!operations || round.operations) return { ...round, open: undefined };
   const { title, ask } = OPERATIONS;
-  return { ...round, open: askInWords(title, ask, plainTextOf(operations.solution), operations.rubric) };
+  return { ...round, open: askInWords(title, ask, extractPlainText(operations.solution), operations.rubric) };
 }
 
 /**
@@ -256,7 +256,7 @@ function beginDive(agenda: Agenda, round: Round, id: string, start: Start | unde
   const written = dives.find((each) => each.id === id)!;
   const history = mistakes.history ?? [];
   const numbers = drawNumbers(written, history, seed);
-  const dive = variantOf(written, numbers) ?? written;
+  const dive = buildDiveVariant(written, numbers) ?? written;
   const state = { ...startDive(dive, seed), numbers, solved: solvedProbes(dive, history) };
   return start ? startingWith(start, dive, state, agenda.claimsIn(round.design)) : state;
 }

@@ -3,7 +3,7 @@ import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
 import { assumptionsIn } from '../../../shared/contract/judgment.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { buildIncidents } from '../../../design/checks/challenges/incidents.ts';
-import { setUpWalkthrough, walkthroughOf } from '../../../design/checks/challenges/walkthrough.ts';
+import { setUpWalkthrough, buildWalkthrough } from '../../../design/checks/challenges/walkthrough.ts';
 import { assess } from '../../../design/checks/assess.ts';
 import { memoized } from '../../../shared/util/memoized.ts';
 import { cacheRecent } from '../../../design/drawing/reading/recent.ts';
@@ -47,7 +47,7 @@ export function buildInterviewAgenda(interview: Interview): Agenda {
 function walkthroughFor(planned: readonly Planned[]): Agenda['walkthrough'] {
   const trials = planned.filter((each) => each.kind !== 'dive');
   if (trials.some(({ kind }) => kind === 'boxes')) return undefined;
-  const walkthrough = walkthroughOf(
+  const walkthrough = buildWalkthrough(
     trials.flatMap(({ run }) => run ?? []),
     trials.find(({ race }) => race)?.race,
   );

@@ -2,7 +2,7 @@
 import type { ChallengeView, TrialView } from '../../../shared/contract/challenge-step.ts';
 import { AS_DRAWN, type Approach } from '../../../shared/contract/challenge.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
-import { fieldsOf } from '../../../design/checks/challenges/fields.ts';
+import { buildTestFields } from '../../../design/checks/challenges/fields.ts';
 import { findUntested, tellUntested } from '../../../design/checks/challenges/untested.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { stepOf } from '../deep-dives/state.ts';
@@ -81,7 +81,7 @@ function viewOfTrial(agenda: Agenda, round: Round, { trial, state }: OpenTrial):
     ...shown,
     ...(binding && {
       isSpoken: agenda.isSpoken,
-      fields: fieldsOf(binding),
+      fields: buildTestFields(binding),
       untested: tellUntested(findUntested(binding)),
     }),
     runs: countedAttempts(state).length,

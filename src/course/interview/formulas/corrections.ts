@@ -12,10 +12,10 @@ export function correctionOf(mistake: Mistake, isPercent = false): string {
   const amount = isPercent ? `${digitsOf(number * 100)}%` : amountOf(number, claim);
   const period = hasTime ? periodOf(claim) : undefined;
   const result = period === undefined ? amount : `${amount} ${perPeriod(period)}`;
-  return [`we get ${result}.`, causeOf(mistake)].filter((part) => part !== undefined).join(' ');
+  return [`we get ${result}.`, guessCause(mistake)].filter((part) => part !== undefined).join(' ');
 }
 
-function causeOf({ claim, ratio, ratioOfNumerals, hasTime }: Mistake): string | undefined {
+function guessCause({ claim, ratio, ratioOfNumerals, hasTime }: Mistake): string | undefined {
   const isOffBy = (factor: number): boolean => isClose(ratio, factor, GUESS_TOLERANCE);
   const data = claim.units.find((unit) => unit.data === 1);
   const prefix = data && PREFIXES.find((_, power) => isOffBy(1000 ** (power - powerOf(data))));

@@ -47,7 +47,7 @@ export function constantsOf({ left, meanings }: Equation, isWanted: (meaning: Me
 }
 
 /** Each selection of the numbers that may only convert units, such as the 8 in `100 MB/s × 8 = 800 Mbps`. */
-export function conversionsOf(equation: Equation): Quantity[][] {
+export function listConversions(equation: Equation): Quantity[][] {
   const units = [...equation.meanings.values()].flatMap((meaning) => meaning.units);
   const factors = [
     ...(units.some(({ isBits }) => isBits) ? [8] : []),

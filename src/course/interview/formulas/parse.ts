@@ -1,5 +1,5 @@
 /** Finds the explicit formulas in a sentence: expressions with equals signs between them. Prose is never a formula. */
-import { EXPONENT, exponentOf } from '../../../shared/util/quantity.ts';
+import { EXPONENT, parseExponent } from '../../../shared/util/quantity.ts';
 import { matchAt, quantityAt, unitAt, type Quantity } from './quantities.ts';
 
 export type Operator = '+' | '−' | '×' | '÷';
@@ -125,7 +125,7 @@ function operandAt(text: string, position: number, depth: number): Operand | und
   const inner = depth < MAX_PARENTHESES ? expressionAt(text, start + 1, depth + 1) : undefined;
   const closing = inner && matchAt(CLOSING, text, inner.end);
   if (!inner || !closing) return undefined;
-  const group = { ...inner, exponent: exponentOf(closing.groups?.['power']), end: inner.end + closing[0].length };
+  const group = { ...inner, exponent: parseExponent(closing.groups?.['power']), end: inner.end + closing[0].length };
   const unit = unitAt(text, group.end);
   if (!unit) return undefined;
   return unit.end === group.end ? group : { operands: [group, unit], operators: ['×'], end: unit.end };

@@ -1,6 +1,6 @@
 /** Reads one quantity of a formula: `100M new links a month`, `2.6 × 10⁶ s`, `50,000 per host`, `40k QPS`. */
-import { unitsOf, type Unit } from '../../../shared/util/units.ts';
-import { EXPONENT, exponentOf, parseNumeral } from '../../../shared/util/quantity.ts';
+import { parseUnits, type Unit } from '../../../shared/util/units.ts';
+import { EXPONENT, parseExponent, parseNumeral } from '../../../shared/util/quantity.ts';
 
 /** One thing that a quantity can mean. */
 export interface Meaning {
@@ -47,7 +47,7 @@ export function quantityAt(text: string, start: number): Quantity | undefined {
   const number = matchAt(NUMBER, text, start);
   if (!number) return undefined;
   const { digits = '', power, tens } = number.groups ?? {};
-  const value = parseNumeral(digits) ** exponentOf(power) * (tens ? 10 ** exponentOf(tens) : 1);
+  const value = parseNumeral(digits) ** parseExponent(power) * (tens ? 10 ** parseExponent(tens) : 1);
   const end = start + number[0].length;
   const percent = matchAt(PERCENT, text, end);
   const quantity = percent
@@ -106,7 +106,7 @@ function divisorAt(text: string, start: number): Suffix | undefined {
   const { length } = match[0];
   // "1M / shards" divides by a variable.
   if (link && /^(?!secs)\p{L}{2,}[^s]s$/u.test(word)) return undefined;
-  const all = unitsOf(word);
+  const all = parseUnits(word);
   const units = all
     .filter(({ data, time }) => time === 1 || (link && data === 1))
     .map((unit) => ({ ...unit, size: 1 / (unit.size * (Number(count) || 1)), data: -unit.data, time: -unit.time }));
@@ -122,7 +122,7 @@ function wordAt(text: string, start: number, isNextToNumber: boolean): Suffix | 
   const { space, word = '' } = match.groups ?? {};
   const length = of.length + match[0].length;
   if (RATE.test(word)) return { length, units: [{ size: 1, data: 0, time: -1 }], noun: 'request' };
-  const units = unitsOf(word);
+  const units = parseUnits(word);
   if (units.length > 0) return isNextToNumber && of === '' ? { length, units } : undefined;
   if (word === 'each') return { length, per: word };
   return space === '' || FUNCTION_WORD.test(word) ? undefined : { length, noun: word };

@@ -1,7 +1,7 @@
 /** Does a candidate's calculation again. It is wrong only if no reasonable way to read it gives their result. */
 import { isClose } from '../../../shared/util/numbers.ts';
 import { PERIODS } from '../../../shared/util/units.ts';
-import { constantsOf, conversionsOf, isTimeFactor, quotientOf, SIZES, type Equation } from './equation.ts';
+import { constantsOf, listConversions, isTimeFactor, quotientOf, SIZES, type Equation } from './equation.ts';
 import { USUAL_PRECEDENCE, valueOfMeaning, type Precedence } from './evaluate.ts';
 import { operatorsOf, quantitiesOf, type Operand } from './parse.ts';
 import type { Meaning, Quantity } from './quantities.ts';
@@ -49,7 +49,7 @@ export interface Mistake {
  * @returns `unclear` if the units of the two sides don't say how to compare them
  */
 export function recalculate(left: Operand, right: Operand, context: Context): Mistake | 'right' | 'unclear' {
-  const readings = readingsOf([left, right].flatMap(quantitiesOf));
+  const readings = listReadings([left, right].flatMap(quantitiesOf));
   const equations = (precedence: Precedence): Equation[] =>
     readings.map((meanings) => ({ left, right, meanings, precedence }));
   if (PRECEDENCES.flatMap(equations).some((equation) => holds(equation, context))) return 'right';
@@ -62,7 +62,7 @@ export function recalculate(left: Operand, right: Operand, context: Context): Mi
   return literal.flatMap((equation) => mistakeIn(equation) ?? [])[0] ?? 'unclear';
 }
 
-function readingsOf(quantities: readonly Quantity[]): Equation['meanings'][] {
+function listReadings(quantities: readonly Quantity[]): Equation['meanings'][] {
   if (quantities.reduce((count, { meanings }) => count * meanings.length, 1) > MAX_READINGS) return [];
   return quantities.reduce<Equation['meanings'][]>(
     (all, quantity) => all.flatMap((some) => quantity.meanings.map((one) => new Map(some).set(quantity, one))),
@@ -76,7 +76,7 @@ function holds(equation: Equation, { factors, leeway }: Context): boolean {
     factors.some((factor) => isClose(ratio, factor, GUESS_TOLERANCE) || isClose(ratio, 1 / factor, GUESS_TOLERANCE));
   const timeFactors = constantsOf(equation, isTimeFactor);
   const isByHand = mayConvertTime(equation);
-  return conversionsOf(equation).some((omitted) => {
+  return listConversions(equation).some((omitted) => {
     const { number, time } = quotientOf(equation, SIZES.all, omitted);
     if (time === 0 && fits(number)) return true;
     if (omitted.some((constant) => timeFactors.includes(constant))) return false;
@@ -116,7 +116,7 @@ function mistakeIn(equation: Equation): Mistake | undefined {
 
 /** The ratio of the two sides without their units, if some numbers do just what the units would do. */
 function ratioByHand(equation: Equation): number | undefined {
-  const converted = conversionsOf(equation)
+  const converted = listConversions(equation)
     .filter((omitted) => omitted.length > 0)
     .map((omitted) => quotientOf(equation, SIZES.all, omitted).number);
   return [SIZES.none, SIZES.withoutTime]

@@ -90,7 +90,7 @@ function fromSecond(old: Earlier, context: Context): [State, boolean] {
     ...old,
     version: VERSION,
     steps: INITIAL_STATE.steps,
-    stages: stagesOf(old, context),
+    stages: migrateStages(old, context),
     answers: withFixes(old.answers, walkthroughs),
   });
   const interview = new Interview(written, context);
@@ -117,7 +117,7 @@ function withFixes(answers: State['answers'], walkthroughs: Walkthroughs): State
   return Object.fromEntries(fixed);
 }
 
-function stagesOf({ stages }: Earlier, { set, now }: Context): SavedStages | undefined {
+function migrateStages({ stages }: Earlier, { set, now }: Context): SavedStages | undefined {
   const { question } = set.questions[0]!;
   if (!stages || question.kind !== 'design') return undefined;
   const { format, isProbed, droppedTurns } = stages;

@@ -22,7 +22,7 @@ export function linkToPractice(record: ChallengeRecord, interview: Interview): P
   }
   const { topic } = interview.scenario;
   const ownLesson = interview.set.own === undefined && topic.lesson !== null ? topic.topicId : undefined;
-  const topicId = topicOf(record, interview) ?? ownLesson;
+  const topicId = findTeachingTopic(record, interview) ?? ownLesson;
   return topicId === undefined ? undefined : { label: 'Open the lesson', exercise: { kind: 'lesson', topicId } };
 }
 
@@ -31,7 +31,10 @@ export function findRemedy(record: ChallengeRecord, { scenario: { question }, se
 }
 
 /** The id of the topic that teaches a challenge: the one that it names, or else that of its deep dive. */
-export function topicOf({ id, dive, isMiscalculated }: ChallengeRecord, interview: Interview): string | undefined {
+export function findTeachingTopic(
+  { id, dive, isMiscalculated }: ChallengeRecord,
+  interview: Interview,
+): string | undefined {
   const planned = buildInterviewAgenda(interview).challenges.find((each) => each.id === id);
   const { sizing, practice } = (planned?.kind !== 'dive' && planned?.run) || {};
   const named = ((isMiscalculated && sizing?.practice) || practice)?.topic;

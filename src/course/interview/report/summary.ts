@@ -4,10 +4,10 @@ import { nameOfQuestion } from '../any-question.ts';
 import type { Interview } from '../interview.ts';
 import type { PastInterview } from '../past.ts';
 import { scoreOf } from '../score.ts';
-import { topicOf } from './practice.ts';
+import { findTeachingTopic } from './practice.ts';
 import { subjectOf } from './remedy.ts';
 
-export function summaryOf(interview: Interview): Omit<PastInterview, 'panel'> {
+export function summarizeInterview(interview: Interview): Omit<PastInterview, 'panel'> {
   const { set, state, answers, scenario, isGuided } = interview;
   const common = { at: set.since ?? 0, share: answers.share() };
   if (scenario.question.kind !== 'design') return { ...common, kind: 'technical', title: set.title };
@@ -26,7 +26,7 @@ export function summaryOf(interview: Interview): Omit<PastInterview, 'panel'> {
       variant,
       standing,
       breaks,
-      topic: topicOf(record, interview),
+      topic: findTeachingTopic(record, interview),
       dive: dive?.dive,
     };
   });

@@ -12,7 +12,7 @@ import { assumptionsIn, counts } from '../../../shared/contract/judgment.ts';
 import { assess } from '../../../design/checks/assess.ts';
 import { PATHS } from '../../../design/checks/check.ts';
 import { isFlaw } from '../../../design/checks/verdict.ts';
-import { renderSolution, sectionOf } from '../../pack/markdown.ts';
+import { renderSolution, extractSection } from '../../pack/markdown.ts';
 import { ARCHITECTURE_SECTION, DEEP_DIVES_SECTION } from '../../pack/solution-sections.ts';
 import { checkEstimates } from '../../practice/estimates.ts';
 import { wrongNumbers } from '../arithmetic.ts';
@@ -56,10 +56,10 @@ const CHECKS: Partial<Record<Stage, (stages: Stages) => Observation[]>> = {
 };
 
 function modelAnswer(stage: Stage, { question: { interview, solution, turns } }: Stages): string {
-  if (stage === 'design') return sectionOf(solution, ARCHITECTURE_SECTION) || solution;
+  if (stage === 'design') return extractSection(solution, ARCHITECTURE_SECTION) || solution;
   if (stage === 'deep-dives') {
     const answers = turns.map((turn) => `> ${turn.prompt.trim()}\n\n${turn.solution}`);
-    return [...answers, sectionOf(solution, DEEP_DIVES_SECTION)].join('\n\n');
+    return [...answers, extractSection(solution, DEEP_DIVES_SECTION)].join('\n\n');
   }
   if (!interview || stage === 'wrap-up') return '';
   const { requirements, estimation, api, dataModel } = interview;

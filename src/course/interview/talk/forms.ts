@@ -10,7 +10,7 @@ import { formOfRun } from './run-form.ts';
 import type { Form } from './translation.ts';
 
 /** What the open challenge's screen asks. Undefined in a deep dive, and outside the challenges. */
-export function setupOf(interview: Interview): { setup: ChallengeSetup; approach: Approach } | undefined {
+export function buildOpenSetup(interview: Interview): { setup: ChallengeSetup; approach: Approach } | undefined {
   const agenda = buildInterviewAgenda(interview);
   const { design: text, open, approach: walked = AS_DRAWN } = interview.state;
   const tried = openTrial(agenda, interview.state);
@@ -20,12 +20,12 @@ export function setupOf(interview: Interview): { setup: ChallengeSetup; approach
 }
 
 /** Builds the open challenge's form. Returns undefined if there is nothing to fill in, or if the design has held. */
-export function formOf(interview: Interview): Form | undefined {
+export function buildOpenForm(interview: Interview): Form | undefined {
   const { design } = interview.state;
   const { trial, state } = openTrial(buildInterviewAgenda(interview), interview.state) ?? {};
   if (state && hasHeld(state)) return undefined;
   if (trial?.race && state)
     return formOfRace({ ...trial.race.task, ...buildPlacement(trial.race, design, state.approach) }, design);
-  const open = setupOf(interview);
+  const open = buildOpenSetup(interview);
   return open && formOfRun(open.setup, open.approach, design);
 }

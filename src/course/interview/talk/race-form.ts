@@ -12,7 +12,7 @@ import { parseSections } from '../../../design/flow/language/sections.ts';
 import { prepare } from '../../../design/flow/prepare.ts';
 import { tellDrawing } from './drawing.ts';
 import { STATEMENTS } from './statements.ts';
-import { entriesOf, LooseText, unquoted, type Form } from './translation.ts';
+import { parseEntries, LooseText, unquoted, type Form } from './translation.ts';
 
 type HeardLine = Heard['lines'][number];
 
@@ -42,10 +42,10 @@ export function formOfRace(task: FlowTask, design: string): Form | undefined {
     (SUCCESS.test(text.trim()) && (next === '' || /^\w.*:$/u.test(next))) ||
     open.includes(HEADING.exec(text)?.[1] ?? '');
   return {
-    task: taskOf(task, given, open, design, entered),
+    task: formatTask(task, given, open, design, entered),
     example: '"lines": [{"code": "lend:"}, {"code": "  select copies from book where id = 1", "quote": "…"}]',
     read(reply, words) {
-      const written = entriesOf(Line, reply['lines']).flatMap(({ code, quote }) =>
+      const written = parseEntries(Line, reply['lines']).flatMap(({ code, quote }) =>
         code
           .split(/\r?\n/u)
           .filter((text) => text.trim() !== '')
@@ -71,7 +71,7 @@ export function formOfRace(task: FlowTask, design: string): Form | undefined {
 }
 
 /** The task leaves out the invariants and the faults, because they would tell the model what to guard against. */
-function taskOf(task: FlowTask, given: string, open: readonly string[], design: string, entered: string): string {
+function formatTask(task: FlowTask, given: string, open: readonly string[], design: string, entered: string): string {
   const lines = given.split('\n').map((text, line) => ({ text, line }));
   const hidden = new Set(parseSections(lines).invariants.map(({ line }) => line));
   const shown = lines.filter(({ line }) => !hidden.has(line)).map(({ text }) => text);

@@ -11,7 +11,7 @@ import { estimatesPrompt } from '../spoken-estimates.ts';
 import { conversationPrompt, type Topic } from './briefing.ts';
 import { answerOf, designOf, transcriptOf, type Awaited, type Conversation } from './conversation.ts';
 import { tellDrawing } from './drawing.ts';
-import { formOf } from './forms.ts';
+import { buildOpenForm } from './forms.ts';
 import { refusalOf, translationPrompt } from './translation.ts';
 
 export interface Message {
@@ -72,7 +72,7 @@ function promptFor(interview: Interview, conversation: Conversation, kind: Await
   if (kind === 'estimates') return spoken.question.estimates.length > 0 ? estimatesPrompt(spoken) : undefined;
   // Before the challenge, the interviewer knew the rubric, which its questions may betray.
   const heard = said.filter(({ from }, index) => from === 'candidate' || index >= subject.start);
-  const form = formOf(interview);
+  const form = buildOpenForm(interview);
   return form && translationPrompt(form, transcriptOf(heard), proposal);
 }
 

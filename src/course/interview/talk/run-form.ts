@@ -11,7 +11,7 @@ import {
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { hasNumber, numeralsIn } from '../evidence.ts';
 import { tellDrawing } from './drawing.ts';
-import { entriesOf, LooseText, unquoted, type Form } from './translation.ts';
+import { parseEntries, LooseText, unquoted, type Form } from './translation.ts';
 
 const loose = v.optional(LooseText, '');
 const Answer = v.object({ id: v.string(), value: loose, quote: loose });
@@ -35,7 +35,7 @@ export function formOfRun(setup: ChallengeSetup, approach: Approach, design: str
   if (questions.length + paths.length + mechanisms.length === 0) return undefined;
   const { boxes } = readDesign(design);
   return {
-    task: taskOf(setup, approach, design),
+    task: formatTask(setup, approach, design),
     example: [
       questions.length > 0 && '"answers": [{"id": "…", "value": "…", "quote": "…"}]',
       paths.length > 0 && '"paths": [{"operation": "…", "boxes": ["…"], "quote": "…"}]',
@@ -45,9 +45,9 @@ export function formOfRun(setup: ChallengeSetup, approach: Approach, design: str
       .join(', '),
     read(reply, words) {
       const read = [
-        ...entriesOf(Answer, reply['answers']).map((each) => readAnswer(each, setup)),
-        ...entriesOf(Path, reply['paths']).map((each) => readPath(each, setup, boxes)),
-        ...entriesOf(Mechanism, reply['mechanisms']).map((each) => readMechanism(each, setup, approach)),
+        ...parseEntries(Answer, reply['answers']).map((each) => readAnswer(each, setup)),
+        ...parseEntries(Path, reply['paths']).map((each) => readPath(each, setup, boxes)),
+        ...parseEntries(Mechanism, reply['mechanisms']).map((each) => readMechanism(each, setup, approach)),
       ];
       const entries = read
         .filter((each) => typeof each !== 'string')
@@ -64,7 +64,7 @@ export function formOfRun(setup: ChallengeSetup, approach: Approach, design: str
   };
 }
 
-function taskOf({ questions, paths, mechanisms }: ChallengeSetup, approach: Approach, design: string): string {
+function formatTask({ questions, paths, mechanisms }: ChallengeSetup, approach: Approach, design: string): string {
   const among = (options: readonly ChallengeOption[]): string =>
     options.flatMap(({ id, label }) => (id === SOMETHING_ELSE ? [] : `"${id}" (${label})`)).join(', ');
   const other = ` Never take the closest one, or name any in "question". For another approach, write "${SOMETHING_ELSE}".`;

@@ -4,7 +4,7 @@ import { WALK } from '../challenges/walk.ts';
 import type { Interview } from '../interview.ts';
 import type { Stages } from '../stages/stages.ts';
 import type { Awaited } from './conversation.ts';
-import { setupOf } from './forms.ts';
+import { buildOpenSetup } from './forms.ts';
 
 export interface Subject {
   readonly id: string;
@@ -30,7 +30,7 @@ export function subjectOf(interview: Interview): Subject {
   if (phase.kind !== 'challenges') return { id: phase.kind, opening: '' };
   if (state.open?.kind === 'question') return { id: `question on ${state.open.title}`, opening: '' };
   const id = state.open?.kind === 'walk' ? WALK.id : `challenge ${state.challenges.length}`;
-  const { setup } = setupOf(interview) ?? {};
+  const { setup } = buildOpenSetup(interview) ?? {};
   return setup ? { id, opening: setup.situation, awaited: { kind: 'translation' } } : { id, opening: '' };
 }
 

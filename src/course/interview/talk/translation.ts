@@ -42,7 +42,7 @@ export interface Translation extends Filled {
 export const LooseText = v.fallback(v.pipe(v.union([v.string(), v.number()]), v.transform(String)), '');
 
 /** The entries of a list in a reply that fit the schema. */
-export function entriesOf<Entry>(schema: v.GenericSchema<unknown, Entry>, list: unknown): Entry[] {
+export function parseEntries<Entry>(schema: v.GenericSchema<unknown, Entry>, list: unknown): Entry[] {
   const results = [list].flat().map((entry) => v.safeParse(schema, entry));
   return results.flatMap((result) => (result.success ? [result.output] : []));
 }

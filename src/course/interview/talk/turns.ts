@@ -14,7 +14,7 @@ import { findAnsweringFacts, questionsIn } from '../stages/clarify.ts';
 import { withoutMarks } from './briefing.ts';
 import { canAfford } from './budget.ts';
 import { answerOf, latestIn, turnsOf, withLine, type Awaited, type Conversation } from './conversation.ts';
-import { formOf, setupOf } from './forms.ts';
+import { buildOpenForm, buildOpenSetup } from './forms.ts';
 import { drawingOf, requestsFor, spokenAnswer } from './requests.ts';
 import { subjectOf } from './subjects.ts';
 import { readTranslation, type Proposal } from './translation.ts';
@@ -141,7 +141,7 @@ function afterSaying(interview: Interview, said: { text: string; design: string 
   const text = said.text.trim();
   const isRedrawn = phase.kind !== 'challenges' && !isBlank(said.design) && said.design !== drawingOf(interview);
   if (text === '' && !isRedrawn) return undefined;
-  const isFilling = phase.kind === 'challenges' && formOf(interview) !== undefined;
+  const isFilling = phase.kind === 'challenges' && buildOpenForm(interview) !== undefined;
   const conversation = withLine(state.conversation!, 'candidate', text, isRedrawn ? said.design : '');
   const heard = updateConversation(interview, {
     ...conversation,
@@ -187,7 +187,7 @@ function afterReply(interview: Interview, awaited: Awaited, reply: string): Inte
 /** A reply with problems is sent back once. After that, the candidate gets what is usable, and the form takes over. */
 function afterTranslation(interview: Interview, reply: string, isFirst: boolean): Interview {
   const conversation = interview.state.conversation!;
-  const form = formOf(interview);
+  const form = buildOpenForm(interview);
   if (!form) return interview;
   const { proposal, question, problems } = readTranslation(form, reply, new Words(turnsOf(conversation.said)));
   if (problems.length > 0 && isFirst)
@@ -221,5 +221,5 @@ function afterConfirming(interview: Interview, proposal: Proposal | undefined): 
 }
 
 function openQuestionsIn(interview: Interview): string[] {
-  return (setupOf(interview)?.setup.questions ?? []).flatMap(({ id, answer }) => (answer ? [] : id));
+  return (buildOpenSetup(interview)?.setup.questions ?? []).flatMap(({ id, answer }) => (answer ? [] : id));
 }

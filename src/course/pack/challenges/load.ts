@@ -46,14 +46,15 @@ export async function loadChallenges(
     (index) => ['challenges', index, 'id'],
   );
   const usable = challenges.filter((challenge, index) => {
-    const problem = problemOf(challenge, scenario) ?? problemOfSettles(challenge, scenario.deepDives ?? [], loading);
+    const problem =
+      findChallengeProblem(challenge, scenario) ?? problemOfSettles(challenge, scenario.deepDives ?? [], loading);
     if (problem) loading.reportAt(file, ['challenges', index], ...problem);
     return !problem;
   });
   return usable.length > 0 ? usable : undefined;
 }
 
-function problemOf(
+function findChallengeProblem(
   challenge: Challenge,
   { conditions, deepDives = [], estimates = [] }: Scenario,
 ): Problem | undefined {
@@ -83,7 +84,7 @@ export function problemOfRun(challenge: RunChallenge): Problem | undefined {
   try {
     return (
       problemWithNames(challenge) ??
-      allNumbersOf(challenge)
+      evaluateAllNumbers(challenge)
         .map((numbers) => problemWithNumbers(challenge, numbers))
         .find(Boolean)
     );
@@ -120,7 +121,7 @@ function problemWithNames({ kind, boxes, choices, traffic, incident, spike }: Ru
  * Computes the numbers for each variant and each combination of choices.
  * @throws UserError for an unknown name
  */
-function allNumbersOf(challenge: RunChallenge): readonly Numbers[] {
+function evaluateAllNumbers(challenge: RunChallenge): readonly Numbers[] {
   let combinations: (readonly Option[])[] = [[]];
   for (const { options } of challenge.choices)
     combinations = combinations.flatMap((chosen) => options.map((option) => [...chosen, option]));

@@ -89,7 +89,7 @@ type Use = Omit<DeepDiveUse, 'about' | 'skip' | 'vary'> & {
 /**
  * Fills in a scenario's dives, in the scenario's order. Leaves out those with a mistake, which the loader has reported.
  */
-export function divesOf({ deepDives = [] }: Pick<Pack, 'deepDives'>, question: Question): Dive[] {
+export function buildDives({ deepDives = [] }: Pick<Pack, 'deepDives'>, question: Question): Dive[] {
   if (!('turns' in question)) return [];
   return (question.deepDives ?? []).flatMap((use) => {
     const template = deepDives.find(({ diveId }) => diveId === use.dive);
@@ -101,7 +101,7 @@ export function divesOf({ deepDives = [] }: Pick<Pack, 'deepDives'>, question: Q
  * The dive as one interview has it. Undefined if a formula has no result with these numbers.
  * @param accepted an approach that the interviewer has accepted, which stands even if the pack has since ruled it out
  */
-export function variantOf({ source }: Dive, numbers: Numbers = {}, accepted?: string): Dive | undefined {
+export function buildDiveVariant({ source }: Dive, numbers: Numbers = {}, accepted?: string): Dive | undefined {
   const { template, use, estimates } = source;
   const unfit = Object.fromEntries(Object.entries(use.unfit).filter(([id]) => id !== accepted));
   return unlessMistaken(() => filledDive(template, { ...use, with: { ...use.with, ...numbers }, unfit }, estimates));

@@ -11,7 +11,7 @@ import { isServerless } from './roles.ts';
 import { chainTo, type Route, type Stop } from './routes.ts';
 
 /** Misses that make a run pointless, because the design doesn't do its job even when it's fast. */
-export function flawsOf(binding: Binding): readonly string[] {
+export function findCalculatedFlaws(binding: Binding): readonly string[] {
   return [...binding.objections, ...sharedBoxes(binding), ...unfilledStores(binding)];
 }
 
@@ -19,7 +19,7 @@ export function flawsOf(binding: Binding): readonly string[] {
  * Calculates which boxes are overloaded. A run shows a few thousand requests, so a small overload or one behind a cache
  * could escape it.
  */
-export function overloadsOf(binding: Binding): readonly Cause[] {
+export function findOverloads(binding: Binding): readonly Cause[] {
   return binding.boxes.flatMap((box) => {
     const { unit, keyRate = Infinity } = binding.capacityOf(box);
     const firm = binding.routes.filter(

@@ -7,7 +7,7 @@ import { SATURATED } from '../../report/trial.ts';
 import { duration } from '../../report/words.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
-import { heatOf, overloadsOf, utilizationOf } from './calculated.ts';
+import { heatOf, findOverloads, utilizationOf } from './calculated.ts';
 import type { Gauge, Gauges } from './gauges.ts';
 import { leastRateOf, type Cause, type Reading } from './goals.ts';
 import type { Route } from './routes.ts';
@@ -20,7 +20,7 @@ export function findCauses(binding: Binding, gauges: Gauges, readings: readonly 
     );
   const [failing, late, slow] = [missing('errors', 'throughput'), missing('latency', 'done'), missing('throughput')];
   const limits = failing.flatMap((route) => lowLimitsOn(binding, route, slow.includes(route)));
-  const overloads = overloadsOf(binding);
+  const overloads = findOverloads(binding);
   // A rate limit's first burst can saturate a box for a moment, which doesn't explain what the limit rejects.
   const strained = [
     ...late,

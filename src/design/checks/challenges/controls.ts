@@ -36,7 +36,7 @@ export interface Call {
  * Lists the settings that reach the run. The settings of calls are only offered on arrows, since an arrow's value
  * overrides that of its caller.
  */
-export function controlsOf(binding: Binding): readonly Control[] {
+export function listControls(binding: Binding): readonly Control[] {
   const ofBoxes = binding.boxes.flatMap((box) =>
     settingsOfBox(binding, box).flatMap((setting) => placeOnBox(binding, box, setting)),
   );

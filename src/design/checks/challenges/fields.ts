@@ -2,11 +2,11 @@
 import { WAITS, type TestFields } from '../../../shared/contract/fields.ts';
 import { formatValue } from '../../drawing/reading/values.ts';
 import type { Binding } from './binding.ts';
-import { callsOf, controlsOf, readsDottedArrows } from './controls.ts';
+import { callsOf, listControls, readsDottedArrows } from './controls.ts';
 import { tellGivenAt } from './limits.ts';
 
-export function fieldsOf(binding: Binding): TestFields {
-  const settings = controlsOf(binding).map(({ target, name, value }) => ({
+export function buildTestFields(binding: Binding): TestFields {
+  const settings = listControls(binding).map(({ target, name, value }) => ({
     target,
     name,
     ...(value !== undefined && { value: typeof value === 'boolean' ? value : formatValue(name, value) }),

@@ -36,9 +36,9 @@ export function buildIncidents(text: string, goals: StatedGoals): readonly RunCh
     ({ caller, box }) => ['queue', 'pub/sub'].includes(caller.role) && box.role === 'server',
   )?.box;
   return [
-    ...(database ? [failoverOf(database, goals)] : []),
-    ...(provider ? [slownessOf(provider, goals)] : []),
-    ...(consumer ? [outageOf(consumer, goals)] : []),
+    ...(database ? [buildFailoverChallenge(database, goals)] : []),
+    ...(provider ? [buildSlowDependencyChallenge(provider, goals)] : []),
+    ...(consumer ? [buildOutageChallenge(consumer, goals)] : []),
   ];
 }
 
@@ -58,7 +58,7 @@ function writes(box: string, rate: number, goals: RunChallenge['traffic'][number
   return [{ name: 'request', does: 'writes', words: [], rate, reaches: [box], goals }];
 }
 
-function failoverOf(box: Component, { load }: StatedGoals): RunChallenge {
+function buildFailoverChallenge(box: Component, { load }: StatedGoals): RunChallenge {
   return {
     ...COMMON,
     id: 'failover',
@@ -75,7 +75,7 @@ function failoverOf(box: Component, { load }: StatedGoals): RunChallenge {
   };
 }
 
-function slownessOf(box: Component, { load, p99 }: StatedGoals): RunChallenge {
+function buildSlowDependencyChallenge(box: Component, { load, p99 }: StatedGoals): RunChallenge {
   return {
     ...COMMON,
     id: 'slow-dependency',
@@ -98,7 +98,7 @@ function slownessOf(box: Component, { load, p99 }: StatedGoals): RunChallenge {
   };
 }
 
-function outageOf(box: Component, { load }: StatedGoals): RunChallenge {
+function buildOutageChallenge(box: Component, { load }: StatedGoals): RunChallenge {
   return {
     ...COMMON,
     id: 'consumer-down',

@@ -7,7 +7,7 @@ import { cacheRecent } from '../../drawing/reading/recent.ts';
 import { MECHANISMS, type Placement } from '../mechanisms.ts';
 import type { Amount, Capacity, ChallengeInput, RunChallenge, Target, Traffic } from './challenge.ts';
 import { failoverTimeOf } from './failover.ts';
-import { isShownAs, mismatchOf } from './needs.ts';
+import { isShownAs, findUnmetNeed } from './needs.ts';
 import { Numbers } from './numbers.ts';
 import { mergeTiers, type Tier } from './peers.ts';
 import { Questions, tellReplication, type Replication } from './questions.ts';
@@ -44,14 +44,14 @@ export class Layout {
     const { boxes, choices, traffic, incident } = challenge;
     this.input = input;
     this.challenge = challenge;
-    this.model = modelOf(text);
+    this.model = readModelCached(text);
     this.numbers = new Numbers(challenge, variant);
     this.asking = new Questions(this.model, approach.answers);
     this.targets = this.asking.askBoxes(boxes);
     const chosen = choices.flatMap((choice) => this.asking.askChoice(choice) ?? []);
     this.unmodeled = this.asking.unmodeled[0];
     if (this.targets.size < boxes.length) return;
-    [this.unmodeled] = boxes.flatMap((target) => mismatchOf(this.targets.get(target.id)!, target, chosen) ?? []);
+    [this.unmodeled] = boxes.flatMap((target) => findUnmetNeed(this.targets.get(target.id)!, target, chosen) ?? []);
     this.paths = traffic.map((each) => buildRoute(each, traffic, this.targets, this.model, approach));
     if (chosen.length < choices.length) return;
     for (const [index, { label, numbers, means }] of chosen.entries()) {
@@ -227,7 +227,7 @@ export class Layout {
   }
 }
 
-const modelOf = cacheRecent((text) => withoutCounts(readAsDrawn(text)));
+const readModelCached = cacheRecent((text) => withoutCounts(readAsDrawn(text)));
 
 /** Removes the counts from the boxes' names, because a run may have another count than "API x4" says. */
 function withoutCounts(model: DesignModel): DesignModel {

@@ -16,14 +16,14 @@ import type { Route } from './routes.ts';
  * Lists the stated limits. A candidate needs the capacities to answer the questions, so they are there while those are
  * still open.
  */
-export function limitsOf(binding: Binding): readonly Limit[] {
+export function describeLimits(binding: Binding): readonly Limit[] {
   const { challenge, numbers, routes, targets } = binding;
   const first = challenge.boxes.filter(({ id }, index) =>
     challenge.boxes.slice(0, index).every((other) => !targets.has(id) || targets.get(other.id) !== targets.get(id)),
   );
   const { threads } = challenge;
   const rows = [
-    ...first.flatMap((target) => capacitiesOf(target, binding)),
+    ...first.flatMap((target) => describeCapacities(target, binding)),
     ...routes.flatMap((route) => hitRateOf(route, binding)),
     ...(threads === undefined
       ? []
@@ -44,7 +44,9 @@ export function tellGivenAt(binding: Binding, box: Component): string {
   if (!binding.boxes.includes(box)) return 'No tested request depends on this box.';
   const limited = binding.boxes.filter((each) => each === box || binding.bearerOf(each) === box);
   const rows = [
-    ...limited.flatMap((each) => binding.targetsAt(each).slice(0, 1)).flatMap((each) => capacitiesOf(each, binding)),
+    ...limited
+      .flatMap((each) => binding.targetsAt(each).slice(0, 1))
+      .flatMap((each) => describeCapacities(each, binding)),
     ...routes.flatMap((route) => hitRateOf(route, binding)),
   ];
   const sent = routes.filter(({ stops }) => stops[0]?.box === box);
@@ -60,7 +62,7 @@ export function tellGivenAt(binding: Binding, box: Component): string {
   return `Given: ${facts.join('; ') || 'enough capacity for any load'}.`;
 }
 
-function capacitiesOf(target: Target, binding: Binding): readonly Limit[] {
+function describeCapacities(target: Target, binding: Binding): readonly Limit[] {
   const { numbers, targets } = binding;
   const box = targets.get(target.id);
   if (!binding.hasNumbersFor(target)) return [];

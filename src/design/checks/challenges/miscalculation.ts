@@ -1,13 +1,13 @@
 /** Tells a wrong count or rate from a wrong design, so that a candidate practices the one that they got wrong. */
 import type { Binding } from './binding.ts';
-import { flawsOf, hasHotKey, utilizationOf } from './calculated.ts';
+import { findCalculatedFlaws, hasHotKey, utilizationOf } from './calculated.ts';
 
 /**
  * Whether a run broke only because of a number.
  * @param held a later run of the same challenge that held, which is the better evidence
  */
 export function isMiscalculated(broken: Binding, held: Binding | undefined): boolean {
-  if (flawsOf(broken).length > 0) return false;
+  if (findCalculatedFlaws(broken).length > 0) return false;
   return held ? decisionsOf(broken) === decisionsOf(held) : !hasHotKey(broken) && hasWrongCount(broken);
 }
 

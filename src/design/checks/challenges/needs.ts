@@ -44,7 +44,7 @@ export function findEligibleBoxes(
  * Why a box may not be its target, or may not do a chosen option. Undefined if the drawing shows that it can. A label
  * without the usual terms may name a product that we don't know, so this is never a flaw.
  */
-export function mismatchOf(box: Component, target: Target, chosen: readonly Option[]): Unmodeled | undefined {
+export function findUnmetNeed(box: Component, target: Target, chosen: readonly Option[]): Unmodeled | undefined {
   const claims = [
     ...chosen.map(({ label, needs }) => ({ claim: `“${label}”`, need: needs?.[target.id] })),
     { claim: 'This', need: target.needs },

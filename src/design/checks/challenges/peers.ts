@@ -13,7 +13,7 @@ interface Walked {
 }
 
 /** The other boxes that do the same job: its twins, its replicas and its primary. Two providers are two companies. */
-export function peersOf(box: Component, model: DesignModel): readonly Component[] {
+export function findPeers(box: Component, model: DesignModel): readonly Component[] {
   if (box.role === 'outside service' || box.role === 'client') return [];
   const peers = new Set([box]);
   for (const one of peers)
@@ -32,14 +32,14 @@ export function replicates(primary: Component, replica: Component, { design }: D
 }
 
 /** A target box and those of its peers that aren't targets themselves. */
-export function tierOf(box: Component, targets: ReadonlyMap<string, Component>, model: DesignModel): Tier {
-  return [box, ...peersOf(box, model).filter((peer) => ![...targets.values()].includes(peer))];
+export function findTier(box: Component, targets: ReadonlyMap<string, Component>, model: DesignModel): Tier {
+  return [box, ...findPeers(box, model).filter((peer) => ![...targets.values()].includes(peer))];
 }
 
 /** The drawing, the targets and the paths with one box for each tier. Only the boxes that a path passes count. */
 export function mergeTiers(model: DesignModel, named: ReadonlyMap<string, Component>, routes: readonly Walked[]) {
   const isPassed = ({ id }: Component): boolean => routes.some(({ visits }) => visits.includes(id));
-  const passedFor = (box: Component): Tier => tierOf(box, named, model).filter(isPassed);
+  const passedFor = (box: Component): Tier => findTier(box, named, model).filter(isPassed);
   const tiers = [...new Set(named.values())].map(passedFor).filter(({ length }) => length > 1);
   const idOf = (id: string): string => tiers.find((tier) => tier.some((box) => box.id === id))?.[0]!.id ?? id;
   const components = new Map([...model.components].filter(([id]) => idOf(id) === id));

@@ -5,7 +5,14 @@ import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { Trial } from '../../report/trial.ts';
 import { Binding } from './binding.ts';
-import { flawsOf, hasIdleServers, heatOf, measureCosts, overloadsOf, utilizationOf } from './calculated.ts';
+import {
+  findCalculatedFlaws,
+  hasIdleServers,
+  heatOf,
+  measureCosts,
+  findOverloads,
+  utilizationOf,
+} from './calculated.ts';
 import { findCauses, findCulprit, isSaturated } from './causes.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { Gauges } from './gauges.ts';
@@ -37,13 +44,13 @@ export function playChallenge(input: ChallengeInput): ChallengeResult {
   if (gap) return withoutRun('broke', `You had no box for this: “${gap.text}”`);
   const obstacle = obstacleIn(binding, input.approach);
   if (obstacle !== undefined) return withoutRun('unchecked', obstacle);
-  const [flaw] = [...flawsOf(binding), ...(input.challenge.isRough ? calculatedMisses(binding) : [])];
+  const [flaw] = [...findCalculatedFlaws(binding), ...(input.challenge.isRough ? calculatedMisses(binding) : [])];
   return flaw === undefined ? run(binding) : withoutRun('broke', flaw);
 }
 
 /** What a run would only confirm. */
 function calculatedMisses(binding: Binding): readonly string[] {
-  const misses = [...overloadsOf(binding), ...measureCosts(binding).filter(({ isMet }) => !isMet)];
+  const misses = [...findOverloads(binding), ...measureCosts(binding).filter(({ isMet }) => !isMet)];
   const hasIdle = binding.challenge.boxes.some((target) => hasIdleServers(binding, target));
   return [...misses.map(({ sentence }) => sentence), ...(hasIdle ? ['You pay for idle servers.'] : [])];
 }
@@ -158,7 +165,7 @@ function tellBasis({ targets }: Binding): string {
 
 /** Reports the calculated overloads, because a small overload misses no goal before the run ends. */
 function measureOverloads(binding: Binding): readonly Measurement[] {
-  const readings = overloadsOf(binding).map(({ box }): Reading => ({
+  const readings = findOverloads(binding).map(({ box }): Reading => ({
     kind: 'capacity',
     subject: box.name,
     text: 'load exceeds capacity',

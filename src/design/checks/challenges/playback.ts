@@ -42,7 +42,7 @@ export function buildPlayback(run: Run, fact: string): Playback {
     const standIn = standInAt(at, run, boxes);
     const picture = {
       boxes: [
-        ...boxes.flatMap((box) => loadsOf(box, at, run, metrics, labelsOf(box, binding, readings, failing))),
+        ...boxes.flatMap((box) => describeLoads(box, at, run, metrics, labelsOf(box, binding, readings, failing))),
         ...standIn.boxes,
       ],
       flows: [...arrows.map(({ from, to, rates }) => ({ from, to, rate: rates[at]! })), ...standIn.flows],
@@ -119,13 +119,19 @@ function labelsOf(box: Component, { routes }: Binding, readings: readonly Readin
 }
 
 /** Only a fault and what the result blames is trouble. A backlog or a rejection that the goals allow is a remark. */
-function loadsOf(box: Component, at: number, run: Run, metrics: Metrics, labels: readonly string[]): Snapshot['boxes'] {
+function describeLoads(
+  box: Component,
+  at: number,
+  run: Run,
+  metrics: Metrics,
+  labels: readonly string[],
+): Snapshot['boxes'] {
   const { binding } = run;
   const members = membersOf(box.id, binding);
   const seconds = metrics.boxes.get(box)!;
   const gauge = shareOf(seconds[at]!, members.length);
   const fault = box === binding.struck ? faultAt(at, binding) : '';
-  const symptoms = fault === '' ? symptomsOf(box, gauge, at, run) : callsTo(box, gauge, at, run);
+  const symptoms = fault === '' ? describeSymptoms(box, gauge, at, run) : callsTo(box, gauge, at, run);
   const causes = run.causes.filter((cause) => cause.box === box);
   const isBottleneck = causes.some(({ label }) => label === undefined);
   const strain = !isBottleneck ? [] : symptoms.length > 0 ? symptoms : isSaturated(gauge) ? ['at its limit'] : [];
@@ -134,7 +140,7 @@ function loadsOf(box: Component, at: number, run: Run, metrics: Metrics, labels:
   const wasStrained = isBottleneck && seconds.slice(0, at).some((each) => isSaturated(each) || each.backlog > 0);
   const past = box === binding.struck && at >= ONSET ? ['recovered'] : wasStrained ? ['caught up'] : [];
   const meters =
-    fault === '' || fault === 'slow' ? metersOf(box, gauge, run) : { text: '', details: '', utilization: null };
+    fault === '' || fault === 'slow' ? describeMeters(box, gauge, run) : { text: '', details: '', utilization: null };
   return members.map((id) => {
     const setup = id === box.id ? [...tellServerCount(box, binding, members.length), ...jobsAt(box, at, binding)] : [];
     const remarks = [...(strain.length > 0 ? [] : symptoms), ...(troubles.length > 0 ? [] : past), ...setup];
@@ -152,7 +158,7 @@ function shareOf({ utilization, busy, ...counts }: Gauge, boxes: number): Gauge 
   return { ...(Object.fromEntries(shares) as typeof counts), utilization, busy };
 }
 
-function metersOf(box: Component, gauge: Gauge, { binding, gauges }: Run) {
+function describeMeters(box: Component, gauge: Gauge, { binding, gauges }: Run) {
   const { rate, utilization, backlog, open, busy } = gauge;
   const isWork = gauges.countsWork(box);
   const isStalled = rate === 0 && !utilization && (backlog > 0 || open >= 1);
@@ -168,7 +174,7 @@ function metersOf(box: Component, gauge: Gauge, { binding, gauges }: Run) {
   return { text: isWork ? text.replace('/s', ' ops/s') : text, details, utilization };
 }
 
-function symptomsOf(box: Component, gauge: Gauge, at: number, { binding, gauges }: Run): readonly string[] {
+function describeSymptoms(box: Component, gauge: Gauge, at: number, { binding, gauges }: Run): readonly string[] {
   const { rate, offered, backlog, rejected, retries } = gauge;
   const least = rate * NOTICEABLE;
   const isConsumer = binding.stops.some((stop) => stop.box === box && stop.buffer && stop.buffer === stop.caller?.box);

@@ -4,7 +4,7 @@ import { affirms } from '../../drawing/model/mentions.ts';
 import { isOrigin, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import { isCacheFor, isSideCache } from './caches.ts';
 import type { Operation } from './challenge.ts';
-import { areCopies, replicates, tierOf } from './peers.ts';
+import { areCopies, replicates, findTier } from './peers.ts';
 import { roleIn } from './roles.ts';
 
 /** Proposes a path, as the ids of its boxes in order. */
@@ -17,8 +17,8 @@ export function propose(
   const start = traffic.from === undefined ? undefined : targets.get(traffic.from);
   const tiers = [...traffic.reaches, ...(traffic.fills ?? [])]
     .flatMap((id) => targets.get(id) ?? [])
-    .map((box) => tierOf(box, targets, model));
-  const goals = tiers.map((tier) => entryOf(tier, traffic, model));
+    .map((box) => findTier(box, targets, model));
+  const goals = tiers.map((tier) => chooseEntry(tier, traffic, model));
   const visits = wayThrough(goals, traffic, all, start, model);
   // A box that calls one of three replicas calls the others too, unless they replicate each other.
   return visits.flatMap((id, index) => {
@@ -36,7 +36,7 @@ export function propose(
  * Picks the box at which an operation enters a tier. Writes go to the primary, and reads to a replica that a service
  * calls.
  */
-function entryOf(tier: readonly Component[], { does }: Operation, model: DesignModel): Component {
+function chooseEntry(tier: readonly Component[], { does }: Operation, model: DesignModel): Component {
   const isCalled = ({ id }: Component): boolean =>
     model.connections.some(({ from, to }) => to === id && passesOn(model.components.get(from)!));
   const isReplica = (box: Component): boolean => tier.some((other) => replicates(other, box, model));

@@ -13,13 +13,13 @@ import type { Role } from '../../../shared/contract/conditions.ts';
 import { KINDS, settingsOf } from '../../run/kinds.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { quantityIn } from '../../drawing/reading/quantities.ts';
-import { affirms, clausesOf } from '../../drawing/model/mentions.ts';
+import { affirms, splitIntoClauses } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Choice, Option, Target } from './challenge.ts';
 import { idOfUse, parseAmount, secondsIn, unitOf, type Use } from '../mechanisms.ts';
 import { unmodeled } from '../unusual-boxes.ts';
 import { findEligibleBoxes, meets } from './needs.ts';
-import { peersOf } from './peers.ts';
+import { findPeers } from './peers.ts';
 import { roleIn } from './roles.ts';
 
 export type Replication = 'none' | 'asynchronous' | 'synchronous';
@@ -149,7 +149,7 @@ export class Questions {
     const isBoxless = answer === NO_BOX || answer === SOMETHING_ELSE;
     const chosen = isBoxless ? undefined : (model.components.get(answer) ?? model.components.get(proposal ?? ''));
     const isAble = chosen === undefined || able.includes(chosen);
-    const hasTier = fitting.some((each) => peersOf(each, model).length > 0);
+    const hasTier = fitting.some((each) => findPeers(each, model).length > 0);
     const advice = [hasTier && 'If several do, pick one.', chosen && adviceOn(chosen, target, isAble)]
       .filter(Boolean)
       .join(' ');
@@ -254,14 +254,14 @@ function isStore(role: Role): boolean {
 }
 
 function isOneTier([first, ...others]: readonly Component[], model: DesignModel): boolean {
-  return first !== undefined && others.every((other) => peersOf(first, model).includes(other));
+  return first !== undefined && others.every((other) => findPeers(first, model).includes(other));
 }
 
 /** The time that a label gives for a cache, such as "local cache for 5 s", as it would be typed. */
 function drawnTtl({ id }: Component, { source }: DesignModel): string | undefined {
   const leaving = source?.chart.edges.filter(({ from }) => from === id).map(({ link }) => link.label) ?? [];
   const phrases = [source?.chart.nodes.get(id)?.label ?? '', ...leaving].flatMap((label) => label.split(/[\n;()]|, /));
-  const naming = phrases.filter((phrase) => affirms(clausesOf(phrase), TTL_WORDS));
+  const naming = phrases.filter((phrase) => affirms(splitIntoClauses(phrase), TTL_WORDS));
   const time = naming.map(quantityIn).find((quantity) => quantity?.unit === 'duration');
   return time && String(time.amount / SECOND);
 }

@@ -4,7 +4,7 @@ import { affirms, type Clauses } from '../../drawing/model/mentions.ts';
 import { holdsData, isOrigin, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import { PathFinder } from '../paths/paths.ts';
 import type { Operation } from './challenge.ts';
-import { peersOf } from './peers.ts';
+import { findPeers } from './peers.ts';
 import type { RaceOperation } from './race.ts';
 
 /** What makes a path the likelier one, from the strongest reason to a tiebreaker. */
@@ -93,7 +93,7 @@ function pathThrough(service: Component, operation: RaceOperation, setting: Sett
   const call = provider ? onwardTo(provider) : [];
   if (provider && [...there, ...call].some((id) => writes(id, tables, model)))
     return withTables([...there, ...call], tables, model);
-  const stores = [tables, ...(operation.does === 'reads' ? peersOf(tables, model) : [])];
+  const stores = [tables, ...(operation.does === 'reads' ? findPeers(tables, model) : [])];
   const access = stores.map(onwardTo).find(({ length }) => length > 0);
   if (access) return [...there, ...call, ...access];
   // A service that has nothing to do with the tables is a detour on the path of its caller.
@@ -110,7 +110,7 @@ function scorePath(path: readonly string[], operation: RaceOperation, { model, t
     arrows.some(({ carries, words }) => carries === 'reads' || affirms(words, READING.words)) ||
     boxes.some(({ role, words }) => role === 'cdn' || (role === 'server' && affirms(words, READING.words)));
   const merits: Record<keyof typeof MERITS, number | boolean> = {
-    isDrawn: arrows.some(({ to }) => [tables, ...peersOf(tables, model)].some(({ id }) => id === to)),
+    isDrawn: arrows.some(({ to }) => [tables, ...findPeers(tables, model)].some(({ id }) => id === to)),
     callsOut: operation.callsOut && boxes.some(({ role }) => role === 'outside service'),
     startsAtClient: !operation.isJob && isOrigin(boxes[0]!),
     namedBox: Math.max(0, ...services.map(({ words }) => rankOf(words, operation))),

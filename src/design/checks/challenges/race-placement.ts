@@ -15,8 +15,8 @@ import { findPlaces, type Place } from '../../flow/places.ts';
 import { unmodeled } from '../unusual-boxes.ts';
 import { askAboutReplay, askAboutStandby, idOfStandby, optionFor, optionsFor } from './questions.ts';
 import { proposeForRace } from './race-paths.ts';
-import { namedForTables, primaryOf, sharedStore, storesIn } from './race-tables.ts';
-import { operationsOf, TABLES, tablesApartIn, tablesOf, type Race, type RaceOperation } from './race.ts';
+import { namedForTables, findPrimary, sharedStore, storesIn } from './race-tables.ts';
+import { parseRaceOperations, TABLES, tablesApartIn, parseRaceTables, type Race, type RaceOperation } from './race.ts';
 import { chainTo, buildRoute, type Route } from './routes.ts';
 import { obstacleOfQuestions } from './setup.ts';
 
@@ -29,9 +29,9 @@ const RUNS = 'runs ';
  */
 export function buildPlacement(race: Race, text: string, approach: Approach): { readonly placement?: Placement } {
   const model = readAsDrawn(text);
-  const tables = storeOf(race, model, approach);
+  const tables = findRaceStore(race, model, approach);
   if (!tables) return {};
-  const all = operationsOf(race);
+  const all = parseRaceOperations(race);
   const routes = all.map((operation) => {
     const proposal = approach.paths[operation.name] ?? proposeForRace(operation, { model, tables, all, related: [] });
     const drawn = proposal.filter((id) => model.components.has(id));
@@ -127,23 +127,23 @@ function isUnstated({ drawnSettings }: Component): boolean {
   return drawnSettings.synchronous === undefined;
 }
 
-function storeOf(race: Race, model: DesignModel, { answers }: Approach): Component | undefined {
+function findRaceStore(race: Race, model: DesignModel, { answers }: Approach): Component | undefined {
   const named = model.components.get(answers[TABLES] ?? '');
-  return named ? primaryOf(named, model) : sharedStore(race, model, answers);
+  return named ? findPrimary(named, model) : sharedStore(race, model, answers);
 }
 
 /** The box that the candidate has named for a load, if that holds a table's data. */
 function boxOfTable(table: string, race: Race, model: DesignModel, { answers }: Approach): Component | undefined {
   const box = model.components.get(answers[race.sameAs?.[table] ?? ''] ?? '');
-  return box && primaryOf(box, model);
+  return box && findPrimary(box, model);
 }
 
 /** The question to ask if the candidate has put one of the tables into a box of its own. */
 function doubtAbout(race: Race, model: DesignModel, approach: Approach): string | undefined {
   const { answers } = approach;
-  const store = storeOf(race, model, approach);
+  const store = findRaceStore(race, model, approach);
   if (!store || model.components.has(answers[TABLES] ?? '')) return undefined;
-  const doubts = tablesOf(race).flatMap((table) => {
+  const doubts = parseRaceTables(race).flatMap((table) => {
     const box = boxOfTable(table, race, model, approach);
     return box && box !== store
       ? `You keep “${table}” in ${box.name}, and the rest in ${store.name}. This race needs all tables in one box. Which?`

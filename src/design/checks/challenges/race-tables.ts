@@ -7,8 +7,8 @@ import { readDesign } from '../../drawing/reading/read-design.ts';
 import { Boxes } from '../../flow/boxes.ts';
 import { can } from '../../flow/capabilities.ts';
 import type { Target } from './challenge.ts';
-import { peersOf, replicates } from './peers.ts';
-import { operationsOf, TABLES, tablesOf, type Race } from './race.ts';
+import { findPeers, replicates } from './peers.ts';
+import { parseRaceOperations, TABLES, parseRaceTables, type Race } from './race.ts';
 import { roleIn } from './roles.ts';
 
 const STORES = ['database', 'cache'] as const;
@@ -30,7 +30,7 @@ export function namedForTables(race: Race, model: DesignModel, answers: Approach
 
 /** @param taken the boxes that other questions have given another job */
 export function askForTables(race: Race, model: DesignModel, taken: readonly Component[]): Target {
-  const names = tablesOf(race).map((name) => `“${name}”`);
+  const names = parseRaceTables(race).map((name) => `“${name}”`);
   const proposed = likeliestStore(race, model, taken)?.id;
   return {
     id: TABLES,
@@ -51,17 +51,17 @@ export function sharedStore(race: Race, model: DesignModel, answers: Approach['a
   const box = model.components.get(answers[race.sameAs?.[TABLES] ?? ''] ?? '');
   if (!box || !STORES.some((role) => role === roleIn(box))) return undefined;
   const other = race.words?.[TABLES] && likeliestStore(race, model, []);
-  return !other || other === box || peersOf(box, model).includes(other) ? primaryOf(box, model) : undefined;
+  return !other || other === box || findPeers(box, model).includes(other) ? findPrimary(box, model) : undefined;
 }
 
 /** The primary that a box replicates, or else the box itself. A replica takes no writes. */
-export function primaryOf(box: Component, model: DesignModel): Component {
-  return peersOf(box, model).find((peer) => replicates(peer, box, model)) ?? box;
+export function findPrimary(box: Component, model: DesignModel): Component {
+  return findPeers(box, model).find((peer) => replicates(peer, box, model)) ?? box;
 }
 
 function likeliestStore(race: Race, model: DesignModel, taken: readonly Component[]): Component | undefined {
   const { components, connections } = model;
-  const able = [...components.values()].filter((box) => box.kind !== 'search-index' && primaryOf(box, model) === box);
+  const able = [...components.values()].filter((box) => box.kind !== 'search-index' && findPrimary(box, model) === box);
   const byRole = (race.tables?.by ?? STORES).map((role) => able.filter((box) => roleIn(box) === role));
   const [usual = [], ...unusual] = byRole.filter(({ length }) => length > 0);
   const words = race.words?.[TABLES] ?? [];
@@ -70,8 +70,8 @@ function likeliestStore(race: Race, model: DesignModel, taken: readonly Componen
     ...usual,
     ...unusual.flat().filter((box) => affirms(box.words, words) && !affirms(box.words, ['cache'])),
   ];
-  const names = tablesOf(race).map((name) => name.replaceAll('_', ' '));
-  const writers = operationsOf(race).flatMap((operation) => operation.words);
+  const names = parseRaceTables(race).map((name) => name.replaceAll('_', ' '));
+  const writers = parseRaceOperations(race).flatMap((operation) => operation.words);
   const isWritten = ({ id }: Component, by: (arrow: Connection, service: Component) => boolean): boolean =>
     connections.some((arrow) => {
       const service = components.get(arrow.from)!;
@@ -87,5 +87,5 @@ function likeliestStore(race: Race, model: DesignModel, taken: readonly Componen
     (box) => isWritten(box, () => true),
   ];
   const [first, ...others] = clues.reduce((left, fits) => (left.some(fits) ? left.filter(fits) : left), stores);
-  return first && others.every((other) => peersOf(first, model).includes(other)) ? first : undefined;
+  return first && others.every((other) => findPeers(first, model).includes(other)) ? first : undefined;
 }

@@ -26,7 +26,7 @@ export interface RaceOperation extends Operation {
  * Lists a race's operations, each under its name in the walk-through. A consumer is left out, since it runs behind its
  * queue.
  */
-export function operationsOf(race: Race): readonly RaceOperation[] {
+export function parseRaceOperations(race: Race): readonly RaceOperation[] {
   const { task, words = {}, sameAs = {}, jobs = [] } = race;
   const sections = parseSections(linesOf(task.given ?? '')).operations.filter(({ text }) => !/^consumer\b/i.test(text));
   return sections.map(({ text, body }) => {
@@ -46,7 +46,7 @@ export function operationsOf(race: Race): readonly RaceOperation[] {
 }
 
 /** The names of the tables that the question leaves to the candidate's store. */
-export function tablesOf(race: Race): readonly string[] {
+export function parseRaceTables(race: Race): readonly string[] {
   return tablesIn(race, false);
 }
 

@@ -6,7 +6,7 @@ import { outOfRange } from '../../drawing/reading/values.ts';
 import { idOfUse } from '../mechanisms.ts';
 import { Binding } from './binding.ts';
 import type { ChallengeInput } from './challenge.ts';
-import { controlsOf } from './controls.ts';
+import { listControls } from './controls.ts';
 
 /**
  * Takes back the answers and mechanisms that an edit of the drawing has overruled.
@@ -19,7 +19,7 @@ export function followDrawing(before: ChallengeInput, text: string, edited?: Fie
   const changed = [...current.drawnFacts].filter(
     ([fact, value]) => value !== undefined && earlier.has(fact) && earlier.get(fact) !== value,
   );
-  const overruled = new Set([...changed.map(([fact]) => fact), edited && findField(controlsOf(old), edited)?.fact]);
+  const overruled = new Set([...changed.map(([fact]) => fact), edited && findField(listControls(old), edited)?.fact]);
   const { answers, paths, mechanisms } = before.approach;
   return {
     answers: Object.fromEntries(Object.entries(answers).filter(([id]) => !overruled.has(id))),
@@ -33,7 +33,7 @@ export function followApproach(input: ChallengeInput): Pick<ChallengeInput, 'tex
   const { text, approach } = input;
   const binding = new Binding(input);
   const said = [...Object.keys(approach.answers), ...approach.mechanisms.map((use) => idOfUse(use.mechanism, use.box))];
-  const outdated = controlsOf(binding).filter(({ target, name, value, fact = '' }) => {
+  const outdated = listControls(binding).filter(({ target, name, value, fact = '' }) => {
     const drawn = findNumber(text, target, name);
     const isDecided = value !== undefined && said.includes(fact) && !binding.refusals.has(fact);
     return isDecided && drawn?.isStated && drawn.value !== value && outOfRange(name, value) === undefined;

@@ -6,7 +6,7 @@ import { affirms } from '../../drawing/model/mentions.ts';
 import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Operation, Traffic } from './challenge.ts';
 import { isSideCache } from './caches.ts';
-import { tierOf } from './peers.ts';
+import { findTier } from './peers.ts';
 import { withReversedArrows, propose } from './proposal.ts';
 
 const WORKFLOW_ENGINES = ['temporal', 'cadence', 'step functions', 'durable functions', 'camunda', 'workflow engine'];
@@ -54,7 +54,7 @@ export function buildRoute<Of extends Operation>(
   const walked = stopsAlong(visits, traffic, model);
   const needed = new Set(walked.filter(({ box }) => [...targets.values()].includes(box)).flatMap(chainTo));
   const isLookup = ({ box, caller }: Stop): boolean => isSideCache(traffic, box) && needed.has(caller!);
-  const missed = goals.find((goal) => !walked.some(({ box }) => tierOf(goal, targets, model).includes(box)));
+  const missed = goals.find((goal) => !walked.some(({ box }) => findTier(goal, targets, model).includes(box)));
   const stops = missed ? walked : walked.filter((stop) => needed.has(stop) || isLookup(stop));
   return { traffic, visits, walked, stops, hops: hopsAlong(visits, walked, model), missed };
 }

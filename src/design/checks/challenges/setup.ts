@@ -13,7 +13,7 @@ import { listed } from '../../../shared/util/text.ts';
 import { Binding } from './binding.ts';
 import { isVaried, type ChallengeInput, type Operation, type Target } from './challenge.ts';
 import { tellGoals } from './goals.ts';
-import { limitsOf } from './limits.ts';
+import { describeLimits } from './limits.ts';
 import { MECHANISMS, parseAmount, tellUse, unitOf, type Use } from '../mechanisms.ts';
 import { tellTier } from './peers.ts';
 import { optionFor } from './questions.ts';
@@ -42,7 +42,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
     ],
     questions,
     paths: paths.map((route) => pathOf(route, routes.length > 0 ? numbers.of(route.traffic.rate) : undefined)),
-    limits: limitsOf(binding),
+    limits: describeLimits(binding),
     givens: [
       ...binding.tiers.map(tellTier),
       ...tellRetries(binding),

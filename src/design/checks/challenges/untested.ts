@@ -10,7 +10,7 @@ import { formatPhrase, type Value } from '../../drawing/reading/values.ts';
 import { CALL_SETTINGS, SETTINGS, type SettingName, type Settings } from '../../run/settings.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
-import { callsOf, controlsOf, readsDottedArrows, type Call, type Control } from './controls.ts';
+import { callsOf, listControls, readsDottedArrows, type Call, type Control } from './controls.ts';
 import { tellGivenAt } from './limits.ts';
 
 export interface Untested {
@@ -23,7 +23,7 @@ export interface Untested {
 }
 
 export function findUntested(binding: Binding): readonly Untested[] {
-  const controls = controlsOf(binding);
+  const controls = listControls(binding);
   // The challenge states the load, so what the drawing says about its users isn't part of the design.
   const boxes = binding.boxes.filter(({ role }) => role !== 'client');
   const stated = [

@@ -9,8 +9,8 @@ import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import type { Choice, Operation, RunChallenge, Target } from './challenge.ts';
 import { Questions } from './questions.ts';
 import { proposeForRace, withTables } from './race-paths.ts';
-import { askForTables, namedForTables, primaryOf, sharedStore, storesIn } from './race-tables.ts';
-import { operationsOf, TABLES, type Race } from './race.ts';
+import { askForTables, namedForTables, findPrimary, sharedStore, storesIn } from './race-tables.ts';
+import { parseRaceOperations, TABLES, type Race } from './race.ts';
 import { pathOf, buildRoute, type Route } from './routes.ts';
 import { obstacleOnPaths, obstacleOfQuestions } from './setup.ts';
 
@@ -27,8 +27,8 @@ export interface Walkthrough {
  * Builds the walk-through that the challenges share. Returns undefined if there is nothing to ask, or if the challenges
  * give one id two meanings, so that no answer can carry over.
  */
-export function walkthroughOf(runs: readonly RunChallenge[], race?: Race): Walkthrough | undefined {
-  const hasRace = race !== undefined && operationsOf(race).length > 0;
+export function buildWalkthrough(runs: readonly RunChallenge[], race?: Race): Walkthrough | undefined {
+  const hasRace = race !== undefined && parseRaceOperations(race).length > 0;
   const boxes = runs.flatMap((run) => run.boxes);
   const choices = runs.flatMap((run) => run.choices);
   const meanings = [...boxes, ...choices, ...(hasRace ? [{ id: TABLES, ask: '' }] : [])];
@@ -57,7 +57,7 @@ export function setUpWalkthrough(walkthrough: Walkthrough, text: string, approac
   const targets = questions.askBoxes(boxes);
   const tables = race && askTables(race, walkthrough, questions, targets, model, approach);
   for (const choice of choices) questions.askChoice(choice);
-  const raced = race && tables ? operationsOf(race) : [];
+  const raced = race && tables ? parseRaceOperations(race) : [];
   const routes = operations.flatMap((operation): Route<Operation> | [] => {
     const { name, from = [], reaches } = operation;
     const own = [from, reaches].flat().map((id) => targets.get(id));
@@ -106,5 +106,5 @@ function askTables(
   }
   const target = askForTables(race, model, [...targets.values()]);
   const box = questions.askBox({ ...target, ...(unusual && { proposed: unusual.id }) }, storesIn(model));
-  return box && primaryOf(box, model);
+  return box && findPrimary(box, model);
 }

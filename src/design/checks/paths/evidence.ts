@@ -3,7 +3,7 @@ import { periodIn } from './periods.ts';
 import type { Responsibility } from '../../../shared/contract/conditions.ts';
 import { notesIn } from '../../drawing/board/notes.ts';
 import { holdsData, type DesignModel, type Connection, type Component } from '../../drawing/model/model.ts';
-import { affirms, clausesOf, denies, type Clauses } from '../../drawing/model/mentions.ts';
+import { affirms, splitIntoClauses, denies, type Clauses } from '../../drawing/model/mentions.ts';
 import { termsIn } from '../../drawing/reading/vocabulary.ts';
 import { canTake, hasImpossibleClaim, isTooVolatile, isVolatile, suits } from './abilities.ts';
 import type { PathFinder } from './paths.ts';
@@ -88,7 +88,7 @@ export function findEvidence(
   }
   // A note belongs to no box.
   const notes = model.source ? notesIn(model.source.text, model.source.chart) : [];
-  if (notes.some(({ text }) => affirms(clausesOf(text), responsibility.words))) return { says: 'unclear' };
+  if (notes.some(({ text }) => affirms(splitIntoClauses(text), responsibility.words))) return { says: 'unclear' };
   // "Editor with a CRDT" may only be a client's name, but it is reason enough to ask.
   if (responsibility.crux)
     return { says: boxes.some(({ words }) => affirms(words, responsibility.words)) ? 'unclear' : 'unseen' };

@@ -1,6 +1,6 @@
 /** Walks each operation through a drawing: along the path that the candidate has confirmed, or else the one we propose. */
 import type { Confirmations, DesignQuestion, WalkedOperation } from '../../../shared/contract/judgment.ts';
-import { legsOf } from '../../../shared/util/legs.ts';
+import { traceLegs } from '../../../shared/util/legs.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import type { RawFinding } from './findings.ts';
@@ -36,7 +36,7 @@ export function walkThrough(
   // Returning to a box says who makes the next call. A run visits each box once, so it only takes the legs that lead on.
   const hops =
     stated.length > path.length
-      ? legsOf(stated, links).flatMap(({ from, to }) => (path.indexOf(from) < path.indexOf(to) ? { from, to } : []))
+      ? traceLegs(stated, links).flatMap(({ from, to }) => (path.indexOf(from) < path.indexOf(to) ? { from, to } : []))
       : finder.hopsOf(path);
   const operation = { name, rate, path, hops, isConfirmed: stated.length > 0 };
   if (model.connections.length === 0) return { operation };

@@ -2,7 +2,7 @@
 import type { PartitionKey } from '../../../shared/contract/conditions.ts';
 import type { DesignQuestion, WalkedOperation } from '../../../shared/contract/judgment.ts';
 import { atEndOfRange } from '../../run/ranges.ts';
-import { capacityOf, type Limit } from '../../report/capacity/capacity.ts';
+import { computeCapacity, type Limit } from '../../report/capacity/capacity.ts';
 import { withChanges } from '../../drawing/model/changes.ts';
 import type { Component, RunnableModel } from '../../drawing/model/model.ts';
 import { settingsUsedBy } from '../../drawing/reading/statements.ts';
@@ -76,7 +76,8 @@ function hotPartition(
     ...(locksRows ? [{ id: store.id, setting: 'lockTime', value: 0 } as const] : []),
     ...users.map(({ id }) => ({ id, setting: 'hotKey', value: hottest }) as const),
   ]);
-  const { limits = [] } = capacityOf(atEndOfRange(model.design, 'favorable')).find(({ id }) => id === store.id) ?? {};
+  const { limits = [] } =
+    computeCapacity(atEndOfRange(model.design, 'favorable')).find(({ id }) => id === store.id) ?? {};
   const limit = limits.find(({ resource, utilization }) => resource === 'hot key' && utilization > 1);
   return limit && { key, limit, model };
 }

@@ -33,7 +33,7 @@ export class PathFinder {
     this.operation = operation;
     this.others = all.filter((other) => other !== operation);
     this.steps = model.connections.flatMap((arrow) => this.stepsAlong(arrow));
-    const sources = start ? [start] : sourcesOf(model);
+    const sources = start ? [start] : findSources(model);
     this.starts = this.likeliest(sources);
     this.explore(sources);
   }
@@ -54,7 +54,7 @@ export class PathFinder {
 
   /** Whether requests can begin there, which they don't at a store. */
   isSource(id: string): boolean {
-    return sourcesOf(this.model).some((source) => source.id === id && !holdsData(source.role));
+    return findSources(this.model).some((source) => source.id === id && !holdsData(source.role));
   }
 
   /** Whether the box's label names another operation, and not this one. */
@@ -179,7 +179,7 @@ export function linksIn({ components, connections }: DesignModel): Link[] {
 }
 
 /** The clients, and boxes that act by themselves, such as a scheduler. If all arrows form a ring, the first box. */
-function sourcesOf({ components, connections }: DesignModel): readonly Component[] {
+function findSources({ components, connections }: DesignModel): readonly Component[] {
   const callers = [...components.values()].filter(({ id }) => connections.some(({ from }) => from === id));
   const sources = callers.filter((box) => isOrigin(box) || !connections.some(({ to }) => to === box.id));
   return sources.length > 0 ? sources : callers.slice(0, 1);

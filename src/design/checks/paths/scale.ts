@@ -7,8 +7,8 @@ import type { Design } from '../../run/design.ts';
 import { KINDS, settingsOf, type Kind } from '../../run/kinds.ts';
 import { atEndOfRange } from '../../run/ranges.ts';
 import { SETTINGS } from '../../run/settings.ts';
-import { capacityOf, type Limit } from '../../report/capacity/capacity.ts';
-import { costOf } from '../../report/capacity/cost.ts';
+import { computeCapacity, type Limit } from '../../report/capacity/capacity.ts';
+import { estimateCost } from '../../report/capacity/cost.ts';
 import { TARGET_UTILIZATION } from '../../report/capacity/limits.ts';
 import { serverCountsFor, applyCounts, type Count } from '../../report/capacity/sizing.ts';
 import { withChanges } from '../../drawing/model/changes.ts';
@@ -85,7 +85,7 @@ function withReadReplicas(model: RunnableModel): RunnableModel {
       model.components.get(id)!.drawnSettings.replicaReads === undefined
     );
   };
-  const busy = capacityOf(model.design).filter(
+  const busy = computeCapacity(model.design).filter(
     ({ id, utilization }) => utilization > TARGET_UTILIZATION && hasOnlyStandby(id),
   );
   return withChanges(
@@ -101,7 +101,7 @@ function overloadsIn(
   { components }: DesignModel,
   matters = (_: Overload) => true,
 ): readonly Overload[] {
-  return capacityOf(design).flatMap(({ id, limits }) => {
+  return computeCapacity(design).flatMap(({ id, limits }) => {
     const exceeded = limits.filter(({ utilization, isSoft }) => utilization > 1 && !isSoft);
     return exceeded.map((limit) => ({ component: components.get(id)!, limit })).find(matters) ?? [];
   });
@@ -171,7 +171,7 @@ function askAboutSharding(overload: Overload, walkthrough: Walkthrough) {
 }
 
 function partitionCountsFor(design: Design, mayResize: (id: string, limit: Limit) => boolean): readonly Count[] {
-  return capacityOf(design).flatMap(({ id, limits }): Count | [] => {
+  return computeCapacity(design).flatMap(({ id, limits }): Count | [] => {
     const limit = limits.find(({ remedy }) => remedy === 'shards');
     if (!limit || limit.utilization <= TARGET_UTILIZATION || !mayResize(id, limit)) return [];
     const { servers } = settingsOf(design.boxes.find((box) => box.id === id)!);
@@ -188,15 +188,15 @@ function findWaste(design: Design, { model, conditions }: Walkthrough): readonly
   const withCount = (of: Design, id: string, value: number): Design =>
     applyCounts(of, [{ id, setting: 'servers', value }]);
   const needOf = (of: Design, id: string): number =>
-    capacityOf(withCount(of, id, 1)).find((box) => box.id === id)!.servers;
+    computeCapacity(withCount(of, id, 1)).find((box) => box.id === id)!.servers;
   return [...model.components.values()].flatMap((component): RawFinding | [] => {
     const { id, role, drawnSettings } = component;
     const has = drawnSettings.servers ?? 0;
     if (role !== 'server' || has <= 2 * (conditions.fleet ?? USUAL_FLEET)) return [];
-    const isUsed = capacityOf(design).some((box) => box.id === id && box.reads + box.writes > 0);
+    const isUsed = computeCapacity(design).some((box) => box.id === id && box.reads + box.writes > 0);
     if (!isUsed || has <= WASTE_FACTOR * needOf(atEndOfRange(design, 'unfavorable'), id)) return [];
     const needs = needOf(design, id);
-    const dollars = costOf(design).dollars - costOf(withCount(design, id, needs)).dollars;
+    const dollars = estimateCost(design).dollars - estimateCost(withCount(design, id, needs)).dollars;
     return { kind: 'waste', subject: id, restsOn: 'drawing', evidence: { component, has, needs, dollars } };
   });
 }

@@ -1,7 +1,7 @@
 /** The frames, notes and places in a drawing's text. */
 import type { Board } from '../../../shared/contract/board.ts';
 import { itemsToCheck } from '../reading/checks.ts';
-import { commentsOf } from '../reading/comments.ts';
+import { parseComments } from '../reading/comments.ts';
 import { FlowchartError } from '../reading/flowchart.ts';
 import { oneLine } from '../reading/labels.ts';
 import { parseFlowchart } from '../reading/parser.ts';
@@ -14,7 +14,7 @@ import { versionsIn } from './versions.ts';
 export function parseBoard(text: string): Board {
   try {
     const chart = parseFlowchart(text);
-    const comments = commentsOf(text, chart);
+    const comments = parseComments(text, chart);
     const frames = [...chart.subgraphs.values()];
     const notes = notesIn(text, chart);
     const drawn = new Set([...chart.nodes.keys(), ...[...frames, ...notes].map(({ id }) => id)]);

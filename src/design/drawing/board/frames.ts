@@ -2,7 +2,7 @@
 import { wordsOf } from '../../../shared/util/words.ts';
 import type { FrameRole } from '../../../shared/contract/board.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { commentsOf } from '../reading/comments.ts';
+import { parseComments } from '../reading/comments.ts';
 import { subgraphsAround, type Chain, type Flowchart, type Span, type Subgraph } from '../reading/flowchart.ts';
 import { writtenLabel } from '../reading/labels.ts';
 import { parseFlowchart } from '../reading/parser.ts';
@@ -34,11 +34,11 @@ export function withFrameTitle(text: string, id: string, title: string): string 
   if (title.trim() === '' || title.length > 200) throw new UserError('A title needs between 1 and 200 characters.');
   const chart = parseFlowchart(text);
   const frame = frameOf(chart, id);
-  const { name, ...header } = headerOf(text, frame);
+  const { name, ...header } = parseHeader(text, frame);
   const renamed = applyTextEdits(text, [{ ...header, text: `subgraph ${name}[${writtenLabel(title)}]` }]);
   const after = parseFlowchart(renamed);
-  const role = roleOf(frame, commentsOf(text, chart));
-  if (role === 'group' || roleOf(frameOf(after, id), commentsOf(renamed, after)) !== 'group') return renamed;
+  const role = roleOf(frame, parseComments(text, chart));
+  if (role === 'group' || roleOf(frameOf(after, id), parseComments(renamed, after)) !== 'group') return renamed;
   return applyTextEdits(renamed, [lineAfter(renamed, after, renamed.trimEnd().length, `%% ${id}: ${role}`)]);
 }
 
@@ -52,8 +52,8 @@ export function withoutFrame(written: string, id: string): string {
   const directions = chart.directives.filter(
     (directive) => directive.keyword === 'direction' && innermostAround(chart, directive) === frame,
   );
-  const comments = commentsOf(text, chart).filter((comment) => comment.about === 'subgraph' && comment.id === id);
-  const gone = [headerOf(text, frame), endOf(frame), ...directions, ...comments];
+  const comments = parseComments(text, chart).filter((comment) => comment.about === 'subgraph' && comment.id === id);
+  const gone = [parseHeader(text, frame), endOf(frame), ...directions, ...comments];
   return applyTextEdits(
     text,
     gone.map((span) => removal(text, span)),
@@ -163,7 +163,7 @@ function frameOf({ subgraphs }: Flowchart, id: string): Subgraph {
 }
 
 /** Finds a subgraph's header. `name` is the subgraph's id as it is written. */
-function headerOf(text: string, { start }: Subgraph): Span & { readonly name: string } {
+function parseHeader(text: string, { start }: Subgraph): Span & { readonly name: string } {
   HEADER.lastIndex = start;
   const [header, name] = HEADER.exec(text)!;
   return { start, end: start + header.trimEnd().length, name: name!.trim() };

@@ -1,7 +1,7 @@
 /** Copies a flowchart, or a part of it, into another. */
 import type { Point } from '../../../shared/contract/board.ts';
 import { checkComment, itemsToCheck } from '../reading/checks.ts';
-import { commentsOf } from '../reading/comments.ts';
+import { parseComments } from '../reading/comments.ts';
 import { subgraphsAround, type FlowNode } from '../reading/flowchart.ts';
 import { writtenLabel } from '../reading/labels.ts';
 import { parseFlowchart } from '../reading/parser.ts';
@@ -51,7 +51,7 @@ export function withPasted(draft: Draft, { text: source, only, at }: Pasted): Dr
   const arrows = chart.edges.flatMap(({ from, to, link }) =>
     ids.has(from) && ids.has(to) ? `${ids.get(from)} ${writtenLink(link, link.label)} ${ids.get(to)}` : [],
   );
-  const settings = commentsOf(source, chart).flatMap((comment) => {
+  const settings = parseComments(source, chart).flatMap((comment) => {
     const named = comment.about === 'arrow' ? [comment.from, comment.to] : 'id' in comment ? [comment.id] : [];
     if (named.length === 0 || !named.every((id) => ids.has(id))) return [];
     return `%% ${named.map((id) => ids.get(id)).join(' -> ')}: ${comment.items.map((item) => item.text).join(', ')}`;

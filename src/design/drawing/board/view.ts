@@ -63,7 +63,7 @@ export function viewOfReading(reading: Reading, firstLine: number): ReadingView 
     doubts: reading.isDesign ? [...reading.doubts] : [],
     boxes,
     arrows: viewOfArrows(reading.arrows, new Set(boxes.map(({ id }) => id))),
-    assumptions: reading.isDesign ? assumptionsOf(reading.design) : [],
+    assumptions: reading.isDesign ? describeAssumptions(reading.design) : [],
   };
 }
 
@@ -105,7 +105,7 @@ function viewOfArrows(readings: readonly ArrowReading[], boxes: ReadonlySet<stri
   });
 }
 
-function assumptionsOf(design: Design): DesignState['assumptions'] {
+function describeAssumptions(design: Design): DesignState['assumptions'] {
   const { boxes, requests, goals } = design;
   const shares = requestsOf(design).map(({ name, share }) => `${name} ${Number((100 * share).toFixed(1))}%`);
   const spread = boxes.filter((box) => !box.zone && !KINDS[box.kind].isManaged && settingsOf(box).servers > 1);

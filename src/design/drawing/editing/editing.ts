@@ -18,7 +18,7 @@ import {
   type Replacement,
   type Target,
 } from './comment-edits.ts';
-import { commentsOf } from '../reading/comments.ts';
+import { parseComments } from '../reading/comments.ts';
 import type { Flowchart, FlowNode } from '../reading/flowchart.ts';
 import { TIMES } from '../reading/label-phrases.ts';
 import { plainText, writtenLabel } from '../reading/labels.ts';
@@ -114,7 +114,7 @@ export function withBox(
   const grownWith = (shape: keyof typeof BRACKETS): Source => {
     const node = { id, shape, label: unwrapName(plainText(written)) };
     const grown = chartWithBox(source, node, from === undefined ? [] : [{ from, to: id }]);
-    return { ...source, chart: grown, comments: commentsOf(drawing, grown) };
+    return { ...source, chart: grown, comments: parseComments(drawing, grown) };
   };
   const readIn = (grown: Source): BoxReading | undefined => boxOf(interpret(grown).reading, id);
   // A shape is a clue too, so a guess gets none.
@@ -186,7 +186,7 @@ export function withLabel(text: string, id: string, label: string): string {
     return { start: at, end: at, text: mention.data ? `${indent}label: ${written}${separator}` : `[${written}]` };
   });
   // Comments may call the box by its old label.
-  const renamed = commentsOf(text, chart)
+  const renamed = parseComments(text, chart)
     .filter((comment) => isAbout(comment, id))
     .map(({ start }) => ({ start, end: text.indexOf(':', start), text: `%% ${id}` }));
   const result = applyTextEdits(text, [...edits, ...renamed]);

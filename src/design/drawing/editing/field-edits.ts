@@ -22,7 +22,7 @@ export function findNumber(text: string, target: Target, name: SettingName): Num
 /** Changes a setting in the part of the label that states it, or else in a comment. */
 export function withFieldValue(text: string, target: Target, name: SettingName, value: Value | undefined): string {
   const commented = withSetting(text, target, name, value);
-  const parts = labelOf(text, target).split(', ');
+  const parts = readLabel(text, target).split(', ');
   const index = parts.findIndex((part, at) => {
     const [phrase] = findPhrases(text, target, part);
     const isName = at === 0 && typeof target === 'string';
@@ -44,7 +44,7 @@ export function withStatingLabel(text: string, target: Target, label: string): s
     findPhrases(relabeled, target, words).flatMap(
       ({ statement }) => Object.entries(statement.stated) as [SettingName, Value][],
     );
-  const earlier = new Map(statedIn(labelOf(text, target)));
+  const earlier = new Map(statedIn(readLabel(text, target)));
   const overridden = statedIn(label).filter(([name, value]) => {
     const number = findNumber(relabeled, target, name);
     return earlier.get(name) !== value && number?.isStated && number.value !== value && !outOfRange(name, value);
@@ -53,7 +53,7 @@ export function withStatingLabel(text: string, target: Target, label: string): s
 }
 
 /** The label of a box, or of an arrow as it is drawn. It is empty if the drawing has neither. */
-export function labelOf(text: string, target: Target): string {
+export function readLabel(text: string, target: Target): string {
   const { nodes, edges } = parseFlowchart(text);
   if (typeof target === 'string') return nodes.get(target)?.label ?? '';
   return edges.find(({ from, to }) => from === target.from && to === target.to)?.link.label ?? '';

@@ -1,5 +1,5 @@
 /** Removes a box or arrows from a flowchart's text, with the styles and comments that refer to them. */
-import { commentsOf, resolverOf, stopsOf } from '../reading/comments.ts';
+import { parseComments, createResolver, stopsOf } from '../reading/comments.ts';
 import type { Chain, Directive, Edge, Flowchart, Link, Mention } from '../reading/flowchart.ts';
 import { applyTextEdits, breakAt, itemsReplaced, removal, type TextEdit } from './text-edits.ts';
 
@@ -84,7 +84,7 @@ function directiveEdits(
 }
 
 function commentEdits(text: string, chart: Flowchart, { box, edges }: Removed): readonly TextEdit[] {
-  const resolve = resolverOf(chart);
+  const resolve = createResolver(chart);
   const isGone = (from: string | undefined, to: string | undefined): boolean =>
     (box !== undefined && (from === box || to === box)) ||
     [...edges].some((edge) => edge.from === from && edge.to === to);
@@ -99,7 +99,7 @@ function commentEdits(text: string, chart: Flowchart, { box, edges }: Removed): 
     }
     return pieces.length === 1 ? [way] : pieces.filter(({ length }) => length > 1).map((piece) => piece.join(' -> '));
   };
-  return commentsOf(text, chart).flatMap((comment) => {
+  return parseComments(text, chart).flatMap((comment) => {
     if (comment.about === 'request')
       return itemsReplaced(
         text,

@@ -57,7 +57,7 @@ export function findArrows({ figures, connectors }: Sketch): {
 }
 
 function arrowsIn(net: readonly Connector[], terminals: readonly Terminal[]): readonly SketchArrow[] {
-  const sources = sourcesOf(terminals);
+  const sources = findSources(terminals);
   const sinks = terminals.filter((terminal) => !sources.includes(terminal));
   const isDirected = net.some(({ heads }) => heads !== 'none');
   const labeled = net.filter((line) => line.label !== '' && !terminals.some(({ connector }) => connector === line));
@@ -85,7 +85,7 @@ function arrowsIn(net: readonly Connector[], terminals: readonly Terminal[]): re
     .filter(({ from, to }) => from !== to);
 }
 
-function sourcesOf(terminals: readonly Terminal[]): readonly Terminal[] {
+function findSources(terminals: readonly Terminal[]): readonly Terminal[] {
   const isHead = ({ connector, side }: Terminal): boolean => hasHeadAt(connector, side);
   const isTail = ({ connector, side }: Terminal): boolean => connector.heads !== 'none' && side === 'from';
   const candidates = terminals.some(isHead)

@@ -10,7 +10,7 @@ import { namesComponent } from './texts.ts';
 const INSIDE = { shape: 0.8, text: 0.5 };
 
 /** The smallest of the candidates that the figure lies in. */
-export function holderOf(figure: Figure, candidates: readonly Figure[]): Figure | undefined {
+export function findHolder(figure: Figure, candidates: readonly Figure[]): Figure | undefined {
   const { bounds } = figure;
   const holds = (other: Figure): boolean =>
     isText(figure)
@@ -24,7 +24,7 @@ export function holderOf(figure: Figure, candidates: readonly Figure[]): Figure 
  */
 export function withContainers(sketch: Sketch): Sketch {
   const shapes = sketch.figures.filter((figure) => !isText(figure));
-  const contents = groupBy(sketch.figures, (figure) => holderOf(figure, shapes));
+  const contents = groupBy(sketch.figures, (figure) => findHolder(figure, shapes));
   const bound = new Set(sketch.connectors.flatMap(({ from, to }) => [from.id, to.id]));
   const isBound = ({ ids }: Figure): boolean => ids.some((id) => bound.has(id));
   const isBox = (figure: Figure): boolean => !isText(figure) && (figure.label !== '' || isBound(figure));

@@ -44,7 +44,7 @@ export const outlineOf = (style: Style): Figure['outline'] => OUTLINE_OF.get(sty
 const OUTLINES = /^mxgraph\.(?:basic|flowchart|arrows|mockup|bpmn|c4|lean_mapping|dfd)/;
 
 /** `mxgraph.aws4.api_gateway` and `img/lib/azure2/API_Gateway.svg` both show "api gateway". */
-export function iconOf(style: Style): string | undefined {
+export function parseIconName(style: Style): string | undefined {
   const image = (style.get('image') ?? '').slice(0, 300);
   const name = ['resIcon', 'prIcon', 'grIcon', 'shape'].map((key) => style.get(key)).find(Boolean) ?? '';
   const isStencil = style.get('shape')?.startsWith('mxgraph.') && !OUTLINES.test(name);

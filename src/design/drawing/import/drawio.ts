@@ -2,7 +2,7 @@
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Unpacker } from './compression.ts';
 import { parsePages, type Cell } from './drawio-pages.ts';
-import { iconOf, isFrame, outlineOf, parseStyle, shapeOf, type Style } from './drawio-styles.ts';
+import { parseIconName, isFrame, outlineOf, parseStyle, shapeOf, type Style } from './drawio-styles.ts';
 import { boundingBoxOf, centerOf, type Point, type Rect } from './geometry.ts';
 import { textOfHtml } from './markup.ts';
 import { connector, normalizeLabel, type Connector, type End, type Figure, type Sketch } from './sketch.ts';
@@ -77,7 +77,7 @@ class Model {
       bounds: this.bounds(cell),
       label: normalizeLabel(lines.join('\n')),
       fontSize: Number(style.get('fontSize')) || USUAL_FONT_SIZE,
-      icon: iconOf(style),
+      icon: parseIconName(style),
       isFrame: isFrame(style),
       isTable: parts.length > 1,
       groups: this.groups(cell),

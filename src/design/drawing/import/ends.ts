@@ -1,6 +1,6 @@
 /** Finds what each end of a connector is attached to: a figure, or other connectors. */
 import { groupBy } from '../../../shared/util/group-by.ts';
-import { holderOf } from './containers.ts';
+import { findHolder } from './containers.ts';
 import { distance, gapBetween, gapToOutline, gapToPath, nearest, rectAt, type Point } from './geometry.ts';
 import { isText, pathOf, type Connector, type Figure } from './sketch.ts';
 import { isProse } from './texts.ts';
@@ -76,7 +76,7 @@ export class Ends {
     const lines = touched.map(([line]) => line).filter((line) => !isNeighbor(line));
     const farther = (): Contact | undefined => {
       // An arrow that ends at a container's outline also points at some box in it.
-      const containers = others.filter((each) => each.isFrame && !(taken && holderOf(taken, [each])));
+      const containers = others.filter((each) => each.isFrame && !(taken && findHolder(taken, [each])));
       const container = nearest(containers, ({ bounds }) => gapToOutline(point, bounds), REACH.line);
       if (container) return { figure: container, isGuess: true };
       return this.aimedAt(connector, side, others) ?? within(REACH.arrow, true);
@@ -94,7 +94,7 @@ export class Ends {
   /** An editor binds an arrow to a container even if it goes on to touch a box in there. */
   private touchedWithin(container: Figure, point: Point): Figure | undefined {
     if (!container.isFrame) return undefined;
-    const inner = this.figures.filter((each) => !each.isFrame && !isText(each) && holderOf(each, [container]));
+    const inner = this.figures.filter((each) => !each.isFrame && !isText(each) && findHolder(each, [container]));
     const reach = Math.min(REACH.touch, gapToOutline(point, container.bounds) - 1);
     return nearest(inner, ({ bounds }) => gapToOutline(point, bounds), reach);
   }

@@ -6,7 +6,7 @@ export const isDrawingFile = (name: string): boolean => /\.(?:excalidraw(?:\.md)
 export type Format = 'excalidraw' | 'drawio' | 'svg' | 'obsidian';
 
 /** A drawing's format, going by its beginning. Undefined for Mermaid, plain Markdown and everything else. */
-export function formatOf(text: string): Format | undefined {
+export function detectFormat(text: string): Format | undefined {
   const start = text.slice(0, 4_000).trimStart();
   if (start.startsWith('---'))
     return /^excalidraw-plugin:/m.test(start.split(/^---/m)[1] ?? '') ? 'obsidian' : undefined;

@@ -1,7 +1,7 @@
 /** The components, arrows and notes of a sketch. */
 import type { Shape } from '../reading/flowchart.ts';
 import { findArrows, type Stray } from './arrows.ts';
-import { holderOf } from './containers.ts';
+import { findHolder } from './containers.ts';
 import { gapBetween, nearest, rectAt } from './geometry.ts';
 import { isSchema, assignRoles } from './roles.ts';
 import type { SketchArrow, Figure, Sketch } from './sketch.ts';
@@ -48,7 +48,7 @@ export function buildGraph(sketch: Sketch): Graph {
   const having = (role: string): readonly Figure[] => figures.filter((figure) => roles.get(figure)?.is === role);
   const isNote = (figure: Figure): boolean => roles.get(figure)?.is === 'note';
   const [boxes, frames] = [having('box'), figures.filter(({ isFrame }) => isFrame)];
-  const filled = new Set(boxes.flatMap((box) => holdersOf(box, frames)));
+  const filled = new Set(boxes.flatMap((box) => findHolders(box, frames)));
   const isPart = (figure: Figure): boolean => roles.get(figure)?.is === 'box' || filled.has(figure);
   const arrows = all.filter(({ from, to }) => isPart(from) && isPart(to));
   const joined = new Set(arrows.flatMap(({ from, to }) => [from, to]));
@@ -68,9 +68,9 @@ export function buildGraph(sketch: Sketch): Graph {
 }
 
 /** The containers around a figure, the innermost first. */
-export function holdersOf(figure: Figure, containers: readonly Figure[]): readonly Figure[] {
-  const holder = holderOf(figure, containers);
-  return holder ? [holder, ...holdersOf(holder, containers)] : [];
+export function findHolders(figure: Figure, containers: readonly Figure[]): readonly Figure[] {
+  const holder = findHolder(figure, containers);
+  return holder ? [holder, ...findHolders(holder, containers)] : [];
 }
 
 function titleAbove({ ids, label, bounds }: Figure): Figure {

@@ -12,7 +12,7 @@ import { withoutDecoration } from './decoration.ts';
 import { quoteLabel } from './doubts.ts';
 import { readDrawio } from './drawio.ts';
 import { readExcalidraw } from './excalidraw.ts';
-import { formatOf } from './formats.ts';
+import { detectFormat } from './formats.ts';
 import { buildGraph, type Graph } from './graph.ts';
 import { drawingInPng, drawingInSvg, isPng } from './images.ts';
 import { withNotedLoad } from './load.ts';
@@ -42,7 +42,7 @@ const ASSEMBLY = [
  */
 export function importDrawing(drawing: Uint8Array | string): string {
   checkSize(drawing.length);
-  const designs = sketchesOf(drawing, new Unpacker()).flatMap(designsIn);
+  const designs = readSketches(drawing, new Unpacker()).flatMap(designsIn);
   if (designs.length === 0)
     throw new ImportError(
       'The drawing has no boxes. Draw each component as a shape with a name, and join them with arrows.',
@@ -96,11 +96,11 @@ function withVersions(designs: readonly Graph[], main: Graph, others: readonly G
   return hasRoom ? text : withVersions(designs, main, others.slice(1));
 }
 
-function sketchesOf(drawing: Uint8Array | string, unpacker: Unpacker): readonly Sketch[] {
+function readSketches(drawing: Uint8Array | string, unpacker: Unpacker): readonly Sketch[] {
   const outer =
-    typeof drawing === 'string' ? drawing : isPng(drawing) ? drawingInPng(drawing, unpacker) : textOf(drawing);
-  const text = (formatOf(outer) === 'svg' ? drawingInSvg(outer) : outer).trim();
-  const format = formatOf(text);
+    typeof drawing === 'string' ? drawing : isPng(drawing) ? drawingInPng(drawing, unpacker) : decodeText(drawing);
+  const text = (detectFormat(outer) === 'svg' ? drawingInSvg(outer) : outer).trim();
+  const format = detectFormat(text);
   if (format === 'excalidraw') return [readExcalidraw(text, unpacker)];
   if (format === 'obsidian') return [readExcalidraw(sceneInObsidian(text, unpacker), unpacker)];
   if (format === 'drawio')
@@ -113,7 +113,7 @@ function sketchesOf(drawing: Uint8Array | string, unpacker: Unpacker): readonly 
 }
 
 /** Windows PowerShell redirects output as UTF-16. */
-function textOf(bytes: Uint8Array): string {
+function decodeText(bytes: Uint8Array): string {
   const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);

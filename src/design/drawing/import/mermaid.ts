@@ -4,11 +4,11 @@ import { noteComment } from '../board/notes.ts';
 import { checkComment } from '../reading/checks.ts';
 import type { Shape } from '../reading/flowchart.ts';
 import { writtenLabel } from '../reading/labels.ts';
-import { holderOf } from './containers.ts';
+import { findHolder } from './containers.ts';
 import { listChecks } from './doubts.ts';
 import { boundingBoxOf, gapBetween } from './geometry.ts';
 import { hasSchemaInside, nameOf, shapeOf, type Graph } from './graph.ts';
-import { placesOf } from './places.ts';
+import { layOutFigures } from './places.ts';
 import { IMPORT_LIMITS, type SketchArrow, type Figure } from './sketch.ts';
 import { meaningOf } from './texts.ts';
 
@@ -39,9 +39,9 @@ const fromTheLeft = ({ bounds: a }: Figure, { bounds: b }: Figure): number => a.
 export function writeFlowchart(graph: Graph): string {
   const { boxes, containers, arrows } = graph;
   const figures = [...containers, ...boxes].toSorted(fromTheLeft);
-  const notes = notesOf(graph).toSorted(fromTheLeft);
-  const ids = new Map([...idsOf(figures), ...notes.map((note, index) => [note, `note ${index + 1}`] as const)]);
-  const contents = groupBy(figures, (figure) => holderOf(figure, containers));
+  const notes = selectNotes(graph).toSorted(fromTheLeft);
+  const ids = new Map([...assignIds(figures), ...notes.map((note, index) => [note, `note ${index + 1}`] as const)]);
+  const contents = groupBy(figures, (figure) => findHolder(figure, containers));
   const linesIn = (container?: Figure): readonly string[] =>
     (contents.get(container) ?? []).flatMap((figure) =>
       figure.isFrame
@@ -50,7 +50,7 @@ export function writeFlowchart(graph: Graph): string {
     );
   const links = new Set(arrows.map((arrow) => `${ids.get(arrow.from)} ${linkOf(arrow)} ${ids.get(arrow.to)}`));
   const { width, height } = boundingBoxOf(figures.map(({ bounds }) => bounds));
-  const places = placesOf(boxes.toSorted(fromTheLeft), notes);
+  const places = layOutFigures(boxes.toSorted(fromTheLeft), notes);
   const lines = [
     ...linesIn(),
     ...links,
@@ -63,7 +63,7 @@ export function writeFlowchart(graph: Graph): string {
 }
 
 /** Picks as many notes as the text has room for, those nearest to the design first. */
-function notesOf({ boxes, notes }: Graph): readonly Figure[] {
+function selectNotes({ boxes, notes }: Graph): readonly Figure[] {
   const design = boundingBoxOf(boxes.map(({ bounds }) => bounds));
   const schemas = boxes.filter(hasSchemaInside).map((box) => ({ ...box }));
   let room = MAX_CHARACTERS_OF_NOTES;
@@ -97,7 +97,7 @@ function labelOf(label: string): string {
   return `"${lines.map((line) => writtenLabel(line, true).slice(1, -1)).join('<br>')}"`;
 }
 
-function idsOf(figures: readonly Figure[]): ReadonlyMap<Figure, string> {
+function assignIds(figures: readonly Figure[]): ReadonlyMap<Figure, string> {
   const taken = new Set<string>();
   return new Map(
     figures.map((figure) => {

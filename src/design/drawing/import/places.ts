@@ -11,7 +11,7 @@ const SCALE = { least: 0.5, most: 3 };
 const WIDEST_GAP = 130;
 
 /** The top left corner of each box and note. Frames need none, because they fit around their boxes. */
-export function placesOf(boxes: readonly Figure[], notes: readonly Figure[]): ReadonlyMap<Figure, Point> {
+export function layOutFigures(boxes: readonly Figure[], notes: readonly Figure[]): ReadonlyMap<Figure, Point> {
   const scale = scaleFor(boxes);
   const scaled = ({ bounds }: Figure, { width, height }: Omit<Rect, 'x' | 'y'>): Rect => {
     const { x, y } = centerOf(bounds);

@@ -58,7 +58,7 @@ export const isSectionTitle = (label: string): boolean => isNoteTitle(label) || 
 export const isPathTitle = (label: string): boolean => /\b(?:path|flow)$/i.test(bareTitle(label));
 
 /** The known term that says what the name stands for. People break short names into lines. */
-function headOf(label: string): Term | undefined {
+function findHeadTerm(label: string): Term | undefined {
   if (!beginsWithName(label)) return undefined;
   const names = wordsIn(label) <= MAX_WORDS.name ? [nameIn(label), label.replaceAll('\n', ' ')] : [nameIn(label)];
   return names
@@ -68,7 +68,7 @@ function headOf(label: string): Term | undefined {
 
 /** A label's likeliest meaning; undefined unless it begins with a name that we know. */
 export function meaningOf(label: string): Meaning | undefined {
-  const head = headOf(label);
+  const head = findHeadTerm(label);
   return head && likeliest(head.senses);
 }
 
@@ -80,7 +80,7 @@ export const namesStore = (label: string): boolean => holdsData(meaningOf(label)
  * "Orders table" may be entities.
  */
 export function namesComponent(label: string): boolean {
-  const { use = 'last', senses = {} } = headOf(titleOf(label)) ?? {};
+  const { use = 'last', senses = {} } = findHeadTerm(titleOf(label)) ?? {};
   const isEntity = use === 'generic' && ['users', 'object-store'].includes(likeliest(senses) ?? '');
   return use !== 'last' && !isEntity;
 }

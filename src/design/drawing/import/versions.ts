@@ -2,7 +2,7 @@
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { wordsOf } from '../../../shared/util/words.ts';
 import { boundingBoxOf, gapBetween, nearest, type Rect } from './geometry.ts';
-import { holdersOf, nameOf, UNNAMED, type Graph } from './graph.ts';
+import { findHolders, nameOf, UNNAMED, type Graph } from './graph.ts';
 import { connectedGroups } from './partition.ts';
 import type { Figure } from './sketch.ts';
 import { isNoteTitle, isPathTitle, isProse, isSectionTitle, isVersionTitle, namesUsers, titleOf } from './texts.ts';
@@ -19,7 +19,7 @@ interface Part {
 
 /** Splits a graph into the versions of its design, from the top left. A graph with one design gives one. */
 export function splitIntoVersions(graph: Graph): readonly Graph[] {
-  const parts = partsOf(graph).toSorted((one, other) => other.boxes.length - one.boxes.length);
+  const parts = findConnectedParts(graph).toSorted((one, other) => other.boxes.length - one.boxes.length);
   const asides = parts.slice(1).filter(({ title }) => title && isNoteTitle(title.label));
   const versions: Part[][] = [];
   const rest: Part[] = [];
@@ -44,10 +44,10 @@ export function splitIntoVersions(graph: Graph): readonly Graph[] {
     }));
 }
 
-function partsOf({ boxes, containers, arrows, notes }: Graph): readonly Part[] {
+function findConnectedParts({ boxes, containers, arrows, notes }: Graph): readonly Part[] {
   const ends = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const housings = boxes.flatMap((box) =>
-    holdersOf(box, containers).flatMap((holder) => (ends.has(holder) ? [[holder, box] as const] : [])),
+    findHolders(box, containers).flatMap((holder) => (ends.has(holder) ? [[holder, box] as const] : [])),
   );
   const pairs = [...arrows.map(({ from, to }) => [from, to] as const), ...housings];
   const headings = notes.filter(
@@ -55,10 +55,10 @@ function partsOf({ boxes, containers, arrows, notes }: Graph): readonly Part[] {
   );
   return connectedGroups(boxes, pairs).map((joined) => {
     const bounds = boundingBoxOf(joined.map((box) => box.bounds));
-    const frames = holdersOf(joined[0]!, containers).filter((frame) =>
-      joined.every((box) => holdersOf(box, containers).includes(frame)),
+    const frames = findHolders(joined[0]!, containers).filter((frame) =>
+      joined.every((box) => findHolders(box, containers).includes(frame)),
     );
-    const title = frames.find(({ label }) => isTitle(label)) ?? frames.at(-1) ?? headingOf(bounds, headings, notes);
+    const title = frames.find(({ label }) => isTitle(label)) ?? frames.at(-1) ?? findHeading(bounds, headings, notes);
     return { boxes: joined, bounds, title };
   });
 }
@@ -66,7 +66,7 @@ function partsOf({ boxes, containers, arrows, notes }: Graph): readonly Part[] {
 const isTitle = (label: string): boolean => isSectionTitle(label) || isVersionTitle(label) || isPathTitle(label);
 
 /** Finds the nearest heading above a part, unless a note stands between them, which the heading is then about. */
-function headingOf(bounds: Rect, headings: readonly Figure[], notes: readonly Figure[]): Figure | undefined {
+function findHeading(bounds: Rect, headings: readonly Figure[], notes: readonly Figure[]): Figure | undefined {
   const above = headings.filter((heading) => heading.bounds.y < bounds.y + heading.bounds.height);
   const heading = nearest(above, (each) => gapBetween(each.bounds, bounds), TITLE_REACH);
   if (!heading || !isNoteTitle(heading.label)) return heading;
@@ -101,11 +101,11 @@ function withOnly(graph: Graph, parts: readonly Part[]): Graph {
     const isRepeated = (box: Figure): boolean =>
       boxes.length > 1 &&
       nameOf(box) !== UNNAMED &&
-      holdersOf(box, graph.containers).every(({ label }) => isTitle(label));
+      findHolders(box, graph.containers).every(({ label }) => isTitle(label));
     for (const box of boxes) originals.set(box, (isRepeated(box) && known.get(keyOf(box))) || box);
   }
   const boxes = [...new Set(originals.values())];
-  const containers = new Set(boxes.flatMap((box) => holdersOf(box, graph.containers)));
+  const containers = new Set(boxes.flatMap((box) => findHolders(box, graph.containers)));
   for (const container of containers) originals.set(container, container);
   const kept = <T extends { from: Figure; to: Figure }>(arrows: readonly T[]): readonly T[] =>
     arrows.flatMap((arrow) => {

@@ -35,7 +35,7 @@ const REACH_OF_NEGATION = 3;
 /** A text as clauses of lower-case words. A negation ends with its clause. */
 export type Clauses = readonly (readonly string[])[];
 
-export function clausesOf(...texts: readonly string[]): Clauses {
+export function splitIntoClauses(...texts: readonly string[]): Clauses {
   return texts.flatMap((text) => text.split(/[,;:()\n]| - /)).map((clause) => wordsOf(clause).split(' '));
 }
 

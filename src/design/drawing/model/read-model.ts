@@ -6,11 +6,11 @@ import { subgraphsAround } from '../reading/flowchart.ts';
 import { interpret, parseAndInterpret, type Interpretation } from '../reading/read-design.ts';
 import type { ArrowReading, BoxReading, Reading } from '../reading/reading.ts';
 import type { Source } from '../reading/source.ts';
-import { clausesOf } from './mentions.ts';
+import { splitIntoClauses } from './mentions.ts';
 import type { Component, Connection, DesignModel } from './model.ts';
 
 export function readModel(text: string): DesignModel {
-  return modelOf(parseAndInterpret(text));
+  return buildModel(parseAndInterpret(text));
 }
 
 /** The model with only the components that its author drew. Requests enter where the users that we assume would call. */
@@ -33,12 +33,12 @@ export function withLoadSources(model: DesignModel, ids: readonly string[]): Des
     return kind === 'users' && kindOrigin === 'drawn';
   };
   const loadSources = [...new Set(ids)].filter((id) => !isUsers(id));
-  return model.source && loadSources.length > 0 ? modelOf(interpret({ ...model.source, loadSources })) : model;
+  return model.source && loadSources.length > 0 ? buildModel(interpret({ ...model.source, loadSources })) : model;
 }
 
-export function modelOf({ reading, source }: Interpretation): DesignModel {
-  const components = source ? reading.boxes.map((box) => componentOf(box, reading, source)) : [];
-  const connections = source ? reading.arrows.flatMap((arrow) => connectionsOf(arrow, source)) : [];
+export function buildModel({ reading, source }: Interpretation): DesignModel {
+  const components = source ? reading.boxes.map((box) => buildComponent(box, reading, source)) : [];
+  const connections = source ? reading.arrows.flatMap((arrow) => buildConnections(arrow, source)) : [];
   const drawing = {
     components: new Map(components.map((component) => [component.id, component])),
     connections: connections.filter(({ from, to }) => from !== to),
@@ -72,7 +72,7 @@ export function roleOf(kind: Kind | undefined): Role {
 
 const BEFORE_DETAILS = /\n|[,:] | ?\(| - /;
 
-function componentOf(box: BoxReading, reading: Reading, { chart, comments }: Source): Component {
+function buildComponent(box: BoxReading, reading: Reading, { chart, comments }: Source): Component {
   const { id, kind, isGuess, numbers } = box;
   const { label, subgraph } = chart.nodes.get(id)!;
   const own = comments.filter((comment) => comment.about === 'box' && comment.id === id);
@@ -85,20 +85,20 @@ function componentOf(box: BoxReading, reading: Reading, { chart, comments }: Sou
     kindOrigin: isGuess ? 'assumed' : 'drawn',
     role: roleOf(kind),
     drawnSettings: Object.fromEntries(stated.map(({ name, value }) => [name, value])),
-    words: clausesOf(label, ...itemsIn(own)),
-    frames: clausesOf(...subgraphsAround(chart, subgraph).map(({ title }) => title)),
+    words: splitIntoClauses(label, ...itemsIn(own)),
+    frames: splitIntoClauses(...subgraphsAround(chart, subgraph).map(({ title }) => title)),
     region: reading.isDesign ? reading.design.boxes.find((each) => each.id === id)?.region : undefined,
   };
 }
 
-function connectionsOf(reading: ArrowReading, { chart, comments }: Source): readonly Connection[] {
+function buildConnections(reading: ArrowReading, { chart, comments }: Source): readonly Connection[] {
   const { from, to, label, arrow, numbers } = reading;
   const own = comments.filter((comment) => comment.about === 'arrow' && comment.from === from && comment.to === to);
   const isShareStated = numbers.some(({ name, isStated }) => name === 'callShare' && isStated);
   const drawn = {
     from,
     to,
-    words: clausesOf(label, ...itemsIn(own)),
+    words: splitIntoClauses(label, ...itemsIn(own)),
     waits: arrow?.waits ?? true,
     carries: arrow?.carries,
     hasAssumedShare: arrow?.settings.callShare !== undefined && !isShareStated,

@@ -5,7 +5,7 @@ import type { Arrow } from '../../run/design.ts';
 import { KINDS, type Behavior } from '../../run/kinds.ts';
 import type { Roles } from './boxes.ts';
 import type { Call } from './call.ts';
-import { redirectionOf, type Guess } from './directions.ts';
+import { findRedirection, type Guess } from './directions.ts';
 import { FlowchartError, LIMITS, type Edge } from './flowchart.ts';
 import { carriedAtFork, checkOn, isFork, jobAt } from './forks.ts';
 import { Graph } from './graph.ts';
@@ -51,7 +51,7 @@ const AFTER_A_FAILURE: Guess = {
   remedy: 'If every request goes there, change its label.',
 };
 
-export function callsOf(edges: readonly Edge[], roles: Roles): readonly Call[] {
+export function interpretEdges(edges: readonly Edge[], roles: Roles): readonly Call[] {
   const direct = bridgeEdges(edges, roles);
   const excess = direct[LIMITS.arrows];
   if (excess) throw new FlowchartError(tooMany(LIMITS.arrows, 'arrows between boxes'), excess.link);
@@ -116,7 +116,7 @@ function callsFor(edge: Edge, graph: Graph): readonly Call[] {
     ];
     return directions.map((direction) => interpretEdge(direction, graph));
   }
-  const redirection = redirectionOf(edge, graph);
+  const redirection = findRedirection(edge, graph);
   if (!redirection && handlesFailure(edge, graph))
     return [{ edge, why: 'Only requests that fail go this way.', guess: AFTER_A_FAILURE }];
   if (!redirection) return [interpretEdge(edge, graph)];
@@ -146,7 +146,7 @@ function interpretEdge(edge: Edge, graph: Graph): Call {
   const job = isRoute && jobAt(edge, graph);
   const isEvent =
     (!waits || graph.behavior(to) === 'queue') && graph.behavior(from) === 'server' && EVENT_OF_A_READ.test(words);
-  const copying = copyingOf(edge, graph);
+  const copying = classifyCopying(edge, graph);
   const arrow: Omit<Arrow, 'settings'> = {
     from,
     to,
@@ -160,7 +160,7 @@ function interpretEdge(edge: Edge, graph: Graph): Call {
   };
   const isSetup = check && /rules|config|polic/i.test(graph.label(to));
   const doubt = isSetup ? SETUP : check === 'guessed' ? CHECK : copying === 'unsaid' ? REPLICATION : undefined;
-  return { edge, arrow, why: meaningOf(arrow, graph), guess: doubt ?? guessAbout(edge, graph, AWAITED.test(words)) };
+  return { edge, arrow, why: explainArrow(arrow, graph), guess: doubt ?? guessAbout(edge, graph, AWAITED.test(words)) };
 }
 
 /** Reads also write to a cache, so only a store can be limited to one of the two. */
@@ -199,7 +199,7 @@ function isWebhook({ from, to, link }: Edge, graph: Graph): boolean {
  * Classifies an arrow between two stores of one kind. PostgreSQL and ClickHouse are both databases, but one isn't a
  * replica of the other.
  */
-function copyingOf({ from, to, link }: Edge, graph: Graph): 'replication' | 'feed' | 'unsaid' | undefined {
+function classifyCopying({ from, to, link }: Edge, graph: Graph): 'replication' | 'feed' | 'unsaid' | undefined {
   if (graph.behavior(from) !== 'store' || graph.kind(from) !== graph.kind(to)) return undefined;
   const words = wordsOf(`${link.label} ${graph.label(to)}`);
   if (COPIES.test(words)) return 'replication';
@@ -217,7 +217,7 @@ function leadsToReplica({ from, to, link }: Edge, graph: Graph): boolean {
   return isCopy(to) || COPIES.test(wordsOf(link.label));
 }
 
-function meaningOf(arrow: Omit<Arrow, 'settings'>, graph: Graph): string {
+function explainArrow(arrow: Omit<Arrow, 'settings'>, graph: Graph): string {
   const { from, to, waits, carries, isFeed, isCheck } = arrow;
   if (isCheck) return 'A check. Each request waits for it, and then goes on.';
   if (graph.behavior(to) === 'users') return 'A message to users. Nobody waits for it.';

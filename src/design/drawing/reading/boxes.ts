@@ -46,7 +46,7 @@ export function isDecision({ id, label, shape }: FlowNode, edges: readonly Edge[
   return /[?？]$/m.test(label) || answers.length >= (shape === 'diamond' ? 1 : 2);
 }
 
-export function rolesOf(drawing: Drawing, comments: readonly Comment[]): Roles {
+export function assignRoles(drawing: Drawing, comments: readonly Comment[]): Roles {
   const { chart, stated, beliefs, edges } = drawing;
   const decisions = decideKinds(drawing);
   const all = buildPlaces(chart, edges, new Map([...beliefs, ...decisions]));
@@ -55,7 +55,7 @@ export function rolesOf(drawing: Drawing, comments: readonly Comment[]): Roles {
       const kind = stated.get(box.id);
       const role: Role = kind
         ? { kind: kind === LEFT_OUT ? undefined : kind, why: 'A comment says so.', isGuess: false, isStated: true }
-        : (noComponent(box, chart) ?? roleOf(decisions.get(box.id)!, box, all, chart));
+        : (noComponent(box, chart) ?? decideRole(decisions.get(box.id)!, box, all, chart));
       const place = Object.values(placeOf(chart.nodes.get(box.id)!, chart, comments)).join();
       return [box.id, { ...role, label: box.label, place }];
     }),
@@ -80,7 +80,7 @@ function noComponent(box: Place, { nodes, edges }: Flowchart): Role | undefined 
   };
 }
 
-function roleOf({ meaning, why, isGuess }: Decision, box: Place, all: readonly Place[], chart: Flowchart): Role {
+function decideRole({ meaning, why, isGuess }: Decision, box: Place, all: readonly Place[], chart: Flowchart): Role {
   const role = (kind: Kind | undefined, more: string): Role => ({ kind, why: `${why} ${more}`, isGuess });
   switch (meaning) {
     case 'operations': {

@@ -18,7 +18,7 @@ import { termsIn, type Term } from './vocabulary.ts';
 const BY_ITSELF = 0.7;
 
 /** Lists the clues to what a box is, the most telling first. */
-export function cluesOf(node: FlowNode, chart: Flowchart): readonly Clue[] {
+export function collectClues(node: FlowNode, chart: Flowchart): readonly Clue[] {
   const { id, label, icons, classes, shape } = node;
   // Next to boxes named S1 and S2, S3 isn't a bucket.
   const isNumbered = /^\w\d$/.test(id) && [-1, 1].some((step) => chart.nodes.has(`${id[0]}${Number(id[1]) + step}`));

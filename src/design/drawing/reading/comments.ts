@@ -25,16 +25,16 @@ export type Report = (span: Span, message: string) => void;
 
 const ARROW = /-\.?-?>|→|=+>/;
 
-export function commentsOf(text: string, flowchart: Flowchart): readonly Comment[] {
-  const resolve = resolverOf(flowchart);
+export function parseComments(text: string, flowchart: Flowchart): readonly Comment[] {
+  const resolve = createResolver(flowchart);
   const flows = findFlowBlocks(text);
   return flowchart.comments.flatMap((span): Comment[] => {
     if (flows.some(({ start, end }) => start <= span.start && span.start < end)) return [];
     const written = text.slice(span.start, Math.min(span.end, span.start + LIMITS.line));
     const [head, name = ''] = /^%%+((?:"[^"]*"|[^:"])+):/.exec(written) ?? [];
     if (!head) return [];
-    const subject = subjectOf(name.trim(), flowchart, resolve);
-    const items = itemsOf(written.slice(head.length), span.start + head.length);
+    const subject = parseSubject(name.trim(), flowchart, resolve);
+    const items = parseItems(written.slice(head.length), span.start + head.length);
     return isMeantForUs(subject, items) ? [{ ...span, ...subject, items }] : [];
   });
 }
@@ -42,7 +42,7 @@ export function commentsOf(text: string, flowchart: Flowchart): readonly Comment
 export type Resolver = (name: string) => string | undefined;
 
 /** Finds a box by its id, or else by its id or label in any letter case. */
-export function resolverOf({ nodes }: Flowchart): Resolver {
+export function createResolver({ nodes }: Flowchart): Resolver {
   const all = [...nodes.values()];
   const names = new Map([
     ...all.map(({ id, label, drawnLabel = label }) => [drawnLabel.split('\n')[0]!.toLowerCase(), id] as const),
@@ -57,7 +57,7 @@ export function resolverOf({ nodes }: Flowchart): Resolver {
 /** The names in `api -> queue -> worker`. */
 export const stopsOf = (way: string): readonly string[] => way.split(ARROW).map((name) => name.trim());
 
-function subjectOf(name: string, { nodes, subgraphs }: Flowchart, resolve: Resolver): Subject {
+function parseSubject(name: string, { nodes, subgraphs }: Flowchart, resolve: Resolver): Subject {
   if (nodes.has(name)) return { about: 'box', id: name };
   if (/^(?:goals?|slo)$/i.test(name)) return { about: 'goal' };
   const request = /^request\s+["“']?(.+?)["”']?$/i.exec(name);
@@ -71,7 +71,7 @@ function subjectOf(name: string, { nodes, subgraphs }: Flowchart, resolve: Resol
 }
 
 /** The commas in `2,000` and `0,5 ms` separate nothing. */
-function itemsOf(list: string, offset: number): readonly Item[] {
+function parseItems(list: string, offset: number): readonly Item[] {
   return [...list.matchAll(/(?:"[^"]*"|\d,(?=\d{3}(?!\d)|\d+ ?(?:m?s\b|%))|[^,;])+/g)].flatMap(
     ({ 0: written, index }) => {
       const text = written.trim();

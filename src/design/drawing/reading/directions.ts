@@ -37,7 +37,7 @@ const CLAIMS = /\b(?:poll|claim|dequeue|queue|outbox|skip locked)/;
 
 const AGAINST_THE_DATA = 'Turned around: data flows this way, so the call goes the other way.';
 
-export function redirectionOf(edge: Edge, graph: Graph): Redirection | undefined {
+export function findRedirection(edge: Edge, graph: Graph): Redirection | undefined {
   return asAnswer(edge, graph) ?? asConsumer(edge, graph) ?? asTurned(edge, graph) ?? asNextStage(edge, graph);
 }
 

@@ -79,7 +79,7 @@ function sortInLabel(id: string, graph: Graph): Arrow['carries'] {
   return reads === writes ? undefined : reads ? 'reads' : 'writes';
 }
 
-function sortOf(edge: Edge, graph: Graph): Arrow['carries'] {
+function inferReadsOrWrites(edge: Edge, graph: Graph): Arrow['carries'] {
   const { to, link } = edge;
   const operations = operationsIn(link.label);
   const parts = link.label.split(/[,/&+\n]| and /).map(wordsOf);
@@ -100,15 +100,15 @@ function sortOf(edge: Edge, graph: Graph): Arrow['carries'] {
 
 /** Whether a route is only for reads or only for writes. It is for both unless the others have a way of their own. */
 export function carriedAtFork(edge: Edge, graph: Graph): Arrow['carries'] {
-  const sort = sortOf(edge, graph);
+  const sort = inferReadsOrWrites(edge, graph);
   const takesOthers = (other: Edge): boolean => {
-    const its = sortOf(other, graph);
+    const its = inferReadsOrWrites(other, graph);
     return its ? its !== sort : !checkOn(other, graph) && (sort === 'writes' || !graph.holdsData(other.to));
   };
   // Creators may only upload if viewers watch.
   const crowds = [...graph.roles].filter(([id, { kind }]) => kind === 'users' && id !== edge.from);
   const ofOthers = graph.kind(edge.from) === 'users' ? crowds.flatMap(([id]) => graph.outOf(id)) : [];
-  const isLeftToOthers = ofOthers.some((other) => ![undefined, sort].includes(sortOf(other, graph)));
+  const isLeftToOthers = ofOthers.some((other) => ![undefined, sort].includes(inferReadsOrWrites(other, graph)));
   return sort && (isLeftToOthers || siblingsOf(edge, graph).some(takesOthers)) ? sort : undefined;
 }
 

@@ -44,8 +44,8 @@ const besides = ({ from, to }: Edge, graph: Graph): readonly string[] =>
   graph.outOf(from).flatMap((other) => (other.to === to ? [] : [other.to]));
 
 function guessAtServer(edge: Edge, graph: Graph): Guess | undefined {
-  const shares = sharesOutOf(edge.from, graph);
-  const share = shares.get(edge) ?? shareOf(edge, graph);
+  const shares = guessOutgoingShares(edge.from, graph);
+  const share = shares.get(edge) ?? guessShare(edge, graph);
   if (share === undefined) return undefined;
   const first = graph.outOf(edge.from).find((other) => shares.get(other) === share) ?? edge;
   return {
@@ -62,9 +62,9 @@ function guessAtServer(edge: Edge, graph: Graph): Guess | undefined {
  */
 const knownShares = new WeakMap<readonly Edge[], ReadonlyMap<Edge, number | undefined>>();
 
-function sharesOutOf(id: string, graph: Graph): ReadonlyMap<Edge, number | undefined> {
+function guessOutgoingShares(id: string, graph: Graph): ReadonlyMap<Edge, number | undefined> {
   const edges = graph.outOf(id);
-  if (!knownShares.has(edges)) knownShares.set(edges, new Map(edges.map((edge) => [edge, shareOf(edge, graph)])));
+  if (!knownShares.has(edges)) knownShares.set(edges, new Map(edges.map((edge) => [edge, guessShare(edge, graph)])));
   return knownShares.get(edges)!;
 }
 
@@ -72,7 +72,7 @@ function sharesOutOf(id: string, graph: Graph): ReadonlyMap<Edge, number | undef
  * Guesses the share of requests that make a call. Returns undefined if nothing says that only some make it.
  * Alternatives split the requests between them.
  */
-function shareOf(edge: Edge, graph: Graph): number | undefined {
+function guessShare(edge: Edge, graph: Graph): number | undefined {
   const { from, to, link } = edge;
   if (!settingsUsedBy(graph.kind(from)).includes('callShare')) return undefined;
   if (NOW_AND_THEN.test(link.label)) return FEW;

@@ -130,7 +130,7 @@ function matchPhrases<Owner extends { readonly subject: Subject }>(
       if (end < tokens.length && LEADS.test(tokens[end - 1]!)) continue;
       const words = prefix + tokens.slice(start, end).join(' ');
       for (const owner of owners) {
-        const statement = statementOf(words, owner.subject, owners[0]!.subject, end - start === tokens.length);
+        const statement = parseStatement(words, owner.subject, owners[0]!.subject, end - start === tokens.length);
         if (statement) return [{ owner, words: words.replace(/^x /, 'x').replace(' = ', '='), statement }, end];
       }
     }
@@ -152,7 +152,7 @@ function matchPhrases<Owner extends { readonly subject: Subject }>(
 }
 
 /** @param place what the label stands on @param isAlone whether the phrase is all that stands between two commas */
-function statementOf(words: string, subject: Subject, place: Subject, isAlone: boolean): Statement | undefined {
+function parseStatement(words: string, subject: Subject, place: Subject, isAlone: boolean): Statement | undefined {
   if ((words.match(/\b\d[\d,.]*/g) ?? []).length > 1) return undefined;
   const isOnArrow = place === 'arrow';
   const own = subject === place ? idiomIn(words, subject, isOnArrow ? OF_ARROWS : OF_BOXES) : undefined;

@@ -34,13 +34,13 @@ const isDataProduct = ({ use, senses }: Term): boolean => use === 'product' && h
 const counting = (text: string): readonly Term[] => termsIn(text).filter(({ use, isLast }) => use !== 'last' || isLast);
 
 /** The terms of a label such as "Orders (PostgreSQL)": first those of its name, then those of each detail. */
-function partsOf(label: string): readonly (readonly Term[])[] {
+function parseLabelParts(label: string): readonly (readonly Term[])[] {
   const [name = '', ...more] = label.replace(SERVER_WITH_MORE, '$1').split(BETWEEN_PARTS, MAX_PARTS);
   const details = more.map(counting);
   // "Cache replicas" are a cache, and a "Primary (Redis)" is Redis.
   const whole = name.replace(MEMBER, '');
   const terms = counting(whole);
-  const isTold = whole === '' ? details[0]?.some(isDataProduct) : tellsKind(headOf(terms));
+  const isTold = whole === '' ? details[0]?.some(isDataProduct) : tellsKind(findHeadTerm(terms));
   return [isTold ? terms : counting(name), ...details];
 }
 
@@ -54,11 +54,11 @@ function tellsKind(term: Term | undefined): boolean {
   );
 }
 
-export const headWordsOf = (label: string): string | undefined => headOf(partsOf(label)[0] ?? [])?.words;
+export const headWordsOf = (label: string): string | undefined => findHeadTerm(parseLabelParts(label)[0] ?? [])?.words;
 export const namesDataProduct = (label: string): boolean => termsIn(label).some(isDataProduct);
 
 /** The term that says what a thing is. In English, that's the last one. */
-function headOf(terms: readonly Term[]): Term | undefined {
+function findHeadTerm(terms: readonly Term[]): Term | undefined {
   const nouns = terms.filter((term) => term.use !== 'qualifier' && !terms.some((other) => describes(term, other)));
   const isFrontend = ({ senses, isLast }: Term): boolean => isLast && likeliest(senses) === 'frontend';
   const decides = (term: Term): boolean =>
@@ -79,15 +79,15 @@ function describes(word: Term, product: Term): boolean {
 }
 
 export function labelClues(label: string): readonly Clue[] {
-  const [name = [], ...details] = partsOf(label);
-  const head = headOf(name);
+  const [name = [], ...details] = parseLabelParts(label);
+  const head = findHeadTerm(name);
   // A "REST API server" is no more of a service than an "API" is.
   const isEcho = (term: Term): boolean =>
     [term, head!].every(({ use }) => use === 'generic') && likeliest(term.senses) === likeliest(head!.senses);
   const others = name.filter((term) => term !== head && term.use !== 'qualifier' && !isEcho(term));
   // Details mention all sorts of things, so the first of them stands in only for a name that says nothing.
   const [lead, ...rest] = details
-    .flatMap((terms) => headOf(terms) ?? [])
+    .flatMap((terms) => findHeadTerm(terms) ?? [])
     .filter(({ use, isLast }) => isLast || use === 'product');
   const products = details.flat().filter(({ use }) => use === 'product');
   const qualifiers = [...name, ...details.flat().filter(({ isFirst }) => isFirst)].filter(
@@ -121,7 +121,7 @@ function keepStrongestSenses(terms: readonly Term[]): readonly Term[] {
 
 export function headClue(place: string, text: string, factor: number): readonly Clue[] {
   const terms = counting(text);
-  const head = headOf(terms) ?? terms[0];
+  const head = findHeadTerm(terms) ?? terms[0];
   return head ? [clueIn(place, text, head, factor)] : [];
 }
 

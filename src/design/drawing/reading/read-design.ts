@@ -5,10 +5,10 @@ import type { Arrow, Box, Design } from '../../run/design.ts';
 import { KINDS, type Kind } from '../../run/kinds.ts';
 import type { SettingName } from '../../run/settings.ts';
 import type { Call } from './call.ts';
-import { callsOf, withEventsOfReads } from './arrows.ts';
-import { rolesOf, type Role, type Roles } from './boxes.ts';
+import { interpretEdges, withEventsOfReads } from './arrows.ts';
+import { assignRoles, type Role, type Roles } from './boxes.ts';
 import { checksIn, isUnconfirmedImport } from './checks.ts';
-import { kindNamed, resolverOf, stopsOf, type Comment, type Item, type Report } from './comments.ts';
+import { kindNamed, createResolver, stopsOf, type Comment, type Item, type Report } from './comments.ts';
 import { onDevices } from './devices.ts';
 import { doubtsAbout } from './doubts.ts';
 import { FlowchartError, type Edge, type Flowchart, type FlowNode, type Span } from './flowchart.ts';
@@ -66,7 +66,7 @@ function interpretText(text: string): Interpretation {
     return interpret(parseSource(text));
   } catch (error) {
     if (!(error instanceof FlowchartError)) throw error;
-    const problem = { message: error.message, ...locatorOf(text)(error.span) };
+    const problem = { message: error.message, ...createLocator(text)(error.span) };
     const located = { why: `Line ${problem.line + 1}: ${error.message}`, syntaxError: problem };
     const cause = error.span.end > 0 ? located : { why: error.message };
     return { reading: { isDesign: false, ...cause, boxes: [], arrows: [], problems: [problem] } };
@@ -100,7 +100,7 @@ export function withUsersDrawn(text: string, ids: readonly unknown[]): string {
 
 type Locator = (span: Span) => Omit<Problem, 'message'>;
 
-function locatorOf(text: string): Locator {
+function createLocator(text: string): Locator {
   const starts = [0, ...[...text.matchAll(/\n|\r(?!\n)/g)].map(({ index }) => index + 1)];
   return ({ start, end }) => {
     const line = starts.findLastIndex((each) => each <= start);
@@ -126,13 +126,15 @@ class Reader {
     this.comments = comments;
     this.loadSources = loadSources;
     this.isImport = isUnconfirmedImport(text);
-    this.locate = locatorOf(text);
+    this.locate = createLocator(text);
   }
 
   reading(): Reading {
     const { chart, comments, report } = this;
     const { edges, roles } = this.roles();
-    const drawnCalls = callsOf(edges, roles).map((call) => (this.settles(call) ? { ...call, guess: undefined } : call));
+    const drawnCalls = interpretEdges(edges, roles).map((call) =>
+      this.settles(call) ? { ...call, guess: undefined } : call,
+    );
     const operations = new Operations(roles, drawnCalls);
     const calls = withEventsOfReads(drawnCalls, roles, operations.reachedByWrites());
     const labels = new LabelSettings(roles, calls, operations.weighed);
@@ -159,7 +161,7 @@ class Reader {
         },
       ];
     });
-    const requests = readRequestKinds(comments, operations.requests, arrows, resolverOf(chart), report);
+    const requests = readRequestKinds(comments, operations.requests, arrows, createResolver(chart), report);
     const design: Design = { boxes, arrows, requests, goals: goalsIn(comments, requests, report) };
     this.reportStrays(arrowReadings);
 
@@ -196,7 +198,7 @@ class Reader {
     const beliefs = beliefsAbout(chart, stated);
     const edges = edgesBetweenBoxes(chart, beliefs);
     const carrying = edges.filter((edge) => !isOperations(edge, edges));
-    const general = rolesOf({ chart, stated, beliefs, edges: carrying }, this.comments);
+    const general = assignRoles({ chart, stated, beliefs, edges: carrying }, this.comments);
     const roles = [...general].map(([id, role]) => {
       if (!role.kind) return [id, role] as const;
       const callees = carrying.flatMap(({ from, to }) => (from === id ? general.get(to)!.label : []));

@@ -35,7 +35,7 @@ export function readRequestKinds(
     };
     for (const item of own.flatMap(({ items }) => items)) {
       const quantity = quantityIn(item.text);
-      if (stopsOf(item.text).length > 1) request.way.push(...wayOf(item, arrows, resolve, report));
+      if (stopsOf(item.text).length > 1) request.way.push(...parseWay(item, arrows, resolve, report));
       else if (quantity?.unit === 'share' && quantity.amount <= 1) request.share = quantity.amount;
       else if (quantity?.unit === 'bytes') request.size = quantity.amount;
       else if (/^charges?\b/i.test(item.text)) request.writes = request.charges = true;
@@ -97,7 +97,7 @@ function withRemainder(requests: readonly RequestKind[]): readonly RequestKind[]
   return [...requests, { name: 'other reads', share: left, writes: false, charges: false, way: [] }];
 }
 
-function wayOf(item: Item, arrows: readonly Arrow[], resolve: Resolver, report: Report): RequestKind['way'] {
+function parseWay(item: Item, arrows: readonly Arrow[], resolve: Resolver, report: Report): RequestKind['way'] {
   const names = stopsOf(item.text);
   const way = names.slice(1).map((name, index) => {
     const [from, to] = [names[index]!, name].map(resolve);

@@ -1,5 +1,5 @@
 /** A parsed flowchart, with what we add to it. Readers and writers work from this, so the text is parsed only once. */
-import { commentsOf, type Comment } from './comments.ts';
+import { parseComments, type Comment } from './comments.ts';
 import type { Edge, Flowchart, FlowNode, Link } from './flowchart.ts';
 import { unwrapName } from './line-breaks.ts';
 import { parseFlowchart } from './parser.ts';
@@ -32,7 +32,7 @@ export function parseSource(text: string): Source {
     drawnLabel: node.label,
   }));
   const chart = { ...drawn, nodes: new Map(nodes.map((node) => [node.id, node])) };
-  return { text, chart, comments: commentsOf(text, chart), loadSources: [] };
+  return { text, chart, comments: parseComments(text, chart), loadSources: [] };
 }
 
 export function withAddedUsers(source: Source, addedUsers: AddedUsers): Source {
@@ -43,7 +43,7 @@ export function withAddedUsers(source: Source, addedUsers: AddedUsers): Source {
     entries.map((to) => ({ from: id, to })),
   );
   // A comment may already be about the users.
-  return { ...source, chart, comments: commentsOf(source.text, chart), addedUsers };
+  return { ...source, chart, comments: parseComments(source.text, chart), addedUsers };
 }
 
 /** The text with a line for the added users, if there are any. */

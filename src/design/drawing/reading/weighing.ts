@@ -1,7 +1,7 @@
 /** Decides what a box means: adds up its own clues and the hints of its place, and takes the heaviest meaning. */
 import { capitalized } from '../../../shared/util/text.ts';
 import type { Kind } from '../../run/kinds.ts';
-import { cluesOf } from './clues.ts';
+import { collectClues } from './clues.ts';
 import { LEFT_OUT } from './comments.ts';
 import type { Edge, Flowchart } from './flowchart.ts';
 import { DATA } from './hints/data.ts';
@@ -46,7 +46,7 @@ export function beliefsAbout(chart: Flowchart, stated: Drawing['stated']): Reado
     [...chart.nodes.values()].map((node): [string, Belief] => {
       const kind = stated.get(node.id);
       if (kind) return [node.id, { meaning: kind === LEFT_OUT ? 'operations' : generalKind(kind), weight: Infinity }];
-      const [meaning, weight = 0] = rankSenses(total(cluesOf(node, chart)))[0] ?? [];
+      const [meaning, weight = 0] = rankSenses(total(collectClues(node, chart)))[0] ?? [];
       return [node.id, { meaning: weight > MIN_WEIGHT ? meaning : undefined, weight }];
     }),
   );
@@ -58,7 +58,7 @@ export function beliefsAbout(chart: Flowchart, stated: Drawing['stated']): Reado
  */
 export function decideKinds({ chart, stated, beliefs, edges }: Drawing): ReadonlyMap<string, Decision> {
   const open = [...chart.nodes.values()].filter(({ id }) => !stated.has(id));
-  const clues = new Map(open.map((node) => [node.id, cluesOf(node, chart)]));
+  const clues = new Map(open.map((node) => [node.id, collectClues(node, chart)]));
   const round = (neighbors: ReadonlyMap<string, Belief>): ReadonlyMap<string, Decision> => {
     const all = buildPlaces(chart, edges, neighbors);
     const boxes = all.filter(({ id }) => clues.has(id)).map((box) => ({ ...box, ...beliefs.get(box.id) }));

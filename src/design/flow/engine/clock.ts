@@ -4,7 +4,7 @@
  */
 import type { Environment } from './environment.ts';
 import type { Program } from './program.ts';
-import { instant, timeOf } from './times.ts';
+import { instant, parseTime } from './times.ts';
 import { NotModeled, type Value } from './values.ts';
 
 /** A longer deadline or TTL outlasts any request and its retries. */
@@ -23,7 +23,7 @@ export function readClock(env: Environment): number {
 
 /** Notes an operand that a run adds to a time or compares with one, so that the clock can leap by that much. */
 export function noteDuration({ durations }: Pick<Program, 'durations'>, value: Value): void {
-  const time = timeOf(value);
+  const time = parseTime(value);
   const amount = Math.abs(typeof value === 'number' ? value : (time?.seconds ?? 0));
   // A number such as 30000 has no unit, and may be milliseconds. Whole half hours, such as 7200, are seconds.
   const seconds = !time && (amount % 1_000 === 0 || amount % 1_800 !== 0) ? amount / 1_000 : amount;

@@ -6,7 +6,7 @@ import { arrayOf, FUNCTIONS, isFalse } from './functions.ts';
 import { runCommand } from './keyspace.ts';
 import type { Aggregate, Expression, Fact, Query, SortKey, Table } from './program.ts';
 import type { Row } from './slots.ts';
-import { isTime, timeOf } from './times.ts';
+import { isTime, parseTime } from './times.ts';
 import { foldCase, isNumeric, isTrue, requireKnown, NotModeled, order, type Value } from './values.ts';
 import { isAwaited, isRetried, taskOf, type Attempt } from './world.ts';
 
@@ -211,16 +211,17 @@ export class Evaluator {
     if (name === 'or' && first) return true;
     if (call.isImplication) this.env.coverage?.implications.add(call);
     const second = this.optional(operands[1]);
-    if (this.env.program.timed.size > 0 && (timeOf(first) || timeOf(second))) this.noteDurations(name, first, second);
+    if (this.env.program.timed.size > 0 && (parseTime(first) || parseTime(second)))
+      this.noteDurations(name, first, second);
     return isCaseless ? applyCaseless(name, first, second) : FUNCTIONS[name](first, second, null);
   }
 
   /** A deadline is an instant plus a duration, or a bound or a divisor of an elapsed time, which has a fraction. */
   private noteDurations(name: string, first: Value, second: Value): void {
-    const hasInstant = timeOf(first)?.isInstant || timeOf(second)?.isInstant;
+    const hasInstant = parseTime(first)?.isInstant || parseTime(second)?.isInstant;
     if (!(hasInstant ? /^[+-]$/ : /^(?:[<>/]|div|floor)/).test(name)) return;
     for (const operand of [first, second]) {
-      const time = timeOf(operand);
+      const time = parseTime(operand);
       if (!time?.isInstant && (hasInstant || !time || Number.isInteger(time.seconds)))
         noteDuration(this.env.program, operand);
     }

@@ -44,7 +44,7 @@ function bitsAround(table: Table): number {
 }
 
 /** @param locksReads whether some store locks what a plain query reads */
-export function footprintOf(instructions: readonly Instruction[], locksReads: boolean): Footprint {
+export function computeFootprint(instructions: readonly Instruction[], locksReads: boolean): Footprint {
   const footprint = { reads: 0, writes: 0 };
   for (const instruction of instructions) {
     const { kind } = instruction;
@@ -88,11 +88,11 @@ export function buildSegments({ instructions }: Operation, locksReads: boolean):
   return instructions.map((instruction, index) => {
     if (instruction.kind !== 'step' || !instruction.pauses) return undefined;
     const [own, rest] = [reachedFrom(index, true), reachedFrom(index, false)];
-    const [now, later] = [footprintOf(own, locksReads), footprintOf(rest, locksReads)];
+    const [now, later] = [computeFootprint(own, locksReads), computeFootprint(rest, locksReads)];
     // Any statement may take the snapshot from which a transaction reads later.
     if (instructions.some((each) => each.kind === 'begin' && each.level.reads === 'snapshot'))
       now.reads |= later.reads | later.writes;
-    if (own.some(({ kind }) => kind === 'unwatch')) now.reads |= footprintOf(instructions, locksReads).writes;
+    if (own.some(({ kind }) => kind === 'unwatch')) now.reads |= computeFootprint(instructions, locksReads).writes;
     later.reads |= now.reads;
     const [statement, ...others] = own.filter((each) => 'query' in each);
     const isOnOneRow = others.length === 0 && statement !== undefined && !statement.mayPause && hasOneRow(statement);

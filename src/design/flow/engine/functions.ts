@@ -1,5 +1,5 @@
 /** The operators and functions. As in SQL, most give null for null. */
-import { addTimes, divideTime, isTime, multiplyTimes, timeOf, UNKNOWN_TIME } from './times.ts';
+import { addTimes, divideTime, isTime, multiplyTimes, parseTime, UNKNOWN_TIME } from './times.ts';
 import {
   add,
   compareKnown,
@@ -35,7 +35,7 @@ function arithmetic(
 
 function wholeQuotient(calculate: (one: number, other: number) => number): Operator {
   return arithmetic(calculate, (one, other) => {
-    const time = timeOf(one);
+    const time = parseTime(one);
     // Cutting off an instant's fraction only makes it equal to its neighbors, which the search tries anyway.
     if (time?.isInstant) return other === 1 ? one : UNKNOWN_TIME;
     return time && typeof other === 'number' ? calculate(time.seconds, other) : UNKNOWN_TIME;

@@ -59,11 +59,15 @@ export const fixes = (ranges: readonly Interval[], columns: number): boolean =>
   ranges.every((range) => isPoint(range) && range.low.values.length >= columns);
 
 /** The ranges of an index that the query has to scan, in order. Undefined if its condition doesn't narrow them. */
-export function rangesOf(evaluator: Evaluator, query: Query, index: number): readonly IndexRange[] | undefined {
+export function computeIndexRanges(
+  evaluator: Evaluator,
+  query: Query,
+  index: number,
+): readonly IndexRange[] | undefined {
   const { table } = query;
   let ranges: readonly IndexRange[] | undefined;
   for (const column of index === PRIMARY ? table.key : table.indexes[index]!.columns) {
-    const intervals = intervalsOf(evaluator, query, column, query.where);
+    const intervals = computeIntervals(evaluator, query, column, query.where);
     if (!intervals) break;
     const extended = ({ values }: Bound, end: Bound): Bound => ({ ...end, values: [...values, ...end.values] });
     ranges = (ranges ?? [wholeIndex(table, index)]).flatMap((range) =>
@@ -87,7 +91,7 @@ const COMPARISONS: Readonly<Record<string, readonly [mirrored: string, ...opposi
 
 const AFTER_NULLS: Bound = { values: [null], isExclusive: true };
 
-function intervalsOf(
+function computeIntervals(
   evaluator: Evaluator,
   query: Query,
   column: number,
@@ -95,9 +99,9 @@ function intervalsOf(
   isNegated = false,
 ): readonly Interval[] | undefined {
   if (test?.kind !== 'apply') return undefined;
-  if (test.name === 'not') return intervalsOf(evaluator, query, column, test.operands[0], !isNegated);
+  if (test.name === 'not') return computeIntervals(evaluator, query, column, test.operands[0], !isNegated);
   if (test.name === 'and' || test.name === 'or') {
-    const [one, other] = test.operands.map((operand) => intervalsOf(evaluator, query, column, operand, isNegated));
+    const [one, other] = test.operands.map((operand) => computeIntervals(evaluator, query, column, operand, isNegated));
     if ((test.name === 'or') !== isNegated) return one && other && [...one, ...other];
     return one && other
       ? one.flatMap((first) => other.flatMap((second) => intersection(first, second)))

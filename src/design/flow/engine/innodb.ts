@@ -7,7 +7,16 @@
  */
 import type { Found } from './evaluate.ts';
 import { lockEntry, numberOfEntry, waitForClaims } from './index-locks.ts';
-import { columnsOf, compareEntries, entryOf, fixes, PRIMARY, rangesOf, sideOf, wholeIndex } from './index-ranges.ts';
+import {
+  columnsOf,
+  compareEntries,
+  entryOf,
+  fixes,
+  PRIMARY,
+  computeIndexRanges,
+  sideOf,
+  wholeIndex,
+} from './index-ranges.ts';
 import { within } from './liveness.ts';
 import type { Expression, Query, RowMode } from './program.ts';
 import type { RowAccess } from './row-access.ts';
@@ -101,7 +110,7 @@ function lockByKey(access: RowAccess, query: Query, mode: RowMode): readonly Fou
   if (hasEntry && !access.lock(slot, mode, ifLocked)) return [];
   if (row && access.matches(query, row)) return [{ slot, row }];
   if (!keepsAll && !(access.awaited?.target === slot && access.takes('kept lock'))) transaction.locks = locks;
-  if (keepsAll && !row) for (const range of rangesOf(access, query, PRIMARY) ?? []) access.lockGap(range);
+  if (keepsAll && !row) for (const range of computeIndexRanges(access, query, PRIMARY) ?? []) access.lockGap(range);
   return [];
 }
 
@@ -112,7 +121,7 @@ function lockByKey(access: RowAccess, query: Query, mode: RowMode): readonly Fou
 function choosePlan(access: RowAccess, query: Query): Plan {
   const { table, limit, order } = query;
   const plans = [PRIMARY, ...table.indexes.keys()].map((index): Plan => {
-    const ranges = rangesOf(access, query, index);
+    const ranges = computeIndexRanges(access, query, index);
     const { columns, isUnique } = table.indexes[index] ?? { columns: table.key, isUnique: true };
     const hasNull = ranges?.some(({ low }) => low.values.includes(null));
     return {

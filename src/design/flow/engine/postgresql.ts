@@ -1,7 +1,7 @@
 /** How PostgreSQL finds and locks rows: it picks them from a snapshot, and checks them again once it has their locks. */
 import { memoized } from '../../../shared/util/memoized.ts';
 import type { Found } from './evaluate.ts';
-import { entryOf, PRIMARY, rangesOf, sideOf, wholeIndex } from './index-ranges.ts';
+import { entryOf, PRIMARY, computeIndexRanges, sideOf, wholeIndex } from './index-ranges.ts';
 import { within } from './liveness.ts';
 import type { Expression, Query, RowMode } from './program.ts';
 import { versionAt, type RowAccess } from './row-access.ts';
@@ -73,7 +73,9 @@ function shadowedRows(access: RowAccess, query: Query): readonly Found[] {
 function watchScan(access: RowAccess, query: Query, slots: readonly number[]): void {
   const { table } = query;
   if (query.key) return access.watch(slots[0]!);
-  const narrowed = [PRIMARY, ...table.indexes.keys()].map((index) => rangesOf(access, query, index)).find(Boolean);
+  const narrowed = [PRIMARY, ...table.indexes.keys()]
+    .map((index) => computeIndexRanges(access, query, index))
+    .find(Boolean);
   for (const range of narrowed?.length ? narrowed : [wholeIndex(table)]) {
     access.watch(range);
     for (const slot of slots) {

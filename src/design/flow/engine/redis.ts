@@ -35,7 +35,7 @@ function textOf(value: Value | undefined): string | number {
   return isNumeric(value) && String(Number(value)) === String(value) ? Number(value) : String(value);
 }
 
-function numberOf(value: Value | undefined, isInteger = true): number {
+function parseNumber(value: Value | undefined, isInteger = true): number {
   const text = textOf(value);
   if (isTime(text)) throw new NotModeled('a Redis command calculates with a time', 'Use a number.');
   if (typeof text !== 'number' || (isInteger && !Number.isInteger(text)))
@@ -63,7 +63,7 @@ const nameOf = (member: Value | undefined): string => String(requireKnown(textOf
 const isRefused = (options: readonly string[], exists: boolean): boolean => options.includes(exists ? 'nx' : 'xx');
 
 const secondsOf = (amount: Value | undefined, options: readonly string[]): number =>
-  numberOf(amount) / (options.includes('px') ? 1_000 : 1);
+  parseNumber(amount) / (options.includes('px') ? 1_000 : 1);
 
 /** A plain SET removes the TTL. */
 const set: Command = (entry, [value, amount], options) => {
@@ -80,7 +80,7 @@ const set: Command = (entry, [value, amount], options) => {
 const increment =
   (sign: number): Command =>
   (entry, [amount = 1]) => {
-    const value = add(sign * numberOf(amount), numberOf(valueIn(entry, 'string') ?? 0));
+    const value = add(sign * parseNumber(amount), parseNumber(valueIn(entry, 'string') ?? 0));
     return { reply: value, written: { type: 'string', value, ttl: entry?.ttl ?? null } };
   };
 
@@ -122,14 +122,14 @@ function putMember(
 }
 
 function addToMember(entry: Entry | undefined, type: Entry['type'], name: string, amount: number): Result {
-  const value = add(numberOf(membersIn(entry, type).get(name) ?? 0, type === 'hash'), amount);
+  const value = add(parseNumber(membersIn(entry, type).get(name) ?? 0, type === 'hash'), amount);
   return { ...putMember(entry, type, name, value, []), reply: value };
 }
 
-const scoreOf = (value: Value | undefined): Value => (isTime(value) ? value! : numberOf(value, false));
+const scoreOf = (value: Value | undefined): Value => (isTime(value) ? value! : parseNumber(value, false));
 
 /** A test for one end of a range of scores, such as 5, "(5" or "-inf". @param sign 1 for the lower end, or -1 */
-function boundOf(written: Value | undefined, sign: number): (score: Value) => boolean {
+function parseScoreBound(written: Value | undefined, sign: number): (score: Value) => boolean {
   const text = String(textOf(written));
   if (/^[+-]?inf$/i.test(text)) return () => text.startsWith('-') === sign > 0;
   const bound = scoreOf(text.replace(/^\(/, ''));
@@ -137,7 +137,7 @@ function boundOf(written: Value | undefined, sign: number): (score: Value) => bo
 }
 
 function membersBetween(entry: Entry | undefined, [min, max]: readonly Value[]): readonly string[] {
-  const bounds = [boundOf(min, 1), boundOf(max, -1)];
+  const bounds = [parseScoreBound(min, 1), parseScoreBound(max, -1)];
   const members = [...membersIn(entry, 'sorted set')];
   return members.filter(([, score]) => bounds.every((admits) => admits(score))).map(([name]) => name);
 }
@@ -165,7 +165,7 @@ const pop =
 
 /** A positive count removes from the head, a negative one from the tail, and 0 removes all. */
 const lrem: Command = (entry, [amount, value]) => {
-  const [count, elements] = [numberOf(amount), elementsIn(entry)];
+  const [count, elements] = [parseNumber(amount), elementsIn(entry)];
   const matches = [...elements.keys()].filter((at) => elements[at] === requireKnown(textOf(value)));
   const removed = count > 0 ? matches.slice(0, count) : matches.slice(count);
   const kept = elements.filter((_, at) => !removed.includes(at));
@@ -201,12 +201,12 @@ export const COMMANDS = {
   hget: member('hash'),
   hgetall: (entry) => ({ reply: valueIn(entry, 'hash') }),
   hset: (entry, [name, value], options) => putMember(entry, 'hash', nameOf(name), textOf(value), options),
-  hincrby: (entry, [name, amount]) => addToMember(entry, 'hash', nameOf(name), numberOf(amount)),
+  hincrby: (entry, [name, amount]) => addToMember(entry, 'hash', nameOf(name), parseNumber(amount)),
   hdel: removeMember('hash'),
   hexists: hasMember('hash'),
   hlen: size('hash'),
   zadd: (entry, [score, name], options) => putMember(entry, 'sorted set', nameOf(name), scoreOf(score), options),
-  zincrby: (entry, [amount, name]) => addToMember(entry, 'sorted set', nameOf(name), numberOf(amount, false)),
+  zincrby: (entry, [amount, name]) => addToMember(entry, 'sorted set', nameOf(name), parseNumber(amount, false)),
   zscore: member('sorted set'),
   zrem: removeMember('sorted set'),
   zcard: size('sorted set'),
@@ -223,7 +223,7 @@ export const COMMANDS = {
   lpop: pop('shift'),
   rpop: pop('pop'),
   llen: (entry) => ({ reply: elementsIn(entry).length }),
-  lindex: (entry, [index]) => ({ reply: elementsIn(entry).at(numberOf(index)) ?? null }),
+  lindex: (entry, [index]) => ({ reply: elementsIn(entry).at(parseNumber(index)) ?? null }),
   lrem,
 } as const satisfies Record<string, Command>;
 

@@ -8,7 +8,7 @@ import {
   ANSWERS,
   bitOf,
   conflicts,
-  footprintOf,
+  computeFootprint,
   MESSAGES,
   NAMED_LOCKS,
   buildSegments,
@@ -69,7 +69,7 @@ export class Reduction {
           ? bits | bitOf(part.table.index)
           : bits;
     }, 0);
-    this.consumers = footprintOf(
+    this.consumers = computeFootprint(
       operations.flatMap((each) => (each.trigger.kind === 'message' ? each.instructions : [])),
       locksReads,
     );

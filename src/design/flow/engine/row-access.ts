@@ -3,7 +3,7 @@ import type { Environment } from './environment.ts';
 import { Evaluator, type Found } from './evaluate.ts';
 import type { StepEvent, Variant } from './events.ts';
 import type { Query, Statement } from './program.ts';
-import { blockersOf, rivalsOf, strengthOf } from './row-locks.ts';
+import { findBlockers, rivalsOf, strengthOf } from './row-locks.ts';
 import type { IndexRange, Row } from './slots.ts';
 import { begin } from './transactions.ts';
 import { withEntry, type Attempt, type LockRequest, type RowLock, type Transaction, type Version } from './world.ts';
@@ -169,7 +169,7 @@ export class RowAccess extends Evaluator {
   }
 
   isBlocked(target: number, mode: RowLock['mode'], isQueued = false): boolean {
-    return blockersOf(this.env, this.transaction, { target, mode, isQueued }).length > 0;
+    return findBlockers(this.env, this.transaction, { target, mode, isQueued }).length > 0;
   }
 
   has(target: number, mode: RowLock['mode']): boolean {

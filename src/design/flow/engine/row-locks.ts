@@ -28,7 +28,7 @@ export function rivalsOf({ world }: Environment, own: Transaction): readonly Tra
   return rivals;
 }
 
-export function blockersOf(env: Environment, own: Transaction, wanted: LockRequest): readonly Transaction[] {
+export function findBlockers(env: Environment, own: Transaction, wanted: LockRequest): readonly Transaction[] {
   const conflicts = ({ target, mode }: RowLock): boolean => {
     // Gap locks don't conflict with each other, which is why two can lock one gap, and then deadlock on their inserts.
     if (wanted.mode === 'insert') return mode === 'gap' && keepsOut(env, env.program.slots.range(target), wanted);
@@ -69,7 +69,7 @@ export function findDeadlock(
   path: readonly Transaction[] = [own],
 ): readonly Transaction[] {
   const last = path.at(-1)!;
-  for (const blocker of last.wants ? blockersOf(env, last, last.wants) : []) {
+  for (const blocker of last.wants ? findBlockers(env, last, last.wants) : []) {
     if (blocker === own) return path;
     const circle = path.includes(blocker) ? [] : findDeadlock(env, own, [...path, blocker]);
     if (circle.length > 0) return circle;

@@ -19,18 +19,18 @@ export const instant = (seconds: number): string => `<t${seconds < 0 ? '' : '+'}
 
 export const duration = (seconds: number): string => `<${spelled(seconds)}>`;
 
-export function timeOf(value: unknown): Time | undefined {
+export function parseTime(value: unknown): Time | undefined {
   const match = typeof value === 'string' && value[0] === '<' && TIME.exec(value);
   return match ? { isInstant: match[1] === 't', seconds: Number(match[2]) } : undefined;
 }
 
-export const isTime = (value: unknown): boolean => value === UNKNOWN_TIME || timeOf(value) !== undefined;
+export const isTime = (value: unknown): boolean => value === UNKNOWN_TIME || parseTime(value) !== undefined;
 
 export const containsInstant = (text: string): boolean => /<t[+-][\d.]+s>/i.test(text);
 
 /** A plain number beside a time is a duration. */
 const operandOf = (value: unknown): Time | undefined =>
-  typeof value === 'number' ? { isInstant: false, seconds: value } : timeOf(value);
+  typeof value === 'number' ? { isInstant: false, seconds: value } : parseTime(value);
 
 /** @param sign 1 to add, -1 to subtract */
 export function addTimes(one: unknown, other: unknown, sign: number): string {

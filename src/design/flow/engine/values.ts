@@ -1,5 +1,5 @@
 /** Values, how they compare, and exact decimal arithmetic. */
-import { compareTimes, containsInstant, isTime, timeOf, UNKNOWN_TIME } from './times.ts';
+import { compareTimes, containsInstant, isTime, parseTime, UNKNOWN_TIME } from './times.ts';
 
 export type Value = string | number | boolean | null;
 
@@ -63,7 +63,7 @@ function compareReadings(one: Value, other: Value): number {
   const result = [one, other].some((each) => typeof each === 'string' && /^[a-z]/i.test(each))
     ? compare(requireKnown(one), requireKnown(other))
     : orderInTime(one, other);
-  const [left, right] = [one, other].map((each) => timeOf(each)?.seconds ?? Number(each));
+  const [left, right] = [one, other].map((each) => parseTime(each)?.seconds ?? Number(each));
   if (result !== 0 && Math.abs(result) < 1 && (Number.isInteger(left) || Number.isInteger(right)))
     throw new NotModeled(
       'the flow relies on the precision of a timestamp',

@@ -20,17 +20,17 @@ export function parseBracketed(
 }
 
 /** The items of a text that is one list or map, and nothing else. */
-export function itemsOf(text: string): readonly string[] | undefined {
+export function parseItems(text: string): readonly string[] | undefined {
   const list = parseBracketed(text);
   return list?.after === '' ? list.items : undefined;
 }
 
 /** Reads `a=1`, `a: 1` or `'a': 1`. A positional argument has an empty name. */
-export function entryOf(item: string): readonly [name: string, value: string] {
+export function parseEntry(item: string): readonly [name: string, value: string] {
   const match = /^(['"]?)([:#]?[\w-]+)\1 ?[:=] ?(.+)$/.exec(item);
   return match ? [match[2]!, match[3]!] : ['', item];
 }
 
 /** JavaScript passes named arguments in a map. */
 export const spread = (items: readonly string[]): readonly string[] =>
-  items.flatMap((item) => (item.startsWith('{') && itemsOf(item)) || item);
+  items.flatMap((item) => (item.startsWith('{') && parseItems(item)) || item);

@@ -4,7 +4,7 @@ import { arrayOf } from '../engine/functions.ts';
 import { within } from '../engine/liveness.ts';
 import { FAILURES, type Expression, type Failure, type Label, type StatementStart } from '../engine/program.ts';
 import { readStatus } from './answers.ts';
-import { itemsOf } from './arguments.ts';
+import { parseItems } from './arguments.ts';
 import { apply, constant } from './assembly.ts';
 import { checkDynamoClient } from './clients/dynamodb.ts';
 import { RedisConnections } from './clients/redis-connections.ts';
@@ -14,7 +14,7 @@ import { compileAck, compileReceive, readReceive, withoutCommandObject, withoutS
 import { SqlConnections } from './clients/sql-connections.ts';
 import { completeResult, isDeferredRollback, readDriverCall, readTransactionCall, takeFetch } from './clients/sql.ts';
 import { readCondition, subjectsIn, withoutStatusTest, type Condition } from './conditions.ts';
-import { constantOf } from './constants.ts';
+import { evaluateConstant } from './constants.ts';
 import { requireNoEffect, requirePlain } from './discarded.ts';
 import { compileQuery, isQuery } from './dynamodb-query.ts';
 import { compileWriteTransaction, withListedActions } from './dynamodb-transactions.ts';
@@ -23,7 +23,7 @@ import { LAST_ERROR, ROW_COUNT, type Emitter, type Guard } from './emitter.ts';
 import { readLoop, type Loop } from './loops.ts';
 import { OPENER, parseOutline, splitAt, type Sentence } from './outline.ts';
 import { compileRedis } from './redis-steps.ts';
-import { COMMAND_NAMES, keysOf, refuseOtherCommands, takeCommand } from './redis.ts';
+import { COMMAND_NAMES, ensureKeyspace, refuseOtherCommands, takeCommand } from './redis.ts';
 import { afterIdleCall, expandDestructuring, goResultIn, plainStatement } from './service-code.ts';
 import { ADVISORY_LOCK, compileLock, compilePublish, isPublish, NAMED_LOCK, readCall } from './services.ts';
 import { compileSql } from './sql.ts';
@@ -196,7 +196,7 @@ export class Body {
   private compound(sentence: Sentence, rest: Sentence[]): void {
     const { text, children } = sentence;
     const loop = LOOP.test(text)
-      ? readLoop(text, (bound) => Number(constantOf(this.out.expression(bound))))
+      ? readLoop(text, (bound) => Number(evaluateConstant(this.out.expression(bound))))
       : undefined;
     if (children.length === 0)
       throw new UserError(
@@ -441,7 +441,7 @@ export class Body {
       step = compileWriteTransaction(out, sentence, this.guard, (statements) => this.expand(statements));
       this.writeTransactions.add(step);
     } else {
-      const { box } = keysOf(out);
+      const { box } = ensureKeyspace(out);
       out.step(box);
       [step, out.atomicIn] = [out.steps.at(-1)!, box];
       out.isLua = isLua(sentence);
@@ -484,7 +484,7 @@ export class Body {
         return;
       }
       if (!out.lookUp(text.split(' ')[0]!.toLowerCase())) refuseOtherCommands(text);
-      const values = targets.length > 1 && sign === '=' ? itemsOf(`(${text})`) : undefined;
+      const values = targets.length > 1 && sign === '=' ? parseItems(`(${text})`) : undefined;
       if (values?.length === targets.length) return this.assignTogether(targets, values);
       if (targets.length !== 1) new Tokens(text).refuseUnsupported();
       if (targets.length !== 1)
@@ -563,7 +563,7 @@ export class Body {
   /** The commands between MULTI and EXEC run together, unless a watched key has been touched. */
   private multi(command: string, target: string | undefined): void {
     const { out } = this;
-    const { box } = keysOf(out);
+    const { box } = ensureKeyspace(out);
     if ((command === 'exec') !== (out.queued !== undefined) || (command !== 'exec' && out.atomicIn !== undefined))
       throw new UserError('MULTI and EXEC come in pairs.', 'Put the commands between them.');
     if (command !== 'exec') {

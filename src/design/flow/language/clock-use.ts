@@ -2,7 +2,7 @@
 import { MAX_DURATIONS, noteDuration } from '../engine/clock.ts';
 import { expressionsOf, within } from '../engine/liveness.ts';
 import type { Assignment, Instruction, Operation, Program, Table } from '../engine/program.ts';
-import { timeOf } from '../engine/times.ts';
+import { parseTime } from '../engine/times.ts';
 
 function assignmentsOf(instruction: Instruction): readonly Assignment[] {
   if (instruction.kind === 'update') return instruction.set;
@@ -39,7 +39,7 @@ export function analyzeClockUse(
     }
   }
   const use = { timed, durations: new Map<number, boolean>() };
-  const deadlines = tables.flatMap(({ rows }) => rows.flat()).filter((value) => (timeOf(value)?.seconds ?? 0) > 0);
+  const deadlines = tables.flatMap(({ rows }) => rows.flat()).filter((value) => (parseTime(value)?.seconds ?? 0) > 0);
   if (timed.size > 0) for (const deadline of deadlines.slice(0, MAX_DURATIONS)) noteDuration(use, deadline);
   return use;
 }

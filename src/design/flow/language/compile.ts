@@ -21,7 +21,7 @@ import { storeFor } from './schema.ts';
 import { readReceive } from './clients/services.ts';
 import { nameInHeading, readHeading, parseSections, type Heading, type Sections } from './sections.ts';
 import { plainStatement } from './service-code.ts';
-import { queueOf } from './services.ts';
+import { ensureQueue } from './services.ts';
 import { setUp } from './setup.ts';
 
 export interface Source {
@@ -85,7 +85,7 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
 
   const drafts = problems.length > 0 ? [] : readDrafts(top, given, own, headless, guard);
   const triggers = new Map<Draft, Trigger>();
-  for (const draft of drafts) guard(draft.line, () => triggers.set(draft, triggerOf(top, draft)));
+  for (const draft of drafts) guard(draft.line, () => triggers.set(draft, compileTrigger(top, draft)));
   for (const [draft, trigger] of triggers)
     guard(draft.line, () => addOperation(top, draft, trigger, drafts, source, guard));
   for (const { message, line = source.firstLine } of assembly.missingArrows)
@@ -169,7 +169,7 @@ function readDrafts(
   return drafts.toSorted((one, other) => Number(one.source !== undefined) - Number(other.source !== undefined));
 }
 
-function triggerOf({ assembly, service }: Emitter, { source, isLast, isSingleWriter }: Draft): Trigger {
+function compileTrigger({ assembly, service }: Emitter, { source, isLast, isSingleWriter }: Draft): Trigger {
   if (source === undefined) return isLast ? { kind: 'job', runs: 'last' } : { kind: 'request' };
   const box = assembly.boxes.named(source);
   const table = box && can(box.kind, 'publish') ? undefined : assembly.findTable(source.toLowerCase());
@@ -178,7 +178,7 @@ function triggerOf({ assembly, service }: Emitter, { source, isLast, isSingleWri
     for (const column of table.columns) assembly.carried.add(`message.${column}`);
     assembly.queues.set(table.name, table.box);
   }
-  const queue = table?.name ?? queueOf(assembly, source, service);
+  const queue = table?.name ?? ensureQueue(assembly, source, service);
   if (isSingleWriter && isUnordered(assembly.boxes.get(assembly.queues.get(queue))!))
     throw new UserError("A standard queue doesn't assign keys to consumers.", 'Use a partitioned log or a FIFO queue.');
   return { kind: 'message', queue };

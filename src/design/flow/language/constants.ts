@@ -12,15 +12,15 @@ import { NotModeled, type Value } from '../engine/values.ts';
  * @param id what a generated ID stands for
  * @throws UserError if it isn't known before a run
  */
-export function constantOf(expression: Expression, id?: string): Value {
+export function evaluateConstant(expression: Expression, id?: string): Value {
   if (expression.kind === 'value') return expression.value;
   if (expression.kind === 'clock') return instant(0);
   if (expression.kind === 'serial') return lastSerialOf(expression.table, expression.column) + 1;
   if (expression.kind === 'fact' && id !== undefined) return id;
   try {
-    if (expression.kind === 'cast') return coerceToColumn(expression.type, constantOf(expression.operand, id));
+    if (expression.kind === 'cast') return coerceToColumn(expression.type, evaluateConstant(expression.operand, id));
     if (expression.kind === 'apply') {
-      const [first = null, second = null, third = null] = expression.operands.map((each) => constantOf(each, id));
+      const [first = null, second = null, third = null] = expression.operands.map((each) => evaluateConstant(each, id));
       return FUNCTIONS[expression.name](first, second, third);
     }
   } catch (error) {

@@ -4,10 +4,10 @@ import { UNTYPED, type ColumnType } from '../engine/column-types.ts';
 import { uniqueKeysOf } from '../engine/constraints.ts';
 import type { ForeignKey, Table } from '../engine/program.ts';
 import { constant } from './assembly.ts';
-import { constantOf } from './constants.ts';
+import { evaluateConstant } from './constants.ts';
 import type { Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
-import { columnOf } from './queries.ts';
+import { resolveColumn } from './queries.ts';
 import { readType } from './type-names.ts';
 import { literalFor } from './typing.ts';
 
@@ -50,7 +50,7 @@ export class Definition {
     if (tokens.take('owner to')) return void tokens.next();
     if (tokens.expect('add column if not exists', 'add column', 'add', 'alter column', 'alter').startsWith('add'))
       return this.addPart();
-    const column = columnOf(table, tokens.name());
+    const column = resolveColumn(table, tokens.name());
     tokens.expect('set', 'add');
     if (!this.readConstraint(column)) tokens.fail();
   }
@@ -135,7 +135,7 @@ export class Definition {
       if (lowered && tokens.sees('lower (')) {
         const end = tokens.at(tokens.position + 2, () => tokens.find(')')) ?? tokens.fail();
         tokens.position += tokens.sees('lower ( (') ? 3 : 2;
-        lowered.push(columnOf(table, tokens.name()));
+        lowered.push(resolveColumn(table, tokens.name()));
         tokens.take(') :: text', ':: text');
         if (tokens.position !== end) tokens.fail();
         tokens.next();
@@ -146,7 +146,7 @@ export class Definition {
           'An index takes whole columns, or "lower" of one.',
           'Store that value in a column of its own, and index it.',
         );
-      const index = columnOf(table, tokens.name());
+      const index = resolveColumn(table, tokens.name());
       if (tokens.take('asc', 'desc') === 'desc' && this.parser.server === 'MySQL')
         this.out.assembly.leaveOpen(
           'a descending index changes the order of the locks',
@@ -222,7 +222,7 @@ export class Definition {
     }
     table.rows = table.rows.map((row) => [
       ...row,
-      literalFor(table.types[column]!, constantOf(table.defaults[column]!)),
+      literalFor(table.types[column]!, evaluateConstant(table.defaults[column]!)),
     ]);
   }
 

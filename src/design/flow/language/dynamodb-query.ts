@@ -5,7 +5,7 @@ import type { Expression, Query, Statement } from '../engine/program.ts';
 import { apply, constant } from './assembly.ts';
 import { plainDynamoCall } from './clients/dynamodb.ts';
 import { parserForCall } from './dynamodb-values.ts';
-import { attributesOf, CONSISTENT, onItem, readCondition, readFields, readFlag, readTable } from './dynamodb.ts';
+import { readAllAttributes, CONSISTENT, onItem, readCondition, readFields, readFlag, readTable } from './dynamodb.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import { queryOn } from './queries.ts';
 import { describeFor, noteResult } from './sql.ts';
@@ -70,7 +70,7 @@ export function compileQuery(out: Emitter, text: string, target = 'items'): void
   out.step(table.box);
   const statement: Statement = {
     kind: 'select',
-    query: { ...query, outputs: attributesOf(table) },
+    query: { ...query, outputs: readAllAttributes(table) },
     into: table.columns.map((column) => out.define(`${target}.${column}`)),
     // The sort key of an index isn't declared, so any item may come first.
     isPlanned: query.limit !== undefined && !query.order,

@@ -2,7 +2,7 @@
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { StatementStart } from '../engine/program.ts';
 import { levelOf } from '../stores.ts';
-import { entryOf, itemsOf, spread } from './arguments.ts';
+import { parseEntry, parseItems, spread } from './arguments.ts';
 import { apply } from './assembly.ts';
 import { requireNoEffect, requirePlain } from './discarded.ts';
 import { compileItemCall, isItemCall, readItemCall, type ItemCall } from './dynamodb.ts';
@@ -16,20 +16,21 @@ const TOKEN = /\(client_?request_?token ?(?:=|: )? ?(.+)\)$|client_?request_?tok
 /** Turns the list in `TransactWriteItems([Put …, {Update: {…}}])` into the block that it stands for. */
 export function withListedActions(out: Emitter, sentence: Sentence): Sentence {
   const [, verb, rest = ''] = /^([\w.]*transact\w*) ?(\(.*)$/i.exec(sentence.text) ?? [];
-  const options = spread(itemsOf(rest) ?? []);
-  const list = options.find((option) => entryOf(option)[1].startsWith('['));
+  const options = spread(parseItems(rest) ?? []);
+  const list = options.find((option) => parseEntry(option)[1].startsWith('['));
   if (list === undefined || sentence.children.length > 0) return sentence;
   for (const option of options)
-    if (option !== list && !/token$/i.test(entryOf(option)[0])) requireNoEffect(out, option, "a transaction's options");
+    if (option !== list && !/token$/i.test(parseEntry(option)[0]))
+      requireNoEffect(out, option, "a transaction's options");
   const actions: string[] = [];
-  for (const item of spread(itemsOf(entryOf(list)[1]) ?? [])) {
-    const [name, value] = entryOf(item);
-    const fields = name ? itemsOf(value)?.map((field) => entryOf(field).join(' = ')) : undefined;
+  for (const item of spread(parseItems(parseEntry(list)[1]) ?? [])) {
+    const [name, value] = parseEntry(item);
+    const fields = name ? parseItems(value)?.map((field) => parseEntry(field).join(' = ')) : undefined;
     // A comma can also be inside an action, as in "set a = 1, b = 2".
     if (actions.length > 0 && !ACTION.test(name || item)) actions.push(`${actions.pop()}, ${item}`);
     else actions.push(fields ? `${name}(${fields.join(', ')})` : item);
   }
-  const token = options.map(entryOf).find(([name]) => /token$/i.test(name)) ?? [];
+  const token = options.map(parseEntry).find(([name]) => /token$/i.test(name)) ?? [];
   return {
     ...sentence,
     text: [verb, ...token].join(' '),

@@ -1,7 +1,7 @@
 /** The values in a DynamoDB call: plain, typed as in `{N: '1'}`, or behind the placeholders of its expressions. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Expression } from '../engine/program.ts';
-import { parseBracketed, entryOf } from './arguments.ts';
+import { parseBracketed, parseEntry } from './arguments.ts';
 import { apply, constant } from './assembly.ts';
 import type { Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
@@ -57,7 +57,7 @@ function withoutMap(text: string, option: string): readonly [rest: string, entri
   const match = new RegExp(`\\b${option} ?[:=]? ?`, 'i').exec(unquoted(text));
   if (!match) return [text, new Map()];
   const map = parseBracketed(text.slice(match.index + match[0].length));
-  const entries = new Map(map?.items.map(entryOf));
+  const entries = new Map(map?.items.map(parseEntry));
   if (!map || entries.has(''))
     throw new UserError(`Can't read the ${option}.`, "Write a map, as in {':one': 1} or {'#s': 'status'}.");
   return [text.slice(0, match.index) + map.after, entries];

@@ -8,11 +8,11 @@ import type { Assignment, Expression, Failure, Query, Statement, Table } from '.
 import { apply, constant } from './assembly.ts';
 import { plainDynamoCall } from './clients/dynamodb.ts';
 import { DYNAMO_CLIENTS } from './clients/names.ts';
-import { constantOf } from './constants.ts';
+import { evaluateConstant } from './constants.ts';
 import { attributeValue, parserForCall } from './dynamodb-values.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
-import { columnOf, queryOn } from './queries.ts';
+import { resolveColumn, queryOn } from './queries.ts';
 import { bind, describeFor, noteResult, replacing } from './sql.ts';
 import { Tokens } from './tokens.ts';
 
@@ -90,7 +90,7 @@ export function readFlag(tokens: Tokens): boolean {
   return tokens.take('true', 'false') !== 'false';
 }
 
-export function attributesOf({ columns, readColumns }: Table): readonly Expression[] {
+export function readAllAttributes({ columns, readColumns }: Table): readonly Expression[] {
   for (const index of columns.keys()) readColumns.add(index);
   return columns.map((_, index) => ({ kind: 'column', scope: 0, index }));
 }
@@ -152,7 +152,7 @@ export function readFields(parser: Parser, table: Table, fields: Map<number, Exp
         fields.set(column, parser.interpolated(`{${item}.${name}}`));
       continue;
     }
-    const column = columnOf(table, tokens.name());
+    const column = resolveColumn(table, tokens.name());
     // JavaScript's {id} stands for {id: id}.
     if (opener === '{' && tokens.sees(',', '}')) tokens.position--;
     else tokens.expect(':', '=');
@@ -210,7 +210,7 @@ function readActions(parser: Parser, table: Table): readonly Assignment[] {
   const set: Assignment[] = [];
   for (let action; (action = tokens.take('set', 'add', 'remove'));)
     do {
-      const index = columnOf(table, tokens.name());
+      const index = resolveColumn(table, tokens.name());
       const old: Expression = { kind: 'column', scope: 0, index };
       const sign = action === 'set' ? tokens.expect('=', '+=', '-=') : undefined;
       const value = action === 'remove' ? constant(null) : attributeValue(parser);
@@ -251,7 +251,7 @@ export function compileItemCall(out: Emitter, call: ItemCall, targets: readonly 
     if (targets.length === 1) out.itemReplies.add(targets[0]!);
     const statement: Statement = {
       kind: 'select',
-      ...bind(out, { query: itemOf(call, attributesOf(table)), names: table.columns, into: undefined }, targets),
+      ...bind(out, { query: itemOf(call, readAllAttributes(table)), names: table.columns, into: undefined }, targets),
     };
     out.emit(describeFor(out, statement, isConsistent || returns ? 'consistent' : 'default'));
     noteResult(out, statement, table.columns);
@@ -296,7 +296,7 @@ export function addFirstItem(out: Emitter, text: string): Table {
       `Put a heading such as "${out.operation}:" above it. Only a PutItem without a condition comes first.`,
     );
   const id = `id-0-${table.index}-${table.rows.length}`;
-  const item = table.columns.map((_, column) => constantOf(fields.get(column) ?? constant(null), id));
+  const item = table.columns.map((_, column) => evaluateConstant(fields.get(column) ?? constant(null), id));
   table.rows = [...table.rows.filter((row) => table.key.some((column) => row[column] !== item[column])), item];
   return table;
 }

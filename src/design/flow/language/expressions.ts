@@ -7,7 +7,7 @@ import { MAX_DIGITS, type Value } from '../engine/values.ts';
 import { apply, constant, type Assembly } from './assembly.ts';
 import { AGGREGATES, plainFunctionName, readAggregate, readCall } from './calls.ts';
 import type { ConstructName, Server } from './constructs.ts';
-import { columnOf, readClauses, type ExpressionReader, type Scope, type Selection } from './queries.ts';
+import { resolveColumn, readClauses, type ExpressionReader, type Scope, type Selection } from './queries.ts';
 import { readTime } from './times.ts';
 import { Tokens, type Token } from './tokens.ts';
 import { readType } from './type-names.ts';
@@ -584,7 +584,7 @@ export class Parser implements ExpressionReader {
     const scope = this.scopes.findLastIndex((each) => each.table.columns.includes(name) && isOwner(each));
     if (scope < 0) return undefined;
     const { table } = this.scopes[scope]!;
-    const index = columnOf(table, name);
+    const index = resolveColumn(table, name);
     table.readColumns.add(index);
     return assignType({ kind: 'column', scope, index }, table.types[index]!);
   }

@@ -3,7 +3,7 @@ import type { IntendedEffect } from '../../../shared/contract/flow.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import type { Link } from '../../../shared/util/legs.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { arrivalOf, feedOf, handOffBetween } from '../arrival.ts';
+import { traceArrival, findFeed, handOffBetween } from '../arrival.ts';
 import type { Boxes } from '../boxes.ts';
 import type { Instruction } from '../engine/program.ts';
 import type { Assembly, MissingArrow } from './assembly.ts';
@@ -61,7 +61,7 @@ export class Hosts {
       const unsaid = unreached.find(({ box }) => hops?.every(({ from, to }) => from !== service || to !== box));
       return unsaid ? [arrow(service, unsaid.box, undefined, `Draw one, or choose another box for "${name}".`)] : [];
     }
-    const isUnfed = effect.placement && source !== undefined && !feedOf(source, service, boxes);
+    const isUnfed = effect.placement && source !== undefined && !findFeed(source, service, boxes);
     return [
       ...(isUnfed ? [arrow(source, service, line, 'Draw one, or choose another box for this consumer.')] : []),
       ...unreached.map((step) => arrow(service, step.box, step.line, this.remedy(block, service, step.box))),
@@ -77,7 +77,7 @@ export class Hosts {
     const { name, source, instructions } = block;
     const said = (effect.placement?.services[name] ?? []).filter((id) => boxes.does(id, 'run'));
     if (said.length === 0) return effect.placement && source !== undefined ? this.consumerOf(block, source) : undefined;
-    const origins = said.map((service) => arrivalOf({ name, service }, effect, boxes));
+    const origins = said.map((service) => traceArrival({ name, service }, effect, boxes));
     const [after, before] = [true, false].map((isSame) =>
       said.filter((_, index) => (origins[index]!.from === origins[0]!.from) === isSame),
     );
@@ -99,7 +99,7 @@ export class Hosts {
         MERITS.isWorker * Number(!entries.includes(id) && (reached.length > 0 || used.size === 0)) +
         MERITS.isOnPath * Number(hops.some(({ to }) => to === id)) +
         reached.length +
-        Number(feedOf(source, id, boxes) !== undefined)
+        Number(findFeed(source, id, boxes) !== undefined)
       );
     });
   }

@@ -6,9 +6,9 @@ import type { Expression, Table } from '../engine/program.ts';
 import { apply, constant, quoted, type Assembly } from './assembly.ts';
 import { Parser, type Names } from './expressions.ts';
 import { splitAt, type SourceLine } from './outline.ts';
-import { columnOf } from './queries.ts';
-import { keyOf, keysOf, readRedisCommand, type Caller } from './redis.ts';
-import { callsOf, queueOf } from './services.ts';
+import { resolveColumn } from './queries.ts';
+import { parseKey, ensureKeyspace, readRedisCommand, type Caller } from './redis.ts';
+import { ensureCallsTable, ensureQueue } from './services.ts';
 import { Tokens } from './tokens.ts';
 
 export const INVARIANT = /^(finally|eventually|always|invariant|assert|never|sometimes)(?: ?: ?| )(.*)$/i;
@@ -120,8 +120,8 @@ class Results implements Names, Caller {
     if (owners.length === 1) {
       const table = owners[0]!;
       this.free.add(table);
-      table.readColumns.add(columnOf(table, column));
-      return { kind: 'column', scope: FIRST_FREE_SCOPE + table.index, index: columnOf(table, column) };
+      table.readColumns.add(resolveColumn(table, column));
+      return { kind: 'column', scope: FIRST_FREE_SCOPE + table.index, index: resolveColumn(table, column) };
     }
     if (owner === 'redis' || owner === 'cache') return this.key(column, parser);
     if (/^deadlocks?$/.test(name)) return (this.assembly.facts.add('deadlocks'), { kind: 'fact', name: 'deadlocks' });
@@ -256,7 +256,7 @@ class Results implements Names, Caller {
   private calls(name: string, isNet: boolean, parser: Parser): Expression {
     const state = isNet ? "= 'made'" : "!= 'declined'";
     return this.parse(
-      `select count(*) from ${callsOf(this.assembly)} where _name = '${name}' and _state ${state}`,
+      `select count(*) from ${ensureCallsTable(this.assembly)} where _name = '${name}' and _state ${state}`,
       parser,
     );
   }
@@ -264,7 +264,7 @@ class Results implements Names, Caller {
   private published(words: string): Expression {
     const { facts, queues } = this.assembly;
     const { size } = queues;
-    const queue = queueOf(this.assembly, words, this.service);
+    const queue = ensureQueue(this.assembly, words, this.service);
     if (queues.size > size && !this.isGiven)
       throw new UserError(`Nothing publishes "${queue}".`, 'Use the name that follows "publish".');
     facts.add('published');
@@ -274,9 +274,9 @@ class Results implements Names, Caller {
   private key(written: string, parser: Parser): Expression {
     return {
       kind: 'redis',
-      table: keysOf(this),
+      table: ensureKeyspace(this),
       command: { name: 'get', options: [] },
-      operands: [keyOf(written, this, parser)],
+      operands: [parseKey(written, this, parser)],
     };
   }
 

@@ -146,17 +146,17 @@ function conditionalReturnIn(text: string): readonly string[] | undefined {
 }
 
 /** What follows a condition on its line belongs to it. */
-function sentencesOf(written: string, place: Omit<SourceLine, 'text'>): Sentence[] {
+function parseSentences(written: string, place: Omit<SourceLine, 'text'>): Sentence[] {
   const returns = conditionalReturnIn(written);
-  if (returns) return returns.flatMap((each) => sentencesOf(each, place));
+  if (returns) return returns.flatMap((each) => parseSentences(each, place));
   const text = written.replace(/^await (?=\w)/, '').replace(POSTFIX, '$2: $1');
   if (text === '') return [];
   if (!OPENER.test(text)) {
     const [first, rest = ''] = splitAt(text, SEPARATOR);
-    return [...(first ? [{ text: first, ...place, children: [] }] : []), ...sentencesOf(rest, place)];
+    return [...(first ? [{ text: first, ...place, children: [] }] : []), ...parseSentences(rest, place)];
   }
   const [head, rest = ''] = splitAt(text, CONSEQUENCE);
-  const inner = sentencesOf(rest.replace(/ (?:\}|end ?if)$/i, ''), place);
+  const inner = parseSentences(rest.replace(/ (?:\}|end ?if)$/i, ''), place);
   const alternative = inner.findIndex((each) => ALTERNATIVE.test(each.text));
   const after = alternative < 0 ? [] : inner.splice(alternative);
   return [{ text: head, ...place, children: inner }, ...after];
@@ -171,7 +171,7 @@ export function parseOutline(lines: readonly SourceLine[]): readonly Sentence[] 
     while (open.length > 0 && !open.at(-1)!.isFlat && indent <= open.at(-1)!.indent) open.pop();
     if (open.length === depth && open.at(-1)?.isFlat && (END.test(text) || ALTERNATIVE.test(text))) open.pop();
     if (END.test(text)) continue;
-    const sentences = sentencesOf(text, { line: source.line, row: index });
+    const sentences = parseSentences(text, { line: source.line, row: index });
     (open.at(-1)?.block.children ?? top).push(...sentences);
     const [block, next] = [sentences.at(-1), lines[index + 1]];
     if (!block || !next || !OPENER.test(block.text)) continue;

@@ -39,7 +39,7 @@ const LOCKS = {
   'lock in share mode': 'share',
 } as const satisfies Partial<Record<ConstructName, RowMode>>;
 
-export function columnOf({ name, columns }: Table, written: string): number {
+export function resolveColumn({ name, columns }: Table, written: string): number {
   const column = written.split('.').at(-1)!;
   if (columns.includes(column)) return columns.indexOf(column);
   throw new UserError(
@@ -91,7 +91,7 @@ export function queryOn(
   outputs: readonly Expression[] = [],
 ): Query {
   const isAggregate = outputs.flatMap(within).some((each) => each.kind === 'aggregate' && each.scope === scope);
-  const fixed = table.key.flatMap((column) => fixedValueOf(where, scope, column) ?? []);
+  const fixed = table.key.flatMap((column) => findFixedValue(where, scope, column) ?? []);
   const key = fixed.length > 0 && fixed.length === table.key.length ? fixed : undefined;
   return { table, scope, where, key, outputs, isAggregate };
 }
@@ -129,10 +129,10 @@ function readLimit(parser: ExpressionReader): number | undefined {
 }
 
 /** The value that a condition requires of a column, whatever the row. */
-function fixedValueOf(where: Expression | undefined, scope: number, column: number): Expression | undefined {
+function findFixedValue(where: Expression | undefined, scope: number, column: number): Expression | undefined {
   if (where?.kind !== 'apply') return undefined;
   const [left, right] = where.operands;
-  if (where.name === 'and') return fixedValueOf(left, scope, column) ?? fixedValueOf(right, scope, column);
+  if (where.name === 'and') return findFixedValue(left, scope, column) ?? findFixedValue(right, scope, column);
   if (where.name !== '=') return undefined;
   const side = where.operands.findIndex(
     (each) => each.kind === 'column' && each.scope === scope && each.index === column,

@@ -36,7 +36,7 @@ export function compileRedis(out: Emitter, text: string, targets: readonly strin
   if (name === 'watch' && out.atomicIn !== undefined)
     throw new UserError('WATCH comes before MULTI, and not in a script.', 'Move it up.');
   out.step(table.box);
-  const declared = (name.startsWith('z') ? sortedSetOf : refuseSortedSet)(out.assembly, written, table.box);
+  const declared = (name.startsWith('z') ? findSortedSet : refuseSortedSet)(out.assembly, written, table.box);
   if (name === 'watch') {
     for (const { operands } of calls) out.emit({ kind: 'watch', table, key: operands[0]! });
     return;
@@ -116,7 +116,7 @@ function refuseSortedSet(assembly: Assembly, key: string, box: string): undefine
 }
 
 /** The table of members and scores that a key names. Undefined if the flow declares no such tables. */
-function sortedSetOf(assembly: Assembly, key: string, box: string): Table | undefined {
+function findSortedSet(assembly: Assembly, key: string, box: string): Table | undefined {
   const table = tableOf(assembly, key);
   if (isSortedSet(table, box)) return table;
   const known = assembly.tables.find((each) => isSortedSet(each, box));

@@ -111,7 +111,7 @@ export interface Caller {
  * The table that holds the keys of the Redis box that a command goes to.
  * @param name the word before the command, which may name its box
  */
-export function keysOf({ assembly, service }: Pick<Caller, 'assembly' | 'service'>, name = ''): Table {
+export function ensureKeyspace({ assembly, service }: Pick<Caller, 'assembly' | 'service'>, name = ''): Table {
   const { boxes } = assembly;
   const box = [boxes.named(name), ...boxes.fitting('lock', service)].find((each) => each && isInMemory(each));
   if (!box)
@@ -124,7 +124,7 @@ export function keysOf({ assembly, service }: Pick<Caller, 'assembly' | 'service
 const KEY_PART = /(\$?\{:?[\w.()+*/% -]+\}|<[\w.]+>|(?:\$|(?<!\w|\}):)[a-z_][\w.]*|\b\w+[._](?:id|key)\b)/i;
 
 /** The expression for a key such as lock:seat:{seat_id}. Its parts are text, unless they are marked or name an ID. */
-export function keyOf(written: string, caller: Caller, parser: Parser): Expression {
+export function parseKey(written: string, caller: Caller, parser: Parser): Expression {
   const variable = caller.lookUp(written.toLowerCase());
   if (variable && (/key$/i.test(written) || caller.composed?.has(written.toLowerCase()))) return variable;
   const parts = written.replace(/^f?['"`]|['"`]$/g, '').split(KEY_PART);
@@ -191,7 +191,7 @@ export function readRedisCommand(caller: Caller, parser: Parser): WrittenCommand
     while (tokens.peek() && !tokens.sees(')') && !namesBox())
       parts.push({ key: WITH_KEYS.includes(name) ? reader.name()[1] : key, ...reader.rest() });
   if (isEnclosed) tokens.expect(')');
-  const table = keysOf(caller, namesBox() ? (tokens.next(), tokens.name()) : place);
+  const table = ensureKeyspace(caller, namesBox() ? (tokens.next(), tokens.name()) : place);
   const calls = parts.map((part): RedisCall => ({
     kind: 'redis',
     table,
@@ -221,7 +221,7 @@ class OperandReader {
     const isCall = tokens.peek(1)?.value === '(' && tokens.peek(1)!.start === tokens.peek()!.end;
     if (isJoined || isCall) return [tokens.peek()!.value, this.parser.sum()];
     const written = tokens.word();
-    return [written, keyOf(written, this.caller, this.parser)];
+    return [written, parseKey(written, this.caller, this.parser)];
   }
 
   /** What follows the key. A TTL comes last among the operands, wherever it was written. */

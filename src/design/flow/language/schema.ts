@@ -7,7 +7,7 @@ import { generatesId, uniqueKeysOf, type UniqueKey } from '../engine/constraints
 import type { Table } from '../engine/program.ts';
 import type { Row } from '../engine/slots.ts';
 import type { Value } from '../engine/values.ts';
-import { constantOf } from './constants.ts';
+import { evaluateConstant } from './constants.ts';
 import { Definition } from './definition.ts';
 import type { Emitter } from './emitter.ts';
 import { splitAt } from './outline.ts';
@@ -119,9 +119,9 @@ export function addFirstRows(out: Emitter, text: string): Table {
   for (const { values } of inserts) {
     const id = `id-0-${table.index}-${table.rows.length}`;
     const row = values.map((expression, column) => {
-      const value = constantOf(expression, id);
+      const value = evaluateConstant(expression, id);
       const isGenerated = parser.server === 'MySQL' && generatesId(table, column, value);
-      return literalFor(table.types[column]!, isGenerated ? constantOf(table.defaults[column]!) : value);
+      return literalFor(table.types[column]!, isGenerated ? evaluateConstant(table.defaults[column]!) : value);
     });
     if (table.defaults.some((each, column) => each.kind === 'serial' && !each.isImplied && values[column] !== each))
       out.assembly.aheadOfSequence.add(table);

@@ -1,7 +1,7 @@
 /** Sorts a flow's lines into its setup, its operations and its invariants, and reads the operations' headings. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Value } from '../engine/values.ts';
-import { constantOf } from './constants.ts';
+import { evaluateConstant } from './constants.ts';
 import type { Emitter } from './emitter.ts';
 import { INVARIANT } from './invariants.ts';
 import { indentOf, joinContinuedLines, maskNestedText, OPENER, splitAt, type SourceLine } from './outline.ts';
@@ -132,7 +132,7 @@ function readParameters(out: Emitter, text: string): Heading['parameters'] {
     const name = tokens.name();
     const values: Value[] = [];
     if (tokens.take('=', ':'))
-      do values.push(constantOf(parser.sum()));
+      do values.push(evaluateConstant(parser.sum()));
       while (tokens.take('|', 'or'));
     else if (!out.lookUp(name))
       throw new UserError(

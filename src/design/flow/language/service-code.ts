@@ -1,5 +1,5 @@
 /** The syntax of JavaScript, Java, Go and Python around a flow's statements, rewritten as the flow's own. */
-import { parseBracketed, entryOf } from './arguments.ts';
+import { parseBracketed, parseEntry } from './arguments.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { replaceUnquoted } from './outline.ts';
 
@@ -76,7 +76,7 @@ function bindingsIn(pattern: string, path: string): readonly (readonly [name: st
         'Name each value, and give it a default on the next line, as in "n = n ?? 0".',
       );
     if (pattern.startsWith('[')) return bindingsIn(part, `${path}.${index}`);
-    const [field, inner] = entryOf(part);
+    const [field, inner] = parseEntry(part);
     return bindingsIn(inner, `${path}.${field || inner}`);
   });
 }

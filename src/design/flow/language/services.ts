@@ -8,7 +8,7 @@ import { apply, constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
 import { requirePlain } from './discarded.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import { splitAt } from './outline.ts';
-import { keyOf } from './redis.ts';
+import { parseKey } from './redis.ts';
 import { bindPlaceholders } from './sql.ts';
 
 const KEY =
@@ -31,7 +31,7 @@ function withoutKey(out: Emitter, text: string): readonly [string, string | unde
   return [text.slice(0, match.index), isEnclosed ? key.slice(0, -1) : key];
 }
 
-export function callsOf(assembly: Assembly): string {
+export function ensureCallsTable(assembly: Assembly): string {
   return assembly.ensureTable('_calls', OUTSIDE, ['_name', '_key', '_by', '_state', '_scope', '_box']).name;
 }
 
@@ -70,7 +70,7 @@ export function readCall(
   if (key && askedCalls.some((call) => call.name === name && call.withoutKeys))
     throw new UserError(`${boxes.label(box.id)} has no idempotency keys.`, 'Remove the key.');
   calls.set(name, box.id);
-  const table = callsOf(out.assembly);
+  const table = ensureCallsTable(out.assembly);
   // Stripe refuses a key that another of its endpoints has seen, and we expect that of any payment provider.
   const provider = boxes.all.indexOf(box);
   const scope = PAYMENT.test(name) || isLabeled(box, /stripe/i) ? provider : null;
@@ -94,11 +94,15 @@ export function readCall(
     `_reply = concat('${name}-', _call_key or :_request)`,
   ];
   const isTemplate = key && /^[\w-]+:|\{/.test(key) && !/\+|\|\|/.test(key);
-  return { box: box.id, statements, key: isTemplate ? keyOf(key, out, out.parser('')) : out.expression(key ?? 'null') };
+  return {
+    box: box.id,
+    statements,
+    key: isTemplate ? parseKey(key, out, out.parser('')) : out.expression(key ?? 'null'),
+  };
 }
 
 /** The queue that these words mean: a topic that a consumer names, a box, or else a topic on the likeliest box. */
-export function queueOf({ boxes, queues }: Assembly, text: string, service?: string): string {
+export function ensureQueue({ boxes, queues }: Assembly, text: string, service?: string): string {
   const words = wordsOf(text).filter((word) => !['to', 'from', 'of', 'on', 'the', 'message'].includes(word));
   const brokers = boxes.fitting('publish', service);
   const box = words.flatMap((word) => brokers.filter((each) => isCalled(each, word)))[0] ?? brokers[0];
@@ -137,7 +141,7 @@ export function compilePublish(out: Emitter, text: string): void {
   const [, enclosed, trailing] = FIELDS.exec(before) ?? [];
   const destination = before.replace(FIELDS, ' ');
   requirePlain(out, destination.replace('(', ' '), 'a message');
-  const queue = queueOf(assembly, `${destination} ${queueBefore(assembly, text)}`, out.service);
+  const queue = ensureQueue(assembly, `${destination} ${queueBefore(assembly, text)}`, out.service);
   const box = assembly.boxes.get(assembly.queues.get(queue))!;
   if (!can(box.kind, 'publish')) throw new UserError(`${queue} is a table.`, 'Insert a row to publish it.');
   for (let rest = enclosed ?? trailing; rest?.trim();) {
@@ -178,7 +182,7 @@ export function compileLock(out: Emitter, text: string, target: string | undefin
     );
   const parser = out.parser(written);
   bindPlaceholders(out, parser);
-  const operands = isAdvisory ? parser.tokens.list(() => parser.expression()) : [keyOf(written, out, parser)];
+  const operands = isAdvisory ? parser.tokens.list(() => parser.expression()) : [parseKey(written, out, parser)];
   if (isAdvisory) parser.tokens.end();
   const [name, patience] = /^pg_/i.test(verb)
     ? [operands.reduce((one, other) => apply('concat', apply('concat', one, constant(' ')), other))]

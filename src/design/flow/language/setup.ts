@@ -5,7 +5,7 @@ import type { Table } from '../engine/program.ts';
 import { COMMANDS, type Result } from '../engine/redis.ts';
 import { NotModeled } from '../engine/values.ts';
 import { withPlainRedisCalls } from './clients/redis.ts';
-import { constantOf } from './constants.ts';
+import { evaluateConstant } from './constants.ts';
 import { addFirstItem, isItemCall } from './dynamodb.ts';
 import type { Emitter, Guard } from './emitter.ts';
 import { parseOutline } from './outline.ts';
@@ -24,7 +24,7 @@ export function setUp(top: Emitter, { declarations, preamble }: Sections, guard:
     guard(line, () => {
       top.source = { text, line };
       const [, name, value] = CONSTANT.exec(plainStatement(text)) ?? [];
-      if (name) return void top.assembly.constants.set(name.toLowerCase(), constantOf(top.expression(value!)));
+      if (name) return void top.assembly.constants.set(name.toLowerCase(), evaluateConstant(top.expression(value!)));
       const table = (/^insert/i.test(text) ? addFirstRows : isItemCall(text) ? addFirstItem : addFirstKey)(top, text);
       if (table.index < supplied)
         throw new UserError(
@@ -52,7 +52,7 @@ function addFirstKey(top: Emitter, written: string): Table {
 
 /** Applies a command to the first rows of its table. @returns whether it has written anything */
 function store({ table, command, operands }: RedisCall): boolean {
-  const [key = null, ...values] = operands.map((operand) => constantOf(operand));
+  const [key = null, ...values] = operands.map((operand) => evaluateConstant(operand));
   const before = table.rows.find(([name]) => name === String(key));
   try {
     const { written } = COMMANDS[command.name](entryIn(before), values, command.options) as Result;

@@ -10,7 +10,7 @@ import { apply, constant, type Assembly } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
 import { splitAt, unquoted } from './outline.ts';
-import { columnOf, queryOn, readClauses, type Selection } from './queries.ts';
+import { resolveColumn, queryOn, readClauses, type Selection } from './queries.ts';
 import { literalFor, padOperand, requireSpelling, typeOf } from './typing.ts';
 
 const FORMS = {
@@ -200,7 +200,7 @@ function storable({ types, columns }: Table, column: number, value: Expression):
 function parseAssignments(parser: Parser, table: Table): readonly Assignment[] {
   return parser.tokens.list(() => {
     if (parser.tokens.sees('where')) parser.tokens.fail();
-    const index = columnOf(table, parser.tokens.name());
+    const index = resolveColumn(table, parser.tokens.name());
     const sign = parser.tokens.expect('=', '+=', '-=');
     const value = parser.tokens.take('default') ? table.defaults[index]! : storable(table, index, parser.expression());
     const isSameColumn = value.kind === 'column' && value.scope === 0 && value.index === index;
@@ -229,7 +229,7 @@ export function parseInsert(
   if (ignores) parser.use('insert ignore');
   const alias = tokens.take('as') && tokens.name();
   const columns = tokens.sees('(')
-    ? tokens.enclosed(() => tokens.list(() => columnOf(table, tokens.name())))
+    ? tokens.enclosed(() => tokens.list(() => resolveColumn(table, tokens.name())))
     : undefined;
   const { rows, where } = parseRows(parser);
   parser.scopes.push(
@@ -296,7 +296,9 @@ function parseConflict(parser: Parser, table: Table, { constraints }: Assembly):
   const named = name === `${table.name}_pkey` ? table.key : constraints.get(name ?? '');
   if (name && !named)
     throw new UserError(`There is no unique constraint "${name}".`, 'List its columns: on conflict (a, b)');
-  const columns = tokens.sees('(') ? tokens.enclosed(() => tokens.list(() => columnOf(table, tokens.name()))) : named;
+  const columns = tokens.sees('(')
+    ? tokens.enclosed(() => tokens.list(() => resolveColumn(table, tokens.name())))
+    : named;
   // The condition says that a partial index is meant.
   const isPartial = columns && tokens.take('where') && parser.expression();
   const isTarget = ({ index, columns: key }: UniqueKey): boolean => {

@@ -41,7 +41,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   '!': 'not',
 };
 
-function tokenOf({ 0: written, groups = {}, index: start }: RegExpExecArray): Token {
+function parseToken({ 0: written, groups = {}, index: start }: RegExpExecArray): Token {
   const place = { start, end: start + written.length };
   const quote = (['"', '`'] as const).find((mark) => written.includes(mark) && !written.startsWith("'"));
   if (groups['text']) {
@@ -66,7 +66,7 @@ export class Tokens {
   constructor(text: string, form = '') {
     this.text = text;
     this.form = form;
-    this.all = [...text.matchAll(TOKEN)].map(tokenOf);
+    this.all = [...text.matchAll(TOKEN)].map(parseToken);
   }
 
   /** The text that hasn't been read. */

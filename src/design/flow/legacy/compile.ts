@@ -7,12 +7,12 @@ import type { WrittenFlow } from './flow-text.ts';
 import { Assembly, constant } from '../language/assembly.ts';
 import { Body, MAX_RETRIES } from '../language/body.ts';
 import { Emitter } from '../language/emitter.ts';
-import { addTimer, anyOf } from './timers.ts';
+import { addTimer, compileExists } from './timers.ts';
 import { formatStep } from './step-text.ts';
 import { deduplicates, isInMemory, levelOf } from '../stores.ts';
 import { CLIENTS } from '../wording.ts';
 import { watchingCursors } from './cursors.ts';
-import { expansionOf, type Context } from './expansions.ts';
+import { expandStep, type Context } from './expansions.ts';
 import { Layout } from './layout.ts';
 import { inOrderOfEffect, openTransaction } from './transactions.ts';
 
@@ -99,7 +99,7 @@ function addRequests({ operations, requests }: Assembly, effect: IntendedEffect)
 }
 
 /** The normal path, and the steps that run after a refusal. */
-function pathsOf({ steps, trigger, source }: Handler, boxes: Boxes): readonly [Placed[], Placed[]] {
+function buildPaths({ steps, trigger, source }: Handler, boxes: Boxes): readonly [Placed[], Placed[]] {
   const ordered = inOrderOfEffect(steps, (box) => traitsOf(boxes.get(box)!).checksConditionsTogether).map(
     ([, step]) => step,
   );
@@ -138,7 +138,7 @@ class HandlerCompiler {
   private readonly end: number;
 
   constructor(layout: Layout, flow: Flow, handler: Handler, origins: Map<Marker, Origin>) {
-    const [normal, onRefusal] = pathsOf(handler, layout.assembly.boxes);
+    const [normal, onRefusal] = buildPaths(handler, layout.assembly.boxes);
     this.layout = layout;
     this.flow = flow;
     this.handler = handler;
@@ -205,7 +205,7 @@ class HandlerCompiler {
     if (trigger === 'consumer') return { kind: 'message', queue: source! };
     if (trigger === 'reconciler') {
       const pending = `from ${this.layout.idsIn(source!)} where id = :user and state = 'pending'`;
-      return { kind: 'sweep', when: anyOf(this.out, pending), repair: 'reconciler' };
+      return { kind: 'sweep', when: compileExists(this.out, pending), repair: 'reconciler' };
     }
     if (trigger === 'reader' || trigger === 'closer')
       return { kind: 'job', runs: trigger === 'reader' ? 'in a race' : 'at a deadline' };
@@ -255,7 +255,7 @@ class HandlerCompiler {
     this.checkpoint(index);
     out.emit(marker);
     const context = this.contextOf(index);
-    const statements = expansionOf(context);
+    const statements = expandStep(context);
     this.origins.set(marker, { step, statements });
     watchingCursors(out, layout, step, () => {
       this.expand(...statements);

@@ -3,7 +3,7 @@ import { Body } from '../language/body.ts';
 import type { Emitter } from '../language/emitter.ts';
 import type { FlowStep } from '../../../shared/contract/flow.ts';
 import type { Layout } from './layout.ts';
-import { anyOf } from './timers.ts';
+import { compileExists } from './timers.ts';
 
 /** Compiles a step, and after it the statements that mark its request if the step commits such a row. */
 export function watchingCursors(out: Emitter, layout: Layout, step: FlowStep, compile: () => void): void {
@@ -12,14 +12,16 @@ export function watchingCursors(out: Emitter, layout: Layout, step: FlowStep, co
     const mayCommit = step.action === 'commit' || step.subject === subject;
     return ordered && box && mayCommit ? layout.rowsOf({ subject, box }) : [];
   });
-  for (const table of tables) out.assign(`had_${table}`, anyOf(out, `from ${table} where id = :user`));
+  for (const table of tables) out.assign(`had_${table}`, compileExists(out, `from ${table} where id = :user`));
   compile();
   for (const table of tables) {
     const later = `select 1 from ${table} other where other.id != :user and other.version >= own.version`;
-    out.onlyIf(anyOf(out, `from ${table} own where id = :user and not :had_${table} and exists (${later})`), () =>
-      new Body(out).expand([
-        `insert into ${layout.marks} values (concat('skipped ', :user), true) on conflict do nothing`,
-      ]),
+    out.onlyIf(
+      compileExists(out, `from ${table} own where id = :user and not :had_${table} and exists (${later})`),
+      () =>
+        new Body(out).expand([
+          `insert into ${layout.marks} values (concat('skipped ', :user), true) on conflict do nothing`,
+        ]),
     );
   }
 }

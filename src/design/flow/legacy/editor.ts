@@ -10,7 +10,7 @@ import { boxesFor, OPTION_MEANINGS, subjectsFor, TRIGGER_MEANINGS, VOCABULARY } 
 export function shorthandCompletions(typed: string, names: Names): readonly Completion[] {
   const part = typed.split(SEPARATOR).at(-1)!.split(/:\s+/).at(-1)!;
   const action = ACTIONS.findLast((each) => part.toLowerCase().startsWith(`${each.toLowerCase()} `));
-  const rest = action ? continuationsOf(action, part.slice(action.length + 1), names) : [];
+  const rest = action ? suggestContinuations(action, part.slice(action.length + 1), names) : [];
   return [...rest, ...matching(beginningsFor(names), part)];
 }
 
@@ -26,7 +26,7 @@ function beginningsFor({ boxes }: Names): readonly Phrase[] {
 }
 
 /** A step goes on with its record, its box and its options, in that order. Each may be left out. */
-function continuationsOf(action: Action, written: string, { boxes, effect }: Names): readonly Completion[] {
+function suggestContinuations(action: Action, written: string, { boxes, effect }: Names): readonly Completion[] {
   const { preposition, options = [] } = VOCABULARY[action];
   const slots: (readonly Phrase[])[] = [
     subjectsFor(action, effect).map(plain),

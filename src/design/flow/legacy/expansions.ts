@@ -326,6 +326,6 @@ const EXPANSIONS: Readonly<Partial<Record<Action, (context: Context) => Lines>>>
  * The lines that a shorthand step stands for. Empty for a step that is an instruction of its own, such as "lock" or
  * "publish".
  */
-export function expansionOf(context: Context): readonly string[] {
+export function expandStep(context: Context): readonly string[] {
   return (EXPANSIONS[context.step.action]?.(context) ?? []).filter((line) => typeof line === 'string');
 }

@@ -5,7 +5,7 @@ import { traitsOf } from '../capabilities.ts';
 import { OUTSIDE, type Assembly } from '../language/assembly.ts';
 import { isMySql } from '../stores.ts';
 import { CLIENTS } from '../wording.ts';
-import { placesOf, type Places } from './places.ts';
+import { findSourcesAndCopies, type Places } from './places.ts';
 
 export const RECORD_FIELDS = ['id', 'requests', 'held', 'closed', 'version', 'fence', 'expires'] as const;
 
@@ -36,7 +36,7 @@ export class Layout {
 
   placesOf(subject: string | undefined): Places {
     const isDurable = (box: string): boolean => traitsOf(this.assembly.boxes.get(box)!).isDurable;
-    return placesOf(
+    return findSourcesAndCopies(
       this.steps.filter((step) => step.subject === subject),
       isDurable,
     );

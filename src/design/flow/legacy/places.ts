@@ -16,7 +16,7 @@ const COPYING: ReadonlySet<string> = new Set(['copy', 'copy if newer', 'invalida
  * the crowd away. It can only cause needless refusals, so it isn't judged.
  * @param steps those on one record, in the order of the flow
  */
-export function placesOf(steps: readonly FlowStep[], isDurable: (box: string) => boolean): Places {
+export function findSourcesAndCopies(steps: readonly FlowStep[], isDurable: (box: string) => boolean): Places {
   const changes = steps.filter(({ action }) => action === 'write' || CONDITIONAL.has(action) || COPYING.has(action));
   const firsts = changes.filter(({ box }, index) => changes.findIndex((each) => each.box === box) === index);
   const stores = firsts.filter(({ action }) => !COPYING.has(action));

@@ -12,8 +12,8 @@ import type { IntendedEffect } from '../../../shared/contract/flow.ts';
 import { compileShorthand } from './compile.ts';
 import { readFlow, SEPARATOR, type WrittenFlow } from './flow-text.ts';
 import { readHoldings } from './observe.ts';
-import { translationOf } from './translation.ts';
-import { problemsOf } from './validation.ts';
+import { createTranslation } from './translation.ts';
+import { findFlowProblems } from './validation.ts';
 
 /** Matches statements, but never a shorthand step. */
 const STATEMENT =
@@ -69,7 +69,7 @@ export function prepareShorthand(
       judge,
       effect,
       boxes,
-      translation: translationOf(shorthand),
+      translation: createTranslation(shorthand),
       notModeled: [],
       assumptions: [],
       invariants: [],
@@ -81,7 +81,7 @@ export function prepareShorthand(
 
 /** Lists a flow's problems. A line gets each message once, however many steps it has. */
 function locatedProblems({ flow, effect, lines }: WrittenFlow, boxes: Boxes): readonly FlowProblem[] {
-  const problems = problemsOf(flow, effect, boxes).map(({ message, spot }) => {
+  const problems = findFlowProblems(flow, effect, boxes).map(({ message, spot }) => {
     const { heading, steps } = lines[spot.handler]!;
     return { message, line: spot.step === undefined ? heading : steps[spot.step]! };
   });

@@ -60,7 +60,7 @@ export function parseStep(written: string, service: string, names: Names): FlowS
   const { action, verb } = found;
   // A compare-and-set refuses unless it retries, and people say so.
   const stated = options.filter((option) => action !== 'write if unchanged' || option !== 'or refuse');
-  return { action, ...targetsOf(action, rest.slice(verb.length).trim(), service, names), options: stated };
+  return { action, ...parseTargets(action, rest.slice(verb.length).trim(), service, names), options: stated };
 }
 
 /** Strips numbering, articles and punctuation. */
@@ -74,7 +74,7 @@ function normalizeStep(written: string): string {
 }
 
 /** What a step leaves out is the first record or call, and the likeliest box. */
-function targetsOf(
+function parseTargets(
   action: Action,
   rest: string,
   service: string,

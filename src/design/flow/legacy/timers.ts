@@ -14,7 +14,7 @@ interface Timer {
 }
 
 /** Whether there are such committed rows. @param rows a "from" and a "where" */
-export function anyOf(out: Emitter, rows: string): Expression {
+export function compileExists(out: Emitter, rows: string): Expression {
   return { kind: 'exists', query: out.expand(() => out.parser(`1 ${rows}`).select().query) };
 }
 
@@ -22,7 +22,7 @@ export function addTimer(assembly: Assembly, { text, box, rows, statement, repai
   const out = new Emitter(assembly, box);
   out.emit({ kind: 'step', text, line: undefined, box, pauses: true, faults: [] });
   new Body(out).expand([statement, 'stop']);
-  const trigger = { kind: 'timer', when: anyOf(out, rows), ...(repair && { repair }) } as const;
+  const trigger = { kind: 'timer', when: compileExists(out, rows), ...(repair && { repair }) } as const;
   assembly.operations.push({
     name: text,
     service: box,

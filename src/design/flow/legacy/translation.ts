@@ -10,7 +10,7 @@ import { VOCABULARY } from './vocabulary.ts';
 
 const ANSWERS: Readonly<Record<number, string>> = { 200: 'success', 202: 'pending' };
 
-export function translationOf({ origins, layout }: Shorthand): Translation {
+export function createTranslation({ origins, layout }: Shorthand): Translation {
   const { boxes } = layout.assembly;
   const steps = [...origins.values()].map(({ step }) => step);
   return {

@@ -41,24 +41,24 @@ interface StepContext extends Context {
 type Rule<Of> = (context: Of) => string | false | undefined;
 
 /** The problems of a flow: at most one for each step, the most basic one. */
-export function problemsOf(
+export function findFlowProblems(
   flow: Flow,
   effect: IntendedEffect,
   boxes: Boxes,
 ): readonly { message: string; spot: Spot }[] {
   return flow.flatMap((handler, handlerIndex) => {
     const context = { flow, effect, boxes, handler };
-    const own = firstOf(HANDLER_RULES, context);
+    const own = findFirstProblem(HANDLER_RULES, context);
     if (own) return { message: own, spot: { handler: handlerIndex } };
     return handler.steps.flatMap((step, index) => {
       const before = handler.steps.slice(0, index);
-      const message = firstOf(STEP_RULES, { ...context, step, before, begin: openTransaction(before) });
+      const message = findFirstProblem(STEP_RULES, { ...context, step, before, begin: openTransaction(before) });
       return message ? { message, spot: { handler: handlerIndex, step: index } } : [];
     });
   });
 }
 
-function firstOf<Of>(rules: readonly Rule<Of>[], context: Of): string | undefined {
+function findFirstProblem<Of>(rules: readonly Rule<Of>[], context: Of): string | undefined {
   for (const rule of rules) {
     const message = rule(context);
     if (message) return message;

@@ -3,7 +3,7 @@ import type { ScheduleMove } from '../../../shared/contract/flow-play.ts';
 import type { FlowEvent, StepEvent } from '../engine/events.ts';
 import { VARIANTS } from '../explanations.ts';
 import type { Runnable } from '../runnable.ts';
-import { draftOf, tellFields } from '../story.ts';
+import { draftEvent, tellFields } from '../story.ts';
 import type { Position } from './positions.ts';
 import type { Threads } from './threads.ts';
 
@@ -63,7 +63,7 @@ function wordsFor(events: readonly FlowEvent[], runnable: Runnable): Words | und
         'A queue can deliver a message twice, or out of order.',
       ];
     default: {
-      const { from, label } = draftOf(event!, events, runnable)!;
+      const { from, label } = draftEvent(event!, events, runnable)!;
       return [`${runnable.boxes.label(String(from))}: ${label}`];
     }
   }

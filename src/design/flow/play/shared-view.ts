@@ -21,9 +21,9 @@ export function sharedViews(
   const tables = runnable.program.tables.map((table) => {
     const { name, columns, valuesOf } = layoutOf(table, runnable);
     const isDamaged = damage?.kind === 'invariant' && damage.invariant.tables.includes(table);
-    return { name, columns, rows: rowsOf(table, valuesOf, world, threads, runnable), isDamaged };
+    return { name, columns, rows: buildRowViews(table, valuesOf, world, threads, runnable), isDamaged };
   });
-  return [...tables, ...queuesOf(world, threads, runnable), ...locksOf(world, threads, runnable)];
+  return [...tables, ...buildQueueViews(world, threads, runnable), ...buildLockViews(world, threads, runnable)];
 }
 
 function layoutOf(
@@ -40,7 +40,7 @@ function layoutOf(
 }
 
 /** Each committed row, followed by the version that a transaction has yet to commit. */
-function rowsOf(
+function buildRowViews(
   table: Table,
   valuesOf: (row: Row) => string[],
   world: World,
@@ -75,7 +75,7 @@ function rowsOf(
   });
 }
 
-function queuesOf({ log, attempts }: World, threads: Threads, runnable: Runnable): SharedView[] {
+function buildQueueViews({ log, attempts }: World, threads: Threads, runnable: Runnable): SharedView[] {
   const { program, boxes } = runnable;
   return [...program.queues].map(([queue, box]) => {
     const isConsumed = log.some((each) => each.queue === queue && each.consumer >= 0);
@@ -98,7 +98,7 @@ function queuesOf({ log, attempts }: World, threads: Threads, runnable: Runnable
   });
 }
 
-function locksOf({ attempts }: World, threads: Threads, { program }: Runnable): SharedView[] {
+function buildLockViews({ attempts }: World, threads: Threads, { program }: Runnable): SharedView[] {
   if (!program.operations.some(({ instructions }) => instructions.some(({ kind }) => kind === 'lock'))) return [];
   const rows = attempts.flatMap((attempt) =>
     attempt.locks.map(({ box, name }): RowView => ({

@@ -7,7 +7,7 @@ import type { Operation } from '../engine/program.ts';
 import type { Attempt, World } from '../engine/world.ts';
 import type { Flaw } from '../judges.ts';
 import type { Runnable } from '../runnable.ts';
-import { draftOf, tellArguments } from '../story.ts';
+import { draftEvent, tellArguments } from '../story.ts';
 import type { Position } from './positions.ts';
 
 interface Column {
@@ -82,7 +82,7 @@ export class Threads {
     const { trigger, service } = program.operations[operation]!;
     if (trigger.kind !== 'message')
       return actor
-        ? draftOf({ kind: 'crash', actor }, this.events, this.runnable)!.who
+        ? draftEvent({ kind: 'crash', actor }, this.events, this.runnable)!.who
         : program.requests[request!]!.client;
     const peers = this.columns.filter((each) => program.operations[each.operation]!.trigger.kind === 'message');
     const number = peers.findIndex((each) => each.operation === operation && each.actor === actor) + 1;
@@ -104,7 +104,7 @@ export class Threads {
       const event = latest.findLast(
         (each) => each.kind === 'step' && each.step.row === line - 1 && each.step.text !== '',
       );
-      const result = event && (draftOf(event, this.events, this.runnable)!.result || 'done');
+      const result = event && (draftEvent(event, this.events, this.runnable)!.result || 'done');
       return { text, result: result ?? '', isCurrent: current.includes(line - 1) };
     });
   }

@@ -107,7 +107,7 @@ export function damageIn(outcome: FlowOutcome, hadFault: boolean): Damage | unde
   const allowed = orders.filter((order) => !ruleAgainst(outcome, order));
   if (allowed.length === 0) return { kind: 'conflict', record: ruleAgainst(outcome, orders[0]!)! };
   const [closest] = allowed
-    .map((order) => mismatchesOf(observations, order, outcome.answers).filter((each) => !isTolerated(each, hadFault)))
+    .map((order) => findMismatches(observations, order, outcome.answers).filter((each) => !isTolerated(each, hadFault)))
     .toSorted((one, other) => one.length - other.length);
   const mismatch = closest!.find(({ actual }) => actual > 1) ?? closest![0];
   return mismatch && damageOf(mismatch, observations, outcome.answers[mismatch.request]!);
@@ -209,7 +209,7 @@ function recordAt(record: FlowRecord, place: Kept | undefined): Part & { kind: '
   return { kind: 'record', record, box: place?.box, value: place?.value ?? INITIAL };
 }
 
-function mismatchesOf(
+function findMismatches(
   observations: readonly Observation[],
   order: readonly Request[],
   answers: readonly Answer[],

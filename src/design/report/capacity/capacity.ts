@@ -3,7 +3,7 @@ import type { Design } from '../../run/design.ts';
 import type { Part } from '../../run/part.ts';
 import { planOf, type Plan } from '../../run/plan.ts';
 import { withPlainLabels } from '../words.ts';
-import { hasPrimary, limitsOf, type Limit, type Loaded } from './limits.ts';
+import { hasPrimary, computeLimits, type Limit, type Loaded } from './limits.ts';
 import { calculateTraffic } from './traffic.ts';
 
 export type { Limit } from './limits.ts';
@@ -34,7 +34,7 @@ const DAY = 86_400;
  * The capacity of every box but the users, in the order of the design.
  * @throws UserError that says what is wrong with the design
  */
-export function capacityOf(design: Design): readonly BoxCapacity[] {
+export function computeCapacity(design: Design): readonly BoxCapacity[] {
   return capacityAt(planOf(withPlainLabels(design)), 1);
 }
 
@@ -56,7 +56,7 @@ function calculate(plan: Plan, factor: number): readonly BoxCapacity[] {
   return all.flatMap((box): BoxCapacity | [] => {
     const { part, traffic } = box;
     if (part.behavior === 'users') return [];
-    const limits = limitsOf(box, all)
+    const limits = computeLimits(box, all)
       .filter(({ utilization }) => utilization > 0)
       .toSorted((one, other) => other.utilization - one.utilization);
     const counts = limits.flatMap(({ servers }) => servers ?? []);

@@ -5,7 +5,7 @@ import { planOf, type Plan } from '../../run/plan.ts';
 import { about, duration, requestRate } from '../words.ts';
 import { capacityAt } from './capacity.ts';
 import type { Ceiling } from './ceiling.ts';
-import { delaysOf, type Delay } from './delays.ts';
+import { findDelays, type Delay } from './delays.ts';
 import type { Limit } from './limits.ts';
 import { tellOversized } from './oversized.ts';
 import { leavesPartitionsOpen } from './sizing.ts';
@@ -43,7 +43,7 @@ export function findCeilings(drawn: Design, design: Design): readonly Ceiling[] 
   const plan = planOf(design);
   const own = loadOf(plan);
   const horizon = own * maxLoadFactorOf(own);
-  const needed = neededBoxesOf(plan);
+  const needed = findNeededBoxes(plan);
   const replicas = plan.parts.flatMap((part) => part.replicas.map((node) => plan.parts[node]!.box.id));
   // A replica or a feed fills up together with its primary, and the primary is the one to name.
   const rankOf = ({ id }: Ceiling): number => Number(replicas.includes(id!) || !needed.has(id!));
@@ -69,7 +69,7 @@ export function findCeilings(drawn: Design, design: Design): readonly Ceiling[] 
   const quotas = soft.filter(({ resource, load }) => resource === 'quota' || load <= own);
   return [
     ...plan.parts.flatMap(ceilingOfPayload),
-    ...delaysOf(design, plan).slice(0, 1).map(ceilingOfDelay),
+    ...findDelays(design, plan).slice(0, 1).map(ceilingOfDelay),
     ...withHotSpot(first.slice(0, MAX_OF_A_SORT), all, plan),
     ...quotas.filter((ceiling) => ceiling !== provider).slice(0, MAX_OF_A_SORT),
   ];
@@ -80,7 +80,7 @@ function isTie(one: Ceiling, other: Ceiling): boolean {
 }
 
 /** The ids of those whose refusal fails a request or holds up a queue. A call that nobody waits for does neither. */
-function neededBoxesOf({ parts }: Plan): ReadonlySet<string> {
+function findNeededBoxes({ parts }: Plan): ReadonlySet<string> {
   const needed = new Set(parts.filter(({ behavior }) => behavior === 'users' || behavior === 'queue'));
   for (const { routes } of needed)
     for (const { to, waits } of routes.flat().flatMap(({ options }) => options)) if (waits) needed.add(parts[to]!);

@@ -5,7 +5,7 @@ import type { Design } from '../../run/design.ts';
 import { planOf } from '../../run/plan.ts';
 import { about, volume, withPlainLabels } from '../words.ts';
 import { loadedAt } from './capacity.ts';
-import { concurrencyOf, limitsOf, type Loaded } from './limits.ts';
+import { concurrencyOf, computeLimits, type Loaded } from './limits.ts';
 import { EGRESS, PRICES, REGION, SERVICE_PRICES, type CallPrice, type Price } from './prices.ts';
 import { applyAutoscaling } from './sizing.ts';
 import { unitsPerCall } from './traffic.ts';
@@ -49,7 +49,7 @@ const TB = 1_024 * GB;
  * Estimates what a design costs at some load.
  * @param factor a multiple of the design's own load
  */
-export function costOf(design: Design, factor = 1): Cost {
+export function estimateCost(design: Design, factor = 1): Cost {
   const all = loadedAt(planOf(applyAutoscaling(withPlainLabels(design))), factor);
   const bills = [...all.flatMap((box) => billOf(box, all)), ...transferBill(all)];
   const dollars = bills.reduce((sum, bill) => sum + (bill.dollars ?? 0), 0);
@@ -118,7 +118,7 @@ function chargeForCalls(box: Loaded, all: readonly Loaded[], price: CallPrice) {
 /** The share of its calls that a box serves. A provider doesn't charge for the calls that it refuses. */
 function servedShare(box: Loaded, all: readonly Loaded[]): number {
   const { reads, writes, hot } = box.traffic;
-  const refused = limitsOf(box, all)
+  const refused = computeLimits(box, all)
     .filter(({ utilization, isSoft }) => utilization > 1 && !isSoft)
     // What consumers can't keep up with has been accepted.
     .filter(({ resource, holdsBack }) => resource !== 'message groups' && holdsBack === undefined)

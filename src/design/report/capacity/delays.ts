@@ -21,7 +21,7 @@ export interface Delay {
 /** A goal that is missed by less is left to the run, which may just meet it. */
 const MARGIN = 1.1;
 
-export function delaysOf(design: Design, plan: Plan): readonly Delay[] {
+export function findDelays(design: Design, plan: Plan): readonly Delay[] {
   const latencies = perBehavior(plan.requests, (_, kind) => flowsOf(plan)[kind]!.latency());
   return goalsOf(design).flatMap((goal) => {
     if (goal.kind !== 'latency') return [];

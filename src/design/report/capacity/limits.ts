@@ -62,7 +62,7 @@ const takes = (rate: number, utilization: number): string => `about ${about(rate
  * The limits of a box, in no order, and some with a utilization of 0.
  * @param all by node
  */
-export function limitsOf(box: Loaded, all: readonly Loaded[]): readonly Limit[] {
+export function computeLimits(box: Loaded, all: readonly Loaded[]): readonly Limit[] {
   const { behavior, box: drawn } = box.part;
   if (behavior === 'users') return [];
   if (drawn.service === 'SQS FIFO') return fifoLimits(box);

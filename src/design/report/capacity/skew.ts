@@ -40,7 +40,7 @@ interface KeyLimit {
  * Lists the limits of single keys, unless the design states its skew or has a write-behind cache. What such a cache
  * passes on doesn't grow with the skew.
  */
-function keyLimitsOf(plan: Plan): readonly KeyLimit[] {
+function findKeyLimits(plan: Plan): readonly KeyLimit[] {
   if (statesSkew(plan) || plan.parts.some(({ settings }) => settings.writeBehind)) return [];
   return capacityAt(plan, 1).flatMap(({ id, limits }) =>
     limits.filter(isOfOneKey).map((limit) => ({
@@ -62,7 +62,9 @@ const lineFor = ({ parts }: Plan): string =>
  * @param all the lowest first
  */
 export function withHotSpot(first: readonly Ceiling[], all: readonly Ceiling[], plan: Plan): readonly Ceiling[] {
-  const limits = keyLimitsOf(plan).filter(({ part }) => part.behavior !== 'queue' && part.box.kind !== 'object-store');
+  const limits = findKeyLimits(plan).filter(
+    ({ part }) => part.behavior !== 'queue' && part.box.kind !== 'object-store',
+  );
   const spot = findHotSpot(plan, [...new Set(limits.map(({ part }) => part))]);
   if (!spot) return first;
   const { part, limit, load } = lowest(limits.filter((each) => spot.holders.includes(each.part)))!;
@@ -101,7 +103,7 @@ function isAssumedPrimary({ resource, id }: Ceiling, plan: Plan): boolean {
  */
 export function tellDecisiveSkew(plan: Plan, ceilings: readonly Ceiling[]): readonly string[] {
   const first = ceilings.find(({ isSoft, load }) => !isSoft && load > 0);
-  const hottest = lowest(keyLimitsOf(plan));
+  const hottest = lowest(findKeyLimits(plan));
   if (!first || !hottest || ceilings.some(isOfOneKey)) return [];
   const skew = hottest.load / first.load;
   if (skew <= ASSUMED_SKEW || skew >= 1) return [];

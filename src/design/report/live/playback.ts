@@ -8,12 +8,12 @@ import { planOf } from '../../run/plan.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Row } from '../answers.ts';
-import { failuresOf } from '../failures.ts';
+import { listFailures } from '../failures.ts';
 import { measureBaseline } from '../incident.ts';
 import { ownLoad } from '../load.ts';
 import { checkUp } from '../overview.ts';
 import { Trial } from '../trial.ts';
-import { outcomeOf } from '../what-breaks.ts';
+import { runFailure } from '../what-breaks.ts';
 import { applyCounts } from '../capacity/sizing.ts';
 import { withPlainLabels } from '../words.ts';
 import { measuredSnapshot } from './measured.ts';
@@ -35,14 +35,14 @@ const MAX_STEPS = 1_500_000;
  * The story of one failure in a design, for playback.
  * @throws UserError if no request would notice it
  */
-export function storyOf(drawn: Design, { target, fault, factor }: Experiment): Story {
+export function runExperiment(drawn: Design, { target, fault, factor }: Experiment): Story {
   const design = withPlainLabels(drawn);
-  const failure = failuresOf(planOf(design)).find(({ key, place }) =>
+  const failure = listFailures(planOf(design)).find(({ key, place }) =>
     'id' in target ? key === `${fault} ${target.id}` : place === target.place,
   );
   if (!failure) throw new UserError('No request goes there, so nothing would change.', 'Draw an arrow to it first.');
   const load = factor * ownLoad(design);
-  return outcomeOf(checkUp(design, load), measureBaseline(design, load), failure).row;
+  return runFailure(checkUp(design, load), measureBaseline(design, load), failure).row;
 }
 
 export function recordPlayback(drawn: Design, { cause, effect, links = [], replay }: Story): Playback {

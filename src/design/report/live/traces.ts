@@ -5,13 +5,13 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { requestsOf, type Design } from '../../run/design.ts';
 import type { Plan } from '../../run/plan.ts';
 import { flowsOf } from '../capacity/traffic.ts';
-import { commentsOf, stopsOf } from '../../drawing/reading/comments.ts';
+import { parseComments, stopsOf } from '../../drawing/reading/comments.ts';
 import { parseFlowchart } from '../../drawing/reading/parser.ts';
 import { designIn } from '../../drawing/reading/read-design.ts';
 import { applyTextEdits, itemsReplaced, lineAfter } from '../../drawing/editing/text-edits.ts';
 import { about, duration } from '../words.ts';
 
-export function tracesOf(plan: Plan): readonly Trace[] {
+export function buildTraces(plan: Plan): readonly Trace[] {
   return plan.requests.map(({ name }, kind) => {
     const flow = flowsOf(plan)[kind]!;
     const spans = flow.spans();
@@ -55,7 +55,7 @@ export function withPath(text: string, name: string, path: readonly string[]): s
   }
   const ways = chains.map((chain) => chain.join(' -> '));
   const chart = parseFlowchart(text);
-  const own = commentsOf(text, chart).filter((comment) => comment.about === 'request' && comment.name === name);
+  const own = parseComments(text, chart).filter((comment) => comment.about === 'request' && comment.name === name);
   const edits = own.flatMap((comment) => {
     const others = comment.items.map((item) => item.text).filter((item) => stopsOf(item).length === 1);
     return itemsReplaced(text, comment, comment === own.at(-1) ? [...others, ...ways] : others);

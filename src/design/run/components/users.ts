@@ -7,7 +7,7 @@ import type { Command } from '../commands.ts';
 import { bucketOf } from '../histogram.ts';
 import type { Endings } from '../measurements.ts';
 import { NO_DATA, type Call, type ReplyStatus, type Request } from '../messages.ts';
-import { storesOf } from '../plan.ts';
+import { findReachableStores } from '../plan.ts';
 import { Component, type Reading } from './component.ts';
 import type { Progress } from './job.ts';
 import type { Site } from './site.ts';
@@ -30,7 +30,7 @@ export class Users extends Component {
   constructor(site: Site) {
     super(site);
     const { plan, part } = site;
-    const stores = plan.requests.map((_, kind) => storesOf(plan, kind, part.node));
+    const stores = plan.requests.map((_, kind) => findReachableStores(plan, kind, part.node));
     this.shows = stores.map((read) => stores.map((written) => read.some((store) => written.includes(store))));
     this.tallies = plan.requests.map(() => new Tally());
     this.crowds = plan.parts.filter(({ behavior }) => behavior === 'users').map(({ node }) => node);

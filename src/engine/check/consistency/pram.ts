@@ -35,13 +35,13 @@ export function checkPram(history: RegisterHistory, budget: Budget = GENEROUS): 
     const pasts = new Pasts(registers, meter);
     const questions = registers.sessions.map((session) => ({
       reads: readsOf(registers, session),
-      judge: judgeOf(registers, pasts, session),
+      judge: createJudge(registers, pasts, session),
     }));
     return decideEach(registers, questions, meter);
   });
 }
 
-function judgeOf(registers: Registers, pasts: Pasts, session: readonly number[]): Judge {
+function createJudge(registers: Registers, pasts: Pasts, session: readonly number[]): Judge {
   const { process } = registers.events[session[0]!]!;
   const reads = readsOf(registers, session);
   return (sources, meter) => {

@@ -75,7 +75,7 @@ function searchOrder<State, Input, Output>(
   const relaxed = history.map((operation, id) =>
     counts[id] === 1 ? operation : { ...operation, output: undefined, returned: Infinity },
   );
-  const parts = partsOf(model, relaxed, new Allowance(meter.bytes / 2));
+  const parts = buildParts(model, relaxed, new Allowance(meter.bytes / 2));
   // The state of a part doesn't matter if none of its operations count.
   const isTold = new Uint8Array(parts.initial.length);
   for (const id of counted) isTold[parts.partOf(id)] = 1;
@@ -94,7 +94,7 @@ function searchOrder<State, Input, Output>(
   );
 }
 
-function partsOf<State, Input, Output>(
+function buildParts<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,
   allowance: Allowance,

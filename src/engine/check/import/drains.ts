@@ -37,12 +37,12 @@ export function expandDrainsWithLosses(operations: readonly RawOperation[]): rea
   const expanded = expandDrains(operations);
   const queues = groupBy(expanded, queueOf);
   const drains = operations.filter(({ f, outcome }) => f === 'drain' && outcome === 'ok');
-  const misses = [...groupBy(drains, queueOf)].flatMap(([queue, own]) => missesOf(own.at(-1)!, queues.get(queue)!));
+  const misses = [...groupBy(drains, queueOf)].flatMap(([queue, own]) => findMisses(own.at(-1)!, queues.get(queue)!));
   let process = processAfter(expanded);
   return [...expanded, ...misses.map((miss) => ({ ...miss, process: process++ }))];
 }
 
-function missesOf(drain: RawOperation, operations: readonly RawOperation[]): RawOperation[] {
+function findMisses(drain: RawOperation, operations: readonly RawOperation[]): RawOperation[] {
   const waiting = groupBy(
     operations.filter(({ f, outcome, returned }) => f === 'enqueue' && outcome === 'ok' && returned < drain.invoked),
     ({ argument }) => JSON.stringify(argument),

@@ -265,7 +265,7 @@ class Reader implements Asides {
     const opened = this.position++;
     const pieces: string[] = [];
     for (;;) {
-      const end = indexOf(this.endOfPlain, this.text, this.position);
+      const end = findMatchIndex(this.endOfPlain, this.text, this.position);
       pieces.push(this.text.slice(this.position, end));
       this.position = end;
       if (end === this.text.length) throw this.error('this string is never closed.', opened);
@@ -355,7 +355,7 @@ class Reader implements Asides {
 
   private token(mayBeEmpty = false): string {
     const start = this.position;
-    this.position = indexOf(this.endOfToken, this.text, start);
+    this.position = findMatchIndex(this.endOfToken, this.text, start);
     if (this.position === start && !mayBeEmpty) throw this.error(`"${this.text[start] ?? ''}" begins no value.`);
     if (this.position - start > LONGEST_TOKEN)
       throw this.error(
@@ -392,7 +392,7 @@ class Reader implements Asides {
 }
 
 /** The position of the next match of a global pattern; the end of the text if there is none. */
-function indexOf(pattern: RegExp, text: string, from: number): number {
+function findMatchIndex(pattern: RegExp, text: string, from: number): number {
   pattern.lastIndex = from;
   return pattern.test(text) ? pattern.lastIndex - 1 : text.length;
 }

@@ -55,7 +55,7 @@ const FUNCTIONS = meanings({
   release: ['unlock'],
 });
 
-export function functionOf(value: Value, place: Place): string {
+export function parseFunctionName(value: Value, place: Place): string {
   const name = nameOf(value)?.trim().toLowerCase();
   if (!name) throw new TextError(place, `what is done has a name, such as read; ${JSON.stringify(value)} is none.`);
   return FUNCTIONS.get(name) ?? name;

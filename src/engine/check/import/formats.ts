@@ -2,7 +2,7 @@
 import { TextError } from './errors.ts';
 import { sortByTime, type HistoryEvent } from './events.ts';
 import type { PassOver } from './fields.ts';
-import { isLogLine, linesOf, readLog } from './jepsen-log.ts';
+import { isLogLine, splitLines, readLog } from './jepsen-log.ts';
 import { createLocator } from './json.ts';
 import { readMaps } from './jepsen-maps.ts';
 import { readJson } from './records.ts';
@@ -85,9 +85,9 @@ function withoutTitle(text: string, passOver: PassOver): string {
   const title = text.slice(0, first?.index ?? 0);
   if (!first || /^\s*[[{]/.test(title) || title.trim() === '') return text;
   let lines = 0;
-  for (const { content } of linesOf(title)) if (!/^\s*($|;|#_)/.test(content)) lines++;
+  for (const { content } of splitLines(title)) if (!/^\s*($|;|#_)/.test(content)) lines++;
   if (lines === 0) return text;
-  for (const { content } of linesOf(text)) if (isLogLine(content)) return text;
+  for (const { content } of splitLines(text)) if (isLogLine(content)) return text;
   passOver('lines before the first operation', lines);
   const last = title.lastIndexOf('\n');
   return (

@@ -14,7 +14,7 @@ export function isLogLine(line: string): boolean {
 }
 
 /** The lines of a text, one at a time, with their numbers. */
-export function* linesOf(text: string): Generator<{ readonly content: string; readonly line: number }> {
+export function* splitLines(text: string): Generator<{ readonly content: string; readonly line: number }> {
   for (let start = 0, line = 1; start <= text.length; line++) {
     const end = text.indexOf('\n', start);
     yield { content: text.slice(start, end < 0 ? undefined : end), line };
@@ -28,7 +28,7 @@ export function* linesOf(text: string): Generator<{ readonly content: string; re
  */
 export function readLog(text: string, passOver: PassOver): HistoryEvent[] {
   let found = 0;
-  const events = gather(linesOf(text), ({ content, line: number }): HistoryEvent[] => {
+  const events = gather(splitLines(text), ({ content, line: number }): HistoryEvent[] => {
     const line = content.trimEnd();
     if (line === '') return [];
     const match = LOG_LINE.exec(line);
@@ -72,7 +72,7 @@ function parseEnding(
   rest: string,
   place: Place,
 ): { readonly value: Value; readonly error: Value | undefined } {
-  const first = firstOf(rest, place);
+  const first = parseFirstValue(rest, place);
   if (!first) return { value: null, error: undefined };
   const after = first.rest.trim();
   const wentWrong = type === 'fail' || type === 'info';
@@ -80,7 +80,10 @@ function parseEnding(
   return { value: toJson(first.value), error: after === '' ? undefined : after.replace(/^:(?=\S+$)/, '') };
 }
 
-function firstOf(rest: string, { line, column }: Place): { readonly value: Edn; readonly rest: string } | undefined {
+function parseFirstValue(
+  rest: string,
+  { line, column }: Place,
+): { readonly value: Edn; readonly rest: string } | undefined {
   try {
     return readFirstEdn(rest);
   } catch (error) {

@@ -13,7 +13,7 @@
 import { TextError, type Place } from './errors.ts';
 import { gather, sortByTime, TRANSACTION, UNNAMED, type EventType, type HistoryEvent, type Value } from './events.ts';
 import { EXAMPLE, namingOf, type Field, type Naming } from './field-names.ts';
-import { areMicroOperations, functionOf, nameOf, NEMESIS, textOf, typeOf, type PassOver } from './fields.ts';
+import { areMicroOperations, parseFunctionName, nameOf, NEMESIS, textOf, typeOf, type PassOver } from './fields.ts';
 import { readJsonItems } from './json.ts';
 import { parseTime } from './times.ts';
 
@@ -89,7 +89,7 @@ class RecordReader {
       const [without, withCall] = first.isWhole ? [place, first.place] : [first.place, place];
       throw new TextError(without, `this operation has no moment of its call, as that of line ${withCall.line} has.`);
     }
-    return first.isWhole ? this.eventsOfWhole(entry) : [eventOf(entry)];
+    return first.isWhole ? this.eventsOfWhole(entry) : [parseEvent(entry)];
   }
 
   /** A field under an unknown name would make every outcome unknown or every read empty, and the verdict wrong. */
@@ -137,7 +137,7 @@ class RecordReader {
     if ((fields.process ?? null) === null) throw missing(entry, 'process');
     if (fields.f === undefined) throw missing(entry, 'f');
     const value = argumentOf(fields);
-    const f = areMicroOperations(value) ? TRANSACTION : functionOf(fields.f, place);
+    const f = areMicroOperations(value) ? TRANSACTION : parseFunctionName(fields.f, place);
     const isRead = READS.has(f);
     // A result such as "ok" or "timeout" is the type, unless it is all that a read has to show.
     if (fields.type === undefined && typeOf(fields.output) && (!isRead || value !== null)) {
@@ -153,19 +153,19 @@ class RecordReader {
       key: fields.key,
       process: textOf(fields.process!),
       error: undefined,
-      time: momentOf(fields.call, 'call', place),
+      time: parseMoment(fields.call, 'call', place),
       index: undefined,
       line: place.line,
       column: place.column,
     };
     const error = errorOf(fields);
-    const type = (fields.return ?? null) === null ? 'info' : endingOf(f, fields.type, output, error, place);
+    const type = (fields.return ?? null) === null ? 'info' : parseEnding(f, fields.type, output, error, place);
     this.seek('return', fields.return !== undefined, entry);
     // The client stops waiting at once, as far as the order of its operations is concerned.
     if (type === 'info') return [invocation, { ...invocation, type }];
     const hasValue = output !== undefined || value !== null;
     if (isRead && type === 'ok' && (hasValue || entry.others.length > 0)) this.seek('output', hasValue, entry);
-    const time = momentOf(fields.return, 'return', place);
+    const time = parseMoment(fields.return, 'return', place);
     if (time < invocation.time!)
       throw new TextError(
         place,
@@ -176,7 +176,7 @@ class RecordReader {
   }
 }
 
-function eventOf(entry: Entry): HistoryEvent {
+function parseEvent(entry: Entry): HistoryEvent {
   const { fields, place } = entry;
   const type = typeOf(fields.type);
   const process = fields.process ?? undefined;
@@ -192,7 +192,7 @@ function eventOf(entry: Entry): HistoryEvent {
   if (fields.f === undefined && type === 'invoke' && !isTransaction) throw missing(entry, 'f');
   return {
     type,
-    f: isTransaction || fields.f === undefined ? TRANSACTION : functionOf(fields.f, place),
+    f: isTransaction || fields.f === undefined ? TRANSACTION : parseFunctionName(fields.f, place),
     value,
     key: fields.key,
     process: process === undefined ? UNNAMED : textOf(process),
@@ -228,7 +228,7 @@ function errorOf({ error }: Fields): Value | undefined {
 }
 
 /** An error without a type leaves open whether the operation took effect. */
-function endingOf(
+function parseEnding(
   f: string,
   said: Value | undefined,
   output: Value | undefined,
@@ -243,7 +243,7 @@ function endingOf(
   return said === false || (ATTEMPTS.has(f) && output === false) ? 'fail' : 'ok';
 }
 
-function momentOf(value: Value | undefined, which: string, place: Place): number {
+function parseMoment(value: Value | undefined, which: string, place: Place): number {
   const time = parseTime(value);
   if (time === undefined)
     throw new TextError(

@@ -180,7 +180,7 @@ function writesPair({ f, argument }: RawOperation): boolean {
 }
 
 /** Splits a value of the form `[key value]`, or `[key old new]` for a compare-and-set. */
-function keyedPairOf(operation: RawOperation, value: Value): readonly [Value, Value] {
+function parseKeyedPair(operation: RawOperation, value: Value): readonly [Value, Value] {
   if (isCas(operation.f) && Array.isArray(value) && value.length === 3)
     return [(value as readonly Value[])[0]!, value.slice(1) as readonly Value[]];
   if (Array.isArray(value) && value.length === 2) return value as unknown as readonly [Value, Value];
@@ -195,9 +195,9 @@ function keyedReading(reading: Reading): Reading {
     const isApart = operation.key !== undefined;
     const [key, argument] = isApart
       ? [operation.key ?? null, operation.argument]
-      : keyedPairOf(operation, operation.argument);
+      : parseKeyedPair(operation, operation.argument);
     const result =
-      isApart || !Array.isArray(operation.result) ? operation.result : keyedPairOf(operation, operation.result)[1];
+      isApart || !Array.isArray(operation.result) ? operation.result : parseKeyedPair(operation, operation.result)[1];
     const meaning = reading({ ...operation, argument, result }, options);
     return 'leftOut' in meaning
       ? meaning
@@ -220,7 +220,7 @@ const readRegister: Reading = (operation, { failedCas = 'compared' }) => {
     return outcome === 'fail' ? FAILED : { input, output: outcome === 'ok' ? null : undefined };
   }
   if (!isCas(f)) throw unknownOperationError(operation, 'read, write or cas');
-  const [expected, value] = pairOf(operation, argument);
+  const [expected, value] = parsePair(operation, argument);
   const input = { op: 'cas', expected: content(operation, expected), value: content(operation, value) };
   if (outcome === 'fail') return error === undefined && failedCas === 'compared' ? { input, output: false } : FAILED;
   return { input, output: outcome === 'ok' ? true : undefined };
@@ -231,12 +231,14 @@ const readKeyValue: Reading = (operation) => {
   if (f !== 'get' && f !== 'put' && f !== 'append') throw unknownOperationError(operation, 'get, put or append');
   if (outcome === 'fail') return FAILED;
   const isApart = operation.key !== undefined;
-  const [key, argument] = isApart ? [operation.key ?? null, operation.argument] : pairOf(operation, operation.argument);
+  const [key, argument] = isApart
+    ? [operation.key ?? null, operation.argument]
+    : parsePair(operation, operation.argument);
   const name = keyText(key);
   if (f !== 'get')
     return { input: { op: f, key: name, value: textOf(argument) }, output: outcome === 'ok' ? '' : undefined };
   if (outcome === 'unknown') return UNKNOWN_READ;
-  const found = isApart ? (operation.result ?? null) : pairOf(operation, operation.result ?? null)[1];
+  const found = isApart ? (operation.result ?? null) : parsePair(operation, operation.result ?? null)[1];
   return { input: { op: 'get', key: name }, output: found === null ? '' : textOf(found) };
 };
 
@@ -329,14 +331,14 @@ function listOperation(
 ): { readonly f: 'append' | 'read'; readonly key: Value; readonly value: Value } {
   const micro =
     operation.f === 'txn'
-      ? microOf(operation, value)
-      : [operation.f, ...(operation.key === undefined ? pairOf(operation, value) : [operation.key, value])];
+      ? parseMicroOperation(operation, value)
+      : [operation.f, ...(operation.key === undefined ? parsePair(operation, value) : [operation.key, value])];
   const [f, key = null, item = null] = micro;
   if (f !== 'append' && f !== 'read' && f !== 'r') throw unknownOperationError(operation, 'append and read');
   return { f: f === 'append' ? f : 'read', key, value: item };
 }
 
-function microOf(operation: RawOperation, value: Value): readonly Value[] {
+function parseMicroOperation(operation: RawOperation, value: Value): readonly Value[] {
   const [micro] = Array.isArray(value) && value.length === 1 ? (value as readonly Value[]) : [];
   if (!Array.isArray(micro))
     throw new TextError(
@@ -361,7 +363,7 @@ function amount(place: Place, value: Value): number {
   return value;
 }
 
-function pairOf(operation: RawOperation, value: Value): readonly [Value, Value] {
+function parsePair(operation: RawOperation, value: Value): readonly [Value, Value] {
   if (!Array.isArray(value) || value.length !== 2)
     throw new TextError(
       operation,

@@ -12,7 +12,7 @@ import { findShortestPrefix } from './prefix.ts';
 import { LinearizationSearch, type SearchResult } from './search.ts';
 import { States } from './states.ts';
 import { findUnwritten } from './unwritten.ts';
-import { narrow, windowOf, type Window } from './window.ts';
+import { narrow, extractWindow, type Window } from './window.ts';
 
 export type Linearizability =
   /**
@@ -266,7 +266,7 @@ class Part<State, Input, Output> {
     }
     search.release();
     const last = yield* findShortestPrefix(this.model, this.share.history, events, states, forConfigurations);
-    return { first: 0, last, operations: windowOf(events, 0, last).ids };
+    return { first: 0, last, operations: extractWindow(events, 0, last).ids };
   }
 }
 

@@ -41,7 +41,7 @@ export function* narrow(
 
   /** Whether no order explains the window from any state. */
   function* isViolated(first: number): Generator<number, boolean> {
-    const { local, ids } = windowOf(events, first, last);
+    const { local, ids } = extractWindow(events, first, last);
     const search = new LinearizationSearch(local, new OperationsOfWindow(states, ids), starts, allowance);
     for (;;) {
       const { kind } = search.run(SLICE);
@@ -68,7 +68,7 @@ export function* narrow(
     if (yield* isViolated(middle)) violated = middle;
     else holds = middle;
   }
-  return { first: violated, last, operations: windowOf(events, violated, last).ids };
+  return { first: violated, last, operations: extractWindow(events, violated, last).ids };
 }
 
 /** The operations of a window, renumbered. */
@@ -107,7 +107,7 @@ class OperationsOfWindow implements Operations {
  * The events of a window, with its operations renumbered. Operations pending at its start may have taken effect before
  * it, and those pending at its end may take effect later, so neither must take effect within it.
  */
-export function windowOf(
+export function extractWindow(
   events: Int32Array,
   first: number,
   last: number,

@@ -3,7 +3,15 @@
  * compared in full, not by hash, so two are never confused. The search stops when its budget is used up, and can be
  * resumed.
  */
-import { failureOf, findMissedGoal, pathOf, THREW, type Failure, type Path, type SearchGoals } from './goals.ts';
+import {
+  findViolatedInvariant,
+  findMissedGoal,
+  pathOf,
+  THREW,
+  type Failure,
+  type Path,
+  type SearchGoals,
+} from './goals.ts';
 import { follow } from './minimize.ts';
 import type { SearchModel } from './model.ts';
 import { SleepSets } from './sleep-sets.ts';
@@ -180,7 +188,7 @@ export class BreadthFirst<Message> {
     const { invariants, reach } = this.goals;
     if (!invariants && !reach) return;
     const view = this.space.view(world);
-    const failure = failureOf(invariants, view);
+    const failure = findViolatedInvariant(invariants, view);
     if (failure) this.violated(parent, code, failure);
     else if (reach?.holds(view))
       this.ended = { kind: 'reached', path: this.pathTo(parent, code), coverage: this.coverage };
@@ -193,7 +201,7 @@ export class BreadthFirst<Message> {
   }
 
   private checkAtRest(position: number): void {
-    const failure = failureOf(this.goals.atRest, this.space.view(this.world));
+    const failure = findViolatedInvariant(this.goals.atRest, this.space.view(this.world));
     if (failure) this.violated(this.parents.at(position), this.ways.at(position), failure);
   }
 

@@ -57,7 +57,7 @@ export interface Path {
 /** The property that is violated when a process throws. */
 export const THREW = 'no-exception';
 
-export function failureOf<Message>(
+export function findViolatedInvariant<Message>(
   invariants: readonly Invariant<Message>[] | undefined,
   world: WorldView<Message>,
 ): Failure | undefined {
@@ -77,8 +77,8 @@ export function judge<Message>(
   const { invariants, atRest } = goals;
   const view = space.view(world);
   return (
-    failureOf(invariants, view) ??
-    (atRest && space.rests(world) ? failureOf(atRest, view) : undefined) ??
+    findViolatedInvariant(invariants, view) ??
+    (atRest && space.rests(world) ? findViolatedInvariant(atRest, view) : undefined) ??
     findMissedGoal(space, goals, world)
   );
 }

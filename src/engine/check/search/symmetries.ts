@@ -83,7 +83,7 @@ export class Symmetries<Message> {
 
   /** Whether some order of the nodes turns one world into the other. That can still be the case after `standFor`. */
   areAlike(world: Int32Array, other: Int32Array): boolean {
-    return ordersOf([...this.sorted.keys()]).some((order) => {
+    return listPermutations([...this.sorted.keys()]).some((order) => {
       const renamed = world.slice();
       this.reorder(renamed, Int32Array.from(order));
       return renamed.every((value, index) => value === other[index]);
@@ -203,7 +203,9 @@ function isLess(one: Int32Array, other: Int32Array): boolean {
   return index < one.length && one[index]! < other[index]!;
 }
 
-function ordersOf(items: readonly number[]): readonly (readonly number[])[] {
+function listPermutations(items: readonly number[]): readonly (readonly number[])[] {
   if (items.length === 0) return [[]];
-  return items.flatMap((first) => ordersOf(items.filter((item) => item !== first)).map((rest) => [first, ...rest]));
+  return items.flatMap((first) =>
+    listPermutations(items.filter((item) => item !== first)).map((rest) => [first, ...rest]),
+  );
 }

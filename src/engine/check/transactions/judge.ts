@@ -146,14 +146,14 @@ function findOrder(history: TransactionHistory, initialValues: ReadonlyMap<Key, 
       returned: isKnown ? (isInTime ? transaction.completed : 1) : Infinity,
     };
   });
-  const result = checkLinearizability(databaseOf(initialValues), operations, BUDGET);
+  const result = checkLinearizability(createDatabaseModel(initialValues), operations, BUDGET);
   return result.kind === 'violated'
     ? { kind: 'violated', transactions: result.conflict.operations.map((operation) => ids[operation]!) }
     : { kind: result.kind };
 }
 
 /** All registers as one object whose operations are transactions. */
-function databaseOf(initial: ReadonlyMap<Key, Value>): Model<ReadonlyMap<Key, Value>, Transaction, null> {
+function createDatabaseModel(initial: ReadonlyMap<Key, Value>): Model<ReadonlyMap<Key, Value>, Transaction, null> {
   return {
     name: 'database',
     initial,

@@ -3,7 +3,7 @@ import type { Findings } from './findings.ts';
 import type { Key, MicroOperation, Read, TransactionHistory, Value } from './history.ts';
 import type { KeyRecord, ReadSite } from './keys.ts';
 import { isBeginning } from './list-reads.ts';
-import { readsOf } from './reads.ts';
+import { analyzeReads } from './reads.ts';
 import type { CommitStatuses } from './commit-statuses.ts';
 import { describeOperation, nameOf } from './words.ts';
 
@@ -50,7 +50,7 @@ export function observeReads(
 ): void {
   history.forEach(({ operations }, transaction) => {
     if (!statuses.counts(transaction)) return;
-    for (const { operation, isExternal, disagreement } of readsOf(operations)) {
+    for (const { operation, isExternal, disagreement } of analyzeReads(operations)) {
       const read = operations[operation]!;
       const record = keys.get(read.key)!;
       addRead(record, { transaction, operation, isExternal, value: (read as Read).value ?? null });

@@ -22,7 +22,7 @@ interface View {
 }
 
 /** A transaction's reads with known values, in order. */
-export function readsOf(operations: readonly MicroOperation[]): OwnRead[] {
+export function analyzeReads(operations: readonly MicroOperation[]): OwnRead[] {
   const views = new Map<Key, View>();
   const reads: OwnRead[] = [];
   operations.forEach((operation, index) => {

@@ -14,7 +14,7 @@ import { oneOf, onOrOff, readSetting, whole, type Settings } from '../calls-unde
 import { Tally } from '../calls-under-load/tally.ts';
 import { Health } from './health.ts';
 import type { BalancingMessage, BalancingNote } from './messages.ts';
-import { choose, POLICIES, ringOf } from './policies.ts';
+import { choose, POLICIES, buildRing } from './policies.ts';
 import {
   CHECK_INTERVAL,
   ERROR_COUNTS_FOR,
@@ -99,7 +99,7 @@ export class Balancer extends Actor<BalancingMessage, BalancingNote> {
       options: { ...options, looksAgain: true },
       servers,
       traffic: null,
-      ring: ringOf(servers),
+      ring: buildRing(servers),
       last: -1,
       requests: 0,
       rounds: 0,
@@ -155,7 +155,7 @@ export class Balancer extends Actor<BalancingMessage, BalancingNote> {
     } else if (message.type === 'addresses') {
       if (message.servers.join() !== state.servers.join()) {
         state.servers = message.servers;
-        state.ring = ringOf(state.servers);
+        state.ring = buildRing(state.servers);
       }
       if (state.options.looksAgain) this.context.setTimer('lookup', message.lifetime);
     }

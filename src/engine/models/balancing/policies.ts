@@ -68,7 +68,7 @@ export function drawDistinctNumbers(count: number, bound: number, random: Random
   return drawn;
 }
 
-export function ringOf(servers: readonly NodeId[]): Ring {
+export function buildRing(servers: readonly NodeId[]): Ring {
   const options = { replicas: servers.length, tokens: TOKENS, partitions: 0, seed: 0 };
   return RANDOM_TOKENS.ringOf(RANDOM_TOKENS.place(servers, [], options), options);
 }

@@ -72,7 +72,7 @@ export function holdElection(setting: ElectionSetting, seed: number): Election {
       electionTimeoutMax: setting.timeout.maximum,
       heartbeatInterval: heartbeatIntervalOf(setting),
     },
-    serverOf(setting, watch),
+    createServerFactory(setting, watch),
   );
   const simulator = new Simulator({ system, seed, schedule });
   const end = clockStart + patience;
@@ -109,7 +109,10 @@ export function electionTimes(setting: ElectionSetting, elections: number): numb
 }
 
 /** Every server has lived through the past term: its disk has the log, the term and the vote for the leader. */
-function serverOf({ start, logLengths, voteWrite }: ElectionSetting, watch: (note: RaftNote) => void): ServerFactory {
+function createServerFactory(
+  { start, logLengths, voteWrite }: ElectionSetting,
+  watch: (note: RaftNote) => void,
+): ServerFactory {
   return (context, options) => {
     writePast(context.store, logLengths?.[context.node] ?? 0);
     if (start === 'leader crash' && context.node === LEADER) return new LastHeartbeat(context, options.servers);

@@ -63,8 +63,8 @@ export class Partition extends Stateful {
     this.range = range;
     this.options = options;
     this.most = options.ceiling ?? PARTITION_CEILING;
-    this.ceiling = bucketsOf(this.most, 1, now);
-    this.share = range.share && bucketsOf(range.share, BURST_SECONDS, now);
+    this.ceiling = createBuckets(this.most, 1, now);
+    this.share = range.share && createBuckets(range.share, BURST_SECONDS, now);
   }
 
   protected override get parts(): Parts {
@@ -134,7 +134,7 @@ export class Partition extends Stateful {
   }
 }
 
-function bucketsOf({ read, write }: Throughput, seconds: number, now: Micros): Buckets {
+function createBuckets({ read, write }: Throughput, seconds: number, now: Micros): Buckets {
   return {
     read: new TokenBucket({ perSecond: read, seconds }, now),
     write: new TokenBucket({ perSecond: write, seconds }, now),

@@ -5,7 +5,7 @@
 import { Actor } from '../../sim/actor.ts';
 import type { Context, DurableStore, NodeId } from '../../sim/process.ts';
 import { LEVELS, parseLevel, type LevelName, type LevelRules } from './levels.ts';
-import { findDeadlock, holdersOf, type Lock, type LockHolder } from './locks.ts';
+import { findDeadlock, findConflictingHolders, type Lock, type LockHolder } from './locks.ts';
 import type {
   Close,
   DatabaseNote,
@@ -165,7 +165,7 @@ export class Database extends Actor<IsolationMessage, IsolationNote> {
       wanted,
     };
     this.update(waiting);
-    const holders = holdersOf(wanted, id, this.state.open.values());
+    const holders = findConflictingHolders(wanted, id, this.state.open.values());
     const on = request.type === 'read' ? request.range : request.key;
     if (holders.length > 0) {
       const circle = findDeadlock(id, this.state.open);

@@ -20,7 +20,7 @@ const overlap = (one: Lock, other: Lock): boolean =>
   (one.isWrite || other.isWrite) && (isWithin(one.on, other.on) || isWithin(other.on, one.on));
 
 /** The transactions whose locks conflict with these. */
-export function holdersOf(
+export function findConflictingHolders(
   locks: readonly Lock[],
   id: TransactionId,
   transactions: Iterable<LockHolder>,
@@ -41,7 +41,7 @@ export function findDeadlock(
   const seen = new Set<TransactionId>();
   const follow = (path: readonly TransactionId[]): readonly TransactionId[] | undefined => {
     const waiting = transactions.get(path.at(-1)!)!;
-    for (const holder of holdersOf(waiting.wanted, waiting.id, transactions.values())) {
+    for (const holder of findConflictingHolders(waiting.wanted, waiting.id, transactions.values())) {
       if (holder === id) return path;
       if (seen.has(holder)) continue;
       seen.add(holder);

@@ -49,7 +49,7 @@ export interface Places {
 }
 
 /** The nodes form a ring: the database is opposite the brokers, with the consumers in between. */
-export function placesOf({
+export function layOutNodes({
   brokers: kinds,
   consumers,
   groups,
@@ -84,7 +84,7 @@ export function messagingSystem(parameters: MessagingParameters): System<Messagi
     parameters;
   if (consumers < groups)
     throw new UserError(`Each of the ${groups} consumer groups needs a consumer, and there is only ${consumers}.`);
-  const places = placesOf(parameters);
+  const places = layOutNodes(parameters);
   const { database } = places;
   type MessagingContext = Context<MessagingMessage, MessagingNote>;
   const servers: readonly (NodeSpec<MessagingMessage> & { readonly node: NodeId })[] = [

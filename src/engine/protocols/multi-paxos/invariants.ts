@@ -28,7 +28,7 @@ const evidences = new Map<string, Evidence>();
 const EVIDENCES = 10_000;
 const texts = new WeakMap<NodeView, string>();
 
-function evidenceOf({ nodes }: World): Evidence {
+function gatherCached({ nodes }: World): Evidence {
   const key = nodes.map(textOf).join('|');
   let evidence = evidences.get(key);
   if (!evidence) {
@@ -75,7 +75,7 @@ function isPartial(nodes: readonly NodeView[], chosen: Chosen): boolean {
 }
 
 function checkServers(world: World): PropertyViolation | undefined {
-  const { chosen } = evidenceOf(world);
+  const { chosen } = gatherCached(world);
   const partial = isPartial(world.nodes, chosen);
   for (const node of world.nodes) {
     const server = serverIn(node);
@@ -128,7 +128,7 @@ function checkPromises({ nodes, messages }: World): PropertyViolation | undefine
 }
 
 function checkAnswers(world: World): PropertyViolation | undefined {
-  const { chosen } = evidenceOf(world);
+  const { chosen } = gatherCached(world);
   for (const node of world.nodes) {
     const answered = clientIn(node)?.answered;
     if (!answered || !('value' in answered.result)) continue;
@@ -155,7 +155,7 @@ function checkAnswers(world: World): PropertyViolation | undefined {
 
 const CHECKS: readonly (readonly [MultiPaxosPropertyId, (world: World) => PropertyViolation | undefined])[] = [
   ['promises', checkPromises],
-  ['agreement', (world) => evidenceOf(world).conflict],
+  ['agreement', (world) => gatherCached(world).conflict],
   ['garbage', checkServers],
   ['execution', checkServers],
   ['linearizability', checkAnswers],

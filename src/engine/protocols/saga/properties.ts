@@ -136,14 +136,14 @@ export class SagaSafety extends Stateful implements Monitor<SagaMessage> {
     const seen = logs.map(({ length, truncations }) => `${length}/${truncations}`).join();
     if (seen === this.state.seen) return [];
     this.state.seen = seen;
-    return findViolations(booksOf(simulator), simulator.nameOf).map((finding) => ({
+    return findViolations(readBooks(simulator), simulator.nameOf).map((finding) => ({
       ...finding,
       step: simulator.step,
     }));
   }
 }
 
-function booksOf({ nodes }: Simulator<SagaMessage>): Books {
+function readBooks({ nodes }: Simulator<SagaMessage>): Books {
   return booksFrom((node) => readable(nodes[node]!.disk.log));
 }
 

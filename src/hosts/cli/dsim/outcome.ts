@@ -4,7 +4,7 @@ import type { SceneFailure } from '../../../engine/scene/failure.ts';
 import { countOf, type Seeds, type Shard, type Stretch, type Tally } from '../../../simulation/scenario/batch.ts';
 import type { StoryLine } from '../../../simulation/scenario/failing/story.ts';
 import type { Position } from '../../../simulation/scenario/problem.ts';
-import { unshownOf, type Unshown, type UsedWord } from '../../../simulation/scenario/program-words.ts';
+import { findUnshownWords, type Unshown, type UsedWord } from '../../../simulation/scenario/program-words.ts';
 import { countOfPoints, resultOf, type SweepResult, type SweepSubject } from '../../../simulation/scenario/sweep.ts';
 
 /** A scenario with the seeds to run, at one point of its sweep. */
@@ -84,7 +84,7 @@ export function partsOf(report: Report): readonly Part[] {
  */
 function unshownAfter(outcomes: readonly ScenarioOutcome[]): Part['unshown'] {
   const areOver = outcomes.every(({ seeds, done }) => done === countOf(seeds));
-  return areOver ? unshownOf(outcomes[0]?.words ?? [], outcomes) : [];
+  return areOver ? findUnshownWords(outcomes[0]?.words ?? [], outcomes) : [];
 }
 
 export function hasPartFailed({ outcomes, unshown }: Part): boolean {

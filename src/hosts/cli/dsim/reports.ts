@@ -1,5 +1,5 @@
 /** Writes a report in all requested formats. */
-import { svgOf } from '../../../simulation/scenario/plot/svg.ts';
+import { drawSweepsSvg } from '../../../simulation/scenario/plot/svg.ts';
 import { formatJsonReport } from './json.ts';
 import { formatJunitReport } from './junit.ts';
 import type { Outputs } from './options.ts';
@@ -33,6 +33,6 @@ export function writeReports(
   print(formatReport(report));
   if (json !== undefined) writeFile(json, formatJsonReport(report));
   if (junit !== undefined) writeFile(junit, formatJunitReport(report));
-  if (plot !== undefined) writeFile(plot, svgOf(resultsOf(report), { standalone: true }));
+  if (plot !== undefined) writeFile(plot, drawSweepsSvg(resultsOf(report), { standalone: true }));
   return hasFailed(report) ? SOME_FAIL : ALL_GO;
 }

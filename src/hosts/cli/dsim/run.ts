@@ -17,7 +17,7 @@ import { parse } from '../../../simulation/scenario/language/parser.ts';
 import { objectionToSeeds } from '../../../simulation/scenario/limits.ts';
 import { describeProblem, positionOf } from '../../../simulation/scenario/problem.ts';
 import { findUsedWords } from '../../../simulation/scenario/program-words.ts';
-import { pointsOf, sweepSubjectOf } from '../../../simulation/scenario/sweep.ts';
+import { expandSweeps, sweepSubjectOf } from '../../../simulation/scenario/sweep.ts';
 import { withProgramFrom } from '../../../programs/own-code/worker-pool.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { RunOptions } from './options.ts';
@@ -42,7 +42,7 @@ const MAX_BATCHES = 100_000;
  */
 export async function run(options: RunOptions, context: CommandContext): Promise<number> {
   await registerPacksOf(options.files, context);
-  const { subjects, scenes, sweeps } = planOf(options, context);
+  const { subjects, scenes, sweeps } = loadPlan(options, context);
   checkPlot(options, sweeps);
   const jobs = options.jobs ?? context.cores;
   const pool = await context.pool(scenes, jobs);
@@ -76,7 +76,7 @@ interface Plan {
   readonly sweeps: readonly ReportedSweep[];
 }
 
-function planOf(options: RunOptions, context: CommandContext): Plan {
+function loadPlan(options: RunOptions, context: CommandContext): Plan {
   const subjects: Subject[] = [];
   const scenes: Scene[] = [];
   const sweeps: ReportedSweep[] = [];
@@ -86,7 +86,7 @@ function planOf(options: RunOptions, context: CommandContext): Plan {
     if (objection) throw new UsageError(`${file}: ${objection}`);
     const sweep = sweepSubjectOf(whole);
     if (sweep) sweeps.push({ ...sweep, file, first: subjects.length });
-    for (const { name, scene } of pointsOf(whole)) {
+    for (const { name, scene } of expandSweeps(whole)) {
       scenes.push(withProgramFrom(path.dirname(file), scene));
       subjects.push({
         file,

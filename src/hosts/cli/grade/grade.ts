@@ -24,7 +24,7 @@ import { folderForPages } from './feedback-folder.ts';
 import { briefGradebook, enterGrades, openGradebook, type Gradebook } from './gradebook.ts';
 import { formatGradescopeResults } from './gradescope.ts';
 import { isPassed, type Grade, type Grades } from './grades.ts';
-import { firstFailureOf, formatGradesAsJson, formatGradesAsJunit, formatTable } from './outputs.ts';
+import { describeFirstFailure, formatGradesAsJson, formatGradesAsJunit, formatTable } from './outputs.ts';
 import { lookLikeTeams } from './platforms.ts';
 import { selectSubmissions } from './regrade.ts';
 import { noticeOfUnreleased, parseRelease, type Release } from './release.ts';
@@ -194,7 +194,7 @@ interface Outputs extends Readonly<Partial<Record<'json' | 'csv' | 'junit' | 'gr
  */
 function report(grades: Grades, outputs: Outputs, earlier: Gradebook | undefined, context: CommandContext): void {
   context.print(formatTable(grades));
-  const failure = outputs.single && firstFailureOf(grades);
+  const failure = outputs.single && describeFirstFailure(grades);
   if (failure) context.print(`\n${failure}`);
   for (const [file, write] of [
     [outputs.json, formatGradesAsJson],

@@ -8,7 +8,7 @@ import { formatCsv, parseCsv, type Sheet } from './csv.ts';
 import type { Exercise } from './exercise.ts';
 import type { Grades } from './grades.ts';
 import { findRows, namesStudents, studentsIn } from './roster.ts';
-import { columnsOfCase, scoresOf, sheetOf, SUMMARY_COLUMNS } from './spreadsheet.ts';
+import { columnsOfCase, buildScoreSheet, buildDetailedSheet, SUMMARY_COLUMNS } from './spreadsheet.ts';
 
 /** A file with room for one exercise's grades. */
 export interface Gradebook extends Sheet {
@@ -155,7 +155,7 @@ function casesIn(head: Sheet['head'], prefix: string, ids: readonly string[]): r
 
 /** Replaces the results of these learners, and adds those who are new. Unless it is an update, marks the absent. */
 export function enterGrades(earlier: Gradebook, grades: Grades, isUpdate: boolean): Entered {
-  const [now, score] = earlier.isBrief ? [scoresOf(grades), 'score'] : [sheetOf(grades), 'passed'];
+  const [now, score] = earlier.isBrief ? [buildScoreSheet(grades), 'score'] : [buildDetailedSheet(grades), 'passed'];
   const inFile = (name: string): string => (OF_LEARNER.includes(name) ? name : earlier.prefix + name);
   const head = [...earlier.head, ...now.head.map(inFile).filter((name) => !earlier.head.includes(name))];
   const columnOf = (name: string): number => head.indexOf(inFile(name));

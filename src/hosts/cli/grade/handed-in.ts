@@ -64,7 +64,7 @@ const DEEPEST = 3;
 export function readOne(place: string): HandedIn {
   return {
     learner: withoutArchiveEnding(path.basename(path.resolve(place))),
-    files: async () => filesOf(await openFiles(place), [{ path: '', name: '', kind: 'folder' }]),
+    files: async () => collectFiles(await openFiles(place), [{ path: '', name: '', kind: 'folder' }]),
   };
 }
 
@@ -101,7 +101,7 @@ export async function readClass(place: string): Promise<readonly HandedIn[]> {
   return all.map(({ learner, unique, parts, ...others }) => ({
     ...others,
     learner: all.filter((other) => other.learner === learner).length > 1 ? `${learner} (${unique})` : learner,
-    files: () => filesOf(files, parts),
+    files: () => collectFiles(files, parts),
   }));
 }
 
@@ -163,7 +163,7 @@ function isCodeOrArchive(name: string): boolean {
   return isCode(name) || isArchive(name) || isOtherArchive(name);
 }
 
-async function filesOf(files: PackFiles, parts: readonly Part[]): Promise<readonly HandedFile[]> {
+async function collectFiles(files: PackFiles, parts: readonly Part[]): Promise<readonly HandedFile[]> {
   const found: HandedFile[] = [];
   for (const { path: place, name, kind } of parts) {
     if (kind === 'outside') throw new UserError('This is a link that leads elsewhere: put the folder itself here.');

@@ -9,7 +9,7 @@ const LIST = /^export\s*\{([^}]*)\}/gm;
 
 /** A sentence that names the exercise; null if this may be the right one. */
 export function detectOtherExercise(sources: readonly SourceFile[], { request, others }: Exercise): string | null {
-  const files = sources.map(({ path, text }) => ({ path, names: exportsOf(text) }));
+  const files = sources.map(({ path, text }) => ({ path, names: findExports(text) }));
   if (files.some(({ names }) => request.exports.every((name) => names.has(name)))) return null;
   const candidates = others();
   for (const { path, names } of files) {
@@ -21,7 +21,7 @@ export function detectOtherExercise(sources: readonly SourceFile[], { request, o
   return null;
 }
 
-function exportsOf(text: string): ReadonlySet<string> {
+function findExports(text: string): ReadonlySet<string> {
   const listed = [...text.matchAll(LIST)].flatMap(([, names = '']) =>
     names.split(',').map((name) => name.trim().replace(/^.*\sas\s+/, '')),
   );

@@ -11,7 +11,7 @@ import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
 import { hasPoints, isPassed, isPublished, pointsOf, type Grade, type Grades } from './grades.ts';
 import { isShown } from './release.ts';
-import { groupsOf } from './similar.ts';
+import { groupSimilarLearners } from './similar.ts';
 
 const GRADES_FORMAT = 'distributed-systems-mastery/grades';
 
@@ -64,7 +64,7 @@ export function formatTable({ exercise, grades, similarities }: Grades): string 
     ...rows,
     '',
     ...(failing.length > 0 ? ['Failures by test case:', ...failing, ''] : []),
-    ...(similarities.pairs.length > 0 ? [...similarOf(similarities.pairs), ''] : []),
+    ...(similarities.pairs.length > 0 ? [...describeSimilarities(similarities.pairs), ''] : []),
     summary,
     ...(pending.length > 0
       ? [`Not graded, through no fault of theirs: ${listed(pending)}. Fix the cause, and grade them again.`]
@@ -73,7 +73,7 @@ export function formatTable({ exercise, grades, similarities }: Grades): string 
 }
 
 /** The first failure in full, which the table cuts off. Only a case that its learner may see at once is told. */
-export function firstFailureOf({ exercise, grades: [grade] }: Grades): string | undefined {
+export function describeFirstFailure({ exercise, grades: [grade] }: Grades): string | undefined {
   const visible = exercise.cases.filter((each) => isShown(each, 'visible')).map(({ id }) => id);
   const failure = grade?.cases.find(({ id, state }) => state === 'failed' && visible.includes(id));
   if (!failure) return undefined;
@@ -91,12 +91,12 @@ function alignColumns(texts: readonly string[]): readonly string[] {
 }
 
 /** Every group, the smallest first: what many have in common is more likely the obvious solution. */
-function similarOf(pairs: Grades['similarities']['pairs']): readonly string[] {
-  const rows = groupsOf(pairs)
+function describeSimilarities(pairs: Grades['similarities']['pairs']): readonly string[] {
+  const rows = groupSimilarLearners(pairs)
     .toSorted((one, other) => one.length - other.length)
     .flatMap((group) => {
       const links = pairs.filter(({ learners: [one] }) => group.includes(one));
-      const verbatim = groupsOf(links.filter(({ isVerbatim }) => isVerbatim));
+      const verbatim = groupSimilarLearners(links.filter(({ isVerbatim }) => isVerbatim));
       const changed = links
         .filter(({ isVerbatim }) => !isVerbatim)
         .map(({ learners, share, places }) => {

@@ -24,14 +24,14 @@ interface Student {
 
 /** Whether some column says who a row is about. */
 export function namesStudents({ head }: Sheet): boolean {
-  return head.includes('learner') || Object.values(COLUMNS).some((title) => columnsOf(head, title).length > 0);
+  return head.includes('learner') || Object.values(COLUMNS).some((title) => findColumns(head, title).length > 0);
 }
 
 /** The rows that are about somebody. */
 export function studentsIn({ head, rows }: Sheet): readonly Student[] {
   const students = rows.map((cells, row) => {
     const under = (title: RegExp): string[] =>
-      columnsOf(head, title).flatMap((column) => plainName(String(cells[column])) || []);
+      findColumns(head, title).flatMap((column) => plainName(String(cells[column])) || []);
     const joined = [...under(COLUMNS.lastName), ...under(COLUMNS.firstName)].join(',');
     const logins = under(COLUMNS.login).flatMap((login) => [login, login.replace(/@.*/, '')]);
     const names = [...under(COLUMNS.name), joined].flatMap(inEveryOrder);
@@ -76,7 +76,7 @@ export function findRows(sheet: Sheet, learners: readonly Learner[]): ReadonlyMa
   return found;
 }
 
-function columnsOf(head: Sheet['head'], title: RegExp): readonly number[] {
+function findColumns(head: Sheet['head'], title: RegExp): readonly number[] {
   return [...head.keys()].filter((column) => title.test(plainName(head[column]!)));
 }
 

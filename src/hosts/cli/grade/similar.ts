@@ -49,21 +49,21 @@ export function findSimilarities(
   const pairs = own.flatMap((one, index) =>
     own.slice(index + 1).flatMap((other): readonly Similar[] => {
       if (shareOf(one.outline, other.outline) < NEARLY_THE_SAME) return [];
-      return [{ learners: [one.learner, other.learner], ...similarityOf(one.outline, other.outline) }];
+      return [{ learners: [one.learner, other.learner], ...compareOutlines(one.outline, other.outline) }];
     }),
   );
   pairs.sort((one, other) => other.share - one.share || Number(other.isVerbatim) - Number(one.isVerbatim));
-  return { published, pairs: linksOf(pairs) };
+  return { published, pairs: selectSpanningPairs(pairs) };
 }
 
 /** Leaves out pairs whose learners are linked by closer ones: ten who share a solution are nine pairs instead of 45. */
-function linksOf(pairs: readonly Similar[]): readonly Similar[] {
+function selectSpanningPairs(pairs: readonly Similar[]): readonly Similar[] {
   const groups: Groups = new Map();
   return pairs.filter((pair) => join(groups, pair));
 }
 
 /** The learners whom these pairs link, each group in the order of the names. */
-export function groupsOf(pairs: readonly Similar[]): readonly (readonly string[])[] {
+export function groupSimilarLearners(pairs: readonly Similar[]): readonly (readonly string[])[] {
   const groups: Groups = new Map();
   for (const pair of pairs) join(groups, pair);
   return [...new Set(groups.values())].map((group) => [...group].sort(new Intl.Collator('en').compare));
@@ -92,7 +92,7 @@ function shareOf(one: Outline, other: Outline): number {
   return runsInBoth(one, other) / longest;
 }
 
-function similarityOf(one: Outline, other: Outline): Similarity {
+function compareOutlines(one: Outline, other: Outline): Similarity {
   const found: { readonly length: number; readonly place: readonly [string, string] }[] = [];
   let end = 0;
   for (const [run, start] of one.runs) {

@@ -21,7 +21,7 @@ const DETAILS: Readonly<Record<string, (result: CaseResult) => string | number |
  * @param withSemicolons whether to use semicolons and decimal commas, as Excel expects them in many countries
  */
 export function formatGradesAsCsv(grades: Grades, withSemicolons = false): string {
-  return formatCsv({ ...sheetOf(grades), separator: withSemicolons ? ';' : ',' });
+  return formatCsv({ ...buildDetailedSheet(grades), separator: withSemicolons ? ';' : ',' });
 }
 
 /** The columns that sum up a learner's results. */
@@ -33,7 +33,7 @@ export function columnsOfCase(id: string): readonly string[] {
 }
 
 /** A row for each grade, in their order. */
-export function sheetOf({ exercise, grades }: Grades): Omit<Sheet, 'separator'> {
+export function buildDetailedSheet({ exercise, grades }: Grades): Omit<Sheet, 'separator'> {
   const ids = exercise.cases.map(({ id }) => id);
   const details = Object.entries(DETAILS);
   const withPoints = hasPoints(exercise);
@@ -72,7 +72,7 @@ export function sheetOf({ exercise, grades }: Grades): Omit<Sheet, 'separator'> 
 }
 
 /** A row for each grade, with only its score and a remark. */
-export function scoresOf({ exercise, grades, release = 'visible' }: Grades): Omit<Sheet, 'separator'> {
+export function buildScoreSheet({ exercise, grades, release = 'visible' }: Grades): Omit<Sheet, 'separator'> {
   const withIds = grades.some(({ id }) => id !== undefined);
   const rows = grades.map((grade) => {
     const failed = exercise.cases.filter(({ id }) =>

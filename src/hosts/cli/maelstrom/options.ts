@@ -93,18 +93,18 @@ function asPath(file: string): string {
 export function buildOrder(values: Values): Order {
   if (values.workload === undefined)
     throw new UsageError(`Name a --workload: ${namesOf(WORKLOAD_NAMES).join(', ')}.\n\n${USAGE}`);
-  const workload = WORKLOADS[oneOf('workload', namesOf(WORKLOAD_NAMES), values.workload)];
+  const workload = WORKLOADS[parseChoice('workload', namesOf(WORKLOAD_NAMES), values.workload)];
   const seed = parseCount('seed', values.seed, 0);
   const nodes = parseCount('nodes', values.nodes, 1);
   const clients = clientsOf({ nodes, clients: parseClients(values.clients, nodes) });
   const time = Math.round(parseNumber('time', values.time, 0.001) * SECOND);
   const faults =
-    values.faults === '' ? [] : values.faults.split(',').map((name) => oneOf('faults', FAULTS, name.trim()));
+    values.faults === '' ? [] : values.faults.split(',').map((name) => parseChoice('faults', FAULTS, name.trim()));
   const interval =
     values['fault-interval'] === undefined
       ? time / 4
       : parseNumber('fault-interval', values['fault-interval'], 0.001) * SECOND;
-  const setting = { clients, consistency: oneOf('consistency', LEVEL_NAMES, values.consistency) };
+  const setting = { clients, consistency: parseChoice('consistency', LEVEL_NAMES, values.consistency) };
   return {
     workload,
     seed,
@@ -115,11 +115,11 @@ export function buildOrder(values: Values): Order {
     // The nodes only need time to recover if there are requests at the end.
     recovery: workload.script(0, setting).last ? Math.round(parseNumber('recovery', values.recovery, 0) * SECOND) : 0,
     latency: {
-      kind: oneOf('latency-dist', namesOf(DISTRIBUTIONS), values['latency-dist']),
+      kind: parseChoice('latency-dist', namesOf(DISTRIBUTIONS), values['latency-dist']),
       mean: Math.round(parseNumber('latency', values.latency, 0) * MILLISECOND),
     },
     loss: parseNumber('loss', values.loss.replace(/%$/, ''), 0, 100) / 100,
-    topology: oneOf('topology', namesOf(TOPOLOGIES), values.topology === 'tree' ? 'tree2' : values.topology),
+    topology: parseChoice('topology', namesOf(TOPOLOGIES), values.topology === 'tree' ? 'tree2' : values.topology),
     availability: values.availability === 'total' ? 1 : parseNumber('availability', values.availability, 0, 1),
     schedule: drawFaults({ nodes, time }, faults, Math.round(interval), Random.fromSeed(seed).split('faults')),
   };
@@ -131,7 +131,7 @@ function parseClients(text: string | undefined, nodes: number): number {
   return /^\d+n$/.test(text) ? nodes * parseCount('clients', text.slice(0, -1), 1) : parseCount('clients', text, 1);
 }
 
-function oneOf<Name extends string>(option: string, names: readonly Name[], name: string): Name {
+function parseChoice<Name extends string>(option: string, names: readonly Name[], name: string): Name {
   const found = names.find((known) => known === name);
   if (found === undefined) throw new UsageError(`There is no --${option} ${name}; there are ${names.join(', ')}.`);
   return found;

@@ -55,7 +55,7 @@ export async function serve(args: readonly string[], context: CommandContext): P
   if (values.out !== undefined && !values.check) throw new UsageError('--out only works together with --check.');
   const port = parsePort(values.port);
   const data = values.data ?? path.join(folder, '.data');
-  const server = values.id === undefined && values.peers === undefined ? undefined : serverOf(values, port);
+  const server = values.id === undefined && values.peers === undefined ? undefined : parseServerOptions(values, port);
   // A server gets killed, and can't clean up. So its copy of the code lies where its next life finds it.
   const build = server && path.resolve(data, '.build');
   if (build) rmSync(build, { recursive: true, force: true });
@@ -76,7 +76,7 @@ function parsePort(text: string): number {
   return port;
 }
 
-function serverOf({ id = '', peers = '' }: { id?: string; peers?: string }, port: number) {
+function parseServerOptions({ id = '', peers = '' }: { id?: string; peers?: string }, port: number) {
   const others = peers.split(',').map((address) => /^127\.0\.0\.1:(\d+)$/.exec(address.trim())?.[1]);
   if (!/^[0-2]$/.test(id) || others.length !== PROCESSES - 1 || others.includes(undefined))
     throw new UsageError(

@@ -41,7 +41,7 @@ export function prepare({ l10n }: VsCode, name: ToolName, input: object): vscode
   switch (name) {
     case 'dsim_run_scenario':
     case 'dsim_find_failing_run': {
-      const title = titleOf(input);
+      const title = extractTitle(input);
       return {
         invocationMessage: l10n.t('Running "{0}" in the simulator', title),
         confirmationMessages: { title: l10n.t('Run "{0}" in the simulator?', title), message: nothingWritten },
@@ -104,7 +104,7 @@ export async function invoke(
 }
 
 /** The title of a scenario that may have mistakes. The chat would turn brackets into a link. */
-function titleOf(input: object): string {
+function extractTitle(input: object): string {
   const text = 'scenario' in input && typeof input.scenario === 'string' ? input.scenario : '';
   return /\bscenario\s+"([^"\n]{1,80})/.exec(text)?.[1]?.replaceAll(/[[\]<>]/g, '') ?? '…';
 }

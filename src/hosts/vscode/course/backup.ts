@@ -46,8 +46,8 @@ export class BackedUp implements Kept {
 
   get(key: string): unknown {
     const copy = this.copies.find((each) => each.key === key);
-    if (copy && copy.at > this.files.writtenAt(key)) return valueOf(copy) ?? this.files.get(key);
-    return this.files.get(key) ?? (copy && valueOf(copy));
+    if (copy && copy.at > this.files.writtenAt(key)) return inflateCopy(copy) ?? this.files.get(key);
+    return this.files.get(key) ?? (copy && inflateCopy(copy));
   }
 
   /** @throws Error if the file can't be written. The copy has the value then, because its disk may be another one */
@@ -67,7 +67,7 @@ export class BackedUp implements Kept {
     const copiedAt = new Map(this.copies.map(({ key, at }) => [key, at]));
     const uncopied = files.keys().filter((key) => files.writtenAt(key) > (copiedAt.get(key) ?? 0) + ROUNDING_MS);
     for (const copy of this.copies.filter(({ key }) => files.writtenAt(key) === 0)) {
-      const value = valueOf(copy);
+      const value = inflateCopy(copy);
       if (value !== undefined) files.restore(copy.key, value, copy.at);
     }
     if (uncopied.length > 0)
@@ -111,7 +111,7 @@ function latestThatFit(copies: readonly Copy[], characters: number): Copy[] {
 }
 
 /** Unpacks a copy's value. Returns undefined if the copy is damaged. */
-function valueOf({ deflated }: Copy): unknown {
+function inflateCopy({ deflated }: Copy): unknown {
   try {
     return JSON.parse(inflateRawSync(Buffer.from(deflated, 'base64')).toString()) as unknown;
   } catch {

@@ -28,9 +28,11 @@ export class CourseIndex {
 }
 
 async function buildIndex({ packs }: Catalog): Promise<SearchIndex> {
-  const [{ entriesOf }, { SearchIndex }] = await Promise.all([
+  const [{ loadSearchEntries }, { SearchIndex }] = await Promise.all([
     import('../../../course/pack/search-entries.ts'),
     import('../../../course/pack/search.ts'),
   ]);
-  return SearchIndex.of((await Promise.all(packs.map(async (pack) => entriesOf(pack, await packFiles(pack))))).flat());
+  return SearchIndex.of(
+    (await Promise.all(packs.map(async (pack) => loadSearchEntries(pack, await packFiles(pack))))).flat(),
+  );
 }

@@ -1,7 +1,7 @@
 /** Asks the learner about their interview: its date, its level, its rounds, the company, and their time. */
 import type { Pack, Round } from '../../../course/pack/model.ts';
 import { MAX_MINUTES_PER_DAY, MIN_MINUTES_PER_DAY } from '../../../course/plan/weeks.ts';
-import { DAYS_IN_LEAP_YEAR, daysUntil, noonOf } from '../../../course/practice/days.ts';
+import { DAYS_IN_LEAP_YEAR, daysUntil, parseDateAtNoon } from '../../../course/practice/days.ts';
 import {
   dailyMinutes,
   interviewGoal,
@@ -26,7 +26,7 @@ export async function setInterviewDate(
 ): Promise<boolean> {
   const given = await askDate(vscode, progress);
   if (given === undefined) return false;
-  const day = noonOf(given);
+  const day = parseDateAtNoon(given);
   if (day === undefined) {
     await progress.update((current, now) => withInterview(current, undefined, now));
     return false;
@@ -66,7 +66,7 @@ export async function setDailyTime(vscode: VsCode, progress: ProgressService): P
 async function askDate(vscode: VsCode, progress: ProgressService, draft?: string): Promise<string | undefined> {
   const { window, l10n, env } = vscode;
   const given = await showDateInput(vscode, progress, draft);
-  const day = noonOf(given ?? '');
+  const day = parseDateAtNoon(given ?? '');
   if (day === undefined || daysUntil(day, progress.clock()) <= DAYS_IN_LEAP_YEAR) return given;
   const [change, keep] = [l10n.t('Change Date'), l10n.t('Keep Date')];
   const choice = await window.showWarningMessage(
@@ -96,7 +96,7 @@ function showDateInput(
     ignoreFocusOut: true,
     validateInput: (text) => {
       if (text.trim() === '') return undefined;
-      const day = noonOf(text);
+      const day = parseDateAtNoon(text);
       if (day === undefined) return l10n.t('Enter a date such as 2027-01-15.');
       return daysUntil(day, progress.clock()) < 0 ? l10n.t('That date is in the past.') : undefined;
     },

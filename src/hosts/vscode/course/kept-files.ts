@@ -38,7 +38,7 @@ export function keptFiles(storage: string, name: string): KeptFiles {
   return {
     keys: () => filesIn(storage, name).flatMap((file) => entryIn(() => file)?.key ?? []),
     get: (key) => entryIn(() => fileOf(key))?.value,
-    writtenAt: (key) => timeOf(() => fileOf(key)),
+    writtenAt: (key) => readModifiedTime(() => fileOf(key)),
     // The write is synchronous, so the last update always wins.
     async update(key, value) {
       const file = fileOf(key);
@@ -61,7 +61,7 @@ function filesIn(storage: string, name: string): string[] {
     const files = readdirSync(folder)
       .filter((file) => file.endsWith(ENDING))
       .map((file) => path.join(folder, file));
-    const writtenAt = new Map(files.map((file) => [file, timeOf(() => file)]));
+    const writtenAt = new Map(files.map((file) => [file, readModifiedTime(() => file)]));
     return files.toSorted((left, right) => (writtenAt.get(left) ?? 0) - (writtenAt.get(right) ?? 0));
   } catch {
     return [];
@@ -77,7 +77,7 @@ function entryIn(file: () => string): v.InferOutput<typeof Entry> | undefined {
   }
 }
 
-function timeOf(file: () => string): number {
+function readModifiedTime(file: () => string): number {
   try {
     return statSync(file()).mtimeMs;
   } catch {

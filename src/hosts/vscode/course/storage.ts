@@ -22,7 +22,7 @@ export interface Storage {
 
 type Places = Pick<vscode.ExtensionContext, 'globalState' | 'globalStorageUri' | 'workspaceState'>;
 
-export function storageOf({ env }: VsCode, { globalState, globalStorageUri, workspaceState }: Places): Storage {
+export function createStorage({ env }: VsCode, { globalState, globalStorageUri, workspaceState }: Places): Storage {
   const folder = globalStorageUri.fsPath;
   const answers = new BackedUp(keptFiles(folder, 'answers'), globalState, 'answers');
   const predictions = new BackedUp(keptFiles(folder, 'predictions'), globalState, 'predictions');

@@ -6,7 +6,7 @@ import { notesIn, withNote, withNoteChanged } from '../../../design/drawing/boar
 import { withPasted } from '../../../design/drawing/board/pasting.ts';
 import { readDraft, withMorePlaces, withoutPlace, type Draft } from '../../../design/drawing/board/places.ts';
 import { withArrow, withBox, withoutBox } from '../../../design/drawing/editing/editing.ts';
-import { formatOf } from '../../../design/drawing/import/formats.ts';
+import { detectFormat } from '../../../design/drawing/import/formats.ts';
 import { importDrawing } from '../../../design/drawing/import/import.ts';
 import { isFlowchart, parseFlowchart } from '../../../design/drawing/reading/parser.ts';
 import { KINDS, type Kind } from '../../../design/run/kinds.ts';
@@ -19,7 +19,7 @@ interface Added {
 }
 
 export function withNewBox(text: string, { kind: named, label, from, frame }: Action<'add'>): Added {
-  const kind = named === undefined ? undefined : kindOf(named);
+  const kind = named === undefined ? undefined : requireKind(named);
   const title = kind && KINDS[kind].title;
   const name = label?.trim() ?? title ?? '';
   return withBox(text, name === title ? findFreeLabel(text, name) : name, kind, from, frame);
@@ -37,7 +37,7 @@ export function placeAddition(
 /** A flowchart, also in a Markdown fence, or a drawing of Excalidraw or draw.io is copied in. Other text becomes a note. */
 export function applyPaste(draft: Draft, edit: Action<'paste'>): Draft {
   const { text } = draft;
-  const source = formatOf(edit.text)
+  const source = detectFormat(edit.text)
     ? importDrawing(edit.text)
     : (/^\s*```+ *mermaid\s*\n([^]*?)```/.exec(edit.text)?.[1] ?? edit.text);
   if (!isFlowchart(source)) return placeAddition(draft, withNote(text, source), edit);
@@ -69,7 +69,7 @@ function findFreeLabel(text: string, title: string): string {
   return label;
 }
 
-export function kindOf(name: string): Kind {
+export function requireKind(name: string): Kind {
   if (!Object.hasOwn(KINDS, name)) throw new UserError(`There is no kind of component "${name}".`);
   return name as Kind;
 }

@@ -5,7 +5,7 @@ import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { buildPlacement } from '../../../design/checks/challenges/race-placement.ts';
 import { viewAsDrawn, viewForChallenges } from '../../../design/drawing/board/view.ts';
-import { formatOf } from '../../../design/drawing/import/formats.ts';
+import { detectFormat } from '../../../design/drawing/import/formats.ts';
 import { importDrawing } from '../../../design/drawing/import/import.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { viewOfFlow } from '../../../design/flow/flow-view.ts';
@@ -21,7 +21,7 @@ const FIRST_SKETCH = 'flowchart LR\n  users[Users] --> api[API]\n  api --> db[(D
  * @throws UserError with a message for people if the edit is impossible
  */
 export function buildAnswerDrawing(written: string, edit: Edit | null, question: Question, approach = AS_DRAWN) {
-  const before = formatOf(written) ? importDrawing(written) : written;
+  const before = detectFormat(written) ? importDrawing(written) : written;
   const text = edit ? applyEdit(before, edit, FIRST_SKETCH) : before;
   const challenges = ('challenges' in question && question.challenges) || [];
   const view = challenges.length > 0 ? viewForChallenges(text) : viewAsDrawn(text);

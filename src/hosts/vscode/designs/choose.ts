@@ -71,7 +71,7 @@ export async function chooseRival(
   const isOwnFile = (choice: Choice): boolean => choice.file.toString() === file.toString();
   const [all, onDisk] = await Promise.all([designsInWorkspace(vscode), read(vscode, file)]);
   const others = all.filter((choice) => !isOwnFile(choice) || choice.drawing.index !== own.index);
-  const saved = designsOf(vscode, onDisk)
+  const saved = findDesigns(vscode, onDisk)
     .filter(({ drawing }) => drawing.name === own.name && drawing.text !== own.text && drawing.text !== earlier)
     .map((choice) => ({ ...choice, label: l10n.t('As last saved') }));
   const description = vscode.workspace.asRelativePath(file);
@@ -98,7 +98,7 @@ async function designsInWorkspace(vscode: VsCode): Promise<readonly Choice[]> {
   const closed = await Promise.all(found.filter((uri) => !open.has(uri.toString())).map((uri) => read(vscode, uri)));
   // Source control keeps earlier versions of files open.
   return [...documents.filter(({ uri }) => uri.scheme !== 'git'), ...closed]
-    .flatMap((file) => designsOf(vscode, file))
+    .flatMap((file) => findDesigns(vscode, file))
     .toSorted((one, other) => one.file.path.localeCompare(other.file.path));
 }
 
@@ -109,7 +109,7 @@ async function importables({ workspace }: VsCode): Promise<readonly Importable[]
     .map((uri) => ({ label: uri.path.split('/').at(-1)!, description: workspace.asRelativePath(uri), original: uri }));
 }
 
-function designsOf({ workspace }: VsCode, file: TextFile): readonly Choice[] {
+function findDesigns({ workspace }: VsCode, file: TextFile): readonly Choice[] {
   const description = workspace.asRelativePath(file.uri);
   return (mayHaveDesign(file) ? findDrawings(file) : [])
     .filter(({ text }) => readDesign(text).isDesign)

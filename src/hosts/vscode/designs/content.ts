@@ -13,7 +13,7 @@ import { viewOfReading } from '../../../design/drawing/board/view.ts';
 import { buildCapacityReport, type CapacityReport } from '../../../design/report/capacity/report.ts';
 import { withSizes } from '../../../design/report/capacity/sizing.ts';
 import { snapshotAt } from '../../../design/report/live/snapshot.ts';
-import { tracesOf } from '../../../design/report/live/traces.ts';
+import { buildTraces } from '../../../design/report/live/traces.ts';
 import { designIn, readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { cacheRecent } from '../../../design/drawing/reading/recent.ts';
 import { viewOfFlow } from '../../../design/flow/flow-view.ts';
@@ -28,7 +28,7 @@ import { inBackground } from '../errors.ts';
 import type { PanelContent } from '../panels/content.ts';
 import { viewOfCapacity } from './capacity-view.ts';
 import { chooseRival } from './choose.ts';
-import { applyEdit, isBlank, kindOf } from './edits.ts';
+import { applyEdit, isBlank, requireKind } from './edits.ts';
 import {
   FoundBreaks,
   FoundComparison,
@@ -123,7 +123,7 @@ class DesignContent implements PanelContent<DesignContract> {
   private measured: string | undefined;
   /** A progress report asks for the state five times a second, so it is calculated once for each design. */
   private readonly calculated = new WeakMap<Design, Calculated>();
-  private readonly fingerprintOf = cacheRecent(fingerprintOf, MAX_COMPARED_TEXTS);
+  private readonly fingerprintOf = cacheRecent(fingerprintDesign, MAX_COMPARED_TEXTS);
   /** The text when the panel opened, and whenever it was asked a question since. */
   private readonly milestones: string[];
   private readonly player: Player;
@@ -217,7 +217,7 @@ class DesignContent implements PanelContent<DesignContract> {
     if (!this.calculated.has(design)) {
       const plan = planOf(withPlainLabels(design));
       const capacity = buildCapacityReport(design);
-      this.calculated.set(design, { plan, capacity, snapshot: snapshotAt(plan, 1), traces: tracesOf(plan) });
+      this.calculated.set(design, { plan, capacity, snapshot: snapshotAt(plan, 1), traces: buildTraces(plan) });
     }
     return this.calculated.get(design)!;
   }
@@ -326,12 +326,12 @@ class DesignContent implements PanelContent<DesignContract> {
 
   private async topicOf(kind: string): Promise<(TopicRef & { readonly title: string }) | undefined> {
     const { topics } = await this.services.course.catalog();
-    return topics.find(({ topic }) => topic.topicId === KINDS[kindOf(kind)].topic)?.topic;
+    return topics.find(({ topic }) => topic.topicId === KINDS[requireKind(kind)].topic)?.topic;
   }
 }
 
 /** A value that is the same for all texts of one design. */
-function fingerprintOf(text: string): string {
+function fingerprintDesign(text: string): string {
   const reading = readDesign(text);
   return reading.isDesign ? JSON.stringify(reading.design) : '';
 }

@@ -30,9 +30,9 @@ import type { ArrowReading } from '../../../design/drawing/reading/reading.ts';
 import { formatValue, parseValue } from '../../../design/drawing/reading/values.ts';
 import { withFlowEdit } from '../../../design/flow/flow-edit.ts';
 import { SETTINGS, type SettingName } from '../../../design/run/settings.ts';
-import { applyConversion, kindOf, applyPaste, placeAddition, withNewBox } from './additions.ts';
+import { applyConversion, requireKind, applyPaste, placeAddition, withNewBox } from './additions.ts';
 
-export { isBlank, kindOf };
+export { isBlank, requireKind };
 
 const FIRST_DESIGN = `flowchart LR
   users[10,000 users] --> api[API x2]
@@ -124,9 +124,9 @@ function editedOnce(draft: Draft, edit: SingleEdit, first: string): Draft {
       return edit.label.trim() === '' ? withoutPlace(changed, edit.id) : changed;
     }
     case 'correct':
-      return rewritten(withKind(text, edit.id, edit.kind === null ? undefined : kindOf(edit.kind)));
+      return rewritten(withKind(text, edit.id, edit.kind === null ? undefined : requireKind(edit.kind)));
     case 'set':
-      return rewritten(withTyped(text, edit.target, settingOf(edit.name), edit.value));
+      return rewritten(withTyped(text, edit.target, requireSettingName(edit.name), edit.value));
     case 'path':
       return rewritten(withPath(text, edit.name, edit.boxes));
     case 'flow':
@@ -181,7 +181,7 @@ function arrowsIn(text: string, { from, to }: Ends): readonly ArrowReading[] {
 
 const arrowIn = (text: string, ends: Ends): ArrowReading | undefined => arrowsIn(text, ends)[0];
 
-function settingOf(name: string): SettingName {
+function requireSettingName(name: string): SettingName {
   if (!Object.hasOwn(SETTINGS, name)) throw new UserError(`There is no setting "${name}".`);
   return name as SettingName;
 }

@@ -1,6 +1,6 @@
 /** *Draw a Design*: begins a drawing from a blank whiteboard, or from a solution of the course. */
 import type * as vscode from 'vscode';
-import { conditionsOf, designsOf } from '../../../course/pack/design-questions.ts';
+import { conditionsOf, buildQuestionDesigns } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { scenarioName } from '../../../course/practice/interview.ts';
 import { underConditions } from '../../../design/checks/conditions.ts';
@@ -43,7 +43,7 @@ export async function newDesign(vscode: VsCode, questions: readonly Question[]):
 }
 
 function solutionOf(question: Question): readonly Start[] {
-  const [solution] = designsOf(question);
+  const [solution] = buildQuestionDesigns(question);
   const conditions = conditionsOf(question);
   if (!solution || !conditions) return [];
   const names = [...parseFlowchart(solution.text).nodes.values()].map(({ label }) => label.split(/[\n,]/)[0]);

@@ -8,7 +8,7 @@ import type { VsCode } from '../host.ts';
 import { findDrawings } from './drawings.ts';
 import type { TextFile } from './files.ts';
 
-export function lensesOf({ CodeLens, Range, l10n }: VsCode, file: TextFile): vscode.CodeLens[] {
+export function computeLenses({ CodeLens, Range, l10n }: VsCode, file: TextFile): vscode.CodeLens[] {
   return findDrawings(file).flatMap(({ text, index, fenceLine }) => {
     const isBlank = text.trim() === '';
     if (!isBlank && !readDesign(text).isDesign) return [];
@@ -17,7 +17,10 @@ export function lensesOf({ CodeLens, Range, l10n }: VsCode, file: TextFile): vsc
   });
 }
 
-export function diagnosticsOf({ Diagnostic, DiagnosticSeverity, Range }: VsCode, file: TextFile): vscode.Diagnostic[] {
+export function computeDiagnostics(
+  { Diagnostic, DiagnosticSeverity, Range }: VsCode,
+  file: TextFile,
+): vscode.Diagnostic[] {
   return findDrawings(file).flatMap(({ text, firstLine, indent }) => {
     const reading = readDesign(text);
     if (!reading.isDesign) return [];
@@ -33,7 +36,7 @@ export function diagnosticsOf({ Diagnostic, DiagnosticSeverity, Range }: VsCode,
   });
 }
 
-export function completionsOf(
+export function computeCompletions(
   { Range }: VsCode,
   file: TextFile,
   { line, character }: vscode.Position,

@@ -1,6 +1,11 @@
 /** Opens the solution of a design question and its mistakes as a document of the learner's own, and runs one of them. */
 import { UserError } from '../../../shared/util/user-error.ts';
-import { conditionsOf, designsOf, tellMiss, type QuestionDesign } from '../../../course/pack/design-questions.ts';
+import {
+  conditionsOf,
+  buildQuestionDesigns,
+  tellMiss,
+  type QuestionDesign,
+} from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { scenarioName } from '../../../course/practice/interview.ts';
 import { underConditions } from '../../../design/checks/conditions.ts';
@@ -14,7 +19,7 @@ import type { DesignSubject } from './subject.ts';
  */
 export async function showQuestionDesign(vscode: VsCode, question: Question, index: number): Promise<DesignSubject> {
   const { workspace, window, l10n } = vscode;
-  const designs = designsOf(question);
+  const designs = buildQuestionDesigns(question);
   const conditions = conditionsOf(question);
   if (!conditions || index >= designs.length) throw new UserError(l10n.t('The question has no such design.'));
   const standalone = (text: string): string => {

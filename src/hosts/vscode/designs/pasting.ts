@@ -1,6 +1,6 @@
 /** Pastes what was copied in Excalidraw or draw.io as a flowchart. The code that converts it loads at the first one. */
 import type * as vscode from 'vscode';
-import { formatOf } from '../../../design/drawing/import/formats.ts';
+import { detectFormat } from '../../../design/drawing/import/formats.ts';
 import type { Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import { isMermaid, SELECTOR } from './files.ts';
@@ -10,7 +10,7 @@ export function drawingPaste(vscode: VsCode): Disposable {
   const provider: vscode.DocumentPasteEditProvider = {
     provideDocumentPasteEdits: async (document, [range], clipboard) => {
       const pasted = (await clipboard.get('text/plain')?.asString()) ?? '';
-      const format = formatOf(pasted);
+      const format = detectFormat(pasted);
       // People paste SVG into Markdown to show it, and a note of Obsidian to keep it.
       if (!range || format === undefined || format === 'svg' || format === 'obsidian') return undefined;
       const fence = isMermaid(document)

@@ -15,8 +15,8 @@ export function designSupport(vscode: VsCode): Disposable {
   const diagnostics = disposables.add(languages.createDiagnosticCollection('distributedSystemsMastery.designs'));
   const unchecked = new Set<vscode.TextDocument>();
   const check = async (): Promise<void> => {
-    const { diagnosticsOf } = await import('./marks.ts');
-    for (const document of unchecked) diagnostics.set(document.uri, diagnosticsOf(vscode, document));
+    const { computeDiagnostics } = await import('./marks.ts');
+    for (const document of unchecked) diagnostics.set(document.uri, computeDiagnostics(vscode, document));
     unchecked.clear();
   };
   const pause = disposables.add(new Debounce(TYPING_PAUSE_MS, () => inBackground(vscode, check())));
@@ -36,7 +36,9 @@ export function designSupport(vscode: VsCode): Disposable {
   disposables.add(
     languages.registerCodeLensProvider(SELECTOR, {
       provideCodeLenses: async (document) =>
-        isMermaid(document) || mayHaveDesign(document) ? (await import('./marks.ts')).lensesOf(vscode, document) : [],
+        isMermaid(document) || mayHaveDesign(document)
+          ? (await import('./marks.ts')).computeLenses(vscode, document)
+          : [],
     }),
   );
   disposables.add(
@@ -45,7 +47,7 @@ export function designSupport(vscode: VsCode): Disposable {
       {
         provideCompletionItems: async (document, position) =>
           document.lineAt(position.line).text.includes('%%')
-            ? (await import('./marks.ts')).completionsOf(vscode, document, position)
+            ? (await import('./marks.ts')).computeCompletions(vscode, document, position)
             : [],
       },
       ' ',

@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import {
   briefInMarkdown,
-  briefOf,
+  buildProjectBrief,
   followUpOn,
   nameOf,
   PROJECT_QUESTIONS,
@@ -12,8 +12,8 @@ import {
   type ProjectQuestion,
 } from '../../../course/experience/project.ts';
 import {
-  conditionsOf,
-  inputOf,
+  parseProjectConditions,
+  fingerprintInput,
   probe,
   questionAbout,
   targetsOf,
@@ -102,7 +102,7 @@ export class ProjectContent implements PanelContent<ProjectContract> {
       ...onward,
       ...(wanted && { goTo: wanted }),
       ...this.viewOf(project),
-      brief: briefOf(project, this.hasChangedSinceRun(project)),
+      brief: buildProjectBrief(project, this.hasChangedSinceRun(project)),
       progress: job.isRunning ? this.doing : null,
       complaint: job.complaint,
       feedback: this.answers.feedbackOn(project),
@@ -180,7 +180,12 @@ export class ProjectContent implements PanelContent<ProjectContract> {
     const { drawing = '', load, goals } = project.texts;
     const key = JSON.stringify([drawing, load, goals]);
     if (this.latest?.key !== key)
-      this.latest = { key, drawing: viewOfDrawing(drawing), input: inputOf(project), targets: targetsOf(project) };
+      this.latest = {
+        key,
+        drawing: viewOfDrawing(drawing),
+        input: fingerprintInput(project),
+        targets: targetsOf(project),
+      };
     return this.latest;
   }
 
@@ -198,7 +203,7 @@ export class ProjectContent implements PanelContent<ProjectContract> {
   private run(): Promise<ProjectState> {
     const { project } = this;
     // Refuses a mistake at once, and not after a thread has started.
-    conditionsOf(project);
+    parseProjectConditions(project);
     this.doing = this.services.vscode.l10n.t('Your load, with nothing broken');
     this.job.start(
       (pool) =>
@@ -225,7 +230,10 @@ export class ProjectContent implements PanelContent<ProjectContract> {
       defaultUri: vscode.Uri.joinPath(usualFolder(vscode), 'interview-brief.md'),
       filters: { Markdown: ['md'] },
     });
-    const markdown = briefInMarkdown(briefOf(project, this.hasChangedSinceRun(project)), textOf(project, 'drawing'));
+    const markdown = briefInMarkdown(
+      buildProjectBrief(project, this.hasChangedSinceRun(project)),
+      textOf(project, 'drawing'),
+    );
     if (file) await saveFile(vscode.workspace, file, new TextEncoder().encode(markdown));
     return null;
   }

@@ -3,7 +3,7 @@ import type { Scene } from '../../../engine/scene/scene.ts';
 import { tallyPoints } from '../../../simulation/workers/points.ts';
 import { countOf } from '../../../simulation/scenario/batch.ts';
 import type { PointTally } from '../../../simulation/scenario/findings.ts';
-import { countOfPoints, pointsOf } from '../../../simulation/scenario/sweep.ts';
+import { countOfPoints, expandSweeps } from '../../../simulation/scenario/sweep.ts';
 import { spareThreads } from '../computer.ts';
 import type { RunService } from './run-service.ts';
 
@@ -11,7 +11,7 @@ import type { RunService } from './run-service.ts';
  * Runs a scene at each point of its sweeps, in a pool of workers.
  * @param signal stops it; the result then covers the finished runs
  * @param onProgress receives the number of finished runs, and of all
- * @returns the results for each point, in the order of `pointsOf`
+ * @returns the results for each point, in the order of `expandSweeps`
  * @throws Error with a message for users if a run exceeds its limits
  */
 export async function carryOutPoints(
@@ -20,7 +20,7 @@ export async function carryOutPoints(
   signal: AbortSignal,
   onProgress?: (done: number, total: number) => void,
 ): Promise<readonly PointTally[]> {
-  const points = pointsOf(scene);
+  const points = expandSweeps(scene);
   const scenes = points.map((point) => point.scene);
   const total = runsOf(scene);
   const pool = await runService.create(scenes, spareThreads());

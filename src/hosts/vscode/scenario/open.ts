@@ -107,11 +107,11 @@ export async function listScenarioTrials(vscode: VsCode, source: ScenarioSource)
 }
 
 async function compileTrials(vscode: VsCode, { text, design }: ScenarioSource, file?: vscode.Uri) {
-  const [scene, { pointsOf }] = await Promise.all([
+  const [scene, { expandSweeps }] = await Promise.all([
     compileScenario(vscode, text, file, design),
     import('../../../simulation/scenario/sweep.ts'),
   ]);
-  return { title: scene.title, seeds: scene.seeds, points: pointsOf(scene) };
+  return { title: scene.title, seeds: scene.seeds, points: expandSweeps(scene) };
 }
 
 export async function play(player: Player, scene: Scene, title: string, seed: number): Promise<PlayedScenario> {
@@ -126,7 +126,7 @@ export async function playHere(
   seed: number,
   signal?: AbortSignal,
 ): Promise<PlayedScenario> {
-  const [{ SceneRun }, { stageFor }, { sessionOf }, { sceneView }] = await Promise.all([
+  const [{ SceneRun }, { stageFor }, { buildSavedSession }, { sceneView }] = await Promise.all([
     import('../../../engine/scene/scene-run.ts'),
     import('../../../simulation/catalog/stage.ts'),
     import('../../../simulation/scenario/session.ts'),
@@ -137,7 +137,7 @@ export async function playHere(
     if (steps % SLICE === 0) await yieldToEventLoop();
     signal?.throwIfAborted();
   }
-  return { title, scene: sceneView(scene, run), session: sessionOf(scene, seed, run) };
+  return { title, scene: sceneView(scene, run), session: buildSavedSession(scene, seed, run) };
 }
 
 /** The program decides what happens, so the run has to take place where it runs. */

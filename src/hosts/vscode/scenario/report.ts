@@ -1,9 +1,9 @@
 /** Reports a scenario's results to a reader who sees its text. */
 import type * as vscode from 'vscode';
 import type { ScenarioPlot, ScenarioReport } from '../../../shared/contract/scenario.ts';
-import { findingsOf, sweepResult } from '../../../simulation/scenario/findings.ts';
+import { collectFindings, sweepResult } from '../../../simulation/scenario/findings.ts';
 import { chartsOf } from '../../../simulation/scenario/plot/chart.ts';
-import { svgsOf } from '../../../simulation/scenario/plot/svg.ts';
+import { drawChartSvgs } from '../../../simulation/scenario/plot/svg.ts';
 import { tablesOf } from '../../../simulation/scenario/plot/table.ts';
 import type { SweepResult } from '../../../simulation/scenario/sweep.ts';
 import type { VsCode } from '../host.ts';
@@ -27,12 +27,12 @@ export async function reportOnScenario(
   const scene = await compileScenario(vscode, text, file);
   const tallies = await carryOutPoints(runService, scene, signal);
   const result = sweepResult(scene, tallies);
-  return { ...findingsOf(scene, tallies, text), plots: result ? plotsOf(result) : [] };
+  return { ...collectFindings(scene, tallies, text), plots: result ? renderPlots(result) : [] };
 }
 
 /** The plots of a sweep, each as a picture and as a table. */
-export function plotsOf(result: SweepResult): ScenarioPlot[] {
-  const [svgs, tables] = [svgsOf(result), tablesOf(result)];
+export function renderPlots(result: SweepResult): ScenarioPlot[] {
+  const [svgs, tables] = [drawChartSvgs(result), tablesOf(result)];
   return chartsOf(result).map(({ title }, plot) => ({
     title,
     svg: svgs[plot]!,

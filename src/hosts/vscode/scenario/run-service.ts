@@ -141,14 +141,14 @@ export class RunService implements Disposable {
    * @throws UserError for parameters that the simulation doesn't have; Error if a program can't run here
    */
   async begin(type: string, parameters: WrittenValues): Promise<Session> {
-    const [{ createSession }, { ownSimulation }, { numbersOf }] = await Promise.all([
+    const [{ createSession }, { ownSimulation }, { parseWrittenValues }] = await Promise.all([
       import('../../../simulation/sessions/opening.ts'),
       import('../../../simulation/catalog/own-simulations.ts'),
       import('../../../simulation/catalog/parameters.ts'),
     ]);
     const own = ownSimulation(type);
     return own
-      ? this.openProgram(type, numbersOf(own.definition.parameters, parameters))
+      ? this.openProgram(type, parseWrittenValues(own.definition.parameters, parameters))
       : createSession(type, parameters, yieldToEventLoop);
   }
 

@@ -5,7 +5,7 @@ import { createGrader } from '../../../course/grader/grader.ts';
 import type { Grader } from '../../../course/grader/verdict.ts';
 import type { VsCode } from '../host.ts';
 
-export function graderOf({ Uri }: VsCode, extensionUri: vscode.Uri, log: vscode.LogOutputChannel): Grader {
+export function createEditorGrader({ Uri }: VsCode, extensionUri: vscode.Uri, log: vscode.LogOutputChannel): Grader {
   const childScript = Uri.joinPath(extensionUri, 'dist', 'lab-child.cjs').fsPath;
   return createGrader({ childScript, cores: availableParallelism(), warn: (message) => log.warn(message) });
 }

@@ -10,7 +10,8 @@ export interface LazyGrader extends Disposable {
 
 export function lazyGrader(vscode: VsCode, extensionUri: vscode.Uri, log: vscode.LogOutputChannel): LazyGrader {
   let grader: Promise<Grader> | undefined;
-  const create = async (): Promise<Grader> => (await import('./grader.ts')).graderOf(vscode, extensionUri, log);
+  const create = async (): Promise<Grader> =>
+    (await import('./grader.ts')).createEditorGrader(vscode, extensionUri, log);
   return {
     get: () => (grader ??= create()),
     dispose: () => void grader?.then((made) => made.dispose()),

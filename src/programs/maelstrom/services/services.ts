@@ -15,7 +15,7 @@ export const SERVICES: Readonly<Record<string, () => Service>> = {
   'lin-tso': timestamps,
 };
 
-export function answerOf(service: Service, client: NodeId, request: Body, random: Random): Body {
+export function answerRequest(service: Service, client: NodeId, request: Body, random: Random): Body {
   return { ...service.handle(client, request, random), in_reply_to: request['msg_id'] };
 }
 
@@ -38,6 +38,6 @@ export class ServiceProcess implements Process<Body> {
 
   onMessage(from: NodeId, request: Body): void {
     const client = request[SENDER] ?? from;
-    this.context.send(client, answerOf(this.service(), client, request, this.context.random));
+    this.context.send(client, answerRequest(this.service(), client, request, this.context.random));
   }
 }

@@ -94,7 +94,7 @@ class LogChecker {
   }
 
   judge(): WorkloadJudgment {
-    const polls = successesOf(this.operations, 'poll').map((poll) => ({ poll, logs: messagesOf(poll) }));
+    const polls = successesOf(this.operations, 'poll').map((poll) => ({ poll, logs: parseMessages(poll) }));
     for (const send of successesOf(this.operations, 'send')) {
       const { key, msg } = send.request;
       const conflict = this.learn(String(key), integerIn(send, 'offset'), canonical(msg), send, false);
@@ -158,7 +158,7 @@ class LogChecker {
    */
   private gapIn(
     poll: Success,
-    logs: ReturnType<typeof messagesOf>,
+    logs: ReturnType<typeof parseMessages>,
     known: ReadonlyMap<string, readonly number[]>,
   ): WorkloadJudgment | undefined {
     const asked = poll.request['offsets'] as Offsets;
@@ -199,7 +199,9 @@ function findFirstAtLeast(least: number, sorted: readonly number[]): number {
 }
 
 /** @throws MalformedAnswer */
-function messagesOf(poll: Success): readonly (readonly [key: string, pairs: readonly (readonly [number, string])[]])[] {
+function parseMessages(
+  poll: Success,
+): readonly (readonly [key: string, pairs: readonly (readonly [number, string])[]])[] {
   return Object.entries(objectIn(poll, 'msgs')).map(([key, pairs]) => [
     key,
     (Array.isArray(pairs) ? (pairs as readonly unknown[]) : pairs === null ? [] : [pairs]).map((pair) => {

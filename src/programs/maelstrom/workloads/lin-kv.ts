@@ -6,7 +6,7 @@ import type { Operation } from '../operation.ts';
 import { ERROR, type Body } from '../protocol.ts';
 import { MalformedAnswer, successesOf } from './answers.ts';
 import { keyAt } from './keys.ts';
-import { processesOf } from './processes.ts';
+import { assignProcesses } from './processes.ts';
 import type { Workload, WorkloadJudgment } from './workload.ts';
 
 const VALUES = 5;
@@ -35,7 +35,7 @@ export const linKv: Workload = {
       if (!isContent(read.response['value'])) throw new MalformedAnswer(read, '"value" has to be a number or a string');
     // Requests that certainly had no effect are left out, unless they revealed that a key is missing.
     const told = operations.filter((operation) => operation.outcome !== 'fail' || isAbsent(operation));
-    const processes = processesOf(told);
+    const processes = assignProcesses(told);
     const history = told.map((operation, index): HistoryOperation<Keyed<CasInput>, Content> => ({
       process: processes[index]!,
       input: { key: JSON.stringify(operation.request['key']), input: inputOf(operation) },

@@ -4,7 +4,7 @@ import { judgeTransactions } from '../../../engine/check/transactions/judge.ts';
 import { isSuccess, type Operation } from '../operation.ts';
 import { hasEntries, listIn, MalformedAnswer, successesOf } from './answers.ts';
 import { keyAt } from './keys.ts';
-import { processesOf } from './processes.ts';
+import { assignProcesses } from './processes.ts';
 import type { Script, Workload } from './workload.ts';
 
 const MAX_OPERATIONS = 4;
@@ -21,13 +21,13 @@ function transactions(name: 'txn-list-append' | 'txn-rw-register', write: 'appen
     title: 'Transactions are isolated',
     meaning: 'What transactions read allows the isolation level that was asked for.',
     showsWrite: ({ response: { txn } }) => Array.isArray(txn) && txn.some(readsValue),
-    script: (client, { clients }) => writerOf(write, client, clients),
+    script: (client, { clients }) => createWriter(write, client, clients),
     judge: (operations, { consistency }) => {
       successesOf(operations, 'txn');
-      const processes = processesOf(operations);
+      const processes = assignProcesses(operations);
       const history = operations.map((operation, index): Transaction => ({
         process: processes[index]!,
-        operations: microOperationsOf(operation),
+        operations: parseMicroOperations(operation),
         invoked: operation.invoked.step,
         completed: operation.outcome === 'unknown' ? Infinity : operation.returned!.step,
         status: STATUS[operation.outcome],
@@ -59,7 +59,7 @@ function transactions(name: 'txn-list-append' | 'txn-rw-register', write: 'appen
 
 const STATUS = { ok: 'committed', fail: 'aborted', unknown: 'unknown' } as const;
 
-function writerOf(write: string, client: number, clients: number): Script {
+function createWriter(write: string, client: number, clients: number): Script {
   let writes = 0;
   return {
     next: (random, turn) => {
@@ -74,7 +74,7 @@ function writerOf(write: string, client: number, clients: number): Script {
 }
 
 /** @throws MalformedAnswer unless the answer repeats the transaction, with a value for each read */
-function microOperationsOf(operation: Operation): readonly MicroOperation[] {
+function parseMicroOperations(operation: Operation): readonly MicroOperation[] {
   const asked = operation.request['txn'] as readonly Micro[];
   const answered = isSuccess(operation) ? listIn(operation, 'txn') : undefined;
   return asked.map(([f, key, value], index): MicroOperation => {

@@ -17,7 +17,7 @@ import type { Parts } from '../../../engine/sim/stateful.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { eventSourcingSimulation } from '../../../simulation/catalog/event-sourcing/definition.ts';
 import { bankParameters } from '../../../simulation/catalog/event-sourcing/parameters.ts';
-import { writeSideOf } from '../../../simulation/catalog/event-sourcing/write-side.ts';
+import { drawWriteSide } from '../../../simulation/catalog/event-sourcing/write-side.ts';
 import type { Drive } from './driver.ts';
 import { mistake, type Embedded, type Mistake } from './embedded.ts';
 import type { Pattern } from './pattern.ts';
@@ -214,7 +214,7 @@ export const EVENT_STORE: Pattern<BankMessage, Input, Output> = {
     ...eventSourcingSimulation,
     // Clients wait for the slow disk, so that only a fault makes them retry.
     build: (values) => bankSystem({ ...bankParameters(values), retryTimeout: 2 * SECOND }),
-    views: { handlers: (moment) => writeSideOf(moment) },
+    views: { handlers: (moment) => drawWriteSide(moment) },
     defaultView: 'handlers',
     offers: ({ kind }) => ({ requests: kind === 'client' ? REQUESTS : [] }),
   },

@@ -3,7 +3,7 @@ import type { Realm } from '../../../course/grader/realm/realm.ts';
 import type { PatternName } from '../../../course/pack/patterns.ts';
 import type { SimulationDefinition } from '../../../simulation/catalog/kit/definition.ts';
 import type { Script } from '../../../simulation/playground/variants.ts';
-import { sceneOf } from '../../../simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../simulation/scenario/compile/compile.ts';
 import { CIRCUIT_BREAKER } from './circuit-breaker.ts';
 import { EVENT_STORE } from './event-store.ts';
 import { definitionWithCode, type Pattern } from './pattern.ts';
@@ -29,6 +29,6 @@ export function simulatorWithCode(
   const pattern = PATTERNS[name] as unknown as Pattern<unknown, unknown, unknown>;
   return {
     definition: definitionWithCode(pattern, realm, printed),
-    script: { presets: [sceneOf(`scenario "Your code" ${pattern.scenario}`)], isLive: true, remarks: 1 },
+    script: { presets: [compileOrThrow(`scenario "Your code" ${pattern.scenario}`)], isLive: true, remarks: 1 },
   };
 }

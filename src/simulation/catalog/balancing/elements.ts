@@ -39,7 +39,7 @@ export function elementsOfBalancing(moment: TracedMoment<BalancingMessage>): Par
     // The groups are side by side, so no server covers the lines to another.
     groups: [groupOf('Fleet', servers), ...(others.length > 1 ? [groupOf('Around the fleet', others)] : [])],
     rates: balancers.flatMap((running) => ratesOf(running, servers)),
-    tables: balancers.map((running) => tableOf(running, servers, nameOf)),
+    tables: balancers.map((running) => buildBalancerTable(running, servers, nameOf)),
     series: [
       seriesOver(
         seconds,
@@ -97,7 +97,7 @@ function ratesOf({ id, balancer }: Running, servers: readonly NodeId[]): RateVie
   }));
 }
 
-function tableOf({ id, balancer }: Running, servers: readonly NodeId[], nameOf: NameOf): TableView {
+function buildBalancerTable({ id, balancer }: Running, servers: readonly NodeId[], nameOf: NameOf): TableView {
   const perSecond = (count: number): string => `${formatCount(count)}/s`;
   return {
     name: `Seen by ${nameOf(id)}`,

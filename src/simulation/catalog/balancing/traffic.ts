@@ -13,7 +13,7 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { failedIn, sumTallies, secondsShown } from '../kit/tallies.ts';
-import { chartOf, listChartEvents } from '../kit/views/traffic-chart.ts';
+import { buildChart, listChartEvents } from '../kit/views/traffic-chart.ts';
 import { branches, formatRate, outcome, requestWire, stationOf, status } from '../kit/views/traffic.ts';
 
 type Moment = PicturedMoment<BalancingMessage>;
@@ -47,7 +47,7 @@ function drawFleet(moment: Moment, { bars, chartFor }: Focus): TrafficView {
   const latest = running.length > 0 ? seconds.at(-1) : undefined;
   const { begun = 0, answered = 0 } = latest ?? {};
   const failed = latest ? failedIn(latest) : 0;
-  const servers = nodes.filter(({ name }) => isServerName(name)).map((node) => serverOf(moment, node, running));
+  const servers = nodes.filter(({ name }) => isServerName(name)).map((node) => drawServer(moment, node, running));
   const queued = nodes.reduce(
     (sum, { life }) => sum + (life instanceof BalancedServer ? life.queue.state.waiting.length : 0),
     0,
@@ -110,7 +110,7 @@ function sharesOf(servers: readonly Branch[], balancers: readonly Balancer[]): B
   return branches('half of all requests', shares, 'active');
 }
 
-function serverOf(
+function drawServer(
   { nameOf }: Moment,
   { id, life, status: condition }: Node<BalancingMessage>,
   balancers: readonly Balancer[],
@@ -140,7 +140,7 @@ function serverOf(
 }
 
 function chartOfResults(seconds: readonly Second[], frame: Frame): Chart {
-  return chartOf(seconds, {
+  return buildChart(seconds, {
     ...frame,
     title: 'Requests per second',
     layers: [
@@ -151,7 +151,7 @@ function chartOfResults(seconds: readonly Second[], frame: Frame): Chart {
 }
 
 function chartOfLatency(seconds: readonly Second[], frame: Frame): Chart {
-  return chartOf(
+  return buildChart(
     seconds.filter(({ durations }) => durations.length > 0),
     {
       ...frame,

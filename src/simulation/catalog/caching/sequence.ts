@@ -5,7 +5,7 @@ import { versionIn } from '../../../engine/models/caching/database.ts';
 import type { CachingMessage, CachingNote, Lookup, Row } from '../../../engine/models/caching/messages.ts';
 import { CACHE, DATABASE } from '../../../engine/models/caching/system.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Wording } from '../kit/views/sequence.ts';
 import { USERS, WEB_SERVERS } from './elements.ts';
 
 /** The key whose versions stand below the lifelines. */
@@ -18,7 +18,7 @@ export function drawCachingSequence(moment: PicturedMoment<CachingMessage>): Seq
   const rowsOf = (rows: readonly Row[]): string =>
     summarize(rows.map(({ key, version }) => `${nameOf.word(key)} v${version}`));
   const stored = versionIn(simulator.nodes[DATABASE]!.disk, KEY);
-  return sequenceOf<CachingMessage, CachingNote>(moment, {
+  return buildSequenceView<CachingMessage, CachingNote>(moment, {
     lanes: [first!, CACHE, DATABASE, second!],
     messages: {
       get: ({ reads }) => ({ text: `get ${keysOf(reads)}`, isMinor: true }),

@@ -12,10 +12,10 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { samplesSince } from '../kit/series.ts';
 import { whole } from '../kit/format.ts';
 import { failedIn, sumTallies, secondsShown } from '../kit/tallies.ts';
-import { chartOf, listChartEvents } from '../kit/views/traffic-chart.ts';
+import { buildChart, listChartEvents } from '../kit/views/traffic-chart.ts';
 import { formatRate, outcome, pool, stationOf, status } from '../kit/views/traffic.ts';
 import { cachedKeys } from './view.ts';
-import { wiresOf } from './wires.ts';
+import { drawWires } from './wires.ts';
 
 type Moment = PicturedMoment<CachingMessage>;
 
@@ -29,13 +29,13 @@ export function drawCachingTraffic(moment: Moment): TrafficView {
   const latest = seconds.at(-1);
   const { answered = 0 } = latest ?? {};
   const failed = latest ? failedIn(latest) : 0;
-  const { reads, queries } = wiresOf(moment);
+  const { reads, queries } = drawWires(moment);
   return {
     kind: 'traffic',
     crossing: 3 * SECOND,
     fullRate: 400,
     stations: [
-      cacheOf(moment),
+      drawCache(moment),
       {
         name: 'Web servers',
         icon: 'service',
@@ -44,9 +44,9 @@ export function drawCachingTraffic(moment: Moment): TrafficView {
         wire: { ...reads, isReversed: true },
         parts: [],
       },
-      { ...databaseOf(moment), wire: queries },
+      { ...drawDatabase(moment), wire: queries },
     ],
-    chart: chartOf(seconds, {
+    chart: buildChart(seconds, {
       since: moment.since,
       title: 'Pages per second',
       layers: [
@@ -97,7 +97,7 @@ function chartOfQueries(database: Database, since: Micros | undefined): Chart {
   // A stampede is over within a second, so the second in progress counts too.
   const present = seconds.slice(-1).map(({ at }) => ({ at: at + SECOND, queries: database.state.queries }));
   const capacity = servedWithin(database, SECOND);
-  return chartOf([...seconds, ...present], {
+  return buildChart([...seconds, ...present], {
     title: 'Database load',
     since,
     layers: [['active', 'queries per second', ({ queries }) => queries]],
@@ -107,7 +107,7 @@ function chartOfQueries(database: Database, since: Micros | undefined): Chart {
   });
 }
 
-function cacheOf(moment: Moment): Station {
+function drawCache(moment: Moment): Station {
   const { life } = moment.simulator.nodes[CACHE]!;
   if (!(life instanceof Cache)) return stationOf(moment, CACHE, { icon: 'cache' });
   const cached = cachedKeys(life);
@@ -127,7 +127,7 @@ function cacheOf(moment: Moment): Station {
   });
 }
 
-function databaseOf(moment: Moment): Station {
+function drawDatabase(moment: Moment): Station {
   const { life } = moment.simulator.nodes[DATABASE]!;
   if (!(life instanceof Database)) return stationOf(moment, DATABASE, { icon: 'database' });
   const { waiting, working } = life.queue.state;

@@ -18,7 +18,7 @@ interface Wires {
 /** From this multiple of the database's capacity on, queries are a flood. */
 const FLOOD = 4;
 
-export function wiresOf(moment: PicturedMoment<CachingMessage>): Wires {
+export function drawWires(moment: PicturedMoment<CachingMessage>): Wires {
   const { life } = moment.simulator.nodes[DATABASE]!;
   const rates = ratesAt(moment);
   const reads = wire(

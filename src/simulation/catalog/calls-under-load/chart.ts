@@ -10,7 +10,7 @@ import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { formatDuration } from '../kit/format.ts';
 import { failedIn, secondsShown } from '../kit/tallies.ts';
-import { chartOf, listChartEvents, withTotal } from '../kit/views/traffic-chart.ts';
+import { buildChart, listChartEvents, withTotal } from '../kit/views/traffic-chart.ts';
 import { COHORT_SPAN, buildCohorts, type Cohort, type Outcome } from './outcomes.ts';
 import { blockedIn } from './rates.ts';
 
@@ -25,7 +25,7 @@ export function chartOfCalls(moment: Moment, clients: CallingClients | undefined
   const seconds = itemsOf(clients?.tally.state.past ?? null, secondsShown(moment));
   const common = { since: moment.since, events: changesIn(moment) };
   if (moment.simulator.nodes.length <= DEPENDENCY)
-    return chartOf(seconds, {
+    return buildChart(seconds, {
       ...common,
       title: 'Calls per second',
       layers: [
@@ -36,7 +36,7 @@ export function chartOfCalls(moment: Moment, clients: CallingClients | undefined
       ],
     });
   const [, failed] = withTotal(seconds, ['failure', 'failed', failedIn]);
-  return chartOf(clients ? buildCohorts(moment, clients, seconds) : [], {
+  return buildChart(clients ? buildCohorts(moment, clients, seconds) : [], {
     ...common,
     title: 'Calls, by start time',
     unit: 'share',

@@ -39,8 +39,8 @@ export function drawCallsTraffic(moment: Moment): TrafficView {
     fullRate: 160,
     stations: [
       callersOf(moment, clients, rates),
-      { ...serviceOf(moment, clients), wire: wireToService(moment, rates) },
-      ...(nodes.length > DEPENDENCY ? [dependencyOf(moment, rates)] : []),
+      { ...drawService(moment, clients), wire: wireToService(moment, rates) },
+      ...(nodes.length > DEPENDENCY ? [drawDependency(moment, rates)] : []),
     ],
     chart: chartOfCalls(moment, clients),
   };
@@ -86,7 +86,7 @@ function wireToService(moment: Moment, rates: Rates): Wire {
   return { ...traffic, ...(breaker && { breaker }) };
 }
 
-function serviceOf(moment: Moment, clients: CallingClients | undefined): Station {
+function drawService(moment: Moment, clients: CallingClients | undefined): Station {
   const service = moment.simulator.nodes[SERVICE]!.life;
   if (!(service instanceof QueueingService)) return stationOf(moment, SERVICE, { icon: 'service' });
   const { asking, state } = service;
@@ -138,7 +138,7 @@ export function wireOfLookups(lookups: number, results: number, latency: number)
     : requestWire(0, calls, answers);
 }
 
-function dependencyOf(moment: Moment, { lookups, results, answered, paid }: Rates): Station {
+function drawDependency(moment: Moment, { lookups, results, answered, paid }: Rates): Station {
   const { nodes, network } = moment.simulator;
   const { life, status: condition } = nodes[DEPENDENCY]!;
   const latency = life instanceof Dependency ? life.state.latency : undefined;

@@ -40,7 +40,7 @@ export interface GroupDoubt {
 }
 
 /** The doubts of all groups, as far as their live members know. */
-export function doubtsOf(simulator: Simulator<GroupMessage>): readonly GroupDoubt[] {
+export function collectGroupDoubts(simulator: Simulator<GroupMessage>): readonly GroupDoubt[] {
   return [...groupsIn(simulator)].flatMap(([group, members]) => {
     const [first] = livesOf(members).sort((one, other) => other.state.executed - one.state.executed);
     const holder = first?.table.holder;
@@ -65,13 +65,13 @@ export function isLeftInDoubt(doubt: GroupDoubt, simulator: Simulator<GroupMessa
     isBeingTold(simulator, own, doubt.transaction, conditions)
   )
     return false;
-  return !pairsOf(own, others, conditions).some((areLinked) => areLinked);
+  return !checkLeaderPairs(own, others, conditions).some((areLinked) => areLinked);
 }
 
 /** Whether the group will learn the decision, no matter who leads the two groups. */
 export function isSureToHear(doubt: GroupDoubt, simulator: Simulator<GroupMessage>, conditions: Conditions): boolean {
   const [own, others] = partiesTo(doubt, simulator);
-  const pairs = pairsOf(own, others, conditions);
+  const pairs = checkLeaderPairs(own, others, conditions);
   return pairs.length > 0 && (own === others || pairs.every((areLinked) => areLinked));
 }
 
@@ -84,7 +84,7 @@ function partiesTo(
 }
 
 /** Tells for each pair of possible leaders whether they can talk to each other. */
-function pairsOf(own: Members, others: Members, conditions: Conditions): readonly boolean[] {
+function checkLeaderPairs(own: Members, others: Members, conditions: Conditions): readonly boolean[] {
   return listPossibleLeaders(own, conditions).flatMap((speaker) =>
     listPossibleLeaders(others, conditions).map((other) => speaker === other || !isCutOff(conditions, speaker, other)),
   );

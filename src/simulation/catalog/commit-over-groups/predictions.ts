@@ -13,14 +13,14 @@ export function predictCommitOverGroups(event: TraceEvent, nameOf: NameOf): Pred
   const name = nameOf(event.node);
   const group = groupIn(name);
   if (note.note === 'began')
-    return decisionOf(
+    return askAboutDecision(
       `${name} asks for votes on ${note.transaction}. What does group ${group} decide?`,
       note.transaction,
       group,
       nameOf,
     );
   if (note.note === 'in-doubt')
-    return decisionOf(
+    return askAboutDecision(
       `Group ${group} voted yes on ${note.transaction}, and ${name} asks group ${groupName(note.asks)}. What does group ${group} learn?`,
       note.transaction,
       group,
@@ -30,7 +30,7 @@ export function predictCommitOverGroups(event: TraceEvent, nameOf: NameOf): Pred
 }
 
 /** A group knows a decision as soon as its first member reads it from the log. */
-function decisionOf(question: string, transaction: TransactionId, group: string, nameOf: NameOf): Prediction {
+function askAboutDecision(question: string, transaction: TransactionId, group: string, nameOf: NameOf): Prediction {
   const isIn = (later: TraceEvent) => groupIn(nameOf(later.node)) === group;
   const decides =
     (decision: Decision): PossibleOutcome['decides'] =>

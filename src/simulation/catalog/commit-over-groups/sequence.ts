@@ -9,7 +9,7 @@ import type { EventId } from '../../../engine/sim/trace.ts';
 import { decisionCaptions, IN_DOUBT } from '../atomic-commitment/decision-captions.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 import { layoutOf } from './layout.ts';
 
 export function drawGroupsSequence(moment: PicturedMoment<GroupMessage>): SequenceView {
@@ -22,7 +22,7 @@ export function drawGroupsSequence(moment: PicturedMoment<GroupMessage>): Sequen
       ({ note, node }) =>
         note.note === 'began' && note.transaction === transaction && groupOf(node, layout) === groupOf(member, layout),
     );
-  return sequenceOf<GroupMessage, GroupNote>(moment, {
+  return buildSequenceView<GroupMessage, GroupNote>(moment, {
     messages: {
       prepare: () => 'prepare',
       vote({ yes }, { to, event }) {

@@ -20,7 +20,7 @@ import { describeRepairs, majorityOf, outOfIt, stuckWithoutQuorum } from '../kit
 import { stuckWithDeafLeader } from '../raft/standing.ts';
 import {
   conditionsOf,
-  doubtsOf,
+  collectGroupDoubts,
   ensembleOf,
   groupsIn,
   isLeftInDoubt,
@@ -113,7 +113,7 @@ export function stuckCommitOverGroups(moment: RunMoment<GroupMessage>): StuckVie
 
 function stuckInDoubt({ simulator, nameOf }: RunMoment<GroupMessage>): StuckView | undefined {
   const conditions = conditionsOf(simulator);
-  const left = doubtsOf(simulator).filter((doubt) => isLeftInDoubt(doubt, simulator, conditions));
+  const left = collectGroupDoubts(simulator).filter((doubt) => isLeftInDoubt(doubt, simulator, conditions));
   const [first] = left;
   if (!first) return undefined;
   const { transaction, coordinator } = first;

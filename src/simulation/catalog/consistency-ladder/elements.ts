@@ -12,7 +12,7 @@ import { parseScripted } from '../../../engine/protocols/scripted-clients/comman
 import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from '../kit/definition.ts';
-import { verdictOf } from '../kit/verdict.ts';
+import { judgeRegisterHistory } from '../kit/verdict.ts';
 import { GRID } from './examples.ts';
 
 export function ladderElements({ trace, step, nameOf }: TracedMoment<NoMessage>, end: Micros): Partial<ElementsView> {
@@ -54,7 +54,7 @@ export function ladderElements({ trace, step, nameOf }: TracedMoment<NoMessage>,
         problem: null,
       };
     }),
-    verdict: verdictOf(
+    verdict: judgeRegisterHistory(
       registerHistoryOf(operations) ?? [],
       (operation) => nameOf(operations[operation]!.client),
       (key, value) => sayEntry(key, value as Value, nameOf.word),

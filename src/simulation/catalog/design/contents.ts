@@ -21,7 +21,7 @@ const DOMINANT = 0.2;
 export const SATURATED = 0.9;
 
 /** @param second the box's latest; undefined while it is down */
-export function contentsOf(
+export function drawContents(
   plan: Plan,
   part: Part,
   second: Second | undefined,

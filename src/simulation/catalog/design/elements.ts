@@ -12,7 +12,7 @@ import type { RunMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { seriesOver } from '../kit/series.ts';
 import { scaleIn } from './parameters.ts';
-import { pictureOf } from './picture.ts';
+import { createPicture } from './picture.ts';
 
 /** A chart can tell this many lines apart. */
 const LINES_IN_CHART = 4;
@@ -23,11 +23,11 @@ export function elementsOfDesign(
   plan: Plan,
 ): (moment: RunMoment<DesignMessage>) => Partial<ElementsView> {
   // Most runs of a scenario are never shown.
-  let picture: ReturnType<typeof pictureOf> | undefined;
+  let picture: ReturnType<typeof createPicture> | undefined;
   return ({ simulator, values }) => {
     const scale = scaleIn(design, values);
     return {
-      design: (picture ??= pictureOf(text, plan))(simulator, scale),
+      design: (picture ??= createPicture(text, plan))(simulator, scale),
       series: [...seriesOfUsers(design, simulator, scale), ...seriesOfBoxes(plan, simulator)],
     };
   };

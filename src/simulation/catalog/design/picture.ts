@@ -15,7 +15,7 @@ import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import { viewOfDrawing } from '../../../design/drawing/board/view.ts';
 import { measuredSnapshot, type BoxState } from '../../../design/report/live/measured.ts';
 
-export function pictureOf(text: string, plan: Plan) {
+export function createPicture(text: string, plan: Plan) {
   const drawn = viewOfDrawing(text);
   // Nobody edits it here, and the settings would be most of every state.
   const drawing = {
@@ -30,7 +30,7 @@ export function pictureOf(text: string, plan: Plan) {
       scale,
       plan.parts.map((part) => stateOf(part, nodes[part.node]!, now)),
     ),
-    nodes: plan.parts.map((part) => ({ box: part.box.id, commands: offersOf(part, nodes[part.node]!) })),
+    nodes: plan.parts.map((part) => ({ box: part.box.id, commands: listOffers(part, nodes[part.node]!) })),
   });
 }
 
@@ -57,7 +57,7 @@ export function lostBy(life: unknown): number {
 const slowdownOf = (life: unknown): number => (life instanceof Station ? life.state.slowdown : 1);
 
 /** The commands that would change something now, in words. */
-function offersOf(part: Part, { life }: Node<unknown>): DesignView['nodes'][number]['commands'] {
+function listOffers(part: Part, { life }: Node<unknown>): DesignView['nodes'][number]['commands'] {
   const labelOf = (written: string): string | false => {
     const command = parseCommand(written)!;
     switch (command.verb) {

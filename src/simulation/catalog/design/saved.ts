@@ -4,7 +4,7 @@ import type { Micros } from '../../../engine/sim/time.ts';
 import { Simulator } from '../../../engine/sim/simulator.ts';
 import { ENGINE_VERSION } from '../../../engine/sim/version.ts';
 import type { Values } from '../kit/definition.ts';
-import { valuesOf } from '../parameters.ts';
+import { resolveValues } from '../parameters.ts';
 import { DESIGN, MAX_SAVED_STEPS, SAVED_VERSION, type SavedSession } from '../saved.ts';
 import { designSimulation } from './definition.ts';
 
@@ -27,7 +27,7 @@ export function savedDesign(
   { values: changes = {}, schedule = [], at = 0, label = 'first run' }: DesignRun = {},
 ): SavedSession {
   const definition = designSimulation(text);
-  const values = valuesOf(definition.parameters, changes);
+  const values = resolveValues(definition.parameters, changes);
   const simulator = new Simulator({ system: definition.build(values), seed: values['seed']!, schedule });
   if (at > 0) while (simulator.nextTime <= at && simulator.step < MAX_SAVED_STEPS) simulator.advance();
   const { step, nextTime, now } = simulator;

@@ -14,9 +14,9 @@ import type { Part } from '../../../design/run/part.ts';
 import type { Plan } from '../../../design/run/plan.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { chartOf, listChartEvents } from '../kit/views/traffic-chart.ts';
+import { buildChart, listChartEvents } from '../kit/views/traffic-chart.ts';
 import { branches, outcome, requestWire, status } from '../kit/views/traffic.ts';
-import { contentsOf, SATURATED } from './contents.ts';
+import { drawContents, SATURATED } from './contents.ts';
 import { stateOf } from './picture.ts';
 import { lookupsIn, queuedAt, sum, wireInto } from './wires.ts';
 
@@ -49,7 +49,7 @@ export function drawDesignTraffic(plan: Plan, scale: number, focus: Focus, momen
   const { nodes, now } = moment.simulator;
   const states = plan.parts.map((part) => stateOf(part, nodes[part.node]!, now));
   const measured = { states, loads: measuredSnapshot(plan, scale, states).boxes };
-  const samples = samplesOf(moment);
+  const samples = collectSamples(moment);
   const latest = samples.at(-1);
   const { sent = 0, requests = 0, errors = 0 } = latest ?? {};
   const [served, failed] = [requests * (1 - errors), requests * errors];
@@ -80,7 +80,7 @@ export function drawDesignTraffic(plan: Plan, scale: number, focus: Focus, momen
       icon: v.is(NodeIcon, box.kind) ? box.kind : ICONS[behavior],
       status: statusOf(part, measured),
       wire: into,
-      parts: contentsOf(plan, part, states[node]!.second, scale, moment),
+      parts: drawContents(plan, part, states[node]!.second, scale, moment),
     };
   });
   const aside = findCacheAside(plan, groups);
@@ -117,7 +117,7 @@ function findCacheAside({ parts }: Plan, groups: readonly (readonly Part[])[]): 
   return caller && { cache: cache!, caller };
 }
 
-function samplesOf({ simulator }: Moment): Sample[] {
+function collectSamples({ simulator }: Moment): Sample[] {
   return [...groupBy(usersSeconds(simulator), ({ at }) => at)]
     .map(([at, all]) => ({ at, sent: sum(all.map(({ arrivals }) => arrivals)), ...experienceOf(all) }))
     .sort((one, other) => one.at - other.at);
@@ -163,7 +163,7 @@ function sayLatency(sample: Sample): string {
 
 function chartFor(samples: readonly Sample[], focus: Focus): Chart {
   if (focus.kind === 'latency')
-    return chartOf(
+    return buildChart(
       // A second in which all requests were refused has no latency.
       samples.filter(({ mean }) => mean > 0),
       {
@@ -173,7 +173,7 @@ function chartFor(samples: readonly Sample[], focus: Focus): Chart {
         ...(focus.goal !== undefined && { limit: { value: focus.goal, label: 'goal' } }),
       },
     );
-  return chartOf(samples, {
+  return buildChart(samples, {
     title: 'Requests per second',
     layers: [
       ['success', 'succeeded', ({ requests, errors }) => requests * (1 - errors)],

@@ -45,7 +45,7 @@ export function drawDesignWrites(plan: Plan, scale: number, moment: Moment): Log
       part.behavior === 'users'
         ? drawConfirmedWrites(own, moment)
         : drawHeldWrites(own, all, nodes[part.node]!.status === 'up');
-    const markers = [...outagesOf(part.node, moment), ...(drawn.markers ?? [])];
+    const markers = [...markOutages(part.node, moment), ...(drawn.markers ?? [])];
     const role = promoted.includes(part.node) && { status: logLabel('now the primary') };
     return nodeRow(moment, nodes[part.node]!, { name: part.box.label, ...drawn, ...role, markers });
   });
@@ -80,7 +80,7 @@ function listPromoted({ parts }: Plan, moment: Moment): NodeId[] {
 }
 
 /** The markers of a node's outages that are over. The row's status tells of one that lasts. */
-function outagesOf(node: NodeId, moment: Moment): LogMarker[] {
+function markOutages(node: NodeId, moment: Moment): LogMarker[] {
   const faults = inputsUntil(moment).filter((event) => event.node === node && event.kind !== 'command');
   return faults.flatMap(({ kind, time }, index) => {
     const since = faults[index - 1]?.time;

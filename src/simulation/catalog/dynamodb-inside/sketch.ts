@@ -20,7 +20,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { boldArrow, filledGrid, idOf, nodeCard, onShelves, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
-import { boxOf, chipOf, rowCard, buildSketch, supportingPart, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { findBox, chipOf, rowCard, buildSketch, supportingPart, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
 import { insideParameters } from './parameters.ts';
 import { drawAttemptPath } from './paths.ts';
 import { INSIDE_WORDS } from './words.ts';
@@ -101,11 +101,11 @@ const narrowGrid = (isAboutMetadata: boolean): Grid =>
 
 export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
   const stated = (node: NodeId): Partial<Card> => {
-    const { status, remark: state } = boxOf(view, node)!;
+    const { status, remark: state } = findBox(view, node)!;
     if (status !== 'up') return {};
     return { lines: [state!], ...((state!.tone === 'bad' || state!.tone === 'warning') && { tone: state!.tone }) };
   };
-  const aside = [METADATA, FLEET].filter((node) => boxOf(view, node));
+  const aside = [METADATA, FLEET].filter((node) => findBox(view, node));
   const { hasMemDs } = insideParameters(moment.values);
   const coldRouters = ROUTERS.filter((node) => stated(node).tone === 'warning');
   const isAboutMetadata = aside.length > 1 || coldRouters.length > 0;
@@ -118,8 +118,8 @@ export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
         ...APPLICATIONS.map((node) => nodeCard(moment, node, stated(node))),
         // With MemDS, a router's cache is only news while it's cold.
         ...ROUTERS.map((node) => nodeCard(moment, node, hasMemDs && !coldRouters.includes(node) ? {} : stated(node))),
-        ...FIRST_ROUTE.members.map((node) => replicaCard(moment, boxOf(view, node)!)),
-        ...SPARES.map((node) => spareCard(moment, boxOf(view, node)!)),
+        ...FIRST_ROUTE.members.map((node) => replicaCard(moment, findBox(view, node)!)),
+        ...SPARES.map((node) => spareCard(moment, findBox(view, node)!)),
         ...aside.map((node) =>
           chipOf(moment, node, isAboutMetadata ? stated(node) : { lines: [remark('routing map')] }),
         ),
@@ -141,7 +141,7 @@ export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
 
 /** The spares matter once one of them has a log, and so does the count of the group's logs. */
 function repairParts(view: Service): SupportingPart[] {
-  if (SPARES.some((node) => boxOf(view, node)!.items)) return [];
+  if (SPARES.some((node) => findBox(view, node)!.items)) return [];
   const gauges = view.gauges.filter(({ tone }) => tone === 'bad');
   return [{ ...supportingPart([...SPARES, AUTOADMIN]), without: { gauges } }];
 }

@@ -69,7 +69,7 @@ export function drawItemsBoard(moment: Moment): BoardView {
       ...sides.flatMap((side) => side.map((lane) => laneCard(moment, coordinator, lane, side.length > 1))),
       ...leaders.flatMap((leader) => leaderCards(moment, leader)),
     ],
-    ...gridsOf(clients, coordinator, sides, leaders),
+    ...layOutGrids(clients, coordinator, sides, leaders),
     arrows: [
       ...clients.map(({ id }) => arrow(idOf(id), idOf(coordinator.id))),
       ...lanes.flatMap((lane) => laneArrows(lane, leaders)),
@@ -134,7 +134,7 @@ function moveIntoLane({ trace }: Moment, flight: BoardView['flights'][number], l
   return { ...flight, part: lane.id, ...(isQuiet && { weight: 'routine' }) };
 }
 
-function gridsOf(
+function layOutGrids(
   clients: readonly Part[],
   coordinator: Part,
   sides: readonly (readonly Lane[])[],

@@ -4,7 +4,7 @@ import { itemsOn, pendingOn } from '../../../engine/protocols/dynamodb-transacti
 import type { TransactionMessage, TransactionNote } from '../../../engine/protocols/dynamodb-transactions/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
-import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Wording } from '../kit/views/sequence.ts';
 import { findRouterClient } from './requests.ts';
 import { isLeader } from './view.ts';
 import { TRANSACTION_WORDS } from './words.ts';
@@ -12,7 +12,7 @@ import { TRANSACTION_WORDS } from './words.ts';
 export function drawItemsSequence(moment: PicturedMoment<TransactionMessage>): SequenceView {
   const { nameOf, simulator } = moment;
   const router = findRouterClient(moment) === undefined ? [] : simulator.nodes.slice(-1);
-  return sequenceOf<TransactionMessage, TransactionNote>(moment, {
+  return buildSequenceView<TransactionMessage, TransactionNote>(moment, {
     lanes: simulator.nodes
       .slice(0, -1)
       .toSpliced(simulator.nodes.findIndex(isLeader), 0, ...router)

@@ -29,8 +29,8 @@ export function elementsOfDynamo(moment: TracedMoment<DynamoMessage>): Partial<E
   const units = unitsOf(operation, itemBytes);
   return {
     groups: groupsOf(nodes),
-    ranges: [rangesOf(nodes)],
-    rates: ratesOf(nodes, budget, units),
+    ranges: [buildRanges(nodes)],
+    rates: listRates(nodes, budget, units),
     series: [
       ...seriesOfClients(nodes, throughput[budget] / units, secondsShown(moment)),
       ...seriesOfTable(nodes, budget, throughput[budget], now, moment.since),
@@ -60,7 +60,7 @@ function groupsOf(nodes: Nodes): GroupView[] {
 
 type RangeView = RangesView['ranges'][number];
 
-function rangesOf(nodes: Nodes): RangesView {
+function buildRanges(nodes: Nodes): RangesView {
   const held = nodes.flatMap(({ id, life }) =>
     life instanceof StorageNode ? life.partitions.map((partition) => rangeOf(id, life, partition)) : [],
   );
@@ -89,7 +89,7 @@ function gapBefore(to: number, ranges: readonly RangeView[]): RangeView[] {
 }
 
 /** Routers get batches in turn, so each has an equal share. */
-function ratesOf(nodes: Nodes, budget: Budget, units: number): RateView[] {
+function listRates(nodes: Nodes, budget: Budget, units: number): RateView[] {
   const routers = nodes.filter(({ life }) => life instanceof RequestRouter);
   return nodes.flatMap(({ id, life }) =>
     routers.flatMap((router): RateView | [] => {

@@ -13,7 +13,7 @@ import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { secondsShown } from '../kit/tallies.ts';
 import { formatDuration } from '../kit/format.ts';
-import { chartOf, listChartEvents } from '../kit/views/traffic-chart.ts';
+import { buildChart, listChartEvents } from '../kit/views/traffic-chart.ts';
 import { branches, formatRate, meter, outcome, partition, stationOf, status, wire } from '../kit/views/traffic.ts';
 import { secondsOfClients } from './elements.ts';
 import { dynamoParameters } from './parameters.ts';
@@ -79,7 +79,7 @@ export function drawDynamoTraffic(moment: Moment): TrafficView {
       },
       ...indexOf(moment, budget === 'write' ? served : 0, (throughput.index ?? 0) / units),
     ],
-    chart: chartOf(seconds, {
+    chart: buildChart(seconds, {
       title: `${capitalized(budget)}s per second`,
       since: moment.since,
       layers: [

@@ -26,7 +26,7 @@ import { inOrder, logView } from '../kit/views/log.ts';
 import { remark } from '../kit/views/network.ts';
 import {
   amountOf,
-  clientsOf,
+  drawClients,
   followedAccount,
   FOREIGN,
   drawJudgedEvent,
@@ -53,14 +53,14 @@ export function drawBankBoard(moment: BankMoment, tables: readonly LogRow[]): Bo
     logView({ rows: [log, ...tables], width: COLUMNS, headingOf: (column) => `event ${column + 1}` }),
   );
   const balance = trueBalance(events, account);
-  const clients = clientsOf(moment).map(({ node, requests }) =>
+  const clients = drawClients(moment).map(({ node, requests }) =>
     nodeCard(moment, node, {
       lines: requests.map(({ text, detail = '', tone }) => remark(text === '' ? detail : `${detail}: ${text}`, tone)),
       ...markStaleRead(moment, node),
     }),
   );
   // Arrows to a second table would cross the first.
-  const projection = applied.length === 1 ? projectionOf(stored!, applied[0]!) : undefined;
+  const projection = applied.length === 1 ? drawProjection(stored!, applied[0]!) : undefined;
   const handlers = handlersInUse(moment, clients.length).map((id) => handlerCard(moment, id));
   const [clientIds, handlerIds] = [clients, handlers].map((cards) => cards.map(({ id }) => id)) as [string[], string[]];
   return boardView(moment, {
@@ -74,7 +74,7 @@ export function drawBankBoard(moment: BankMoment, tables: readonly LogRow[]): Bo
       }),
       readModelCard(moment, tables, projection ? [projection.table] : applied),
     ],
-    ...layoutOf(clientIds, handlerIds),
+    ...layOutGrids(clientIds, handlerIds),
     links: [[LOG, MODEL]],
     arrows: [
       ...arrowsOf(clientIds, handlerIds),
@@ -98,7 +98,7 @@ function markStaleRead(moment: BankMoment, client: NodeId): Partial<Card> {
 }
 
 /** Leads each event down to its place in the table, which is a gap until the event is applied. */
-function projectionOf(log: Shelf, table: Shelf): { log: Shelf; table: Shelf; arrows: BoardArrow[] } {
+function drawProjection(log: Shelf, table: Shelf): { log: Shelf; table: Shelf; arrows: BoardArrow[] } {
   const pending = log.records.filter(({ column }) => !table.records.some((each) => each.column === column));
   const gaps = pending.map(({ column }): Shelf['records'][number] => ({
     column,
@@ -175,7 +175,7 @@ function readModelCard(moment: BankMoment, tables: readonly LogRow[], shelves: r
   };
 }
 
-function layoutOf(clients: readonly string[], handlers: readonly string[]): Pick<BoardView, 'grid' | 'narrowGrid'> {
+function layOutGrids(clients: readonly string[], handlers: readonly string[]): Pick<BoardView, 'grid' | 'narrowGrid'> {
   const count = Math.max(clients.length, handlers.length);
   if (count === 1) {
     const rows = [

@@ -14,7 +14,7 @@ import { drawBankBoard } from './board.ts';
 import { tablesOf } from './read-side.ts';
 import { offersOfBank } from './offers.ts';
 import { situationOfBank } from './situation.ts';
-import { writeSideOf } from './write-side.ts';
+import { drawWriteSide } from './write-side.ts';
 import { BANK_PARAMETERS, BANK_SEARCH, bankFlaw, bankParameters, bankSchedule, nodesOf } from './parameters.ts';
 import { describeBankNode, standingOfBank } from './view.ts';
 import { BANK_WORDS } from './words.ts';
@@ -73,8 +73,8 @@ export const eventSourcingSimulation = defineSimulation<BankMessage>({
   icons: { h: ['service', 'handler'], store: 'log', view: 'database' },
   defaultView: 'projection',
   views: {
-    handlers: writeSideOf,
-    formats: (moment) => writeSideOf(moment, true),
+    handlers: drawWriteSide,
+    formats: (moment) => drawWriteSide(moment, true),
     projection: (moment) => drawBankBoard(moment, tablesOf(moment)),
   },
   situation: situationOfBank,

@@ -75,7 +75,7 @@ export function trueBalance(events: readonly Recorded[], account: AccountName): 
 }
 
 /** Each client's latest requests, with what it was told. */
-export function clientsOf(moment: BankMoment): LogClient[] {
+export function drawClients(moment: BankMoment): LogClient[] {
   const notes = notesUntil<BankNote>(moment);
   const { usesTokens } = bankParameters(moment.values);
   const clients = moment.simulator.nodes.filter(

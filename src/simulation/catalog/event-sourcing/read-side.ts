@@ -48,7 +48,8 @@ function tableRow(moment: BankMoment, table: number, account: AccountName, isOne
     ...(isOneOfTwo && { name: `${moment.nameOf(READ_MODEL)} v${table}` }),
     status: roleOf(table, live),
     records: inOrder(boxes),
-    markers: table < live ? [] : [...lag, ...checkpointOf(moment, table), ...(table === live ? tokenOf(moment) : [])],
+    markers:
+      table < live ? [] : [...lag, ...checkpointOf(moment, table), ...(table === live ? markLatestToken(moment) : [])],
     result: judgeBalance(balance, accountAt(applied, account), accountAt(events, account)),
   });
 }
@@ -73,7 +74,7 @@ function judgeBalance(balance: number, applied: Account, latest: Account): LogLa
 type Counted = Extract<BankNote, { note: 'counted' }>;
 
 /** The pages that a table has applied. */
-function pagesOf(moment: BankMoment, table: number): (Counted & { readonly event: number })[] {
+function collectPages(moment: BankMoment, table: number): (Counted & { readonly event: number })[] {
   return notesUntil<BankNote>(moment).flatMap(({ note, event }) =>
     note.note === 'counted' && note.table === table ? { ...note, event } : [],
   );
@@ -92,7 +93,7 @@ function crashedBeforeSync({ trace, step }: BankMoment, event: number): boolean 
 function countTimesApplied(moment: BankMoment, table: number): number[] {
   const { checkpoint } = bankParameters(moment.values);
   const times: number[] = [];
-  for (const { position, events, event } of pagesOf(moment, table)) {
+  for (const { position, events, event } of collectPages(moment, table)) {
     const added = checkpoint === 'before' && crashedBeforeSync(moment, event) ? 0 : 1;
     for (let each = position - events; each < position; each++)
       times[each] = checkpoint === 'versions' ? 1 : (times[each] ?? 0) + added;
@@ -107,12 +108,12 @@ function checkpointOf(moment: BankMoment, table: number): LogMarker[] {
   const key = `position ${table}`;
   const written = (disk.get(key) as number | undefined) ?? 0;
   const isUnsynced = disk.capture().unsynced.some((write) => write.kind === 'set' && write.key === key);
-  const unsaved = isUnsynced ? (pagesOf(moment, table).at(-1)?.events ?? 0) : 0;
+  const unsaved = isUnsynced ? (collectPages(moment, table).at(-1)?.events ?? 0) : 0;
   return [cursor(written - unsaved, 'saved checkpoint')];
 }
 
 /** The token of the latest query. */
-function tokenOf(moment: BankMoment): LogMarker[] {
+function markLatestToken(moment: BankMoment): LogMarker[] {
   const { life } = moment.simulator.nodes[READ_MODEL]!;
   const query = deliveriesUntil(moment).findLast(({ message }) => message.type === 'query');
   if (!(life instanceof ReadModel) || query?.message.type !== 'query' || query.message.token === null) return [];

@@ -20,7 +20,7 @@ import { copiesInFlight } from '../kit/views/log-replicas.ts';
 import { bracket, cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
 import {
   amountOf,
-  clientsOf,
+  drawClients,
   followedAccount,
   isOld,
   drawJudgedEvent,
@@ -45,7 +45,7 @@ interface Attempt {
  * The log view of the write side, for the account that the picture follows.
  * @param showsFormats whether old events are drawn as they were written
  */
-export function writeSideOf(moment: BankMoment, showsFormats = bankFlaw(moment.values) === NO_UPCASTER): LogView {
+export function drawWriteSide(moment: BankMoment, showsFormats = bankFlaw(moment.values) === NO_UPCASTER): LogView {
   const account = followedAccount(moment);
   const stream = storedEvents(moment).filter((each) => each.account === account);
   const ids = [HANDLERS[0], STORE, HANDLERS[1]].filter((id) => id === STORE || (moment.shown?.includes(id) ?? true));
@@ -68,7 +68,7 @@ export function writeSideOf(moment: BankMoment, showsFormats = bankFlaw(moment.v
     return message.events.filter((each) => each.account === account).map(({ version }) => version - 1);
   });
   return logView({
-    clients: clientsOf(moment),
+    clients: drawClients(moment),
     width: Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, stream.length)),
     headingOf: (column) => `event ${column + 1}`,
     rows,

@@ -8,7 +8,7 @@ import { notesUntil } from '../kit/notes.ts';
 import { boardView, nodeCard, spanning } from '../kit/views/board.ts';
 import { reputationOf } from './cluster.ts';
 import { clusterParameters } from './parameters.ts';
-import { historyOf, spanOf, suspicionChart, type Pair } from './suspicion.ts';
+import { scanHistory, spanOf, suspicionChart, type Pair } from './suspicion.ts';
 
 type Moment = PicturedMoment<DetectorMessage>;
 
@@ -48,7 +48,7 @@ export function drawDetectorsBoard(moment: Moment): BoardView {
 export function findFollowedPair(moment: Moment, shown: readonly NodeId[]): Pair {
   const { nodes, now } = moment.simulator;
   const { from } = spanOf(moment);
-  const { outages } = historyOf(moment);
+  const { outages } = scanHistory(moment);
   const isUp = (id: NodeId): boolean => nodes[id]!.status === 'up';
   const alarms = notesUntil<DetectorNote>(moment).flatMap(({ node, note, at }) =>
     (note.note === 'declares-dead' || note.note === 'suspects') && at >= from && shown.includes(node) && isUp(node)

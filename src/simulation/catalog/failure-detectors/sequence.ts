@@ -3,7 +3,7 @@ import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
 import type { DetectorMessage, DetectorNote, Probe } from '../../../engine/protocols/failure-detectors/messages.ts';
 import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 import { describeVerdict, reputationOf } from './cluster.ts';
 
 type Moment = PicturedMoment<DetectorMessage>;
@@ -14,7 +14,7 @@ const MAX_EVENTS = 5_000;
 export function drawDetectorsSequence(moment: Moment): SequenceView {
   const { nameOf, simulator } = moment;
   const probe = findLastIndirectProbe(moment);
-  return sequenceOf<DetectorMessage, DetectorNote>(moment, {
+  return buildSequenceView<DetectorMessage, DetectorNote>(moment, {
     messages(message, { to }) {
       if (message.type === 'heartbeat') return undefined;
       if (!probe) return message.type;

@@ -39,7 +39,7 @@ const SAMPLES = 12;
 const HIGHEST = 2;
 
 /** Collects when each member last started, what it has heard of the others since, and who was paused or crashed. */
-export const historyOf = scanner(
+export const scanHistory = scanner(
   () => ({ starts: new Map<NodeId, Micros>(), heard: new Map<NodeId, Micros[][]>(), outages: [] as Outage[] }),
   ({ starts, heard, outages }, { code, time }, event, trace) => {
     if (code === EVENT_CODES.deliver) {
@@ -73,7 +73,7 @@ export function suspicionChart(moment: Moment, pair: Pair): Suspicion {
   const { detector, timeout, threshold } = clusterParameters(moment.values);
   const { now } = moment.simulator;
   const span = spanOf(moment);
-  const { heard, outages } = historyOf(moment);
+  const { heard, outages } = scanHistory(moment);
   const signs = (heard.get(observer)?.[member] ?? []).slice(-2 * WINDOW);
   const verdicts = notesUntil<DetectorNote>(moment).filter(
     ({ node, note }) => node === observer && 'member' in note && note.member === member,
@@ -89,7 +89,7 @@ export function suspicionChart(moment: Moment, pair: Pair): Suspicion {
               note.note === 'trusts-again' ? 0 : note.note === 'suspects' ? time / timeout : 1,
           })),
         ]
-      : silencesOf(moment, observer, signs);
+      : computeSilences(moment, observer, signs);
   const [who, whom] = [moment.nameOf(observer), moment.nameOf(member)];
   const measure =
     detector === PhiAccrual ? 'φ' : detector === Swim ? 'time as a suspect' : 'time since the last heartbeat';
@@ -117,9 +117,9 @@ interface Rise {
   valueAfter(time: Micros): number;
 }
 
-function silencesOf(moment: Moment, observer: NodeId, heartbeats: readonly Micros[]): Rise[] {
+function computeSilences(moment: Moment, observer: NodeId, heartbeats: readonly Micros[]): Rise[] {
   const { detector, period, timeout, threshold } = clusterParameters(moment.values);
-  const start = historyOf(moment).starts.get(observer) ?? 0;
+  const start = scanHistory(moment).starts.get(observer) ?? 0;
   let intervals = firstGuess(period);
   return [start, ...heartbeats].map((from, index, all): Rise => {
     // The first heartbeat may take a period longer.

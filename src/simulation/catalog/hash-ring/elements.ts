@@ -17,8 +17,8 @@ export function ringElements({ simulator: { nodes, now }, nameOf }: TracedMoment
   const { current, next } = operator?.stored ?? {};
   return {
     ranges: [
-      ...(current ? [rangesOf('Ring', current, nameOf)] : []),
-      ...(next ? [rangesOf('Next ring', next, nameOf)] : []),
+      ...(current ? [buildRanges('Ring', current, nameOf)] : []),
+      ...(next ? [buildRanges('Next ring', next, nameOf)] : []),
     ],
     series: [
       ...(client ? seriesOfReads(itemsOf(client.state.past).filter(({ at }) => at + SECOND <= now)) : []),
@@ -28,7 +28,7 @@ export function ringElements({ simulator: { nodes, now }, nameOf }: TracedMoment
 }
 
 /** Merges neighbors with the same first owner into one range. */
-function rangesOf(name: string, { ring }: NumberedRing, nameOf: NameOf): RangesView {
+function buildRanges(name: string, { ring }: NumberedRing, nameOf: NameOf): RangesView {
   const shares = sharesOf(ring);
   const average = [...shares.values()].reduce((sum, share) => sum + share, 0) / shares.size;
   // Keys after the last arc belong to the first one.

@@ -7,7 +7,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { logLabel, logView, nodeRow } from '../kit/views/log.ts';
 import { ringParameters } from './parameters.ts';
-import { placementsOf, ringsOf, type Placed } from './placement.ts';
+import { placeKeys, ringsOf, type Placed } from './placement.ts';
 
 const SHOWN_KEYS = 12;
 
@@ -15,7 +15,7 @@ export function logOfRing(moment: PicturedMoment<RingMessage>): LogView {
   const { nodes } = moment.simulator;
   const { members } = ringParameters(moment.values);
   const { first, current } = ringsOf(moment);
-  const placed = placementsOf(first.ring, current.ring);
+  const placed = placeKeys(first.ring, current.ring);
   const moved = placed.filter(({ from, to }) => from !== to);
   const rows = nodes.slice(0, members + 1).map((node) => {
     const role = node.id < members ? 'member' : 'just added';

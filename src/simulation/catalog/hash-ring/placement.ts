@@ -50,7 +50,7 @@ export interface Placed {
   readonly to: NodeId;
 }
 
-export function placementsOf(before: Ring, after: Ring): Placed[] {
+export function placeKeys(before: Ring, after: Ring): Placed[] {
   return Array.from({ length: KEYS }, (_, key) => ({
     key,
     from: ownersOf(before, key)[0]!,

@@ -11,7 +11,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { faultOf } from '../kit/views/log.ts';
 import { ringParameters } from './parameters.ts';
-import { findObstacle, placementsOf, ringsOf, type Rings } from './placement.ts';
+import { findObstacle, placeKeys, ringsOf, type Rings } from './placement.ts';
 
 type Moment = PicturedMoment<RingMessage>;
 
@@ -51,7 +51,7 @@ export function drawRing(moment: Moment): RingView {
       remark: remarkOn(node, own.length / equalShare, rings, moment),
     };
   });
-  const moved = placementsOf(first.ring, shown.ring).filter(({ key, from, to }) => from !== to && !lostKeys.has(key));
+  const moved = placeKeys(first.ring, shown.ring).filter(({ key, from, to }) => from !== to && !lostKeys.has(key));
   const takers = [...new Set(moved.map(({ to }) => moment.nameOf(to)))];
   const givers = [...new Set(moved.map(({ from }) => moment.nameOf(from)))];
   const progress = !next ? 'moved' : findObstacle(moment) ? 'must move' : 'are moving';
@@ -60,7 +60,7 @@ export function drawRing(moment: Moment): RingView {
   return {
     kind: 'ring',
     servers,
-    arcs: arcsOf(first.ring, shown.ring),
+    arcs: computeArcs(first.ring, shown.ring),
     tokens: hasTokens ? shown.tokens.map(({ at, node }) => ({ at: at / CIRCLE, owner: node })) : [],
     ...(moved.length === 0
       ? { headline: `${whole(KEYS)} keys`, detail: `on ${counted(shown.members.length, 'server')}`, legend: rule }
@@ -96,7 +96,7 @@ function remarkOn(
 }
 
 /** Cuts the circle wherever either ring does, and joins neighbors that look the same. */
-function arcsOf(before: Ring, now: Ring): Arc[] {
+function computeArcs(before: Ring, now: Ring): Arc[] {
   const ownerAt = (ring: Ring, position: number): number =>
     ring[findSuccessorIndex(ring, position, ({ to }) => to)]!.owners[0]!;
   const pieces = [...new Set([...before, ...now].map(({ to }) => to))]

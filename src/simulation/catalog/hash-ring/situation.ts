@@ -8,7 +8,7 @@ import type { Narration, RunMoment } from '../kit/definition.ts';
 import { inWords, whole } from '../kit/format.ts';
 import { findOutage } from '../kit/outages.ts';
 import { toNarration } from '../kit/situation.ts';
-import { findObstacle, placementsOf, ringsOf, type Rings } from './placement.ts';
+import { findObstacle, placeKeys, ringsOf, type Rings } from './placement.ts';
 
 type Moment = RunMoment<RingMessage>;
 
@@ -70,7 +70,7 @@ function describePlacement({ first, current: { ring, members, lost = [] } }: Rin
       `The ring has ${servers}, and has lost ${counted(lost.length, 'key')}`,
       'They had no copy outside a dead server, and a removed server only rejoins empty. A cache would reload them, and a database needs replicas.',
     );
-  const moved = placementsOf(first.ring, ring).filter(({ from, to }) => from !== to).length;
+  const moved = placeKeys(first.ring, ring).filter(({ from, to }) => from !== to).length;
   return toNarration(
     moved === 0
       ? 'Each key’s hash decides which server has it'

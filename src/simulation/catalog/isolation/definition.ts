@@ -14,7 +14,7 @@ import { ISOLATION_PREVENTION } from './prevention.ts';
 import { drawIsolationSequence } from './sequence.ts';
 import { situationOfIsolation } from './situation.ts';
 import { describeIsolationNode, standingOfIsolation } from './view.ts';
-import { versionsOf } from './versions.ts';
+import { drawVersions } from './versions.ts';
 import { ISOLATION_WORDS } from './words.ts';
 
 export const isolationSimulation = defineSimulation<IsolationMessage>({
@@ -34,7 +34,7 @@ export const isolationSimulation = defineSimulation<IsolationMessage>({
   standing: standingOfIsolation,
   situation: situationOfIsolation,
   elements: elementsOfIsolation,
-  views: { sequence: drawIsolationSequence, versions: versionsOf },
+  views: { sequence: drawIsolationSequence, versions: drawVersions },
   leavesOut: [
     'SQL: rows have a key and a number. A sum stands for any query that looks for rows, and a write that adds a row stands for an insert.',
     'Deletes, and indexes: a real database locks ranges of an index. InnoDB takes gap locks between rows, and without a suitable index, locks, the whole table.',

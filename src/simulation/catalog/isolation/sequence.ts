@@ -11,7 +11,7 @@ import type { EventId } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
 import { arrivalAt, notesUntil, type Noted } from '../kit/notes.ts';
-import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Wording } from '../kit/views/sequence.ts';
 import { lossIn, findValueRead } from './changes.ts';
 import { isolationParameters } from './parameters.ts';
 
@@ -37,7 +37,7 @@ export function drawIsolationSequence(moment: Moment): SequenceView {
   const database = nodes.length - 1;
   const notes = notesUntil<IsolationNote>(moment);
   const anomalies = describeAnomalies(notes, moment);
-  return sequenceOf<IsolationMessage, IsolationNote>(moment, {
+  return buildSequenceView<IsolationMessage, IsolationNote>(moment, {
     lanes: [0, database, ...nodes.slice(1, -1).map(({ id }) => id)],
     // A statement takes one row: a read is drawn as its answer, and a write as its request.
     messages: {
@@ -83,7 +83,7 @@ export function drawIsolationSequence(moment: Moment): SequenceView {
       'gives-up': () => 'check fails',
       retries: () => ({ text: 'retries', tone: 'active' }),
     },
-    status: (node) => statusOf(node, database, moment),
+    status: (node) => describeStatus(node, database, moment),
   });
 }
 
@@ -125,7 +125,7 @@ export function describeAnomalies(notes: Notes, { values, nameOf }: Moment): Map
   return anomalies;
 }
 
-function statusOf({ id, life }: Node<IsolationMessage>, database: number, moment: Moment): Wording {
+function describeStatus({ id, life }: Node<IsolationMessage>, database: number, moment: Moment): Wording {
   if (id === database) return sayCommitted(moment);
   if (!(life instanceof Application)) return undefined;
   const { transaction, outcome } = life.state;

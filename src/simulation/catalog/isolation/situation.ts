@@ -1,6 +1,6 @@
 /** Says which transactions are open, who waits for whose lock, and what has been committed. */
 import { Database, type OpenTransaction } from '../../../engine/protocols/isolation/database.ts';
-import { holdersOf } from '../../../engine/protocols/isolation/locks.ts';
+import { findConflictingHolders } from '../../../engine/protocols/isolation/locks.ts';
 import type { IsolationMessage, IsolationNote } from '../../../engine/protocols/isolation/messages.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
@@ -48,7 +48,7 @@ function describeOpen(moment: Moment, { state: { open } }: Database): Narration 
       'and',
     );
   const waiting = all.find(({ wanted }) => wanted.length > 0);
-  const holders = waiting ? holdersOf(waiting.wanted, waiting.id, all).map((id) => open.get(id)!) : all;
+  const holders = waiting ? findConflictingHolders(waiting.wanted, waiting.id, all).map((id) => open.get(id)!) : all;
   const outage = findOutage(
     moment,
     holders.map(({ client }) => client),

@@ -8,7 +8,7 @@ import { bracket, inOrder, logLabel, logView, type Box } from '../kit/views/log.
 
 const COLUMNS = 6;
 
-export function versionsOf({ simulator, nameOf }: PicturedMoment<IsolationMessage>): LogView {
+export function drawVersions({ simulator, nameOf }: PicturedMoment<IsolationMessage>): LogView {
   const { life, disk } = simulator.nodes.at(-1)!;
   const open = life instanceof Database ? [...life.state.open.values()] : [];
   const stored = rowsOn(disk);

@@ -2,7 +2,7 @@
 import { Application } from '../../../engine/protocols/isolation/application.ts';
 import { Database, rowsOn } from '../../../engine/protocols/isolation/database.ts';
 import { EXAMPLES } from '../../../engine/protocols/isolation/examples.ts';
-import { holdersOf } from '../../../engine/protocols/isolation/locks.ts';
+import { findConflictingHolders } from '../../../engine/protocols/isolation/locks.ts';
 import type { IsolationMessage, TransactionId } from '../../../engine/protocols/isolation/messages.ts';
 import { formatStatement, parseStatements, type Key } from '../../../engine/protocols/isolation/statements.ts';
 import type { Node } from '../../../engine/sim/node.ts';
@@ -107,7 +107,7 @@ export function standingOfIsolation(
   const { life } = node;
   if (life instanceof Database)
     return [...life.state.open.values()].flatMap(({ id, wanted }) => {
-      const holders = holdersOf(wanted, id, life.state.open.values());
+      const holders = findConflictingHolders(wanted, id, life.state.open.values());
       return holders.length === 0
         ? []
         : [`T${id} waits until ${namesOf(holders)} ${holders.length === 1 ? 'ends' : 'end'}.`];

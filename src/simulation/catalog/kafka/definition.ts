@@ -9,7 +9,7 @@ import { drawFaults } from '../kit/fault-level.ts';
 import { networkOf } from '../kit/network-parameters.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { requestsOf } from '../kit/offers.ts';
-import { replicasOf } from './log.ts';
+import { drawReplicas } from './log.ts';
 import { KAFKA_PARAMETERS, kafkaSettings, recordsToSend, SEND } from './parameters.ts';
 import { KAFKA_PREVENTION } from './prevention.ts';
 import { isOutdatedInKafka, situationOfKafka } from './situation.ts';
@@ -48,7 +48,7 @@ export const kafkaSimulation = defineSimulation<KafkaMessage>({
   },
   icons: { b: 'log', controller: 'worker' },
   defaultView: 'log',
-  views: { log: replicasOf },
+  views: { log: drawReplicas },
   situation: situationOfKafka,
   isOutdated: isOutdatedInKafka,
   describeNode: describeKafkaNode,

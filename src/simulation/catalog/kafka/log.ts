@@ -49,7 +49,7 @@ const appendsAt = scanner(
   },
 );
 
-export function replicasOf(moment: Moment): LogView {
+export function drawReplicas(moment: Moment): LogView {
   const { acks, minInSyncReplicas } = kafkaSettings(moment.values);
   const rows = [producerRow(moment), ...BROKERS.map((broker) => replicaRow(moment, broker))];
   const copies = copiesInFlight(moment, rows, (message) =>
@@ -164,7 +164,7 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
     isSource: leader !== undefined,
     records: inOrder([...stored, ...gone]),
     markers: leader ? [cursor(leader.state.highWatermark, 'high watermark')] : [],
-    result: standingOf(moment, id),
+    result: describeStanding(moment, id),
   });
 }
 
@@ -172,7 +172,7 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
  * A broker's standing as the controller sees it, except that a crashed broker leads nothing while the controller has
  * yet to notice.
  */
-function standingOf(moment: Moment, id: NodeId): LogLabel {
+function describeStanding(moment: Moment, id: NodeId): LogLabel {
   const { nodes, network } = moment.simulator;
   const { leader, lastKnownLeader, isr, elr } = metadataIn(nodes[CONTROLLER]!.disk);
   const isCrashed = nodes[id]!.status === 'crashed';

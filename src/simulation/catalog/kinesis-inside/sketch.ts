@@ -47,7 +47,7 @@ const LABELS: Partial<Record<StreamMessage['type'], string>> = {
 const acrossZones = (areasOf: (zone: number) => string[]): string[] =>
   ZONE_IDS.flatMap((_, zone) => ['.', ...areasOf(zone)]).slice(1);
 
-function gridOf({ shards }: Stream, isNarrow: boolean): Grid {
+function layOutGrid({ shards }: Stream, isNarrow: boolean): Grid {
   const [label, node, gap] = isNarrow ? [1.1, 1.3, 0.8] : [0.95, 1.6, 1.15];
   const fillLanes = (ids: readonly string[]): string[] => acrossZones((zone) => spanning(ids[zone]!, 2));
   const isSplit = shards.length > 1;
@@ -111,8 +111,8 @@ export function drawKinesisSketch(moment: Moment, view: Service): Sketch {
       supporting: listSupportingParts(view, stream),
       leastHeight: 380,
       isNumbered: true,
-      grid: gridOf(stream, false),
-      narrowGrid: gridOf(stream, true),
+      grid: layOutGrid(stream, false),
+      narrowGrid: layOutGrid(stream, true),
       arrows: [...takeovers, ...CONSUMERS.flatMap((node) => readingOf(moment, node, stream, reads))],
       messages: { words: STREAM_WORDS, labelOf: ({ type }) => LABELS[type] },
     },

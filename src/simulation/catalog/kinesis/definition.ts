@@ -12,7 +12,7 @@ import { drawKinesisDashboard } from './dashboard.ts';
 import { elementsOfKinesis } from './elements.ts';
 import { drawOrder } from './log-order.ts';
 import { drawWorkers } from './log-workers.ts';
-import { writesOf } from './log-writes.ts';
+import { drawWrites } from './log-writes.ts';
 import { offersOfKinesis } from './offers.ts';
 import { KINESIS_PARAMETERS, kinesisParameters } from './parameters.ts';
 import { KINESIS_PREVENTION } from './prevention.ts';
@@ -47,7 +47,7 @@ export const kinesisSimulation = defineSimulation<KinesisMessage>({
   situation: describeSituation,
   isOutdated,
   icons: { stream: 'log', leases: 'lock', results: 'database', a: 'worker', b: 'worker' },
-  views: { writes: writesOf, order: drawOrder, workers: drawWorkers, dashboard: drawKinesisDashboard },
+  views: { writes: drawWrites, order: drawOrder, workers: drawWorkers, dashboard: drawKinesisDashboard },
   hasView: (name, values) => name !== 'dashboard' || kinesisParameters(values).frontEnds > 0,
   describeNode: describeKinesisNode,
   standing: standingOfKinesis,

@@ -25,8 +25,8 @@ export function elementsOfKinesis({
   const latest = seconds.at(-1) ?? { at: now, ...SILENCE };
   return {
     groups: groupsOf(nodes),
-    ranges: [rangesOf(nodes, stream.life, latest)],
-    rates: ratesOf(nodes, stream.id, stream.life, latest),
+    ranges: [buildRanges(nodes, stream.life, latest)],
+    rates: listRates(nodes, stream.id, stream.life, latest),
     series: [...seriesOfStream(seconds), ...seriesOfWorkers(nodes, now, since), ...seriesOfFrontEnd(nodes, since)],
   };
 }
@@ -63,7 +63,7 @@ function groupsOf(nodes: Nodes): GroupView[] {
 }
 
 /** Each shard with the first application's worker that reads it. */
-function rangesOf(nodes: Nodes, { openShards }: Stream, { accepted, refused }: Second): RangesView {
+function buildRanges(nodes: Nodes, { openShards }: Stream, { accepted, refused }: Second): RangesView {
   const readerOf = (shard: number): number | null => {
     const readers = nodes.filter(
       ({ life }) =>
@@ -93,7 +93,7 @@ function formatHashKey(key: number): string {
   return `${factor === 1 ? '' : `${factor} × `}2^${exponent}`;
 }
 
-function ratesOf(nodes: Nodes, stream: number, { state }: Stream, { accepted, refused }: Second): RateView[] {
+function listRates(nodes: Nodes, stream: number, { state }: Stream, { accepted, refused }: Second): RateView[] {
   const readers = state.readers;
   const frontEnd = nodes.find(({ name }) => name === 'front-end')?.id;
   return nodes.flatMap(({ id, life, status }): RateView[] => {

@@ -25,7 +25,7 @@ interface Processed extends BatchRead {
 export function drawOrder(moment: KinesisMoment): LogView {
   const shards = shardsOf(moment).slice(-MAX_SHARDS);
   const reads = listBatchReads(moment, shards).filter(({ application, isRepeat }) => application === 1 && !isRepeat);
-  const histories = shards.map(({ from }) => historyOf(from, reads));
+  const histories = shards.map(({ from }) => collectKeyHistory(from, reads));
   const history = histories.find((each) => each.some(({ isLate }) => isLate)) ?? histories[0] ?? [];
   const latest = history.at(-1)?.shard;
   const hasGap = shards.some(
@@ -53,7 +53,7 @@ export function drawOrder(moment: KinesisMoment): LogView {
   });
 }
 
-function historyOf(key: number, reads: readonly BatchRead[]): Processed[] {
+function collectKeyHistory(key: number, reads: readonly BatchRead[]): Processed[] {
   let youngest = 0;
   return reads
     .filter(({ shard }) => shard.from <= key && key < shard.to)
@@ -85,11 +85,11 @@ function shardRow(moment: KinesisMoment, shard: Shard, reads: readonly BatchRead
     name: `Shard ${shard.id}`,
     status: logLabel(shard.closedAt === null ? origin : 'parent, closed'),
     records: timeline.place(boxes),
-    result: isFinished ? logLabel('', 'plain', 'read to the end') : readerOf(moment, shard),
+    result: isFinished ? logLabel('', 'plain', 'read to the end') : describeReader(moment, shard),
   });
 }
 
-function readerOf(moment: KinesisMoment, { id }: Shard): LogLabel {
+function describeReader(moment: KinesisMoment, { id }: Shard): LogLabel {
   const readers = moment.simulator.nodes.filter(
     ({ life }) =>
       life instanceof Worker && life.application === 1 && life.state.tasks.some(({ shard }) => shard === id),

@@ -12,7 +12,7 @@ import { isCurrent, measurePuts, type Puts } from './puts.ts';
 
 const MAX_SHARDS = 8;
 
-export function writesOf(moment: KinesisMoment): LogView {
+export function drawWrites(moment: KinesisMoment): LogView {
   const timeline = new Timeline(secondOf({ at: moment.simulator.now }));
   const open = shardsOf(moment).filter(({ closedAt }) => closedAt === null);
   const hottest = open.toSorted((one, other) => other.heat - one.heat).slice(0, MAX_SHARDS);

@@ -52,7 +52,7 @@ export function largestReach(ensemble: Omit<Ensemble, 'isQuorum'>): readonly Nod
  */
 export function findSmallestRepairs(ensemble: Ensemble): readonly (readonly Repair[])[] {
   const { leaders, members, isQuorum } = ensemble;
-  const all = members.length <= FEW_MEMBERS ? subsetsOf(members).filter(isQuorum) : undefined;
+  const all = members.length <= FEW_MEMBERS ? listSubsets(members).filter(isQuorum) : undefined;
   const found = new Map<string, readonly Repair[]>();
   let fewest = Infinity;
   for (const leader of leaders) {
@@ -131,7 +131,7 @@ function findCheapestQuorums(
     .filter(isQuorum);
 }
 
-function subsetsOf(members: readonly NodeId[]): (readonly NodeId[])[] {
+function listSubsets(members: readonly NodeId[]): (readonly NodeId[])[] {
   return members.reduce<(readonly NodeId[])[]>(
     (subsets, member) => [...subsets, ...subsets.map((subset) => [...subset, member])],
     [[]],

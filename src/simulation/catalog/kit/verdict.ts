@@ -42,7 +42,7 @@ let latest: { readonly history: string; readonly verdict: VerdictView } | undefi
  * @param clientOf names the client of an operation, given its index
  * @returns null if nothing has happened yet
  */
-export function verdictOf(
+export function judgeRegisterHistory(
   history: RegisterHistory,
   clientOf: (operation: number) => string,
   sayEntry: SayEntry = (key, value) => `${key} = ${value ?? 'nothing'}`,

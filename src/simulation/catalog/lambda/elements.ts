@@ -23,7 +23,7 @@ export function elementsOfLambda({
 }: TracedMoment<LambdaMessage>): Partial<ElementsView> {
   return {
     groups: groupsOf(nodes),
-    rates: ratesOf(nodes),
+    rates: listRates(nodes),
     series: [
       ...seriesOfFunction(nodes, values['quota'] ?? 0, now, since),
       ...seriesOfBacklog(nodes, now, since),
@@ -51,7 +51,7 @@ function groupsOf(nodes: Nodes): GroupView[] {
 }
 
 /** The event source is between the first application and Lambda. */
-function ratesOf(nodes: Nodes): RateView[] {
+function listRates(nodes: Nodes): RateView[] {
   const lambda = nodes.find(({ life }) => life instanceof LambdaService);
   const source = nodes.find(
     ({ life }) => life instanceof EventQueue || life instanceof Stream || life instanceof MessageQueue,

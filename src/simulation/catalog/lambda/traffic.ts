@@ -12,7 +12,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
-import { chartOf, listChartEvents, withTotal } from '../kit/views/traffic-chart.ts';
+import { buildChart, listChartEvents, withTotal } from '../kit/views/traffic-chart.ts';
 import { formatRate, outcome, pool, stationOf, status, wire, type Counted } from '../kit/views/traffic.ts';
 import { lambdaParameters } from './parameters.ts';
 
@@ -51,9 +51,9 @@ export function drawLambdaTraffic(moment: Moment): TrafficView {
           ['failure', failed, first?.state.isTimingOut ? 'timed out' : 'failed'],
           ['rejected', throttled, 'throttled'],
         ),
-        ...(first && { status: healthOf(first), parts: [environmentsOf(moment, functions, isBlocked)] }),
+        ...(first && { status: healthOf(first), parts: [drawEnvironments(moment, functions, isBlocked)] }),
       }),
-      ...(database ? [databaseOf(moment, database, functions)] : []),
+      ...(database ? [drawDatabase(moment, database, functions)] : []),
     ],
     chart,
   };
@@ -70,7 +70,7 @@ function healthOf({ state }: LambdaFunction): Remark {
 }
 
 /** The account's quota, or only the reservation of a function that has the account to itself. */
-function environmentsOf({ values, nameOf }: Moment, functions: readonly LambdaFunction[], isBlocked: boolean): Pool {
+function drawEnvironments({ values, nameOf }: Moment, functions: readonly LambdaFunction[], isBlocked: boolean): Pool {
   const { quota } = lambdaParameters(values);
   const [first, ...others] = functions;
   const { reserved, past } = first!.state;
@@ -109,7 +109,11 @@ function environmentsOf({ values, nameOf }: Moment, functions: readonly LambdaFu
   );
 }
 
-function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions: readonly LambdaFunction[]): Station {
+function drawDatabase(
+  moment: Moment,
+  { id, life }: Node<LambdaMessage>,
+  functions: readonly LambdaFunction[],
+): Station {
   if (!(life instanceof Database)) return stationOf(moment, id, { icon: 'database', wire: wire() });
   const { timeout, duration, database } = lambdaParameters(moment.values);
   const capacity = database!;
@@ -137,7 +141,7 @@ function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions
 /** The results of the first function's requests. */
 function chartOfFunction(moment: Moment, first: LambdaFunction | undefined): Chart {
   const seconds = itemsOf(first?.state.past ?? null);
-  return chartOf(seconds, {
+  return buildChart(seconds, {
     title: `${moment.nameOf(APPLICATION)}: responses per second`,
     since: moment.since,
     layers: [

@@ -14,7 +14,7 @@ import { drawFaults, FAULT_PARAMETERS } from '../kit/fault-level.ts';
 import { fieldsOf, rowsOf } from '../kit/fields.ts';
 import { NETWORK_PARAMETERS, networkOf } from '../kit/network-parameters.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { sequenceOf, type Caption, type Occasion } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Caption, type Occasion } from '../kit/views/sequence.ts';
 import { number } from '../kit/vocabulary.ts';
 import { offersOfLamport } from './offers.ts';
 import { situationOfClocks } from './situation.ts';
@@ -36,7 +36,7 @@ function sumOf(event: StampedEvent): string {
 }
 
 /** An event with a smaller timestamp than the one just before it can't have heard of that one. */
-function concurrencyOf(
+function markConcurrency(
   { timestamp }: StampedEvent,
   { event }: Occasion,
   moment: PicturedMoment<Stamped>,
@@ -122,11 +122,11 @@ export const lamportSimulation = defineSimulation<Stamped>({
   defaultView: 'sequence',
   views: {
     sequence: (moment) =>
-      sequenceOf<Stamped, StampedEvent>(moment, {
+      buildSequenceView<Stamped, StampedEvent>(moment, {
         messages: ({ timestamp }) => `timestamp ${timestamp}`,
         notes: (event, occasion) => ({
           text: `${VERBS[event.note]}: ${sumOf(event)}`,
-          ...concurrencyOf(event, occasion, moment),
+          ...markConcurrency(event, occasion, moment),
         }),
         status: ({ life }) => (life instanceof LamportProcess ? `clock: ${life.clock}` : undefined),
       }),

@@ -7,7 +7,7 @@ import { STORE } from '../../../engine/protocols/lease/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Wording } from '../kit/views/sequence.ts';
 import { lastWrite, tokenOn } from './view.ts';
 
 type Moment = PicturedMoment<LeaseMessage>;
@@ -16,7 +16,7 @@ export function drawLeaseSequence(moment: Moment): SequenceView {
   const writes = notesUntil<LeaseNote>(moment).flatMap(({ event, note }) =>
     note.note === 'wrote' ? { event, ...note } : [],
   );
-  return sequenceOf<LeaseMessage, LeaseNote>(moment, {
+  return buildSequenceView<LeaseMessage, LeaseNote>(moment, {
     // A waiting client repeats its request all the time, so only its wish is drawn.
     commands: () => 'wants the lock',
     messages: {

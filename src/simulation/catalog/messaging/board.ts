@@ -6,7 +6,7 @@ import type { BoardArrow, BoardView, Card, Grid, Shelf } from '../../../shared/c
 import { Consumer } from '../../../engine/protocols/messaging/consumer.ts';
 import type { MessagingMessage } from '../../../engine/protocols/messaging/messages.ts';
 import { queueIn } from '../../../engine/protocols/messaging/queue.ts';
-import { placesOf, PRODUCER, type Places } from '../../../engine/protocols/messaging/system.ts';
+import { layOutNodes, PRODUCER, type Places } from '../../../engine/protocols/messaging/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
@@ -41,7 +41,7 @@ const CAUSES = { crashed: 'crashed', paused: 'paused', unreadable: 'read failed'
 
 export function drawMessagingBoard(moment: Moment): BoardView {
   const { nodes } = moment.simulator;
-  const places = placesOf(messagingParameters(moment.values));
+  const places = layOutNodes(messagingParameters(moment.values));
   const { brokers, consumers, database } = places;
   const { retry } = deliveriesAt(moment);
   const [from, to] = [idOf(PRODUCER), idOf(database)];

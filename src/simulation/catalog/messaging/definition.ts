@@ -3,7 +3,7 @@ import { Producer } from '../../../engine/protocols/messaging/producer.ts';
 import type { MessagingMessage } from '../../../engine/protocols/messaging/messages.ts';
 import { parseOrder } from '../../../engine/protocols/messaging/producer.ts';
 import { MESSAGING_PROPERTIES, MessagingSafety } from '../../../engine/protocols/messaging/properties.ts';
-import { messagingSystem, placesOf, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
+import { messagingSystem, layOutNodes, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { requestsOf } from '../kit/offers.ts';
@@ -24,7 +24,7 @@ export const messagingSimulation = defineSimulation<MessagingMessage>({
   build: (values) => messagingSystem(messagingParameters(values)),
   schedule: messagingSchedule,
   properties: Object.values(MESSAGING_PROPERTIES),
-  monitor: (values) => new MessagingSafety(placesOf(messagingParameters(values))),
+  monitor: (values) => new MessagingSafety(layOutNodes(messagingParameters(values))),
   queued: ({ life }) => (life instanceof Producer ? life.pending.length - 1 : 0),
   offers: () =>
     requestsOf({

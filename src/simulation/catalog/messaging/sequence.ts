@@ -3,22 +3,22 @@ import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
 import type { Remark } from '../../../shared/contract/views/tone.ts';
 import { resultsIn } from '../../../engine/protocols/messaging/database.ts';
 import type { MessagingMessage, MessagingNote } from '../../../engine/protocols/messaging/messages.ts';
-import { placesOf, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
+import { layOutNodes, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { deliveriesUntil } from '../kit/deliveries.ts';
 import { inWords } from '../kit/format.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 import { unpublishedOrders } from './log.ts';
 import { messagingParameters } from './parameters.ts';
 
 export function drawMessagingSequence(moment: PicturedMoment<MessagingMessage>): SequenceView {
   const parameters = messagingParameters(moment.values);
-  const { brokers, consumers, database } = placesOf(parameters);
+  const { brokers, consumers, database } = layOutNodes(parameters);
   const handled = moment.nameOf.word('handled');
   const { lost } = unpublishedOrders(moment);
   const deliveries = deliveriesUntil(moment);
   const receivers = deliveries.flatMap(({ to, message }) => (message.type === 'delivery' ? to : []));
-  return sequenceOf<MessagingMessage, MessagingNote>(moment, {
+  return buildSequenceView<MessagingMessage, MessagingNote>(moment, {
     lanes: [PRODUCER, ...[...brokers, ...consumers].map(({ node }) => node), database],
     messages: {
       publish: ({ order }) => `publish ${order.id}`,

@@ -5,7 +5,7 @@ import { countOf, resultsIn } from '../../../engine/protocols/messaging/database
 import type { MessagingMessage, OrderId } from '../../../engine/protocols/messaging/messages.ts';
 import { ordersIn } from '../../../engine/protocols/messaging/producer.ts';
 import { listLostOrders, listWaitingOrders } from '../../../engine/protocols/messaging/properties.ts';
-import { placesOf, PRODUCER, type Places } from '../../../engine/protocols/messaging/system.ts';
+import { layOutNodes, PRODUCER, type Places } from '../../../engine/protocols/messaging/system.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { describeOutage, toNarration } from '../kit/situation.ts';
@@ -16,7 +16,7 @@ import { deliveriesAt } from './retry.ts';
 type Moment = PicturedMoment<MessagingMessage>;
 
 export function situationOfMessaging(moment: Moment): Narration {
-  const places = placesOf(messagingParameters(moment.values));
+  const places = layOutNodes(messagingParameters(moment.values));
   return (
     explainBlockage(moment, places) ??
     explainRedelivery(moment) ??
@@ -29,7 +29,7 @@ export function situationOfMessaging(moment: Moment): Narration {
 /** Retries repeat for as long as an outage lasts, and the situation says why. */
 export function isOutdatedInMessaging({ kind }: TraceEvent, moment: Moment): boolean {
   const isRetry = kind === 'timer' || kind === 'refused' || kind === 'blocked';
-  return isRetry && explainBlockage(moment, placesOf(messagingParameters(moment.values))) !== undefined;
+  return isRetry && explainBlockage(moment, layOutNodes(messagingParameters(moment.values))) !== undefined;
 }
 
 function explainBlockage(moment: Moment, { brokers, consumers, database }: Places): Narration | undefined {

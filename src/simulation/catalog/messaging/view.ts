@@ -8,7 +8,7 @@ import { logIn } from '../../../engine/protocols/messaging/log.ts';
 import type { MessagingMessage, Order } from '../../../engine/protocols/messaging/messages.ts';
 import { ordersIn, Producer } from '../../../engine/protocols/messaging/producer.ts';
 import { queueIn } from '../../../engine/protocols/messaging/queue.ts';
-import { placesOf, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
+import { layOutNodes, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NameOf, NodeDescription, RunMoment, TracedMoment } from '../kit/definition.ts';
 import { fieldsOf, fieldsOnDisk, orElse, rowsOf } from '../kit/fields.ts';
@@ -64,7 +64,7 @@ export function standingOfMessaging(
 ): readonly string[] {
   const idle = whyIdle(node);
   if (idle !== undefined) return [idle];
-  const { brokers } = placesOf(messagingParameters(moment.values));
+  const { brokers } = layOutNodes(messagingParameters(moment.values));
   if (node.life instanceof Producer) {
     const [next] = node.life.pending;
     return next
@@ -100,7 +100,7 @@ export function heldAt({
 
 export function messagingElements(moment: TracedMoment<MessagingMessage>): Partial<ElementsView> {
   const parameters = messagingParameters(moment.values);
-  const places = placesOf(parameters);
+  const places = layOutNodes(parameters);
   return {
     links: [
       ...linksBetween(

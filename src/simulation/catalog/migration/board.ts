@@ -48,9 +48,9 @@ export function drawMigrationBoard(moment: Moment): BoardView {
       ...tableCards(moment, 'new', keys, key),
       ...(former.new ? [{ ...cell('newFormer', `${name} = v${former.new}`, 'bad', '✗ lost'), isIdle: true }] : []),
     ],
-    grid: gridOf(former, 18, 22, 2.5),
-    narrowGrid: gridOf(former, 18, 22, 0),
-    arrows: arrowsOf(moment, key, accesses, former),
+    grid: layOutGrid(former, 18, 22, 2.5),
+    narrowGrid: layOutGrid(former, 18, 22, 0),
+    arrows: drawArrows(moment, key, accesses, former),
   });
 }
 
@@ -64,7 +64,7 @@ function withoutPastBackfill(accesses: Accesses): Accesses {
  * The backfill's lane is above that of the servers. A row's cell spans both, unless a former version takes one.
  * @param margin the height that the lanes leave free above and below them
  */
-function gridOf(former: Former, tableWidth: number, laneWidth: number, margin: number): Grid {
+function layOutGrid(former: Former, tableWidth: number, laneWidth: number, margin: number): Grid {
   const [read, written] = [former.old ? 'oldFormer' : 'oldRow', former.new ? 'newFormer' : 'newRow'];
   // The columns also divide the width into thirds, for the servers.
   const side = [tableWidth, 100 / 3 - tableWidth, (100 / 3 - laneWidth) / 2];
@@ -202,7 +202,7 @@ function judgePages(pages: Pages | undefined): Remark {
 }
 
 /** The accesses are numbered in the order in which they happened, if both the servers and the backfill had some. */
-function arrowsOf(moment: Moment, key: Key, accesses: Accesses, former: Former): BoardArrow[] {
+function drawArrows(moment: Moment, key: Key, accesses: Accesses, former: Former): BoardArrow[] {
   const { nodes, now } = moment.simulator;
   const { read } = accesses;
   const copy = read && accesses.copy && accesses.copy.event > read.event ? accesses.copy : undefined;

@@ -4,13 +4,13 @@ import type { Change, MigrationMessage, MigrationNote } from '../../../engine/mo
 import { keysOf, SERVERS, TABLES } from '../../../engine/models/migration/system.ts';
 import { rowsIn } from '../../../engine/models/migration/table.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 
 export function drawMigrationSequence(moment: PicturedMoment<MigrationMessage>): SequenceView {
   const describe = (changes: readonly Change[]): string =>
     changes.map(({ key, version }) => `${moment.nameOf.word(key)} v${version}`).join(', ');
   const [first] = keysOf(1);
-  return sequenceOf<MigrationMessage, MigrationNote>(moment, {
+  return buildSequenceView<MigrationMessage, MigrationNote>(moment, {
     lanes: [TABLES.old, ...SERVERS.map(({ id }) => id), TABLES.new],
     messages: {
       put: ({ changes }) => `write ${describe(changes)}`,

@@ -24,7 +24,7 @@ export function logOfMultiPaxos(moment: Moment): LogView {
   const rows = moment.simulator.nodes.filter(({ kind }) => kind === 'server').map((node) => rowOf(node, moment));
   return logView({
     rows,
-    clients: clientsOf(moment),
+    clients: drawClients(moment),
     arrows: copiesInFlight(moment, rows, (message) => (message.type === 'Accept' ? [message.slot - 1] : [])),
     width: MAX_SLOTS,
     axis: 'Slot',
@@ -66,7 +66,7 @@ function boxOf(log: SlotLog, slot: Slot, moment: Moment): Box {
   return chosen ? { ...label, hue: CHOSEN_HUE } : { ...label, hue: ballot, state: 'open' };
 }
 
-function clientsOf(moment: Moment): LogClient[] {
+function drawClients(moment: Moment): LogClient[] {
   const clients = moment.simulator.nodes.filter(({ kind }) => kind === 'client');
   const calls = listCalls(notesUntil<MultiPaxosNote>(moment));
   return clients.map((node) => {

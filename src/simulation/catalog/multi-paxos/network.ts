@@ -21,7 +21,7 @@ import { abbreviateValue } from './format.ts';
 import { describeRole, findHighestTakeover } from './history.ts';
 import { explainMultiPaxos, slotsOfStep } from './reasoning.ts';
 import { captionCall, isAbandoned } from './requests.ts';
-import { logOf, drawSlot } from './slots.ts';
+import { readSlotLog, drawSlot } from './slots.ts';
 import { findReports } from './takeover.ts';
 import { MULTI_PAXOS_WORDS } from './words.ts';
 
@@ -34,7 +34,7 @@ export function drawMultiPaxosNetwork(moment: Moment): NetworkView {
   const notes = notesUntil<MultiPaxosNote>(moment);
   const calls = listCalls(notes);
   const isTakeover = notesOfStep<MultiPaxosNote>(moment)['took-over'] !== undefined;
-  const logs = servers.map(logOf);
+  const logs = servers.map(readSlotLog);
   return buildNetworkView(moment, {
     words: MULTI_PAXOS_WORDS,
     describeNode: (node) =>

@@ -15,14 +15,14 @@ export function predictMultiPaxos(event: TraceEvent, nameOf: NameOf): Prediction
   if (event.kind !== 'note' || event.node === null) return undefined;
   const { node } = event;
   const note = event.payload as MultiPaxosNote;
-  if (note.note === 'campaign') return candidacyOf(node, nameOf(node), note.ballot, note.from);
+  if (note.note === 'campaign') return askAboutCandidacy(node, nameOf(node), note.ballot, note.from);
   // Clients send so many commands that the questions would never end.
   if (note.note === 'proposed' && note.why !== 'request')
-    return choiceOf(nameOf(node), note.slot, note.ballot, note.value, nameOf);
+    return askAboutChoice(nameOf(node), note.slot, note.ballot, note.value, nameOf);
   return undefined;
 }
 
-function candidacyOf(node: NodeId, name: string, ballot: Ballot, from: Slot): Prediction {
+function askAboutCandidacy(node: NodeId, name: string, ballot: Ballot, from: Slot): Prediction {
   const leads =
     (holds: (note: TakesOver) => boolean): PossibleOutcome['decides'] =>
     (later) =>
@@ -56,7 +56,7 @@ function candidacyOf(node: NodeId, name: string, ballot: Ballot, from: Slot): Pr
 /**
  * No other value was chosen there before, or a promise would have reported it. But another leader may still be faster.
  */
-function choiceOf(name: string, slot: Slot, ballot: Ballot, value: Value, nameOf: NameOf): Prediction {
+function askAboutChoice(name: string, slot: Slot, ballot: Ballot, value: Value, nameOf: NameOf): Prediction {
   const chosen =
     (holds: (value: Value) => boolean): PossibleOutcome['decides'] =>
     (later) =>

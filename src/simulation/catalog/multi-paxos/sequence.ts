@@ -5,12 +5,12 @@ import type { MultiPaxosMessage, MultiPaxosNote } from '../../../engine/protocol
 import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { numberedCaption } from '../kit/views/sequence-folding.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 import { formatOutcome } from './format.ts';
 import { describeRole } from './history.ts';
 
 export function drawMultiPaxosSequence(moment: PicturedMoment<MultiPaxosMessage>): SequenceView {
-  return sequenceOf<MultiPaxosMessage, MultiPaxosNote>(moment, {
+  return buildSequenceView<MultiPaxosMessage, MultiPaxosNote>(moment, {
     messages: {
       Prepare: ({ ballot }) => numberedCaption(ballot, (n) => `prepare ballot ${n}`),
       Promise: ({ ballot }) => numberedCaption(ballot, (n) => `promise ballot ${n}`),

@@ -12,7 +12,7 @@ import { isChosen } from './history.ts';
 type Moment = TracedMoment<MultiPaxosMessage>;
 
 /** A server's slots; undefined if the server is down, and its disk can't be read. */
-export function logOf({ life, disk }: Node<MultiPaxosMessage>): SlotLog | undefined {
+export function readSlotLog({ life, disk }: Node<MultiPaxosMessage>): SlotLog | undefined {
   if (life instanceof MultiPaxosServer) return life.log;
   const log = new SlotLog(disk);
   return log.recover() === null ? log : undefined;

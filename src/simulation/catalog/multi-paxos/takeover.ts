@@ -19,7 +19,7 @@ import { check, remark, say, type Line, type Reasoning } from '../kit/views/netw
 import { citeBrokenRule } from '../raft/broken-rule.ts';
 import { abbreviateValue, slotsOf } from './format.ts';
 import { multiPaxosFlaw } from './parameters.ts';
-import { drawEntry, logOf } from './slots.ts';
+import { drawEntry, readSlotLog } from './slots.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
 type Server = Node<MultiPaxosMessage>;
@@ -106,7 +106,7 @@ export function drawTakeover(takeover: Takeover, moment: Moment): Reasoning {
         'or',
       )}`,
     ),
-    strips: silent.map((server) => drawServer(server, logOf(server)?.from(open[0]!) ?? [])),
+    strips: silent.map((server) => drawServer(server, readSlotLog(server)?.from(open[0]!) ?? [])),
   };
   return {
     title,

@@ -11,13 +11,13 @@ export function predictPaxosCommit(event: TraceEvent, nameOf: NameOf): Predictio
   if (event.kind !== 'note' || event.node === null) return undefined;
   const note = event.payload as PaxosCommitNote;
   const name = nameOf(event.node);
-  if (note.note === 'began') return firstOf(name, note.transaction);
+  if (note.note === 'began') return askWhatHappensFirst(name, note.transaction);
   if (note.note === 'in-doubt') return answerTo(event.node, name, note.transaction, nameOf(note.asks));
-  if (note.note === 'ballot') return ballotOf(event.node, name, note.transaction, note.ballot);
+  if (note.note === 'ballot') return askAboutBallot(event.node, name, note.transaction, note.ballot);
   return undefined;
 }
 
-function firstOf(name: string, transaction: TransactionId): Prediction {
+function askWhatHappensFirst(name: string, transaction: TransactionId): Prediction {
   return {
     question: `${name} asks everyone to prepare ${transaction}. What happens first?`,
     outcomes: [
@@ -52,7 +52,7 @@ function answerTo(node: NodeId, name: string, transaction: TransactionId, asked:
   };
 }
 
-function ballotOf(node: NodeId, name: string, transaction: TransactionId, ballot: Ballot): Prediction {
+function askAboutBallot(node: NodeId, name: string, transaction: TransactionId, ballot: Ballot): Prediction {
   const decides =
     (decision: Decision): PossibleOutcome['decides'] =>
     (later) =>

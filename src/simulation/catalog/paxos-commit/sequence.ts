@@ -4,10 +4,10 @@ import type { PaxosCommitMessage, PaxosCommitNote } from '../../../engine/protoc
 import { decisionCaptions, IN_DOUBT } from '../atomic-commitment/decision-captions.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { numberedCaption } from '../kit/views/sequence-folding.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 
 export function drawPaxosCommitSequence(moment: PicturedMoment<PaxosCommitMessage>): SequenceView {
-  return sequenceOf<PaxosCommitMessage, PaxosCommitNote>(moment, {
+  return buildSequenceView<PaxosCommitMessage, PaxosCommitNote>(moment, {
     messages: {
       prepare: () => 'prepare',
       'phase-1a': ({ ballot }) => numberedCaption(ballot, (n) => `ballot ${n}?`),

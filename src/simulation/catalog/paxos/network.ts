@@ -16,7 +16,7 @@ import { hueOfValue, named } from './ballots.ts';
 import { findChoices, type Choice } from './choices.ts';
 import { stateOf, type NodeState } from './node-state.ts';
 import { findRefusal, type Refusal } from './overtaking.ts';
-import { quorumsOf } from './quorums.ts';
+import { findQuorums } from './quorums.ts';
 import { explainPaxos } from './reasoning.ts';
 import { PAXOS_WORDS } from './words.ts';
 
@@ -31,7 +31,7 @@ export function drawPaxosNetwork(moment: Moment): NetworkView {
   const { proposers, acceptors, learners } = ensembleOf(nodes.map(({ name }) => rolesByName(name)));
   const notes = notesUntil<PaxosNote>(moment);
   const choices = findChoices(notes, majority(acceptors.length));
-  const quorums = quorumsOf(choices[0], majority(acceptors.length), moment);
+  const quorums = findQuorums(choices[0], majority(acceptors.length), moment);
   const reports = notesOfStep<PaxosNote>(moment).proposes?.promises ?? [];
   const refusal = findRefusal(moment);
   const isApart = proposers.every((proposer) => !acceptors.includes(proposer));

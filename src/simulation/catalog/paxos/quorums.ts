@@ -7,7 +7,7 @@ import { notesUntil } from '../kit/notes.ts';
 import { hueOfValue, listNotesNamed } from './ballots.ts';
 import type { Choice } from './choices.ts';
 
-export function quorumsOf(
+export function findQuorums(
   choice: Choice | undefined,
   needs: number,
   moment: PicturedMoment<PaxosMessage>,

@@ -7,7 +7,7 @@ import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/me
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { numberedCaption } from '../kit/views/sequence-folding.ts';
-import { sequenceOf, type Occasion, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Occasion, type Wording } from '../kit/views/sequence.ts';
 import { findHighestPromise } from './ballots.ts';
 import { findChoices, type Choice } from './choices.ts';
 import { stateOf, type NodeState } from './node-state.ts';
@@ -19,7 +19,7 @@ export function drawPaxosSequence(moment: PicturedMoment<PaxosMessage>): Sequenc
   const choices = findChoices(notes, majority(acceptors.length));
   const breaksPromise = (ballot: number, { node, event }: Occasion): boolean =>
     findHighestPromise(node, event, moment) > ballot;
-  return sequenceOf<PaxosMessage, PaxosNote>(moment, {
+  return buildSequenceView<PaxosMessage, PaxosNote>(moment, {
     // Rivals stand on opposite sides of the acceptors.
     lanes: [...new Set([...proposers.slice(0, 1), ...acceptors, ...proposers, ...learners])],
     messages: {

@@ -9,7 +9,7 @@ import { faultsStop } from '../kit/fault-level.ts';
 import { describedArchitecture, labelsOf } from './architecture.ts';
 import { ClaimMonitor, type Watched, type WatchedClaim } from './claims.ts';
 import { Errors, NO_ERRORS, programSimulation, systemOf, type EncodedMessage } from './definition.ts';
-import { parametersOf, propertyIds, settingsOf, type Description } from './description.ts';
+import { defineParameters, propertyIds, settingsOf, type Description } from './description.ts';
 import { describeMessage } from './appearance.ts';
 import { fillPlaceholders } from './words.ts';
 
@@ -53,7 +53,7 @@ export function describedSimulation(
     ...programSimulation,
     type,
     title: description.title,
-    parameters: parametersOf(description),
+    parameters: defineParameters(description),
     properties: [...properties, NO_ERRORS],
     watched: (values) => [
       ...properties.map((property, index) => {

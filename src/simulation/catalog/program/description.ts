@@ -52,7 +52,7 @@ export class DescriptionError extends UserError {
 }
 
 /** The number of nodes, the author's own parameters, and those of every program. @throws DescriptionError */
-export function parametersOf({ nodes, parameters }: Description): readonly ParameterDefinition[] {
+export function defineParameters({ nodes, parameters }: Description): readonly ParameterDefinition[] {
   const common = programSimulation.parameters.filter((each) => each !== NODES);
   const taken = new Set([NODES.name, ...common.map(({ name }) => name)]);
   checkRange(nodes, ['nodes', 'initial'], 'The number of nodes');
@@ -64,12 +64,12 @@ export function parametersOf({ nodes, parameters }: Description): readonly Param
         `Take a name other than ${[...taken].join(', ')}.`,
       );
     taken.add(parameter.name);
-    return definitionOf(parameter, ['parameters', index]);
+    return defineParameter(parameter, ['parameters', index]);
   });
   return [{ ...NODES, ...nodes }, ...own, ...common];
 }
 
-function definitionOf(parameter: DescribedParameter, path: readonly (string | number)[]): ParameterDefinition {
+function defineParameter(parameter: DescribedParameter, path: readonly (string | number)[]): ParameterDefinition {
   const { name, label = toLabel(name), description, unit, minimum, maximum, choices, initial } = parameter;
   const named = { name, label, description };
   if (choices) {

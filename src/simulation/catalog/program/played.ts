@@ -2,7 +2,7 @@
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { NarratedStep, Narration, SimulationDefinition } from '../kit/definition.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 import {
   contentOf,
   NODES,
@@ -50,7 +50,7 @@ export function playedSimulation(words: ProgramWords, takesCommands: boolean): S
       takesCommands && isIdleAfterStart(step) ? AWAITING_COMMAND : narrateProgramStep(step, words, contentOf),
     views: {
       sequence: (moment) =>
-        sequenceOf(moment, {
+        buildSequenceView(moment, {
           messages: ({ content }: EncodedMessage) => labelMessage(content),
           commands: (command) => `“${command}”`,
           status: (node) => labelNode(words, node),

@@ -8,12 +8,12 @@ import { isNoteNamed } from '../kit/predictions.ts';
 export function predictRaft(event: TraceEvent, nameOf: NameOf): Prediction | undefined {
   if (event.kind !== 'note' || event.node === null) return undefined;
   const note = event.payload as RaftNote;
-  if (note.note === 'election') return electionOf(event.node, note.term, nameOf(event.node));
-  if (note.note === 'leader') return leadOf(event.node, note.term, nameOf(event.node));
+  if (note.note === 'election') return askAboutElection(event.node, note.term, nameOf(event.node));
+  if (note.note === 'leader') return askAboutLeader(event.node, note.term, nameOf(event.node));
   return undefined;
 }
 
-function electionOf(node: NodeId, term: number, name: string): Prediction {
+function askAboutElection(node: NodeId, term: number, name: string): Prediction {
   return {
     question: `${name} starts an election in term ${term}. What happens?`,
     outcomes: [
@@ -36,7 +36,7 @@ function electionOf(node: NodeId, term: number, name: string): Prediction {
 }
 
 /** If nothing ever happens to the leader, the run has no answer, and the question isn't asked. */
-function leadOf(node: NodeId, term: number, name: string): Prediction {
+function askAboutLeader(node: NodeId, term: number, name: string): Prediction {
   return {
     question: `${name} is the leader of term ${term}. What happens first?`,
     outcomes: [

@@ -4,14 +4,14 @@ import type { RaftMessage, RaftNote } from '../../../engine/protocols/raft/messa
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { isRoutineMessage } from '../kit/routine.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 import { labelMessage } from './network.ts';
 import { termOn } from './view.ts';
 import { RAFT_WORDS } from './words.ts';
 
 export function drawRaftSequence(moment: PicturedMoment<RaftMessage>): SequenceView {
   const { trace, nameOf } = moment;
-  return sequenceOf<RaftMessage, RaftNote>(moment, {
+  return buildSequenceView<RaftMessage, RaftNote>(moment, {
     messages: (message, { event }) =>
       isRoutineMessage(RAFT_WORDS, trace, trace.at(event).payload as Envelope)
         ? undefined

@@ -21,7 +21,7 @@ const GROUPS: readonly GroupView[] = [
 ];
 
 export function elementsOfOutage({ simulator: { nodes }, since }: TracedMoment<OutageMessage>): Partial<ElementsView> {
-  return { groups: [...GROUPS], rates: ratesOf(nodes), series: nodes.flatMap(({ life }) => seriesOf(life, since)) };
+  return { groups: [...GROUPS], rates: ratesOf(nodes), series: nodes.flatMap(({ life }) => buildSeries(life, since)) };
 }
 
 function ratesOf(nodes: readonly Node<OutageMessage>[]): RateView[] {
@@ -32,7 +32,7 @@ function ratesOf(nodes: readonly Node<OutageMessage>[]): RateView[] {
   ];
 }
 
-function seriesOf(life: unknown, since?: Micros): SeriesView[] {
+function buildSeries(life: unknown, since?: Micros): SeriesView[] {
   const pointsOf = (past: Past<readonly [number, number]> | null): Points =>
     samplesSince(past, since).map(([at, value]) => [at, value]);
   if (life instanceof Applications)

@@ -6,7 +6,7 @@ import { NameService } from '../../../engine/protocols/regional-outage/name-serv
 import { PARTS } from '../../../engine/protocols/regional-outage/system.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Wording } from '../kit/views/sequence.ts';
 
 type Moment = PicturedMoment<OutageMessage>;
 
@@ -23,7 +23,7 @@ export function drawEnactors(moment: Moment): SequenceView {
   const other = latest && latest.event > (own?.event ?? 0) ? latest : undefined;
   const isDrawn = (plan: number, node: number): boolean => plan === (node === STALLING ? own : other)?.plan;
   const since = (event: number, wording: Wording): Wording => (event >= (own?.event ?? 0) ? wording : undefined);
-  return sequenceOf<OutageMessage, OutageNote>(moment, {
+  return buildSequenceView<OutageMessage, OutageNote>(moment, {
     lanes: [STALLING, PARTS.names, OTHER],
     messages(message, { node }) {
       if (message.type === 'apply') return isDrawn(message.plan, node) ? `apply plan ${message.plan}` : undefined;

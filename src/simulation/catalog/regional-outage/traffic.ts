@@ -10,7 +10,7 @@ import { PARTS } from '../../../engine/protocols/regional-outage/system.ts';
 import { MINUTE } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { samplesSince } from '../kit/series.ts';
-import { chartOf, listChartEvents } from '../kit/views/traffic-chart.ts';
+import { buildChart, listChartEvents } from '../kit/views/traffic-chart.ts';
 import { formatRate, outcome, pool, stationOf, status, wire, wirePerMinute } from '../kit/views/traffic.ts';
 import { leasedBy } from './view.ts';
 
@@ -46,7 +46,7 @@ export function drawOutageTraffic(moment: Moment): TrafficView {
         wire: wire(['active', served, 'calls'], ['success', served, 'succeed']),
       }),
     ],
-    chart: chartOf(minutes, {
+    chart: buildChart(minutes, {
       since: moment.since,
       title: 'Calls per second',
       span: MINUTE,
@@ -80,7 +80,7 @@ export function drawHostLeases(moment: Moment): TrafficView {
         parts: manager ? poolsOf(manager) : [],
       }),
     ],
-    chart: chartOf(minutes, {
+    chart: buildChart(minutes, {
       since: moment.since,
       title: 'Hosts',
       span: MINUTE,

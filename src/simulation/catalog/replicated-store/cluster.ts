@@ -129,12 +129,12 @@ function describeReplica(
   return {
     role: life.isLeader ? 'leader' : role,
     isLeader: life.isLeader,
-    holds: holdingsOf(life, rounds, showsTimestamps, moment),
+    holds: describeHoldings(life, rounds, showsTimestamps, moment),
     remarks: [...conflictsOf(life), ...leaseOf(life), ...staleCacheOf(life, moment)],
   };
 }
 
-function holdingsOf(
+function describeHoldings(
   replica: Replica,
   rounds: readonly JudgedRound[],
   showsTimestamps: boolean,

@@ -15,7 +15,7 @@ import { EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { linksBetween } from '../kit/links.ts';
 import { scanner } from '../kit/scan.ts';
-import { verdictOf } from '../kit/verdict.ts';
+import { judgeRegisterHistory } from '../kit/verdict.ts';
 import { keyOf, operationViews } from './operations.ts';
 import { storeOf } from './parameters.ts';
 import { tableOfSides, type Conflict, type LostWrite, type Partition } from './sides.ts';
@@ -53,7 +53,7 @@ export function storeElements(moment: Moment): Partial<ElementsView> {
         ].flatMap((table) => table ?? [])) ??
       [],
     verdict: history
-      ? verdictOf(
+      ? judgeRegisterHistory(
           history,
           (operation) => moment.nameOf(operations[operation]!.client),
           (key, value) => sayEntry(key, value as Value, moment.nameOf.word),

@@ -44,7 +44,7 @@ export function operationViews(operations: readonly StoreOperation[], facts: Fac
       const told = sayFailure(operation.client, { command, why: outcome.why }, moment.nameOf);
       if (command.op === 'read') return { kind: outcome.why === 'no-answer' ? 'unknown' : 'refused', why: told };
       if (outcome.why === 'conflict') return { kind: 'refused', why: told };
-      return { kind: 'unknown', why: `${told} ${effectOf(operation, operations, facts, moment)}` };
+      return { kind: 'unknown', why: `${told} ${explainEffect(operation, operations, facts, moment)}` };
     }
     const loss = outcome && facts.lost.find((write) => keyOf(write) === keyOf(operation));
     return loss ? { kind: 'lost', why: `${client} was told that this is written. ${LOSSES[loss.note]}` } : null;
@@ -80,7 +80,7 @@ function classifyAnomaly(
 }
 
 /** What became of a write that ended without a yes. */
-function effectOf(
+function explainEffect(
   write: StoreOperation,
   operations: readonly StoreOperation[],
   { carriedOut }: Facts,

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import { emptyRow, EVENT_CODES, type Envelope, type EventId, type TraceEvent } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { scanner } from '../kit/scan.ts';
-import { sequenceOf, type Caption, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Caption, type Wording } from '../kit/views/sequence.ts';
 import { storeParameters } from './parameters.ts';
 import { describePeerMessage, ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
 import { describeWait, roundsUntil, type Round } from './rounds.ts';
@@ -36,7 +36,7 @@ function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => 
   const rounds = roundsUntil(moment);
   const effects = collectEffects(rounds, moment);
   const hasDuplicate = [...effects.values()].some(({ remark }) => remark === DUPLICATE);
-  return sequenceOf<StoreMessage, StoreNote>(moment, {
+  return buildSequenceView<StoreMessage, StoreNote>(moment, {
     messages: (message, { event, at, node, to }) => {
       if (message.type === 'failure') return { text: ERRORS[message.why], tone: 'bad' };
       if (message.type === 'request') {

@@ -29,7 +29,7 @@ import { insideParameters } from './parameters.ts';
 import { cachedBy, findShownObject, findStaleVersion } from './shown.ts';
 import { drawS3Sketch } from './sketch.ts';
 import { findContent, STEPS } from './steps.ts';
-import { holdersOf, listUploads } from './uploads.ts';
+import { findHolders, listUploads } from './uploads.ts';
 import { isSubsystem, summaryOf } from './view.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
@@ -109,7 +109,7 @@ function tiers(moment: Moment): TierLook[] {
 function gauges(moment: Moment): Remark[] {
   const { current } = findShownObject(moment);
   if (!current) return [];
-  const holders = holdersOf(current, moment);
+  const holders = findHolders(current, moment);
   const up = holders.filter(({ status }) => status === 'up').length;
   const content = findContent(current.data, notesUntil<InsideNote>(moment));
   const remarks: Remark[] = [

@@ -21,7 +21,7 @@ import { countFaulty, describeFaults } from '../kit/zoned-faults.ts';
 import { insideParameters } from './parameters.ts';
 import { findShownObject } from './shown.ts';
 import { findContent } from './steps.ts';
-import { holdersOf } from './uploads.ts';
+import { findHolders } from './uploads.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
 
@@ -43,7 +43,7 @@ export function describeSituation(moment: Moment): Narration | undefined {
     );
   return toNarration(
     `All nodes are up, and the latest ${nameOf.word(key)} is ${findContent(current.data, notes)}`,
-    `${holdersOf(current, moment).length} of its ${CODE.shards} shards are on disk, and a GET needs ${CODE.needed}.`,
+    `${findHolders(current, moment).length} of its ${CODE.shards} shards are on disk, and a GET needs ${CODE.needed}.`,
   );
 }
 

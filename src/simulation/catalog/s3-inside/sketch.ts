@@ -22,14 +22,14 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { filledGrid, idOf, inGrid, nodeCard, onShelves, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
-import { boxOf, chipOf, rowCard, buildSketch, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { findBox, chipOf, rowCard, buildSketch, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
 import { insideParameters } from './parameters.ts';
 import { narrowGrid, wideGrid } from './grids.ts';
 import { listSupportingParts } from './supporting.ts';
 import { drawRequest } from './paths.ts';
 import { cachedBy, findShownObject, findStaleVersion, type Shown } from './shown.ts';
 import { findContent, findContentOfWrite } from './steps.ts';
-import { holdersOf, listUploads } from './uploads.ts';
+import { findHolders, listUploads } from './uploads.ts';
 import { isSubsystem, summaryOf } from './view.ts';
 import { INSIDE_WORDS } from './words.ts';
 
@@ -54,7 +54,7 @@ export function drawS3Sketch(moment: Moment, view: Service): Sketch {
     {
       cards: [
         rowCard('clients', APPLICATIONS.map(idOf)),
-        ...APPLICATIONS.map((node) => nodeCard(moment, node, { lines: [boxOf(view, node)!.remark!] })),
+        ...APPLICATIONS.map((node) => nodeCard(moment, node, { lines: [findBox(view, node)!.remark!] })),
         rowCard('fronts', FRONT_ENDS.map(idOf)),
         ...FRONT_ENDS.map((node) => frontEndCard(moment, node, shown)),
         ...fleetCards(moment, 'index', 'Index', INDEX, {
@@ -170,7 +170,7 @@ function witnessCards(moment: Moment, shown: Shown): Card[] {
 function diskCards(moment: Moment, view: Service, { key, current }: Shown): Card[] {
   const uploads = listUploads(key, current, moment);
   const inZone = (zone: number): NodeId[] => DISKS.filter((node) => zoneOf(node) === zone);
-  const up = current ? holdersOf(current, moment).filter(({ status }) => status === 'up').length : 0;
+  const up = current ? findHolders(current, moment).filter(({ status }) => status === 'up').length : 0;
   const shortage =
     current && up < CODE.shards && remark(`${up} of ${CODE.shards} left`, up < CODE.needed ? 'bad' : 'warning');
   const disk = (node: NodeId): Card => {

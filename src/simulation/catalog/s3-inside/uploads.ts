@@ -61,7 +61,7 @@ export function listUploads(key: string, current: Entry | null, moment: Pictured
 }
 
 /** The disks that have a shard of an entry, whether they are up or not. */
-export function holdersOf({ data }: Entry, { simulator }: PicturedMoment<InsideMessage>): Node<InsideMessage>[] {
+export function findHolders({ data }: Entry, { simulator }: PicturedMoment<InsideMessage>): Node<InsideMessage>[] {
   return DISKS.map((node) => simulator.nodes[node]!).filter(({ disk }) => shardOn(disk, data));
 }
 

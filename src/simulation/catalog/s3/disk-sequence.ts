@@ -5,7 +5,7 @@ import { entriesOn } from '../../../engine/protocols/s3/index-server.ts';
 import type { S3Message, S3Note } from '../../../engine/protocols/s3/messages.ts';
 import { shardOn } from '../../../engine/protocols/s3/shard-store.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 import { s3Parameters } from './parameters.ts';
 
 export function drawDisksSequence(moment: PicturedMoment<S3Message>): SequenceView {
@@ -20,7 +20,7 @@ export function drawDisksSequence(moment: PicturedMoment<S3Message>): SequenceVi
     const text = `✗ “${key}” is lost: ${counted(left, 'shard')} left, ${needed} needed`;
     return left < needed ? { step: findLastDiskLoss(moment), text } : [];
   });
-  return sequenceOf<S3Message, S3Note>(moment, {
+  return buildSequenceView<S3Message, S3Note>(moment, {
     lanes: [{ name: 'S3', nodes: others.map(({ id }) => id) }, ...disks.map(({ id }) => id)],
     messages: {
       store: ({ data }) => `store ${keyOf(data)}`,

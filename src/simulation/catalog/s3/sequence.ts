@@ -10,7 +10,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Wording } from '../kit/views/sequence.ts';
 import { listAnomalies, type Anomaly } from './anomalies.ts';
 import { MULTIPART } from '../../../engine/protocols/s3/limits.ts';
 
@@ -35,7 +35,7 @@ export function drawS3Sequence(moment: PicturedMoment<S3Message>): SequenceView 
   const applications = nodes.filter(({ name }) => name.startsWith('app')).map(({ id }) => id);
   const servers = nodes.filter(({ kind }) => kind !== 'client').map(({ id }) => id);
   const index = nodes.find(({ name }) => name === 'index')!;
-  return sequenceOf<S3Message, S3Note>(moment, {
+  return buildSequenceView<S3Message, S3Note>(moment, {
     lanes: [...applications.slice(0, 1), { name: 'S3', nodes: servers }, ...applications.slice(1)],
     messages: {
       get: ({ key }) => `GET ${key}`,

@@ -6,7 +6,7 @@ import type { S3Message, S3Note } from '../../../engine/protocols/s3/messages.ts
 import { SECOND } from '../../../engine/sim/time.ts';
 import { secondsOfClients } from '../dynamodb/elements.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { chartOf, listChartEvents } from '../kit/views/traffic-chart.ts';
+import { buildChart, listChartEvents } from '../kit/views/traffic-chart.ts';
 import { branches, formatRate, outcome, partition, stationOf, wire } from '../kit/views/traffic.ts';
 import { s3Parameters } from './parameters.ts';
 
@@ -37,7 +37,7 @@ export function drawS3Traffic(moment: PicturedMoment<S3Message>): TrafficView {
         parts: [branches(`partition limit ${formatRate(limit)}`, partitions)],
       }),
     ],
-    chart: chartOf(seconds, {
+    chart: buildChart(seconds, {
       title: `${requests} per second`,
       since: moment.since,
       layers: [

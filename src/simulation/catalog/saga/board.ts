@@ -88,15 +88,15 @@ export function drawSagaBoard(moment: Moment): BoardView {
   const services = SERVICES.map((id) => serviceCard(moment, id, order, notes));
   return boardView(moment, {
     cards: [...customers, orchestrator, ...ROW_NAMES, ...cards, ...services],
-    grid: gridOf(ids, steps, false),
-    narrowGrid: gridOf(ids, steps, true),
+    grid: layOutGrid(ids, steps, false),
+    narrowGrid: layOutGrid(ids, steps, true),
     arrows: [...ids.map((id) => arrow(id, orchestrator.id)), ...arrows],
     messages: { words: SAGA_WORDS, labelOf },
   });
 }
 
 /** A step has its compensation and its service below it. Half a window has no room for the names of the rows. */
-function gridOf(customers: readonly string[], steps: readonly SagaStep[], isNarrow: boolean): Grid {
+function layOutGrid(customers: readonly string[], steps: readonly SagaStep[], isNarrow: boolean): Grid {
   const columns = isNarrow
     ? [0, 3, 0.4, 1, 2, 0.4, 2.2, 1.1, 0.4, 2.6, 0]
     : [3.8, 4, 0.5, 2, 2, 0.5, 2, 2, 0.5, 2.9, 0];

@@ -9,7 +9,7 @@ export function findFollowedOrder(moment: TracedMoment<SagaMessage>): OrderId {
   return scan(moment).order;
 }
 
-export function orderOf({ kind, payload }: TraceEvent): OrderId | undefined {
+export function readOrderId({ kind, payload }: TraceEvent): OrderId | undefined {
   if (isOfMessage(kind)) return (payload as Envelope<SagaMessage>).message.order;
   if (kind === 'timer') return /^(?:answer|accepted) (.+)/.exec(String(payload))?.[1];
   return kind === 'note' ? (payload as { readonly order?: OrderId }).order : undefined;
@@ -18,6 +18,6 @@ export function orderOf({ kind, payload }: TraceEvent): OrderId | undefined {
 const scan = scanner(
   () => ({ order: '' }),
   (state, _, event, trace) => {
-    state.order = orderOf(trace.at(event)) ?? state.order;
+    state.order = readOrderId(trace.at(event)) ?? state.order;
   },
 );

@@ -18,7 +18,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { EventId } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
-import { sequenceOf, type Caption, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Caption, type Wording } from '../kit/views/sequence.ts';
 import { sagaParameters } from './parameters.ts';
 
 type Notes = readonly Noted<SagaNote>[];
@@ -51,7 +51,7 @@ export function drawSagaSequence(moment: PicturedMoment<SagaMessage>): SequenceV
   const damage = new Map([...findLostSales(notes, customers), ...findMismatches(notes)]);
   const remarkAt = (event: EventId): Remark | undefined =>
     damage.has(event) ? { text: `✗ ${damage.get(event)}`, tone: 'bad' } : undefined;
-  return sequenceOf<SagaMessage, SagaNote>(moment, {
+  return buildSequenceView<SagaMessage, SagaNote>(moment, {
     messages: {
       order: () => 'order',
       charge: step,

@@ -9,7 +9,7 @@ import type { Narration, TracedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { findOutage } from '../kit/outages.ts';
 import { toNarration } from '../kit/situation.ts';
-import { findFollowedOrder, orderOf } from './followed-order.ts';
+import { findFollowedOrder, readOrderId } from './followed-order.ts';
 import { OUTCOMES } from './outcomes.ts';
 import { findMismatches } from './sequence.ts';
 
@@ -25,7 +25,7 @@ export function situationOfSaga(moment: Moment): Narration {
 }
 
 export function isOfAnotherOrder(event: TraceEvent, moment: Moment): boolean {
-  const order = orderOf(event);
+  const order = readOrderId(event);
   return order !== undefined && order !== findFollowedOrder(moment);
 }
 

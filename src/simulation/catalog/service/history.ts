@@ -33,7 +33,7 @@ const byOrder = ({ id }: TraceEvent): number => id;
  * A service's operations as a history of registers.
  * @param operations the telling ones
  */
-export function registersOf(operations: readonly Operation[], timeOf = byOrder): RegisterHistory {
+export function buildRegisterHistory(operations: readonly Operation[], timeOf = byOrder): RegisterHistory {
   const spans = spansOf(operations, timeOf);
   return operations.map(({ request, answer }, index) => {
     const access = accessesOf(request)[0]!;
@@ -48,7 +48,7 @@ export function registersOf(operations: readonly Operation[], timeOf = byOrder):
 
 const STATUS = { ok: 'committed', fail: 'aborted', unknown: 'unknown' } as const;
 
-export function transactionsOf(operations: readonly Operation[]): TransactionHistory {
+export function buildTransactionHistory(operations: readonly Operation[]): TransactionHistory {
   const spans = spansOf(operations, byOrder);
   return operations.map(({ request, answer }, index) => {
     const { returned: completed, ...span } = spans[index]!;
@@ -66,7 +66,7 @@ export function transactionsOf(operations: readonly Operation[]): TransactionHis
 
 const ofRegisters = clientHistory(registersByKey, {
   isOfHistory: isOfOperation,
-  historyOf: (events) => registersOf(keepInformative(pairOperations(events)), ({ time }) => time),
+  historyOf: (events) => buildRegisterHistory(keepInformative(pairOperations(events)), ({ time }) => time),
   registersOf: (history) => history,
 });
 
@@ -76,7 +76,7 @@ export const serviceHistory: ClientHistory = {
   models: [...HISTORY_MODELS, ...ISOLATION_MODELS],
   judge(events, model, budget) {
     if (!isIsolation(model)) return ofRegisters.judge(events, model, budget);
-    const { ruledOut, undecided } = judgeTransactions(transactionsOf(pairOperations(events)));
+    const { ruledOut, undecided } = judgeTransactions(buildTransactionHistory(pairOperations(events)));
     return undecided.includes(model) ? 'undecided' : !ruledOut.includes(model);
   },
 };

@@ -5,8 +5,8 @@ import { RULED_OUT_BY } from '../../../engine/check/transactions/levels.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { ISOLATION_MODELS } from '../../../engine/scene/scene.ts';
 import { inWords } from '../kit/format.ts';
-import { verdictOf } from '../kit/verdict.ts';
-import { registersOf, keepInformative, transactionsOf } from './history.ts';
+import { judgeRegisterHistory } from '../kit/verdict.ts';
+import { buildRegisterHistory, keepInformative, buildTransactionHistory } from './history.ts';
 import type { Operation } from './operations.ts';
 
 export interface Breach {
@@ -32,7 +32,8 @@ const CHAIN = ['linearizable', 'sequentially consistent', 'causally consistent']
 
 export function judgeRegisters(all: readonly Operation[], nameOf: (node: NodeId) => string): ServiceVerdict {
   const operations = keepInformative(all);
-  const rungs = verdictOf(registersOf(operations), (id) => nameOf(operations[id]!.client))?.rungs ?? [];
+  const rungs =
+    judgeRegisterHistory(buildRegisterHistory(operations), (id) => nameOf(operations[id]!.client))?.rungs ?? [];
   const chain = rungs.slice(0, CHAIN.length);
   const strongest = chain.findIndex(({ standing }) => standing === 'holds');
   if (strongest === 0) return { summary: 'The history is linearizable.', breaches: [] };
@@ -66,7 +67,7 @@ function undecidedIn(models: readonly string[]): readonly string[] {
 }
 
 export function judgeIsolation(operations: readonly Operation[]): ServiceVerdict {
-  const { ruledOut, undecided, strongest, anomalies } = judgeTransactions(transactionsOf(operations));
+  const { ruledOut, undecided, strongest, anomalies } = judgeTransactions(buildTransactionHistory(operations));
   const summary = [
     strongest.length === 0
       ? 'No isolation level allows the history.'

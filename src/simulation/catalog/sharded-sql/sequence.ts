@@ -9,7 +9,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import { flawIn } from '../kit/common-parameters.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { deliveriesUntil } from '../kit/deliveries.ts';
-import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Wording } from '../kit/views/sequence.ts';
 import { sqlParameters } from './parameters.ts';
 import { mapOf, rowCount, shortLabel } from './view.ts';
 
@@ -23,7 +23,7 @@ export function drawSqlSequence(moment: PicturedMoment<SqlMessage>): SequenceVie
       message.type === 'batch' && message.position === 0 ? [[message.version, message.total] as const] : [],
     ),
   );
-  return sequenceOf<SqlMessage, SqlNote>(moment, {
+  return buildSequenceView<SqlMessage, SqlNote>(moment, {
     messages: {
       query: ({ query }) => ({ text: shortLabel(query), isMinor: true }),
       result: ({ rows }) => ({ text: `OK, ${rowCount(rows)}`, tone: 'good' }),

@@ -10,9 +10,9 @@ import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfStorage } from './elements.ts';
 import { drawStorageBoard } from './board.ts';
-import { throughputOf, drawWriteAheadLog } from './log.ts';
+import { drawThroughput, drawWriteAheadLog } from './log.ts';
 import { offersOfStorage } from './offers.ts';
-import { pagesOf } from './pages.ts';
+import { drawPages } from './pages.ts';
 import { STORAGE_PARAMETERS, storageParameters } from './parameters.ts';
 import { STORAGE_PREVENTION } from './prevention.ts';
 import { situationOfStorage } from './situation.ts';
@@ -31,7 +31,7 @@ export const storageSimulation = defineSimulation<StorageMessage>({
   monitor: () => new StorageSafety(),
   prevention: STORAGE_PREVENTION,
   icons: { lsm: 'database', btree: 'database' },
-  views: { throughput: throughputOf, pages: pagesOf, levels: drawStorageBoard, log: drawWriteAheadLog },
+  views: { throughput: drawThroughput, pages: drawPages, levels: drawStorageBoard, log: drawWriteAheadLog },
   isProp: ({ kind }) => kind === 'client',
   describeNode: describeStorageNode,
   situation: situationOfStorage,

@@ -43,7 +43,7 @@ export function throughputAt(moment: Moment, index: number): { readonly rate: nu
   return { rate: last.written, isBehind: hasWaited && last.written < MIN_SHARE * loadOf(moment) };
 }
 
-export function throughputOf(moment: Moment): LogView {
+export function drawThroughput(moment: Moment): LogView {
   const load = loadOf(moment);
   const rows = moment.simulator.nodes.slice(FIRST_ENGINE).map((engine, index) => {
     const seconds = secondsOf(moment, index);

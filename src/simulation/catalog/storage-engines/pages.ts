@@ -7,15 +7,15 @@ import { ROWS_PER_PAGE } from '../../../engine/models/storage-engines/settings.t
 import type { PicturedMoment } from '../kit/definition.ts';
 import { findLatestDeliveries } from '../kit/deliveries.ts';
 import { bracket, inOrder, logLabel } from '../kit/views/log.ts';
-import { throughputOf } from './log.ts';
+import { drawThroughput } from './log.ts';
 
 type Moment = PicturedMoment<StorageMessage>;
 
 /** How many of a B-tree's writes are drawn. */
 const SHOWN_WRITES = 3;
 
-export function pagesOf(moment: Moment): LogView {
-  const view = throughputOf(moment);
+export function drawPages(moment: Moment): LogView {
+  const view = drawThroughput(moment);
   const rows = view.rows.flatMap((engine): LogRow[] => {
     const keys = keysWrittenBy(engine.node!, moment);
     const isBTree = moment.simulator.nodes[engine.node!]!.name === 'btree';

@@ -38,7 +38,7 @@ export interface Doubt {
 export function collectDoubts(simulator: Simulator<ThreePhaseMessage>): readonly Doubt[] {
   const doubts = new Map<TransactionId, Map<NodeId, Part>>();
   for (const node of simulator.nodes) {
-    for (const [transaction, part] of partsOf(node)) {
+    for (const [transaction, part] of collectParts(node)) {
       const parts = doubts.get(transaction) ?? new Map<NodeId, Part>();
       doubts.set(transaction, parts.set(node.id, part));
     }
@@ -61,7 +61,7 @@ function mayArrive(
 }
 
 /** The transactions that a node hasn't finished. If it is down, they come from its disk. */
-export function partsOf({ id, life, disk }: Node<ThreePhaseMessage>): ReadonlyMap<TransactionId, Part> {
+export function collectParts({ id, life, disk }: Node<ThreePhaseMessage>): ReadonlyMap<TransactionId, Part> {
   if (life instanceof Coordinator || life instanceof Participant) {
     const { active, recovering } = life.capture();
     const underWay = [...active].map(

@@ -3,12 +3,12 @@ import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
 import type { ThreePhaseMessage, ThreePhaseNote } from '../../../engine/protocols/three-phase-commit/messages.ts';
 import { decisionCaptions, IN_DOUBT } from '../atomic-commitment/decision-captions.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { sequenceOf } from '../kit/views/sequence.ts';
+import { buildSequenceView } from '../kit/views/sequence.ts';
 import { threePhaseParameters } from './parameters.ts';
 
 export function drawThreePhaseSequence(moment: PicturedMoment<ThreePhaseMessage>): SequenceView {
   const { coordinators } = threePhaseParameters(moment.values);
-  return sequenceOf<ThreePhaseMessage, ThreePhaseNote>(moment, {
+  return buildSequenceView<ThreePhaseMessage, ThreePhaseNote>(moment, {
     messages: {
       prepare: () => 'prepare',
       vote: ({ yes }) => (yes ? 'yes' : 'no'),

@@ -25,7 +25,7 @@ import { inWords } from '../kit/format.ts';
 import type { Repair } from '../kit/quorum-reach.ts';
 import { describeAwaited, sayWhenTimerFires } from '../kit/standing.ts';
 import { describeRepairs, nodeConditions, outOfIt } from '../kit/stuck.ts';
-import { collectDoubts, listLeftInDoubt, partsOf, type Doubt, type Part } from './doubt.ts';
+import { collectDoubts, listLeftInDoubt, collectParts, type Doubt, type Part } from './doubt.ts';
 import { threePhaseFlaw } from './parameters.ts';
 
 type Moment = RunMoment<ThreePhaseMessage>;
@@ -37,7 +37,7 @@ interface Unfinished {
 }
 
 export function standingOfThreePhase(node: Node<ThreePhaseMessage>, moment: Moment): readonly string[] {
-  const parts = partsOf(node);
+  const parts = collectParts(node);
   const idle = whyIdleInDoubt(node, isCoordinator(node.name) ? [] : [...parts.keys()]);
   if (idle) return idle;
   const { life } = node;

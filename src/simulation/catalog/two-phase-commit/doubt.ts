@@ -26,7 +26,7 @@ export interface Doubt {
 }
 
 /** Collects all doubts, ordered by node and log position. */
-export function doubtsOf(simulator: Simulator<TwoPhaseMessage>): readonly Doubt[] {
+export function findDoubts(simulator: Simulator<TwoPhaseMessage>): readonly Doubt[] {
   const doubts = new Map<
     TransactionId,
     { readonly record: Pick<PrepareRecord, 'coordinator' | 'participants'>; readonly inDoubt: NodeId[] }
@@ -51,7 +51,7 @@ export function doubtsOf(simulator: Simulator<TwoPhaseMessage>): readonly Doubt[
       coordinator,
       inDoubt,
       participants,
-      tells: tellsOf(simulator.nodes[coordinator]!, transaction),
+      tells: willTellDecision(simulator.nodes[coordinator]!, transaction),
       told: messages
         .filter(
           ({ message, from, to }) =>
@@ -83,7 +83,7 @@ export function heldBy({
  * Whether the coordinator will announce the decision. While it collects votes it will decide, at the latest when it
  * times out. It repeats a commit until all participants have acknowledged it.
  */
-function tellsOf({ life, disk }: Node<TwoPhaseMessage>, transaction: TransactionId): boolean {
+function willTellDecision({ life, disk }: Node<TwoPhaseMessage>, transaction: TransactionId): boolean {
   if (life instanceof Coordinator) return life.capture().open.has(transaction);
   const records = [...readRecords<CoordinatorRecord>(disk.log)].filter((record) => record.transaction === transaction);
   return records.at(-1)?.record === 'commit';

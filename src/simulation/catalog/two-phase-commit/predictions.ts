@@ -10,13 +10,13 @@ export function predictTwoPhase(event: TraceEvent, nameOf: NameOf): Prediction |
   const note = event.payload as TwoPhaseNote;
   const name = nameOf(node);
   if (note.note === 'began')
-    return decisionOf(
+    return askAboutDecision(
       `${name} asks for votes on ${note.transaction}. What is the outcome?`,
       note.transaction,
       () => true,
     );
   if (note.note === 'in-doubt') {
-    return decisionOf(
+    return askAboutDecision(
       `${name} has voted yes on ${note.transaction}, hears nothing, and asks. What does it learn?`,
       note.transaction,
       (later) => later.node === node,
@@ -25,7 +25,7 @@ export function predictTwoPhase(event: TraceEvent, nameOf: NameOf): Prediction |
   return undefined;
 }
 
-function decisionOf(question: string, transaction: string, by: (later: TraceEvent) => boolean): Prediction {
+function askAboutDecision(question: string, transaction: string, by: (later: TraceEvent) => boolean): Prediction {
   const decides = (decision: 'commit' | 'abort') => (later: TraceEvent) =>
     by(later) &&
     isNoteNamed<TwoPhaseNote, 'decided'>(

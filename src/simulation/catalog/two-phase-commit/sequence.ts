@@ -8,7 +8,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { EventId } from '../../../engine/sim/trace.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
-import { sequenceOf, type Caption, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Caption, type Wording } from '../kit/views/sequence.ts';
 import { twoPhaseParameters } from './parameters.ts';
 
 const PREPARED: Caption = { text: 'prepared, holds locks', tone: 'warning', state: 'waiting' };
@@ -21,7 +21,7 @@ export function drawTwoPhaseSequence(moment: PicturedMoment<TwoPhaseMessage>): S
   const hasSeveral = notes.filter(({ note }) => note.note === 'began').length > 1;
   const about = (transaction: string, text: string): string => (hasSeveral ? `${transaction}: ${text}` : text);
   const { coordinators } = twoPhaseParameters(moment.values);
-  return sequenceOf<TwoPhaseMessage, TwoPhaseNote>(moment, {
+  return buildSequenceView<TwoPhaseMessage, TwoPhaseNote>(moment, {
     messages: {
       prepare: ({ transaction }) => about(transaction, 'prepare'),
       vote: ({ yes }) => (yes ? 'vote yes' : { text: 'vote no', tone: 'bad' }),
@@ -40,7 +40,7 @@ export function drawTwoPhaseSequence(moment: PicturedMoment<TwoPhaseMessage>): S
       recovered: ({ transactions }, { node }) =>
         node >= coordinators && transactions.length > 0 ? PREPARED : undefined,
     },
-    status: (node) => (node.id < coordinators ? undefined : statusOf(node, notes)),
+    status: (node) => (node.id < coordinators ? undefined : describeStatus(node, notes)),
   });
 }
 
@@ -58,7 +58,7 @@ function findSplits(notes: readonly Noted<TwoPhaseNote>[], nameOf: NameOf): Read
   return splits;
 }
 
-function statusOf({ id, disk, status }: Node<TwoPhaseMessage>, notes: readonly Noted<TwoPhaseNote>[]): Wording {
+function describeStatus({ id, disk, status }: Node<TwoPhaseMessage>, notes: readonly Noted<TwoPhaseNote>[]): Wording {
   if (status === 'crashed') return { text: 'down', tone: 'bad' };
   const ledger = [...buildLedger(readRecords(disk.log))];
   const [transaction, standing] = ledger.find(([, each]) => isInDoubt(each)) ?? ledger.at(-1) ?? [];

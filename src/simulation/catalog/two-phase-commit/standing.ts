@@ -20,7 +20,7 @@ import type { RunMoment } from '../kit/definition.ts';
 import type { Repair } from '../kit/quorum-reach.ts';
 import { describeAwaited } from '../kit/standing.ts';
 import { describeRepairs, nodeConditions, outOfIt } from '../kit/stuck.ts';
-import { doubtsOf, heldBy, leftInDoubt, type Doubt } from './doubt.ts';
+import { findDoubts, heldBy, leftInDoubt, type Doubt } from './doubt.ts';
 import { twoPhaseFlaw, twoPhaseParameters } from './parameters.ts';
 
 export function standingOfTwoPhase(node: Node<TwoPhaseMessage>, moment: RunMoment<TwoPhaseMessage>): readonly string[] {
@@ -68,7 +68,7 @@ export function stuckTwoPhase({ simulator, values, nameOf }: RunMoment<TwoPhaseM
   if (twoPhaseFlaw(values)) return undefined;
   const { cooperative } = twoPhaseParameters(values);
   const conditions = nodeConditions(simulator);
-  const blocked = firstBlocked(doubtsOf(simulator), (doubt) => leftInDoubt(doubt, conditions, cooperative), nameOf);
+  const blocked = firstBlocked(findDoubts(simulator), (doubt) => leftInDoubt(doubt, conditions, cooperative), nameOf);
   if (!blocked) return undefined;
   const { doubt, left, what } = blocked;
   const { coordinator, participants } = doubt;

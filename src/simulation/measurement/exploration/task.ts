@@ -4,7 +4,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { sortAscending, mean } from '../../../engine/models/numbers.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { Values } from '../../catalog/kit/definition.ts';
-import { valuesOf } from '../../catalog/parameters.ts';
+import { resolveValues } from '../../catalog/parameters.ts';
 import type { Quantities } from '../published/experiment.ts';
 import { distribution, marginOfShare, margins, rises, summary } from '../published/distribution.ts';
 import { presetOf, type Exploration, type Trial } from './exploration.ts';
@@ -23,7 +23,7 @@ export class MeasuringTask {
 
   /** @throws UserError for values that are unknown, out of range, or don't go together */
   constructor(exploration: Exploration, changes: Values) {
-    const values = valuesOf(exploration.parameters, changes);
+    const values = resolveValues(exploration.parameters, changes);
     const [complaint] = exploration.complaints(values);
     if (complaint) throw new UserError(complaint.message);
     const baseline = presetOf(exploration, values)?.baseline;

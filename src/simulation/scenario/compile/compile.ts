@@ -56,7 +56,7 @@ export function analyse(parsed: Parsed, origin: Origin = {}): Analysis {
  * Compiles the text of a scenario to a scene.
  * @throws ScenarioError with all problems and their places
  */
-export function sceneOf(text: string, origin: Origin = {}): Scene {
+export function compileOrThrow(text: string, origin: Origin = {}): Scene {
   const { scene, problems } = compile(text, origin);
   if (!scene) throw new ScenarioError(text, problems);
   return scene;

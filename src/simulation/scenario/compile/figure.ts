@@ -11,7 +11,7 @@ import { lookUpWord, type Place } from './place.ts';
 import { onlyOne } from './problems.ts';
 import { compilePuzzle } from './puzzle.ts';
 import { compileSimulator, type SimulatorParts } from './simulator.ts';
-import { findParameter, valueOf } from './system.ts';
+import { findParameter, compileValue } from './system.ts';
 
 /** The limits keep a figure simple, and let the pack check run every combination. */
 const MAX_CONTROLS = 3;
@@ -82,7 +82,7 @@ function compileAlternatives(part: ast.Control | ast.Compare, { setting, problem
   const parameter = findParameter(part, 'parameter', setting.definition.parameters, problems);
   if (!parameter) return { parameter: '', options: [] };
   const options = part.values.flatMap((written) => {
-    const value = valueOf(written, parameter, problems);
+    const value = compileValue(written, parameter, problems);
     if (value === undefined) return [];
     const { text } = written;
     return { value, label: text === undefined ? formatValue(parameter, value) : problems.text(written, 'text', text) };

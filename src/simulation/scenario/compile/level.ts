@@ -32,7 +32,7 @@ export function compileLevel({ clauses }: ast.Puzzle, place: Place): Level | und
     allowances: clauses.filter(ast.isAllow).map((allow) => compileAllowance(allow, place)),
     ignored: clauses
       .filter(ast.isIgnore)
-      .flatMap((ignore) => namesOf(ignore, ignore.names, 'timer or message', [...timers, ...messages], place)),
+      .flatMap((ignore) => lookUpNames(ignore, ignore.names, 'timer or message', [...timers, ...messages], place)),
   };
 }
 
@@ -46,14 +46,14 @@ function compileAllowance(allow: ast.Allow, place: Place): Allowance {
   const { messages, timers } = setting.vocabulary;
   return {
     kinds,
-    names: namesOf(allow, allow.names, isOnMessages ? 'message' : 'timer', isOnMessages ? messages : timers, place),
+    names: lookUpNames(allow, allow.names, isOnMessages ? 'message' : 'timer', isOnMessages ? messages : timers, place),
     nodes: allow.nodes ? compileNamedNodes(allow.nodes, place) : [],
     times:
       allow.times === undefined ? 1 : compileCount(allow, 'times', allow.times, place, { least: 1, most: MAX_PAR }),
   };
 }
 
-function namesOf(
+function lookUpNames(
   clause: ast.Allow | ast.Ignore,
   written: readonly string[],
   what: string,

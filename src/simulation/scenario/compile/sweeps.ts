@@ -2,17 +2,17 @@
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Plot, Sweep } from '../../../engine/scene/scene.ts';
 import type { ParameterDefinition } from '../../catalog/kit/definition.ts';
-import { valuesOf } from '../../catalog/parameters.ts';
+import { resolveValues } from '../../catalog/parameters.ts';
 import type * as ast from '../language/generated/ast.ts';
 import { writeTerm } from '../print/expressions.ts';
 import { writeValues } from '../print/parameters.ts';
 import { readAmount } from '../quantities.ts';
-import { settingOf, type Setting } from '../setting.ts';
-import { combinationsOf, valuesBetween } from '../variation.ts';
+import { buildSetting, type Setting } from '../setting.ts';
+import { listCombinations, valuesBetween } from '../variation.ts';
 import { compileTerm } from './expressions.ts';
 import type { Place } from './place.ts';
 import type { Problems } from './problems.ts';
-import { amountOf, isOfUnit, findParameter, UNITS, valueOf, type CompiledSystem } from './system.ts';
+import { parseParameterAmount, isOfUnit, findParameter, UNITS, compileValue, type CompiledSystem } from './system.ts';
 
 const MAX_SWEEPS = 2;
 /** The most points in a line, and the most lines. Larger plots would be unreadable. */
@@ -52,7 +52,7 @@ function compileValues(sweep: ast.Sweep, parameter: ParameterDefinition, problem
     return problems.attempt(sweep, undefined, () => valuesInRange(parameter, from, to, step)) ?? [];
   const values: number[] = [];
   for (const each of sweep.values) {
-    const value = valueOf(each, parameter, problems);
+    const value = compileValue(each, parameter, problems);
     if (value === undefined) continue;
     if (values.includes(value)) problems.add(each, 'This value is a duplicate.');
     values.push(value);
@@ -69,7 +69,10 @@ function valuesInRange(
 ): readonly number[] {
   if (parameter.unit === 'choice')
     throw new UserError(`The choices of ${parameter.label} have no order.`, 'List them one by one.');
-  const [from, to] = [amountOf({ quantity: first }, parameter), amountOf({ quantity: last }, parameter)];
+  const [from, to] = [
+    parseParameterAmount({ quantity: first }, parameter),
+    parseParameterAmount({ quantity: last }, parameter),
+  ];
   const [unit, example] = UNITS[parameter.unit];
   const by = readAmount(step.text);
   if (!isOfUnit(by, unit) || !(by.value > 0))
@@ -79,7 +82,7 @@ function valuesInRange(
   if ((to - from) / by.value >= MAX_VALUES)
     throw new UserError(`A sweep can have at most ${MAX_VALUES} values.`, 'Use a larger step.');
   const values = valuesBetween(from, to, by.value);
-  for (const value of values) valuesOf([parameter], { [parameter.name]: value });
+  for (const value of values) resolveValues([parameter], { [parameter.name]: value });
   return values;
 }
 
@@ -91,9 +94,9 @@ export function settingsOfPoints(
   problems: Problems,
 ): readonly Setting[] {
   const settings: Setting[] = [];
-  for (const values of combinationsOf(sweeps)) {
+  for (const values of listCombinations(sweeps)) {
     const setting = problems.within(node, `With ${writeValues(system, values)}: `, () =>
-      settingOf({ ...system, parameters: { ...system.parameters, ...values } }),
+      buildSetting({ ...system, parameters: { ...system.parameters, ...values } }),
     );
     // The following points would mostly fail for the same reason.
     if (!setting) break;

@@ -6,7 +6,7 @@ import type { ChoiceDefinition, NumberDefinition } from '../../catalog/kit/commo
 import type { ParameterDefinition, SimulationDefinition, Values } from '../../catalog/kit/definition.ts';
 import { maelstromSimulation } from '../../catalog/maelstrom/definition.ts';
 import { ownSimulation, findOwnSimulation, ownSimulations, shortName } from '../../catalog/own-simulations.ts';
-import { choiceName, valuesOf } from '../../catalog/parameters.ts';
+import { choiceName, resolveValues } from '../../catalog/parameters.ts';
 import { programSimulation } from '../../catalog/program/definition.ts';
 import { simulations } from '../../catalog/registry.ts';
 import { DESIGN, simulationName } from '../../catalog/saved.ts';
@@ -14,7 +14,7 @@ import { serviceSimulation } from '../../catalog/service/definition.ts';
 import type * as ast from '../language/generated/ast.ts';
 import type { Origin } from '../origin.ts';
 import { readAmount, type Amount, type Unit } from '../quantities.ts';
-import { parameterName, SEED, settingOf, type Setting } from '../setting.ts';
+import { parameterName, SEED, buildSetting, type Setting } from '../setting.ts';
 import { writeField } from '../spelling.ts';
 import { resolveDesign, isDesignFile } from './design.ts';
 import { lookUpWord } from './place.ts';
@@ -63,8 +63,8 @@ export function compileSystem(
     }),
   };
   const setting =
-    problems.attempt(system, undefined, () => settingOf(meant)) ??
-    settingOf({ ...simulationName(definition), parameters: {}, ...(program !== undefined && { program }) });
+    problems.attempt(system, undefined, () => buildSetting(meant)) ??
+    buildSetting({ ...simulationName(definition), parameters: {}, ...(program !== undefined && { program }) });
   return { setting, system: meant };
 }
 
@@ -107,7 +107,7 @@ function compileParameters(
   definitions: readonly ParameterDefinition[],
   problems: Problems,
 ): Values {
-  const defaults = valuesOf(definitions, {});
+  const defaults = resolveValues(definitions, {});
   const written = Object.entries(compileAssignments(parameters, what, definitions, problems));
   return Object.fromEntries(written.filter(([name, value]) => value !== defaults[name]));
 }
@@ -126,7 +126,7 @@ export function compileAssignments(
     if (!meant) continue;
     if (seen.has(meant.name)) problems.add(parameter, `"${parameter.name}" is set twice.`);
     seen.add(meant.name);
-    const value = valueOf(parameter, meant, problems);
+    const value = compileValue(parameter, meant, problems);
     if (value !== undefined) values[meant.name] = value;
   }
   return values;
@@ -170,21 +170,25 @@ export const UNITS: Readonly<
 type Written = ast.Parameter | ast.SweepValue | ast.ControlValue;
 
 /** The value that is written for a parameter; undefined if the parameter doesn't allow it. */
-export function valueOf(written: Written, definition: ParameterDefinition, problems: Problems): number | undefined {
+export function compileValue(
+  written: Written,
+  definition: ParameterDefinition,
+  problems: Problems,
+): number | undefined {
   return definition.unit === 'choice'
     ? compileChoice(written, definition, problems)
-    : problems.attempt(written, undefined, () => amountOf(written, definition));
+    : problems.attempt(written, undefined, () => parseParameterAmount(written, definition));
 }
 
 /**
  * The amount that is written for a numeric parameter.
  * @throws UserError that says what the parameter allows
  */
-export function amountOf(written: Pick<Written, 'quantity'>, definition: NumberDefinition): number {
+export function parseParameterAmount(written: Pick<Written, 'quantity'>, definition: NumberDefinition): number {
   const [unit, example] = UNITS[definition.unit];
   const amount = written.quantity && readAmount(written.quantity.text);
   if (!amount || !isOfUnit(amount, unit)) throw new UserError(`${definition.label} is ${example}.`);
-  valuesOf([definition], { [definition.name]: amount.value });
+  resolveValues([definition], { [definition.name]: amount.value });
   return amount.value;
 }
 

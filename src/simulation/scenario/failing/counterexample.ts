@@ -7,7 +7,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { Claim, Scene } from '../../../engine/scene/scene.ts';
 import { Run } from '../../../engine/sim/run.ts';
 import { formatCount } from '../../catalog/kit/format.ts';
-import { valuesOf } from '../../catalog/parameters.ts';
+import { resolveValues } from '../../catalog/parameters.ts';
 import { simulationOf } from '../../catalog/registry.ts';
 import { savedRun, simulationName, type SavedSession } from '../../catalog/saved.ts';
 import { buildSystem } from '../../catalog/system.ts';
@@ -63,7 +63,7 @@ export function buildCounterexample(
   const { searched, parameters } = scene.system;
   const definition = simulationOf(scene.system);
   const smaller: Smaller = shrunk?.smaller ?? {
-    values: valuesOf(definition.parameters, { ...parameters, seed }),
+    values: resolveValues(definition.parameters, { ...parameters, seed }),
     seed,
     schedule: run.run.schedule,
     step: failure.step,
@@ -158,7 +158,9 @@ export function describeShrinking(
   if (shrunk.before.faults > 0 && shrunk.size.faults === 0 && !shrunk.isStoryKept)
     said.push('It fails even without faults.');
   const definition = simulationOf(system);
-  said.push(...loweredValues(definition, valuesOf(definition.parameters, system.parameters), shrunk.smaller.values));
+  said.push(
+    ...loweredValues(definition, resolveValues(definition.parameters, system.parameters), shrunk.smaller.values),
+  );
   if (shrunk.smaller.seed !== seed) said.push(`It has seed ${shrunk.smaller.seed}.`);
   if (shrunk.isStoryKept) said.push('The scenario’s own steps are kept, because its claims depend on them.');
   if (shrunk.ending === 'cut short')

@@ -22,7 +22,7 @@ import type { Claim, Scene } from '../../../engine/scene/scene.ts';
 import type { Schedule, ScheduledAction } from '../../../engine/sim/schedule.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { Values } from '../../catalog/kit/definition.ts';
-import { valuesOf } from '../../catalog/parameters.ts';
+import { resolveValues } from '../../catalog/parameters.ts';
 import { simulationOf } from '../../catalog/registry.ts';
 import { buildSystem } from '../../catalog/system.ts';
 import { failingRun, subjectOf } from '../../sessions/shrink.ts';
@@ -69,7 +69,7 @@ export function shrinkScene(
   mostSteps = MAX_STEPS,
 ): Shrunk | undefined {
   const budget = Math.min(MAX_TRIES, Math.max(MIN_TRIES, Math.floor(mostSteps / Math.max(1, run.run.steps))));
-  const values = valuesOf(simulationOf(scene.system).parameters, { ...scene.system.parameters, seed });
+  const values = resolveValues(simulationOf(scene.system).parameters, { ...scene.system.parameters, seed });
   const failing: Failing = { scene, seed, run, failure, values, budget };
   if (failure.kind === 'property') return shrinkProperty(failing);
   const claim = failure.claim === null ? undefined : scene.claims[failure.claim];
@@ -92,7 +92,7 @@ function shrinkProperty({ scene, run, failure, values, budget }: Failing): Shrun
   // The bounds of a searched system determine its number of nodes.
   const shrinkable = {
     definition: searched ? { ...definition, shrinking: {} } : definition,
-    build: (tried: Values) => buildSystem(definition, valuesOf(definition.parameters, tried), searched),
+    build: (tried: Values) => buildSystem(definition, resolveValues(definition.parameters, tried), searched),
   };
   const shrinker = new RunShrinker(
     subjectOf(shrinkable),

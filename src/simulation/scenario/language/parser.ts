@@ -136,7 +136,7 @@ function read(piece: Piece, strangeLines: ReadonlySet<number>): Reading {
   if (!left || deep) return nothing;
   for (let attempt: Attempt | undefined = tryToRead(piece, left); ;) {
     if (!attempt.error) return { tree: attempt.tree, problems, taken: attempt.tokens };
-    problems.push(problemOf(attempt.error, piece));
+    problems.push(explainParserError(attempt.error, piece));
     attempt = problems.length < MAX_MISTAKES ? retryWithoutLine(piece, attempt) : undefined;
     if (!attempt) return nothing;
   }
@@ -205,7 +205,7 @@ function describeLexerError(
   return { start: offset, end, message: describeUnreadableText(found), fixes: [fix] };
 }
 
-function problemOf({ token, message, name, ...error }: ParserError, { text, next }: Piece): Problem {
+function explainParserError({ token, message, name, ...error }: ParserError, { text, next }: Piece): Problem {
   const previous = previousOf(error);
   const found = token.startOffset >= 0 ? token : next;
   const article = findNeedlessArticle(text, previous) ?? findNeedlessArticle(text, found);

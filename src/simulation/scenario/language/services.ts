@@ -102,14 +102,14 @@ export function missingTokens(text: string): readonly Token[] {
 }
 
 /** Words with a special meaning. */
-export const keywords: ReadonlySet<string> = keywordsOf(dsim.Grammar);
+export const keywords: ReadonlySet<string> = collectKeywords(dsim.Grammar);
 /** Keywords that may also be words of a simulation, and those that may also be a field's name in a comparison. */
-export const wordKeywords: ReadonlySet<string> = keywordsOf(ruleOf('Word'));
-export const fieldKeywords: ReadonlySet<string> = keywordsOf(ruleOf('Field'));
+export const wordKeywords: ReadonlySet<string> = collectKeywords(findRule('Word'));
+export const fieldKeywords: ReadonlySet<string> = collectKeywords(findRule('Field'));
 /** Keywords that may also name nodes. */
-export const nameKeywords: ReadonlySet<string> = keywordsOf(ruleOf('Name'));
+export const nameKeywords: ReadonlySet<string> = collectKeywords(findRule('Name'));
 
-function ruleOf(name: string): GrammarAST.AbstractRule {
+function findRule(name: string): GrammarAST.AbstractRule {
   return dsim.Grammar.rules.find((rule) => rule.name === name)!;
 }
 
@@ -119,14 +119,14 @@ function streamKeywords(node: AstNode) {
     .map(({ value }) => value);
 }
 
-function keywordsOf(node: AstNode): ReadonlySet<string> {
+function collectKeywords(node: AstNode): ReadonlySet<string> {
   return new Set(streamKeywords(node));
 }
 
 /** Keywords that begin a part of a scenario. */
-export const partKeywords: ReadonlySet<string> = firstKeywords(ruleOf('Part'));
+export const partKeywords: ReadonlySet<string> = firstKeywords(findRule('Part'));
 /** Keywords that occur only at the beginning of a part. */
-export const tellingKeywords: ReadonlySet<string> = tellingOf(partKeywords);
+export const tellingKeywords: ReadonlySet<string> = findUniqueKeywords(partKeywords);
 
 function firstKeywords(node: AstNode): ReadonlySet<string> {
   if (GrammarAST.isKeyword(node)) return new Set([node.value]);
@@ -142,7 +142,7 @@ function firstKeywords(node: AstNode): ReadonlySet<string> {
   return new Set(node.elements.slice(0, beginning + 1).flatMap((element) => [...firstKeywords(element)]));
 }
 
-function tellingOf(words: ReadonlySet<string>): ReadonlySet<string> {
+function findUniqueKeywords(words: ReadonlySet<string>): ReadonlySet<string> {
   // Puzzles and experiments have "when" and "finally" only in the middle of a line, where no part is expected.
   const rules = dsim.Grammar.rules.filter(({ name }) => !['Move', 'Win', 'NearMiss', 'Breakpoint'].includes(name));
   const all = rules.flatMap((rule) => streamKeywords(rule).toArray());

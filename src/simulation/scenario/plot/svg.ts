@@ -36,7 +36,7 @@ const STANDALONE_STYLE =
  * Draws all plots of one or more scenarios, one below the other.
  * @param standalone whether it is a file of its own, and not part of a page with its own colors
  */
-export function svgOf(results: readonly SweepResult[], { standalone = false } = {}): string {
+export function drawSweepsSvg(results: readonly SweepResult[], { standalone = false } = {}): string {
   const charts = results.flatMap((result) =>
     chartsOf(result).map((chart) =>
       results.length === 1 ? chart : { ...chart, title: `${result.title}: ${chart.title}` },
@@ -47,7 +47,7 @@ export function svgOf(results: readonly SweepResult[], { standalone = false } = 
 }
 
 /** Draws a picture for each plot, in the order of `tablesOf`. */
-export function svgsOf(result: SweepResult): readonly string[] {
+export function drawChartSvgs(result: SweepResult): readonly string[] {
   return chartsOf(result).map((chart) => drawPicture(chart.title, [chart], WIDTH.narrow));
 }
 

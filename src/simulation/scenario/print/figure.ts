@@ -4,7 +4,7 @@ import { writeDuration, writeText } from '../quantities.ts';
 import { parameterName, type Setting } from '../setting.ts';
 import { writeField, writeWord } from '../spelling.ts';
 import { writeCondition } from './conditions.ts';
-import { parameterOf, writeParameterValue, writeValues } from './parameters.ts';
+import { findParameter, writeParameterValue, writeValues } from './parameters.ts';
 import { block, writeAs, writeNodes, writeOptionHead, writeStatements } from './statements.ts';
 
 export function writeFigure(
@@ -24,7 +24,7 @@ export function writeFigure(
 }
 
 function writeAlternatives({ parameter: name, options }: Alternatives, { definition }: Setting): string {
-  const parameter = parameterOf(definition, name);
+  const parameter = findParameter(definition, name);
   const values = options.map(({ value, label }) => `${writeParameterValue(parameter, value)} ${writeText(label)}`);
   return `${writeField(parameterName(parameter))} ${values.join(', ')}`;
 }

@@ -36,7 +36,7 @@ export function writeParameterValue(parameter: ParameterDefinition, value: numbe
 /** Writes the values of parameters, as in `nodes 5, loss 10%`. */
 export function writeValues(simulation: SimulationName, values: Values): string {
   return Object.entries(values)
-    .map(([name, value]) => writeParameter(parameterOf(simulation, name), value))
+    .map(([name, value]) => writeParameter(findParameter(simulation, name), value))
     .join(', ');
 }
 
@@ -44,7 +44,7 @@ export function writeValues(simulation: SimulationName, values: Values): string 
 const MIN_IN_RANGE = 4;
 
 export function writeSweep(simulation: SimulationName, { parameter: name, values }: Sweep): string {
-  const parameter = parameterOf(simulation, name);
+  const parameter = findParameter(simulation, name);
   const write = (value: number) => writeParameterValue(parameter, value);
   const head = `sweep ${writeField(parameterName(parameter))}`;
   const [first = 0, second = 0] = values;
@@ -68,7 +68,7 @@ function isSame(one: readonly number[], other: readonly number[]): boolean {
  * Finds a simulation's parameter by its name.
  * @throws UserError for an unknown parameter
  */
-export function parameterOf(simulation: SimulationName, name: string): ParameterDefinition {
+export function findParameter(simulation: SimulationName, name: string): ParameterDefinition {
   const parameter = simulationOf(simulation).parameters.find((each) => each.name === name);
   if (!parameter) throw new UserError(`There is no parameter "${name}" of ${simulation.type}.`);
   return parameter;

@@ -4,7 +4,7 @@ import type { ParameterDefinition, Values } from '../../catalog/kit/definition.t
 import { nameOfSimulation } from '../../catalog/own-simulations.ts';
 import { PROGRAM } from '../../catalog/program/definition.ts';
 import { writeDuration, writeText } from '../quantities.ts';
-import { SEED, settingOf, type Setting } from '../setting.ts';
+import { SEED, buildSetting, type Setting } from '../setting.ts';
 import { writeName, writeWord } from '../spelling.ts';
 import { writeEntry } from './actions.ts';
 import { writeTitledClaim } from './claims.ts';
@@ -18,7 +18,7 @@ import { block, writeNodes, writeStrand } from './statements.ts';
  * @throws UserError for an unknown system or parameter
  */
 export function print(scene: Scene): string {
-  const setting = settingOf(scene.system);
+  const setting = buildSetting(scene.system);
   const { goal, groups, schedule, faults, sweeps, plots, strands, claims } = scene;
   const sections: readonly (readonly string[])[] = [
     [

@@ -38,7 +38,7 @@ export function toMermaid(excerpt: Excerpt): Diagram {
   const underway = new Set<EventId>();
   for (let id = first; id < end; id++) {
     const event = trace.at(id);
-    const line = lineOf(event, excerpt);
+    const line = formatEventLine(event, excerpt);
     if (line !== null) {
       characters += line.length + 1;
       if (lines.length === MAX_LINES || characters > MAX_CHARACTERS) {
@@ -63,7 +63,7 @@ function participants({ nodes }: System<unknown>): string[] {
   );
 }
 
-function lineOf(event: TraceEvent, { definition, system, trace }: Excerpt): string | null {
+function formatEventLine(event: TraceEvent, { definition, system, trace }: Excerpt): string | null {
   if (SILENT.has(event.kind)) return null;
   if (!isMessageEvent(event)) {
     const text = `${formatTime(event.time)} ${describeEvent(definition, system, trace, event.id).title}`;

@@ -3,7 +3,7 @@ import { labelOfMessage } from '../../../engine/sim/plain-message.ts';
 import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
 import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
 import type { PicturedMoment } from '../../catalog/kit/definition.ts';
-import { sequenceOf, type Occasion, type Wording } from '../../catalog/kit/views/sequence.ts';
+import { buildSequenceView, type Occasion, type Wording } from '../../catalog/kit/views/sequence.ts';
 import { labelNode } from '../../catalog/program/worded.ts';
 import { labelMessage } from '../../catalog/program/words.ts';
 import type { Task } from './task.ts';
@@ -30,7 +30,7 @@ export function drawFailingRun(
     const numbers = here.map((each) => evidence.indexOf(each) + 1).join(', ');
     return { text: `(${numbers}) ${here.findLast(({ value }) => value)?.value ?? ''}`.trim(), tone: 'warning' };
   };
-  return sequenceOf(moment, {
+  return buildSequenceView(moment, {
     lanes: [...involvedFirst]
       .filter((node) => node in names)
       .slice(0, MAX_LANES)

@@ -14,7 +14,7 @@ import type { Simulator } from '../../../engine/sim/simulator.ts';
 import type { System } from '../../../engine/sim/system.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { SimulationDefinition, Values } from '../../catalog/kit/definition.ts';
-import { valuesOf } from '../../catalog/parameters.ts';
+import { resolveValues } from '../../catalog/parameters.ts';
 import type { Shrinkable } from '../shrink.ts';
 
 export type Builder = Shrinkable;
@@ -74,7 +74,7 @@ export function* runWithChange(
 ): Sliced<ChangedRun> {
   const values =
     change.kind === 'values'
-      ? valuesOf(builder.definition.parameters, { ...failed.values, ...change.values })
+      ? resolveValues(builder.definition.parameters, { ...failed.values, ...change.values })
       : failed.values;
   const system = builder.build(values);
   const isLeft = ({ position }: PastAction) => change.kind === 'values' || !change.actions.includes(position);

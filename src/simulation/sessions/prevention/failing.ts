@@ -40,13 +40,13 @@ export function findFailing(
 ): Failing {
   const { id, values, run } = branch;
   const { seed, schedule, trace } = run;
-  const found = property === null ? stuckAt(definition, branch, cursor) : violationOf(definition, branch, property);
+  const found = property === null ? stuckAt(definition, branch, cursor) : findViolation(definition, branch, property);
   return { branch: id, values, seed, schedule, trace, property, ...found };
 }
 
 type Found = Pick<Failing, 'title' | 'headline' | 'step' | 'time' | 'until'>;
 
-function violationOf(
+function findViolation(
   definition: SimulationDefinition<unknown>,
   { label, run: { violations, trace, steps }, byHand }: BranchOfRun,
   property: string,

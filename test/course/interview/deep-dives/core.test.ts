@@ -5,10 +5,10 @@ import { recordOfDive } from '../../../../src/course/interview/challenges/record
 import { answerDive, startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
 import { outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
 import { stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
-import { divesOf, withoutRepeats, type Dive } from '../../../../src/course/pack/deep-dives/dive.ts';
+import { buildDives, withoutRepeats, type Dive } from '../../../../src/course/pack/deep-dives/dive.ts';
 import { corePack } from '../../pack/loaded.ts';
 import { expertMove } from '../interviewee.ts';
-import { repeatsInTenth, NO_CLAIMS } from './mocks.ts';
+import { measureRepeatsInTenth, NO_CLAIMS } from './mocks.ts';
 
 const SEEDS = [...'abcdefghij'];
 
@@ -33,7 +33,7 @@ describe("the built-in course's deep dives", () => {
       .filter((question) => 'turns' in question && question.interview)
       .map((question) => ({
         id: question.questionId,
-        dives: divesOf(pack, question),
+        dives: buildDives(pack, question),
         challenges: question.challenges,
       }));
     assert.ok(scenarios.length > 0);
@@ -83,7 +83,7 @@ describe("the built-in course's deep dives", () => {
   });
 
   it('repeat less than a tenth of their probes in the tenth mock', () => {
-    const shares = SEEDS.map((seed) => repeatsInTenth(scenarios, seed));
+    const shares = SEEDS.map((seed) => measureRepeatsInTenth(scenarios, seed));
     assert.ok(shares.reduce((sum, share) => sum + share) / shares.length < 0.1, shares.join(', '));
   });
 

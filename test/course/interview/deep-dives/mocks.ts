@@ -37,7 +37,10 @@ export const probesIn = (history: History): string[] =>
   history.flatMap(({ dive, answers }) => answers.map(({ probe }) => `${dive}/${probe}`));
 
 /** The share of the tenth mock's probes that came up in nine other scenarios, with whatever nouns and numbers. */
-export function repeatsInTenth(scenarios: readonly Pick<Agenda, 'dives' | 'challenges'>[], seed: string): number {
+export function measureRepeatsInTenth(
+  scenarios: readonly Pick<Agenda, 'dives' | 'challenges'>[],
+  seed: string,
+): number {
   const mocks: History[] = [];
   for (const index of shuffled(seed, scenarios.length).slice(0, 10)) {
     const { dives, challenges = [] } = scenarios[index]!;

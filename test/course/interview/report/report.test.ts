@@ -3,7 +3,7 @@ import { chatPrompt } from '../../../../src/course/interview/material.ts';
 import { migrate } from '../../../../src/course/interview/legacy/migrate.ts';
 import { chooseOwnDrawing } from '../../../../src/course/interview/report/drawings.ts';
 import { isCleared } from '../../../../src/course/interview/report/standings.ts';
-import { summaryOf } from '../../../../src/course/interview/report/summary.ts';
+import { summarizeInterview } from '../../../../src/course/interview/report/summary.ts';
 import { writtenIn } from '../../../../src/course/interview/situation.ts';
 import { INITIAL_STATE } from '../../../../src/course/interview/state.ts';
 import { boxOffice, DESIGN, open, TEXT } from '../box-office.ts';
@@ -156,7 +156,7 @@ describe('the review of a design interview', () => {
     const { report } = view();
     send({ kind: 'mark', marks: [true] });
     assert.deepEqual([view().report, effects], [report, [{ kind: 'keepInterview' }]]);
-    assert.doesNotMatch(JSON.stringify([view(), summaryOf(interview()), interview().saved]), /hire/i);
+    assert.doesNotMatch(JSON.stringify([view(), summarizeInterview(interview()), interview().saved]), /hire/i);
   });
 
   it('says that a guided round was one', () =>

@@ -2,7 +2,7 @@
 import { requestsFor } from '../../../../src/course/interview/talk/requests.ts';
 import { boxOffice, DESIGN, open } from '../box-office.ts';
 
-export async function talked(format: object = { mode: 'mock', minutes: 45 }, context = boxOffice()) {
+export async function startTalkedInterview(format: object = { mode: 'mock', minutes: 45 }, context = boxOffice()) {
   const mock = open({ ...(await context), hasModel: true });
   mock.send({ kind: 'begin', format });
   mock.send({ kind: 'converse', model: 'stand-in', level: 'senior' });

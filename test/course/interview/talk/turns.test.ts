@@ -5,7 +5,7 @@ import { writtenIn } from '../../../../src/course/interview/situation.ts';
 import { localPool } from '../../../harness/local-pool.ts';
 import { sampleDive } from '../../pack/deep-dives/sample.ts';
 import { contextFor, DESIGN } from '../box-office.ts';
-import { talked } from './talked.ts';
+import { startTalkedInterview } from './talked.ts';
 
 const SCENARIO = `questions:
   - id: seats
@@ -59,7 +59,7 @@ const asks = ({ effects }) => effects.filter(({ kind }) => kind === 'ask').lengt
 
 describe('an interview with a language model', () => {
   let mock;
-  beforeEach(async () => void (mock = await talked(undefined, scenario())));
+  beforeEach(async () => void (mock = await startTalkedInterview(undefined, scenario())));
 
   async function run() {
     mock.move({ kind: 'run' });
@@ -95,7 +95,7 @@ describe('an interview with a language model', () => {
 
   it('has the model mark a deep dive, and asks again if that fails', async () => {
     const context = await scenario();
-    mock = await talked(undefined, { ...context, set: { ...context.set, dives: [sampleDive()] } });
+    mock = await startTalkedInterview(undefined, { ...context, set: { ...context.set, dives: [sampleDive()] } });
     while (!mock.view().challenge) mock.end();
     while (mock.view().challenge.task.kind !== 'dive') mock.move({ kind: 'next' });
     const before = asks(mock);
@@ -108,7 +108,7 @@ describe('an interview with a language model', () => {
   });
 
   it('checks the estimates of a one-stage mock once the model has found them', async () => {
-    mock = await talked({ mode: 'drill', stage: 'estimates' });
+    mock = await startTalkedInterview({ mode: 'drill', stage: 'estimates' });
     mock.end('That is 40 a second.');
     assert.ok(mock.view().unread);
     mock.reply({ estimates: [{ id: 'rate', number: '40', quote: 'is 40 a second' }] });
@@ -123,7 +123,7 @@ describe('an interview with a language model', () => {
     const context = await scenario();
     const [first] = context.set.questions;
     first.question = { ...first.question, challenges: [{ id: 'seat', kind: 'race', title: 'The last seat' }] };
-    mock = await talked(undefined, context);
+    mock = await startTalkedInterview(undefined, context);
     while (!mock.view().challenge) mock.end('The seats live in Redis.', `${DESIGN}\n  api --> cache[(Redis)]`);
     mock.reply({ answers: [{ id: 'tables', value: 'cache', quote: 'seats live in Redis' }] });
     mock.send({ kind: 'confirm', isAccepted: true });
@@ -257,7 +257,7 @@ describe('an interview with a language model', () => {
 
     it('gets more replies if the learner has raised the limit', async () => {
       const usual = chat(100);
-      mock = await talked(undefined, { ...(await scenario()), requests: 50 });
+      mock = await startTalkedInterview(undefined, { ...(await scenario()), requests: 50 });
       assert.equal(chat(100), usual + 20);
     });
 

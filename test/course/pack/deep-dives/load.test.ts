@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { fill } from '../../../../src/course/pack/deep-dives/blanks.ts';
-import { divesOf } from '../../../../src/course/pack/deep-dives/dive.ts';
+import { buildDives } from '../../../../src/course/pack/deep-dives/dive.ts';
 import { packOf } from '../loaded.ts';
 import { load, problemsOf } from '../packs.ts';
 import { DIVE, samplePack } from './sample.ts';
@@ -27,7 +27,7 @@ describe('loading deep dives', () => {
     const pack = packOf(await load(samplePack()));
     const [dive] = pack.modules
       .flatMap(({ topics }) => topics.flatMap(({ questions }) => questions))
-      .flatMap((question) => divesOf(pack, question));
+      .flatMap((question) => buildDives(pack, question));
     assert.equal(dive.approaches[0].probes[2].ask, 'b?\n• Do it.\n• Do others.\n• Do that.\n• Do this.');
   });
 

@@ -11,7 +11,7 @@ const COUNT = '  update run set n = n + 1 where id = 1';
 const QUEUED = 'u[Users] --> api[API] --> q[[Kafka]] --> w[Worker] --> db[(PostgreSQL)]';
 
 /** What a candidate sees of a race: the boxes, the arrows that it lacks, and the calls of its counterexample. */
-function seen(drawing, path, code, { answers = {}, given = GIVEN, faults = ['race'], ...more } = {}) {
+function examineRace(drawing, path, code, { answers = {}, given = GIVEN, faults = ['race'], ...more } = {}) {
   const race = { task: { ask: '', records: [], calls: [], faults, requests: 2, given }, ...more };
   const text = withFlowEdit(`flowchart LR\n${drawing}\n`, { action: 'flow', code });
   const approach = { answers: { tables: 'db', ...answers }, paths: { work: path.split(' ') }, mechanisms: [] };
@@ -36,16 +36,25 @@ describe('where a race runs', () => {
       `${QUEUED}\nw --> feeds[(Cassandra)]`,
       `work:\n  insert into copy values (1, 1)\n${COUNT}`,
     ];
-    const { calls } = seen(drawing, 'u api q w db', code, { given, sameAs: { copy: 'x' }, answers: { x: 'feeds' } });
+    const { calls } = examineRace(drawing, 'u api q w db', code, {
+      given,
+      sameAs: { copy: 'x' },
+      answers: { x: 'feeds' },
+    });
     assert.deepEqual(calls, ['q w', 'w feeds', 'w db']);
   });
 
   it('asks whether a standby is synchronous, unless the drawing says so or has none', () => {
     const seenWith = (label, answers) =>
-      seen(`u[Users] --> api[API] --> db[(${label})]`, 'u api db', 'work:\n  update run set n = 1 where id = 1', {
-        faults: ['failover'],
-        answers,
-      });
+      examineRace(
+        `u[Users] --> api[API] --> db[(${label})]`,
+        'u api db',
+        'work:\n  update run set n = 1 where id = 1',
+        {
+          faults: ['failover'],
+          answers,
+        },
+      );
     const labels = ['MySQL primary + standby', 'MySQL with 1 replica, asynchronous replication', 'MySQL', 'Redis'];
     assert.deepEqual(
       labels.map((label) => seenWith(label).setup.obstacle),
@@ -59,7 +68,7 @@ describe('where a race runs', () => {
 
   it('offers every box for the tables, and runs only on those that can write conditionally', () => {
     const setupWith = (tables) =>
-      seen(`${QUEUED}\nw --> files[(S3)]`, 'u api q w db', `work:\n${COUNT}`, { answers: { tables } }).setup;
+      examineRace(`${QUEUED}\nw --> files[(S3)]`, 'u api q w db', `work:\n${COUNT}`, { answers: { tables } }).setup;
     assert.deepEqual(
       setupWith('db').questions[0].options.map(({ id }) => id),
       ['db', 'files', 'u', 'api', 'q', 'w'],
@@ -72,13 +81,15 @@ describe('where a race runs', () => {
 
   it("doesn't move the tables away from the box that a load has named, if that can't run", () => {
     const more = { sameAs: { tables: 'orders' }, answers: { tables: undefined, orders: 'q' } };
-    assert.match(seen(QUEUED, 'u api q w db', `work:\n${COUNT}`, more).setup.unmodeled.reason, /Kafka/);
+    assert.match(examineRace(QUEUED, 'u api q w db', `work:\n${COUNT}`, more).setup.unmodeled.reason, /Kafka/);
   });
 
   it('asks what restores a store in memory that a log feeds, and leaves a replay unchecked', () => {
     const setupWith = (answer, drawing = QUEUED.replace('PostgreSQL', 'Redis')) =>
-      seen(drawing, 'u api q w db', `work:\n${COUNT}`, { faults: ['failover'], answers: { 'replay db': answer } })
-        .setup;
+      examineRace(drawing, 'u api q w db', `work:\n${COUNT}`, {
+        faults: ['failover'],
+        answers: { 'replay db': answer },
+      }).setup;
     assert.equal(setupWith().obstacle, 'Still open: If Redis loses writes in a failover, what restores them?');
     assert.equal(setupWith(undefined, QUEUED).obstacle, undefined);
     assert.deepEqual(
@@ -88,18 +99,24 @@ describe('where a race runs', () => {
   });
 
   it("has the queue deliver a worker's requests, and no client call it", () => {
-    const { places, calls, setup } = seen(QUEUED, 'u api q w db', `work:\n${COUNT}`);
+    const { places, calls, setup } = examineRace(QUEUED, 'u api q w db', `work:\n${COUNT}`);
     assert.deepEqual([places, setup.questions[1].unit, calls], ['db w', 'behind Kafka', ['q w', 'w db']]);
   });
 
   it('lets a queue deliver again where a client could give up', () => {
     const given = GIVEN.replace(' x2', ' x1');
-    const { report } = seen(QUEUED, 'u api q w db', `work:\n${COUNT}`, { given, faults: ['crash without retry'] });
+    const { report } = examineRace(QUEUED, 'u api q w db', `work:\n${COUNT}`, {
+      given,
+      faults: ['crash without retry'],
+    });
     assert.match(report.failure.probe, /Kafka delivers the message again/);
   });
 
   it('runs a block that hands the work off before the queue, and its consumer behind it', () =>
-    assert.equal(seen(QUEUED, 'u api q w db', `work:\n  publish to q\nconsumer of q:\n${COUNT}`).places, 'db api w'));
+    assert.equal(
+      examineRace(QUEUED, 'u api q w db', `work:\n  publish to q\nconsumer of q:\n${COUNT}`).places,
+      'db api w',
+    ));
 
   it('asks before it moves statements across a queue', () => {
     const args = [
@@ -107,52 +124,56 @@ describe('where a race runs', () => {
       'u api db q w psp db',
       `work:\n${COUNT}\n  call psp charge`,
     ];
-    const asked = seen(...args);
+    const asked = examineRace(...args);
     assert.equal(asked.places, 'db api');
     assert.match(asked.report.summary, /On your path, Worker makes this call.*"consumer of q:"/);
-    const picked = seen(...args, { answers: { 'runs work': 'w' } });
+    const picked = examineRace(...args, { answers: { 'runs work': 'w' } });
     assert.deepEqual([picked.places, picked.calls], ['db w', ['q w', 'w db', 'w psp']]);
   });
 
   it('starts a job without a client', () =>
     assert.deepEqual(
-      seen('u[Users] --> api[API] --> db[(MySQL)]', 'api db', `work:\n${COUNT}`, { jobs: ['work'] }).calls,
+      examineRace('u[Users] --> api[API] --> db[(MySQL)]', 'api db', `work:\n${COUNT}`, { jobs: ['work'] }).calls,
       ['api db'],
     ));
 
   it('names the services that a call passes', () => {
     const drawing = 'u[Users] --> api[Order service] --> s[Stock service] --> db[(MySQL)]';
-    const { report } = seen(drawing, 'u api s db', `work:\n${COUNT}`);
+    const { report } = examineRace(drawing, 'u api s db', `work:\n${COUNT}`);
     assert.equal(report.failure.story.rows[0].label, 'work (via Order service)');
   });
 
   it('keeps a consumer behind its feed, and offers the arrow that it lacks', () => {
     const drawing = 'u[Users] --> api[API] --> db[(PostgreSQL)] --> q[[Kafka]] --> ix[Indexer] --> es[(Elasticsearch)]';
-    const { places, missing } = seen(drawing, 'u api db', `work:\n${COUNT}\nconsumer of run:\n  select n from run`);
+    const { places, missing } = examineRace(
+      drawing,
+      'u api db',
+      `work:\n${COUNT}\nconsumer of run:\n  select n from run`,
+    );
     assert.deepEqual([places, missing], ['db api ix', ['ix db']]);
   });
 
   it("offers an arrow that the question's own statements lack", () => {
     const given = `${GIVEN}\nsweep:\n  delete from run`;
     const drawing = `${QUEUED}\ncron[Cron job] --> q`;
-    assert.deepEqual(seen(drawing, 'u api q w db', '', { given, answers: { 'runs sweep': 'cron' } }).missing, [
+    assert.deepEqual(examineRace(drawing, 'u api q w db', '', { given, answers: { 'runs sweep': 'cron' } }).missing, [
       'cron db',
     ]);
   });
 
   it("takes a poller's arrow for a call to its table", () => {
     const drawing = 'u[Users] --> api[API] --> db[(PostgreSQL)]\nw[Worker] -->|poll| db\nw --> psp[Stripe]';
-    assert.deepEqual(seen(drawing, 'db w', `work:\n${COUNT}`, { jobs: ['work'] }).calls, ['w db']);
+    assert.deepEqual(examineRace(drawing, 'db w', `work:\n${COUNT}`, { jobs: ['work'] }).calls, ['w db']);
   });
 
   it('offers no other box for a heading that names one', () => {
-    const { setup } = seen(`${QUEUED}\napi --> db`, 'u api q w db', `work on api:\n${COUNT}`);
+    const { setup } = examineRace(`${QUEUED}\napi --> db`, 'u api q w db', `work on api:\n${COUNT}`);
     assert.deepEqual(setup.questions[1].options, [{ id: 'api', label: 'API' }]);
   });
 
   it('asks where the tables go if the candidate has put one of them elsewhere', () => {
     const obstacleAfter = (answers) =>
-      seen(`${QUEUED}\napi --> r[(Redis)]`, 'u api q w db', '', {
+      examineRace(`${QUEUED}\napi --> r[(Redis)]`, 'u api q w db', '', {
         sameAs: { tables: 'orders', run: 'counter' },
         answers: { tables: '', orders: 'db', ...answers },
       }).setup.obstacle !== undefined;

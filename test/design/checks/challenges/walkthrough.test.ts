@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { setUpWalkthrough, walkthroughOf } from '../../../../src/design/checks/challenges/walkthrough.ts';
+import { setUpWalkthrough, buildWalkthrough } from '../../../../src/design/checks/challenges/walkthrough.ts';
 import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
 
 const box = (id, ask = `Which box is the ${id}?`) => ({ id, ask, by: ['database'], words: [id] });
@@ -23,10 +23,10 @@ const hopsOf = ({ paths }) => paths.map(({ hops }) => hops.map(({ from, to }) =>
 describe('the walk-through', () => {
   const FEED =
     'app[Mobile App] --> gw[API Gateway] --> api[Feed Service] --> posts[(Posts table)] & likes[(Likes table)]\napp --> cdn[CloudFront]';
-  const viewing = walkthroughOf([load([box('posts')], 'view')]);
+  const viewing = buildWalkthrough([load([box('posts')], 'view')]);
 
   it('asks once for what challenges share', () => {
-    const shared = walkthroughOf([load([box('posts')], 'view'), load([box('posts'), box('likes')], 'view')]);
+    const shared = buildWalkthrough([load([box('posts')], 'view'), load([box('posts'), box('likes')], 'view')]);
     const setup = setUp(shared, FEED);
     assert.deepEqual(
       setup.questions.map(({ id }) => id),
@@ -38,20 +38,20 @@ describe('the walk-through', () => {
   it('asks for the choices that come up front, and no others', () => {
     const choice = (id, upFront) => ({ id, ask: id, upFront, options: [{ id: 'a', label: 'A', words: [] }] });
     const choosing = { ...load([box('posts')], 'view'), choices: [choice('key', true), choice('pace')] };
-    const { questions, obstacle } = setUp(walkthroughOf([choosing, structuredClone(choosing)]), FEED);
+    const { questions, obstacle } = setUp(buildWalkthrough([choosing, structuredClone(choosing)]), FEED);
     assert.deepEqual([questions.map(({ id }) => id), obstacle], [['posts', 'key'], 'Still open: key']);
   });
 
   it('offers a kind of box that has limits of its own, without proposing it', () => {
     const posts = { ...box('posts'), instead: [{ by: ['object store'] }] };
     const drawing = 'u[Users] --> api[API] --> files[(S3 posts)] & db[(MySQL)]';
-    const [{ options, answer }] = setUp(walkthroughOf([load([posts], 'view')]), drawing).questions;
+    const [{ options, answer }] = setUp(buildWalkthrough([load([posts], 'view')]), drawing).questions;
     assert.deepEqual([options.slice(0, 2).map(({ id }) => id), answer.value], [['db', 'files'], 'db']);
   });
 
   it('is left out if one id has two meanings', () =>
     assert.equal(
-      walkthroughOf([load([box('posts')], 'view'), load([box('posts', 'Which other?')], 'edit')]),
+      buildWalkthrough([load([box('posts')], 'view'), load([box('posts', 'Which other?')], 'edit')]),
       undefined,
     ));
 
@@ -78,14 +78,14 @@ describe('the walk-through', () => {
   it("takes a worker's work from its queue, and not from the table that it writes", () => {
     const workers = { ...box('executor'), by: ['server'] };
     const due = load([box('runs'), workers], 'run', { does: 'writes', from: 'runs', reaches: ['executor'] });
-    assert.deepEqual(hopsOf(setUp(walkthroughOf([due]), SCHEDULER)), ['runs watcher, watcher q, q pool']);
+    assert.deepEqual(hopsOf(setUp(buildWalkthrough([due]), SCHEDULER)), ['runs watcher, watcher q, q pool']);
   });
 
   it('proposes a store for data, although a queue has a more telling name', () => {
     const needs = { what: '', by: ['database', 'queue'], words: [], unless: [] };
     const due = { ...box('due'), by: needs.by, needs, words: ['due', 'job'] };
     const [{ answer }] = setUp(
-      walkthroughOf([load([due], 'run')]),
+      buildWalkthrough([load([due], 'run')]),
       's[Scheduler] --> db[(Jobs table)] & q[[SQS due]]',
     ).questions;
     assert.equal(answer.value, 'db');
@@ -93,7 +93,7 @@ describe('the walk-through', () => {
 
   it('proposes the boxes of a race by its words', () => {
     const setup = setUp(
-      walkthroughOf([], { task, jobs: ['work'], words: { work: ['executor'], tables: ['runs'] } }),
+      buildWalkthrough([], { task, jobs: ['work'], words: { work: ['executor'], tables: ['runs'] } }),
       SCHEDULER,
     );
     assert.deepEqual([setup.questions[0].text, ...hopsOf(setup)], ['Which box keeps the table “run”?', 'pool runs']);
@@ -101,13 +101,13 @@ describe('the walk-through', () => {
 
   it('asks nothing for a race that is the same as a load', () => {
     const race = { task, sameAs: { tables: 'posts', work: 'view' } };
-    const { questions, paths } = setUp(walkthroughOf([load([box('posts')], 'view')], race), FEED);
+    const { questions, paths } = setUp(buildWalkthrough([load([box('posts')], 'view')], race), FEED);
     assert.deepEqual([questions.length, paths.length], [1, 1]);
   });
 
   const stock = { ...task, given: 'table stock (id primary key)\nreserve:\npay:\nexpire:\n  delete from stock' };
   const pathsIn = (race, drawing) =>
-    setUp(walkthroughOf([], { task: stock, ...race }), drawing).paths.map(({ path }) => path.join(' '));
+    setUp(buildWalkthrough([], { task: stock, ...race }), drawing).paths.map(({ path }) => path.join(' '));
 
   it('proposes no write through the part of a drawing that serves reads', () => {
     const drawing = `u[Users] --> lb[ALB]
@@ -127,7 +127,7 @@ describe('the walk-through', () => {
 
   it('proposes no store for the tables unless the drawing singles one out', () => {
     const storeIn = (stores) =>
-      setUp(walkthroughOf([], { task }), `u[Users] --> api[API] --> ${stores}`).questions[0].answer?.value;
+      setUp(buildWalkthrough([], { task }), `u[Users] --> api[API] --> ${stores}`).questions[0].answer?.value;
     assert.deepEqual(
       [
         storeIn('a[(Postgres)] & b[(Cassandra)]'),
@@ -140,7 +140,7 @@ describe('the walk-through', () => {
 
   it("asks for a race's tables only if a load's answer doesn't settle it", () => {
     const due = { ...box('due'), by: ['database', 'queue'] };
-    const walkthrough = walkthroughOf([load([due], 'poll')], { task, sameAs: { tables: 'due' } });
+    const walkthrough = buildWalkthrough([load([due], 'poll')], { task, sameAs: { tables: 'due' } });
     const askedAfter = (answer) =>
       setUp(walkthrough, SCHEDULER, { answers: { due: answer } }).questions.map(({ id }) => id);
     assert.deepEqual([askedAfter('runs'), askedAfter('q')], [['due'], ['due', 'tables']]);

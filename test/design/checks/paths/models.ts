@@ -1,6 +1,6 @@
 /** Models that don't pass through the reader, so that none of its guesses can hide a rule of the judge. */
 import { PathFinder } from '../../../../src/design/checks/paths/paths.ts';
-import { clausesOf } from '../../../../src/design/drawing/model/mentions.ts';
+import { splitIntoClauses } from '../../../../src/design/drawing/model/mentions.ts';
 import { roleOf } from '../../../../src/design/drawing/model/read-model.ts';
 import { SHOP } from './shop.ts';
 
@@ -31,8 +31,8 @@ export function box(id, said = {}) {
     kindOrigin: 'drawn',
     role: roleOf(kind),
     drawnSettings: {},
-    words: clausesOf(label),
-    frames: frame ? clausesOf(frame) : [],
+    words: splitIntoClauses(label),
+    frames: frame ? splitIntoClauses(frame) : [],
     ...fields,
   };
 }
@@ -45,7 +45,7 @@ export function model(chains, said = {}) {
     row.flatMap((from, at) => {
       const [head, label = '', to] = row.slice(at + 1);
       const carries = ['reads', 'writes'].find((kind) => kind === label);
-      return at % 3 === 0 && to ? { from, to, words: clausesOf(label), waits: head === '-->', carries } : [];
+      return at % 3 === 0 && to ? { from, to, words: splitIntoClauses(label), waits: head === '-->', carries } : [];
     }),
   );
   return { components: new Map(ids.map((id) => [id, box(id, said[id])])), connections };

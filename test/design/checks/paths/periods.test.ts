@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { periodIn } from '../../../../src/design/checks/paths/periods.ts';
-import { clausesOf } from '../../../../src/design/drawing/model/mentions.ts';
+import { splitIntoClauses } from '../../../../src/design/drawing/model/mentions.ts';
 
 describe('the period of a job', () => {
   for (const [title, text, seconds] of [
@@ -12,5 +12,5 @@ describe('the period of a job', () => {
     ["doesn't continue into the next clause", 'checks every, 5 min', 0],
     ["isn't a word that begins like a unit", 'every message', 0],
   ])
-    it(title, () => assert.equal(periodIn(clausesOf(text)), seconds));
+    it(title, () => assert.equal(periodIn(splitIntoClauses(text)), seconds));
 });

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { noteComment } from '../../../../src/design/drawing/board/notes.ts';
 import { withPasted } from '../../../../src/design/drawing/board/pasting.ts';
 import { readDraft } from '../../../../src/design/drawing/board/places.ts';
-import { capacityOf } from '../../../../src/design/report/capacity/capacity.ts';
+import { computeCapacity } from '../../../../src/design/report/capacity/capacity.ts';
 import { importDrawing } from '../../../../src/design/drawing/import/import.ts';
 import { designIn } from '../../../../src/design/drawing/reading/read-design.ts';
 import { seeds } from '../../../harness/seeds.ts';
@@ -98,7 +98,7 @@ describe('the verdict on any drawing', () => {
         flawsWithMore.filter((flaw) => !flaws.includes(flaw)),
         [],
       );
-      const [boxes, boxesWithMore] = both.map((each) => capacityOf(designIn(chart(...linesOf(each)))));
+      const [boxes, boxesWithMore] = both.map((each) => computeCapacity(designIn(chart(...linesOf(each)))));
       assert.deepEqual(
         boxesWithMore.filter(({ utilization }, box) => utilization > boxes[box].utilization),
         [],

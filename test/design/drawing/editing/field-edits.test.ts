@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import {
   findNumber,
-  labelOf,
+  readLabel,
   withFieldValue,
   withStatingLabel,
 } from '../../../../src/design/drawing/editing/field-edits.ts';
@@ -12,8 +12,8 @@ describe('a setting that a label and a field both state', () => {
 
   it('changes in the label when the field is set, and leaves it when the field is cleared', () => {
     assert.equal(withFieldValue(TEXT, 'db', 'servers', 8), TEXT.replace('4 shards', '8 shards'));
-    assert.equal(labelOf(withFieldValue(TEXT, CALL, 'retries', 0), CALL), 'save, no retries');
-    assert.equal(labelOf(withFieldValue(TEXT, CALL, 'retries', undefined), CALL), 'save');
+    assert.equal(readLabel(withFieldValue(TEXT, CALL, 'retries', 0), CALL), 'save, no retries');
+    assert.equal(readLabel(withFieldValue(TEXT, CALL, 'retries', undefined), CALL), 'save');
   });
 
   it('changes in the field when the label is changed', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { holderOf, withContainers } from '../../../../src/design/drawing/import/containers.ts';
+import { findHolder, withContainers } from '../../../../src/design/drawing/import/containers.ts';
 import { arrow, cases, frame, onlyFor, rect, shape, sketch, text } from './sketches.ts';
 
 describe('a shape around others', () => {
@@ -11,7 +11,7 @@ describe('a shape around others', () => {
 
   onlyFor(
     'holds a text that is half inside, and a shape only if that is smaller',
-    (inner) => holderOf(inner, [inner, UNNAMED]) === UNNAMED,
+    (inner) => findHolder(inner, [inner, UNNAMED]) === UNNAMED,
     [text('180,0 40x20', 'a'), text('0,0 300x100', 'a'), shape('0,0 199x100')],
     [text('181,0 40x20', 'a'), shape(OUTER)],
   );

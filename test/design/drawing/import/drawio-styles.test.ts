@@ -1,5 +1,5 @@
 import {
-  iconOf,
+  parseIconName,
   isFrame,
   outlineOf,
   parseStyle,
@@ -49,7 +49,7 @@ describe('a style of draw.io', () => {
   );
   cases(
     'shows its inner icon, without a version or a size',
-    of(iconOf),
+    of(parseIconName),
     ['shape=mxgraph.aws4.productIcon;prIcon=mxgraph.aws4.route53', 'route53'],
     ['shape=mxgraph.aws4.group;grIcon=mxgraph.aws4.vpc', 'vpc'],
     ['shape=mxgraph.aws4.ec2', 'ec2'],
@@ -59,7 +59,7 @@ describe('a style of draw.io', () => {
   );
   cases(
     'shows nothing with a mere outline or an embedded image',
-    of(iconOf),
+    of(parseIconName),
     ...['flowchart', 'arrows2', 'mockup', 'bpmn', 'c4', 'lean_mapping', 'dfd'].map((library) => [
       `shape=mxgraph.${library}.loop`,
       undefined,

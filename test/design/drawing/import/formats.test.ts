@@ -1,10 +1,10 @@
-import { formatOf } from '../../../../src/design/drawing/import/formats.ts';
+import { detectFormat } from '../../../../src/design/drawing/import/formats.ts';
 import { cases } from './sketches.ts';
 
 describe('the format of a text', () => {
   cases(
     'is Excalidraw with its type, an envelope or a list of elements',
-    formatOf,
+    detectFormat,
     ['\n {"type":"excalidraw"}', 'excalidraw'],
     ['{"encoding": "bstring"}', 'excalidraw'],
     ['{"elements": []}', 'excalidraw'],
@@ -13,14 +13,14 @@ describe('the format of a text', () => {
   );
   cases(
     'is Obsidian only if the front matter names the plugin',
-    formatOf,
+    detectFormat,
     ['---\ntags: a\nexcalidraw-plugin: raw\n---', 'obsidian'],
     ['---\ntitle: a\n---\nexcalidraw-plugin: raw', undefined],
     ['---\ntitle: excalidraw-plugin: raw\n---', undefined],
   );
   cases(
     'follows the root element, after declarations and comments',
-    formatOf,
+    detectFormat,
     ['<?xml?>\n<!-- a -->\n<mxfile>', 'drawio'],
     ['<svg></svg>\n', 'svg'],
     ['<html><mxfile>', undefined],

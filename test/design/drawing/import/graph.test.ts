@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { buildGraph, holdersOf, nameOf, shapeOf } from '../../../../src/design/drawing/import/graph.ts';
+import { buildGraph, findHolders, nameOf, shapeOf } from '../../../../src/design/drawing/import/graph.ts';
 import { arrow, cases, frame, joins, labels, onlyFor, PROSE, rect, shape, sketch, text } from './sketches.ts';
 
 describe('in the graph of a sketch,', () => {
@@ -38,7 +38,7 @@ describe('in the graph of a sketch,', () => {
   );
 
   it('the holders of a box are listed from the innermost', () =>
-    assert.deepEqual(labels(holdersOf(API, [frame('-9,-9 900x900', 'outer'), frame('-5,-5 200x200', 'inner')])), [
+    assert.deepEqual(labels(findHolders(API, [frame('-9,-9 900x900', 'outer'), frame('-5,-5 200x200', 'inner')])), [
       'inner',
       'outer',
     ]));

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
 import { escapeXml } from '../../../../src/shared/util/xml.ts';
 import { versionsIn } from '../../../../src/design/drawing/board/versions.ts';
-import { formatOf } from '../../../../src/design/drawing/import/formats.ts';
+import { detectFormat } from '../../../../src/design/drawing/import/formats.ts';
 import { importDrawing } from '../../../../src/design/drawing/import/import.ts';
 import { parseFlowchart } from '../../../../src/design/drawing/reading/parser.ts';
 import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
@@ -209,7 +209,7 @@ describe('importing a drawing', () => {
 
   it('leaves Mermaid, Markdown and other JSON alone', () => {
     for (const text of ['flowchart LR\n  a --> b', '<svg></svg>\n# Shop\n', '{"format": "dsim-run"}'])
-      assert.equal(formatOf(text), undefined, text);
+      assert.equal(detectFormat(text), undefined, text);
   });
 
   it("says why it refuses what it can't import", () => {

@@ -1,10 +1,10 @@
-import { placesOf } from '../../../../src/design/drawing/import/places.ts';
+import { layOutFigures } from '../../../../src/design/drawing/import/places.ts';
 import { cases, points, shape, text } from './sketches.ts';
 
 describe('on the whiteboard, where an imported box takes 110 by 70 px,', () => {
   const box = (center, label = 'a') => shape(`${center} 0x0`, label);
   const note = (center, label) => text(`${center} 0x0`, label);
-  const afterFirst = (boxes, notes = []) => [...placesOf([box('0,0'), ...boxes], notes).values()].slice(1);
+  const afterFirst = (boxes, notes = []) => [...layOutFigures([box('0,0'), ...boxes], notes).values()].slice(1);
 
   cases(
     'the closest boxes end up 40 px apart, across or down',
@@ -55,7 +55,7 @@ describe('on the whiteboard, where an imported box takes 110 by 70 px,', () => {
   );
   cases(
     'a note far to the left comes closer, and leaves the boxes where they are',
-    (center) => [...placesOf([box('0,0')], [note(center, 'aaaa')]).values()],
+    (center) => [...layOutFigures([box('0,0')], [note(center, 'aaaa')]).values()],
     ['-2000,-2000', points('0,0 -176,-166')],
   );
   cases('no gap opens beside a wide note', (center) => afterFirst([box(center)], [note('0,200', 'a'.repeat(29))])[0], [
@@ -66,7 +66,7 @@ describe('on the whiteboard, where an imported box takes 110 by 70 px,', () => {
   cases(
     'the places are the same wherever on the canvas the design lies',
     (centers) => [
-      ...placesOf(
+      ...layOutFigures(
         centers.map((center) => box(center)),
         [],
       ).values(),

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { affirms, clausesOf, denies } from '../../../../src/design/drawing/model/mentions.ts';
+import { affirms, splitIntoClauses, denies } from '../../../../src/design/drawing/model/mentions.ts';
 import { periodIn } from '../../../../src/design/checks/paths/periods.ts';
 
-const says = (label, ...words) => affirms(clausesOf(label), words);
+const says = (label, ...words) => affirms(splitIntoClauses(label), words);
 
 describe('the words of a label', () => {
   it('match with any ending, in any case and spacing', () => {
@@ -31,13 +31,13 @@ describe('the words of a label', () => {
   });
 
   it('are denied by "no" and "without", but not by "not"', () => {
-    assert.ok(denies(clausesOf('retry without idempotency key'), ['idempotency key']));
-    assert.ok(!denies(clausesOf('if not seen'), ['seen']));
+    assert.ok(denies(splitIntoClauses('retry without idempotency key'), ['idempotency key']));
+    assert.ok(!denies(splitIntoClauses('if not seen'), ['seen']));
   });
 
   it('give the shortest period that they state', () => {
-    assert.equal(periodIn(clausesOf('Nightly build, deltas every 15 min')), 15 * 60);
-    assert.equal(periodIn(clausesOf('once a day')), 86_400);
-    assert.equal(periodIn(clausesOf('5 min rollups')), 0);
+    assert.equal(periodIn(splitIntoClauses('Nightly build, deltas every 15 min')), 15 * 60);
+    assert.equal(periodIn(splitIntoClauses('once a day')), 86_400);
+    assert.equal(periodIn(splitIntoClauses('5 min rollups')), 0);
   });
 });

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { capacityOf } from '../../../../src/design/report/capacity/capacity.ts';
+import { computeCapacity } from '../../../../src/design/report/capacity/capacity.ts';
 import { chart, designOf } from '../../drawings.ts';
 
 /** The requests per second at each box, by its id. */
 function loadsIn(...lines: readonly string[]) {
-  const boxes = capacityOf(designOf(chart(...lines)));
+  const boxes = computeCapacity(designOf(chart(...lines)));
   return Object.fromEntries(boxes.map(({ id, reads, writes }) => [id, Math.round(reads + writes)]));
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { settingsOf } from '../../../../src/design/run/kinds.ts';
-import { capacityOf } from '../../../../src/design/report/capacity/capacity.ts';
-import { costOf } from '../../../../src/design/report/capacity/cost.ts';
+import { computeCapacity } from '../../../../src/design/report/capacity/capacity.ts';
+import { estimateCost } from '../../../../src/design/report/capacity/cost.ts';
 import { withNotedLoad } from '../../../../src/design/drawing/import/load.ts';
 import { findFlowBlocks } from '../../../../src/design/drawing/reading/flow-blocks.ts';
 import { unwrapName } from '../../../../src/design/drawing/reading/line-breaks.ts';
@@ -57,12 +57,12 @@ describe('a label', () => {
     assert.deepEqual(['Multi-AZ', 'primary + standby'].map(reads), [false, false]);
     assert.deepEqual(['Multi-AZ, 2 replicas', 'primary + replica'].map(reads), [true, true]);
     const drawn = designOf(shop({ db: 'MySQL, Multi-AZ' }, 's & d --> r[(MySQL replica)]'));
-    assert.equal(capacityOf(drawn).find(({ id }) => id === 'd').reads, 0);
+    assert.equal(computeCapacity(drawn).find(({ id }) => id === 'd').reads, 0);
   });
 
   it('sets the price with its cores', () => {
     const priceOf = (cores) =>
-      costOf(designOf(shop({ api: `API x1, ${cores} cores` }))).parts[0].basis.split(' at ')[0];
+      estimateCost(designOf(shop({ api: `API x1, ${cores} cores` }))).parts[0].basis.split(' at ')[0];
     assert.deepEqual([4, 64].map(priceOf), ['1 × EC2 m5.xlarge', '16 × EC2 m5.xlarge']);
   });
 });

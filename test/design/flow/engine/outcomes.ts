@@ -86,7 +86,7 @@ export function flowOf(server, { level, schema, transactions }) {
  * Searches for the outcomes that the model allows. `gap` says why some may be missing, in which case the checker's
  * verdict is "undecided". If the workload has a server's outcomes, the search stops once it has found them.
  */
-export function modelOutcomes(server, workload) {
+export function searchModelOutcomes(server, workload) {
   const { text, sessions } = flowOf(server, workload);
   const [runnable] = runnablesIn(text);
   if (!runnable) assert.fail(`${examineTask(text).summary}\n${text}`);

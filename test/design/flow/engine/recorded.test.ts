@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { CONSTRUCTS, SERVERS } from '../../../../src/design/flow/language/constructs.ts';
-import { modelOutcomes } from './outcomes.ts';
+import { searchModelOutcomes } from './outcomes.ts';
 
 for (const server of SERVERS)
   describe(`the model of ${server}`, () => {
@@ -25,7 +25,7 @@ for (const server of SERVERS)
 
     for (const workload of workloads)
       it(`allows what the server did: ${workload.transactions.map((each) => each.join('; ')).join(' against ')}`, () => {
-        const { outcomes } = modelOutcomes(server, workload);
+        const { outcomes } = searchModelOutcomes(server, workload);
         assert.deepEqual(
           workload.outcomes.filter((outcome) => !outcomes.has(outcome)),
           [],

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { modelOutcomes as outcomesOf } from './outcomes.ts';
+import { searchModelOutcomes as outcomesOf } from './outcomes.ts';
 
 const SCHEMA = ['create table t (id int primary key, v int)', 'insert into t values (1, 10), (3, 30)'];
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { problemsOf } from '../../../../src/design/flow/legacy/validation.ts';
+import { findFlowProblems } from '../../../../src/design/flow/legacy/validation.ts';
 import { boxesOf, effectOf, flowOf, SHOP } from '../drawn.ts';
 
 const EFFECT = effectOf(
@@ -12,7 +12,7 @@ const EFFECT = effectOf(
 );
 const AUCTION = effectOf('record seat: one holder', 'record bid: highest wins, closes');
 
-const problemsIn = (text, effect = EFFECT) => problemsOf(flowOf(text, effect).flow, effect, SHOP);
+const problemsIn = (text, effect = EFFECT) => findFlowProblems(flowOf(text, effect).flow, effect, SHOP);
 
 /** Declares a test that the flows in `bad` have this problem first, and those in `good` have none. */
 function rule(title, message, { bad, good = [] }, effect = EFFECT) {
@@ -51,7 +51,8 @@ describe('a handler', () => {
       { users: 'users', shop: 'service', admin: 'service', job: 'service' },
       'users>shop users>admin',
     );
-    const isValid = (service) => problemsOf([{ trigger: 'request', service, steps: [] }], EFFECT, boxes).length === 0;
+    const isValid = (service) =>
+      findFlowProblems([{ trigger: 'request', service, steps: [] }], EFFECT, boxes).length === 0;
     assert.deepEqual(['shop', 'admin', 'job'].filter(isValid), ['shop', 'admin']);
   });
 
@@ -183,7 +184,8 @@ describe('a step', () => {
 describe('a box that lacks a feature', () => {
   const messageOf = (step, kinds) => {
     const flow = [{ trigger: 'request', service: 'api', steps: [{ ...step, options: [] }] }];
-    return problemsOf(flow, EFFECT, boxesOf({ users: 'users', api: 'service', ...kinds }, 'users>api'))[0].message;
+    return findFlowProblems(flow, EFFECT, boxesOf({ users: 'users', api: 'service', ...kinds }, 'users>api'))[0]
+      .message;
   };
 
   it('is to be drawn if there is none', () =>

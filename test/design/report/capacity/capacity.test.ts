@@ -1,7 +1,7 @@
 /** The calculation agrees with a run, as long as no box is overloaded. */
 import assert from 'node:assert/strict';
 import { ownLoad, testLoad, busyShare } from '../../../../src/design/report/load.ts';
-import { capacityOf } from '../../../../src/design/report/capacity/capacity.ts';
+import { computeCapacity } from '../../../../src/design/report/capacity/capacity.ts';
 import { drawn } from '../told.ts';
 import { designOf } from '../../drawings.ts';
 
@@ -55,7 +55,7 @@ describe('the calculated load and utilization agree with a run', () => {
     it(`of ${name}`, () => {
       const design = designOf(text);
       const test = testLoad(design, ownLoad(design), 2_000);
-      for (const { id, reads, writes, utilization } of capacityOf(design)) {
+      for (const { id, reads, writes, utilization } of computeCapacity(design)) {
         const part = test.trial.plan.parts.find(({ box }) => box.id === id)!;
         const [arrivals, busy] = [test.trial.mean(part, 'arrivals', test.span), busyShare(test, part)];
         assert.ok(Math.abs(arrivals / (reads + writes) - 1) < 0.1, `${id} gets ${arrivals}, not ${reads + writes}`);

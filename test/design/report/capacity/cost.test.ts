@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Design } from '../../../../src/design/run/design.ts';
-import { costOf } from '../../../../src/design/report/capacity/cost.ts';
+import { estimateCost } from '../../../../src/design/report/capacity/cost.ts';
 import { drawn } from '../told.ts';
 import { designOf } from '../../drawings.ts';
 import { assertNear, EVEN, mixed, MS, reading, rules, writing, type Stated } from './sketches.ts';
@@ -11,7 +11,7 @@ const MILLIONS = (HOURS * 3_600) / 1e6;
 const WRITES = 'request "write": 100%, writes';
 
 function assertCosts(text: string, dollars: number): void {
-  assert.equal(costOf(designOf(text)).dollars.toFixed(2), dollars.toFixed(2));
+  assert.equal(estimateCost(designOf(text)).dollars.toFixed(2), dollars.toFixed(2));
 }
 
 describe('the cost of a design', () => {
@@ -22,11 +22,14 @@ describe('the cost of a design', () => {
   });
 
   it('names what has no price', () => {
-    assert.equal(costOf(designOf(drawn('users --> api --> stripe'))).summary, 'About $140 a month, without stripe.');
+    assert.equal(
+      estimateCost(designOf(drawn('users --> api --> stripe'))).summary,
+      'About $140 a month, without stripe.',
+    );
   });
 
   it('is only a sum if everything has a price', () => {
-    assert.equal(costOf(reading('users -> api')).summary, 'About $140 a month.');
+    assert.equal(estimateCost(reading('users -> api')).summary, 'About $140 a month.');
   });
 
   it('counts six servers for six Cassandra nodes, whatever their load', () => {
@@ -66,7 +69,7 @@ describe('the cost of a design', () => {
 
   it('counts downloads from a CDN once, at its own rates', () => {
     const text = drawn('users[10 requests/s] --> cdn --> s3', 'users -> cdn: size 1 MB', 'request "video": 100%');
-    const transfers = costOf(designOf(text)).parts.filter(({ id }) => id === 'users');
+    const transfers = estimateCost(designOf(text)).parts.filter(({ id }) => id === 'users');
     // The first 10,240 GB cost $0.085 each, and the other 14,235 cost $0.08.
     assert.deepEqual(
       transfers.map(({ amount }) => amount),
@@ -75,7 +78,7 @@ describe('the cost of a design', () => {
   });
 
   const transferOf = (does: string) =>
-    costOf(
+    estimateCost(
       designOf(drawn('users[10 requests/s] --> s3', 'users -> s3: size 1 MB', `request "video": 100%, ${does}`)),
     ).parts.find(({ label }) => label === 'Data transfer');
 
@@ -92,7 +95,7 @@ describe('the cost of a design', () => {
 const box = (kind: string, stated: Stated[string], sketch = mixed, users: Stated[string] = {}) =>
   sketch(`users -> box:${kind}`, { users: { ...EVEN, ...users }, box: stated });
 
-rules('the hourly cost of servers', (design: Design) => costOf(design).dollars / HOURS, [
+rules('the hourly cost of servers', (design: Design) => estimateCost(design).dollars / HOURS, [
   ['counts every server of a service', box('service', { servers: 3 }), 3 * 0.192],
   ['counts a primary and its replicas for each shard', box('database', { servers: 3, replicas: 2 }), 9 * 1.424],
   ['counts the replicas of each cache server', box('cache', { servers: 4, replicas: 1 }), 8 * 0.206],
@@ -110,7 +113,7 @@ rules('the hourly cost of servers', (design: Design) => costOf(design).dollars /
 ]);
 
 // Each expected cost is the calls per second times the price of a million calls.
-rules('the cost of calls', (design: Design) => costOf(design).dollars / MILLIONS, [
+rules('the cost of calls', (design: Design) => estimateCost(design).dollars / MILLIONS, [
   ['has one price for reads and one for writes', box('object-store', {}), 800 * 0.4 + 200 * 5],
   ["adds a function's running time", box('function', { time: 100 * MS }), 1_000 * 0.2 + 100 * 16.6667],
   ['counts 64 KiB as one part of a message', box('queue', { size: 65_536 }, writing), 1_000 * 3 * 0.4],
@@ -124,7 +127,7 @@ rules('the cost of calls', (design: Design) => costOf(design).dollars / MILLIONS
   ['follows the tightest of two overloaded limits', box('gateway', { rateLimit: 500, workers: 1, time: 4 * MS }), 250],
 ]);
 
-rules('the basis of a charge', (design: Design) => costOf(design).parts.at(-1)!.basis, [
+rules('the basis of a charge', (design: Design) => estimateCost(design).parts.at(-1)!.basis, [
   ['counts the servers, and names their type', box('service', { servers: 3 }), '3 × EC2 m5.xlarge at $0.192 an hour'],
   ['has one price if reads and writes cost the same', box('gateway', {}), 'API Gateway (HTTP API) at $1.00 a million'],
   [
@@ -151,13 +154,13 @@ rules('the basis of a charge', (design: Design) => costOf(design).parts.at(-1)!.
 ]);
 
 describe('the bill', () => {
-  const amountsOf = (design: Design) => costOf(design).parts.map(({ label, amount }) => `${label}: ${amount}`);
+  const amountsOf = (design: Design) => estimateCost(design).parts.map(({ label, amount }) => `${label}: ${amount}`);
   const GIB = 2 ** 30;
   /** Users who download this many GiB a month, in calls of 1 KiB. */
   const downloading = (gib: number) => ({ rate: (gib * GIB) / 1_024 / (MILLIONS * 1e6), size: 1_024 });
 
   it('cites the source of each price', () => {
-    for (const { label, source } of costOf(reading('users -> api -> table', { users: downloading(10) })).parts)
+    for (const { label, source } of estimateCost(reading('users -> api -> table', { users: downloading(10) })).parts)
       assert.match(source ?? '', /^AWS Price List/, `${label} has no source.`);
   });
 
@@ -167,11 +170,11 @@ describe('the bill', () => {
 
   it('lists data transfer under the users who download', () => {
     const design = reading('users -> api, apps:users -> b:service', { apps: downloading(10) });
-    assert.equal(costOf(design).parts.at(-1)!.id, 'apps');
+    assert.equal(estimateCost(design).parts.at(-1)!.id, 'apps');
   });
 
   it('scales calls with the factor of the load', () => {
-    assertNear(costOf(box('gateway', {}), 3).dollars, 3_000 * MILLIONS);
+    assertNear(estimateCost(box('gateway', {}), 3).dollars, 3_000 * MILLIONS);
   });
 
   it("includes records that a log's consumers can't keep up with", () => {
@@ -179,7 +182,7 @@ describe('the bill', () => {
       log: { service: 'Kinesis', servers: 2 },
       worker: { workers: 1 },
     });
-    assertNear(costOf(design).dollars, 1_000 * MILLIONS * 0.014 + HOURS * (2 * 0.015 + 0.192));
+    assertNear(estimateCost(design).dollars, 1_000 * MILLIONS * 0.014 + HOURS * (2 * 0.015 + 0.192));
   });
 
   it("charges a table's reads by the 4 KiB", () => {
@@ -194,7 +197,7 @@ describe('the bill', () => {
   });
 
   it('charges each tier of data transfer only for its own part', () => {
-    const { dollars } = costOf(reading('users -> api', { users: downloading(200 * 1_024) }));
+    const { dollars } = estimateCost(reading('users -> api', { users: downloading(200 * 1_024) }));
     assertNear(dollars - HOURS * 0.192, 1_024 * (10 * 0.09 + 40 * 0.085 + 100 * 0.07 + 50 * 0.05));
   });
 

@@ -1,13 +1,13 @@
 import type { Design, Goal } from '../../../../src/design/run/design.ts';
 import { planOf } from '../../../../src/design/run/plan.ts';
-import { delaysOf } from '../../../../src/design/report/capacity/delays.ts';
+import { findDelays } from '../../../../src/design/report/capacity/delays.ts';
 import { mixed, MS, reading, rules, writing } from './sketches.ts';
 
 const withGoal = (design: Design, percentile: number, ms: number, request?: string): Design => {
   const goal: Goal = { kind: 'latency', percentile, below: ms * MS, request };
   return { ...design, goals: [goal] };
 };
-const delaysIn = (design: Design) => delaysOf(design, planOf(design));
+const delaysIn = (design: Design) => findDelays(design, planOf(design));
 
 // The round trip from users adds 20 ms to each time.
 const api = (ms: number, variation = 0) => reading('users -> api', { api: { time: ms * MS, variation } });

@@ -1,10 +1,10 @@
 import type { Design } from '../../../../src/design/run/design.ts';
-import { capacityOf, type Limit } from '../../../../src/design/report/capacity/capacity.ts';
+import { computeCapacity, type Limit } from '../../../../src/design/report/capacity/capacity.ts';
 import { EVEN, mixed, MS, reading, rules, writing, type Stated } from './sketches.ts';
 
 type Box = Stated[string];
 
-const boxOf = (design: Design) => capacityOf(design).find(({ id }) => id === 'box')!;
+const boxOf = (design: Design) => computeCapacity(design).find(({ id }) => id === 'box')!;
 
 /** The utilization of the box's tightest limit of a sort, and the count that it asks for, if any. */
 const limitOn = (resource: Limit['resource'], remedy?: Limit['remedy']) => (design: Design) => {

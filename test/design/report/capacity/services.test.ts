@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { buildOverview } from '../../../../src/design/report/overview.ts';
-import { capacityOf } from '../../../../src/design/report/capacity/capacity.ts';
-import { costOf } from '../../../../src/design/report/capacity/cost.ts';
+import { computeCapacity } from '../../../../src/design/report/capacity/capacity.ts';
+import { estimateCost } from '../../../../src/design/report/capacity/cost.ts';
 import { buildCapacityReport } from '../../../../src/design/report/capacity/report.ts';
 import { snapshotAt } from '../../../../src/design/report/live/snapshot.ts';
 import { planOf } from '../../../../src/design/run/plan.ts';
@@ -19,7 +19,7 @@ const writing = (rate: number, boxes: string, ...comments: string[]) =>
 
 describe('the limits of managed services', () => {
   const percentAt = (rate: number, label: string, ...comments: string[]): number =>
-    Math.round(100 * capacityOf(writing(rate, `--> api[API x9] --> q[${label}]`, ...comments))[1]!.utilization);
+    Math.round(100 * computeCapacity(writing(rate, `--> api[API x9] --> q[${label}]`, ...comments))[1]!.utilization);
 
   it('let a Kinesis shard take 1,000 records or 1 MB a second', () => {
     assert.equal(percentAt(6_000, 'Kinesis, 2 shards'), 300);
@@ -45,13 +45,13 @@ describe('the limits of managed services', () => {
     const queued = (...comments: string[]) =>
       writing(100, '--> api[API] --> q[SQS FIFO] --> w[Worker x40]', ...comments);
     assert.match(buildOverview(queued('q: 1 message group')).summary, /backlog/);
-    assert.ok(capacityOf(queued('q: 1 message group'))[1]!.utilization > 4);
+    assert.ok(computeCapacity(queued('q: 1 message group'))[1]!.utilization > 4);
     assert.doesNotMatch(buildOverview(queued()).summary, /backlog/);
   });
 
   it('give SNS no partitions that would hold back its publishers or its subscribers', () => {
     const design = writing(90_000, '--> q[SNS] --> w[Worker x300]');
-    assert.equal(capacityOf(design)[0]!.utilization, 0);
+    assert.equal(computeCapacity(design)[0]!.utilization, 0);
     assert.match(buildOverview(design).summary, /meets both goals\.$/);
   });
 
@@ -63,7 +63,7 @@ describe('the limits of managed services', () => {
     ['CloudFront', '1 KB', 2],
   ] as const) {
     it(`count 6,000 writes of ${size} as ${percent}% of the default quota of ${label}`, () => {
-      const [box] = capacityOf(writing(6_000, `--> box[${label}]`, `box: size ${size}`));
+      const [box] = computeCapacity(writing(6_000, `--> box[${label}]`, `box: size ${size}`));
       assert.equal(Math.round(100 * box!.limits.find(({ isSoft }) => isSoft)!.utilization), percent);
     });
   }
@@ -107,7 +107,7 @@ describe('the limits of managed services', () => {
   });
 
   it('bill a write to DynamoDB for each KB', () => {
-    const costAt = (size: string) => costOf(writing(200, '--> t[(DynamoDB)]', `t: size ${size}`)).dollars;
+    const costAt = (size: string) => estimateCost(writing(200, '--> t[(DynamoDB)]', `t: size ${size}`)).dollars;
     assert.equal(Math.round(costAt('20 KB') / costAt('1 KB')), 20);
   });
 });

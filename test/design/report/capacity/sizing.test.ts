@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Design } from '../../../../src/design/run/design.ts';
 import { UserError } from '../../../../src/shared/util/user-error.ts';
-import { capacityOf } from '../../../../src/design/report/capacity/capacity.ts';
+import { computeCapacity } from '../../../../src/design/report/capacity/capacity.ts';
 import {
   applyAutoscaling,
   autoscaledCountsFor,
@@ -25,7 +25,8 @@ describe('sizing', () => {
   it('settles for twins, whose shares change as they grow', () => {
     const once = withSizes(twins);
     assert.equal(withSizes(once), once);
-    for (const { id, utilization } of capacityOf(designOf(once))) assert.ok(utilization <= 0.6, `${id} is too busy`);
+    for (const { id, utilization } of computeCapacity(designOf(once)))
+      assert.ok(utilization <= 0.6, `${id} is too busy`);
   });
 
   it('writes given counts into a drawing', () => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { planOf } from '../../../../src/design/run/plan.ts';
-import { recordPlayback, storyOf } from '../../../../src/design/report/live/playback.ts';
+import { recordPlayback, runExperiment } from '../../../../src/design/report/live/playback.ts';
 import { snapshotAt } from '../../../../src/design/report/live/snapshot.ts';
-import { tracesOf } from '../../../../src/design/report/live/traces.ts';
+import { buildTraces } from '../../../../src/design/report/live/traces.ts';
 import { chart, designOf } from '../../drawings.ts';
 
 const SHOP = designOf(
@@ -38,7 +38,7 @@ describe('A snapshot of a design', () => {
 });
 
 describe('The trace of an operation', () => {
-  const [look, buy] = tracesOf(planOf(SHOP));
+  const [look, buy] = buildTraces(planOf(SHOP));
 
   it('has its boxes in order, with the time at each and the share that gets there', () => {
     assert.deepEqual(look.boxes, ['users', 'api', 'cache', 'db']);
@@ -57,7 +57,7 @@ describe('The trace of an operation', () => {
 });
 
 describe('The playback of a fault', () => {
-  const play = (target, fault) => recordPlayback(SHOP, storyOf(SHOP, { target, fault, factor: 1 }));
+  const play = (target, fault) => recordPlayback(SHOP, runExperiment(SHOP, { target, fault, factor: 1 }));
 
   it('shows the box down, the errors of users, and the recovery', () => {
     const { chain, seconds } = play({ id: 'api' }, 'crash');

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { planOf } from '../../../../src/design/run/plan.ts';
-import { tracesOf, withPath } from '../../../../src/design/report/live/traces.ts';
+import { buildTraces, withPath } from '../../../../src/design/report/live/traces.ts';
 import { designIn } from '../../../../src/design/drawing/reading/read-design.ts';
 import { chart } from '../../drawings.ts';
 
@@ -28,7 +28,8 @@ describe('correcting the path of a request', () => {
     const drawn = chart('users -->|GET /items| api[API] --> cache[(Redis)] & db[(MySQL)]', 'users -->|PUT /items| api');
     const changed = withPath(drawn, 'GET /items', ['api', 'db']);
     assert.deepEqual(changed.match(/(?<=%% request ).*/g), ['"GET /items": users -> api -> db']);
-    const boxes = (text) => tracesOf(planOf(designIn(text))).map((trace) => `${trace.name}: ${trace.boxes.join(' ')}`);
+    const boxes = (text) =>
+      buildTraces(planOf(designIn(text))).map((trace) => `${trace.name}: ${trace.boxes.join(' ')}`);
     assert.deepEqual(boxes(changed), ['GET /items: users api db', boxes(drawn)[1]]);
   });
 

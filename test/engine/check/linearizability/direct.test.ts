@@ -12,7 +12,10 @@ import { verifyOrder } from './oracle.ts';
 import { coarsely, realList, realQueue, realSet, realStore, runOf } from './runs.ts';
 
 /** The verdict of the bare search, without inferences, compact states or explanations. */
-function searched<State, Input, Output>(model: Model<State, Input, Output>, history: History<Input, Output>): string {
+function runBareSearch<State, Input, Output>(
+  model: Model<State, Input, Output>,
+  history: History<Input, Output>,
+): string {
   const states = new States(model, history);
   const search = new LinearizationSearch(orderEvents(history), states, [states.initial], new Allowance(Infinity));
   return search.run(Infinity).kind === 'found' ? 'linearizable' : 'violated';
@@ -44,7 +47,7 @@ function agrees<State, Input extends { op: string }, Output>(
       const correct = runOf(random, shape, (id) => inputOf(random, id), real());
       const history = coarsely(damaged(random, damaged(random, correct)), tick);
       const verdict = checkLinearizability(model, history);
-      assert.equal(verdict.kind, searched(model, history), `seed ${seed}`);
+      assert.equal(verdict.kind, runBareSearch(model, history), `seed ${seed}`);
       if (verdict.kind === 'linearizable')
         for (const order of verdict.orders.values()) verifyOrder(model, history, order);
       if (verdict.kind !== 'violated' || !verdict.conflict.anomaly) continue;
@@ -57,7 +60,7 @@ function agrees<State, Input extends { op: string }, Output>(
         const open = { ...operation, process: -1 - id, returned: Infinity, output: undefined };
         return 'value' in operation.input ? [open] : [];
       });
-      if (shape.size <= 8) assert.equal(searched(model, proof), 'violated', `seed ${seed}`);
+      if (shape.size <= 8) assert.equal(runBareSearch(model, proof), 'violated', `seed ${seed}`);
     }
     for (const anomaly of anomalies) assert.ok(found.has(anomaly), `no history is ${anomaly}`);
   });

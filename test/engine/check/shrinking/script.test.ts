@@ -16,7 +16,7 @@ import type { Mutant } from '../../protocols/hunts.ts';
 import { assertFails } from './minimality.ts';
 
 /** Repeats a long random walk to the bug as a run, message by message and timer by timer. */
-function walked<Message>({ searched }: Mutant<Message>) {
+function walkToBug<Message>({ searched }: Mutant<Message>) {
   if (!searched) return undefined;
   const { model, goals } = searched;
   const walk = new Walk(model, goals, { seed: 1, length: 60, faults: 0.5, choices: 100_000 });
@@ -35,7 +35,7 @@ describe('a run whose messages are handled one by one', () => {
   it('shrinks like any other, although each removed item renumbers all later events', () => {
     let shrunk = 0;
     for (const mutant of twoPhaseMutants) {
-      const found = walked(mutant);
+      const found = walkToBug(mutant);
       if (!found) continue;
       const { system, schedule, property, least } = found;
       const subject = { build: () => system, monitor: () => new CommitmentSafety() };

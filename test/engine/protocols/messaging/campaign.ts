@@ -8,7 +8,7 @@ import {
 } from '../../../../src/engine/protocols/messaging/properties.ts';
 import {
   messagingSystem,
-  placesOf,
+  layOutNodes,
   PRODUCER,
   type MessagingParameters,
 } from '../../../../src/engine/protocols/messaging/system.ts';
@@ -40,7 +40,7 @@ export function faultedOrders(seed: number, rule: Partial<MessagingParameters> =
   const orders = Array.from({ length: 8 }, () =>
     tell(random.integer(2_000), PRODUCER, `order ${random.pick(['A', 'B'])}`),
   );
-  const places = placesOf(parameters);
+  const places = layOutNodes(parameters);
   const isReached = (simulator: Simulator<MessagingMessage>) =>
     ordersIn(simulator.nodes[PRODUCER]!.disk).every(({ id }) =>
       places.groups.every((reader) => endedFor(simulator, places, reader).includes(id)),

@@ -4,7 +4,7 @@ import type { MessagingNote } from '../../../../src/engine/protocols/messaging/m
 import { MessagingSafety } from '../../../../src/engine/protocols/messaging/properties.ts';
 import {
   messagingSystem,
-  placesOf,
+  layOutNodes,
   type MessagingParameters,
 } from '../../../../src/engine/protocols/messaging/system.ts';
 import { messagingParameters } from '../../../../src/simulation/catalog/messaging/parameters.ts';
@@ -13,8 +13,8 @@ import { watch } from '../watched.ts';
 /** Messages take 10 ms, and an order comes back after 300 ms. */
 function orders(script: string, parameters: Partial<MessagingParameters> = {}) {
   const all = { ...messagingParameters({}), latency: { kind: 'constant', value: 10_000 } as const, ...parameters };
-  const watched = watch<MessagingNote>(messagingSystem(all), script, 5, () => new MessagingSafety(placesOf(all)));
-  return { ...watched, handled: resultsIn(watched.nodes[placesOf(all).database]!.disk).map(({ order }) => order) };
+  const watched = watch<MessagingNote>(messagingSystem(all), script, 5, () => new MessagingSafety(layOutNodes(all)));
+  return { ...watched, handled: resultsIn(watched.nodes[layOutNodes(all).database]!.disk).map(({ order }) => order) };
 }
 
 describe('messaging', () => {

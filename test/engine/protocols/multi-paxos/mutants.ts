@@ -1,6 +1,6 @@
 /** Multi-Paxos with one bug each: the checks must catch every one of them. */
 import type { Monitor, Violation } from '../../../../src/engine/check/monitor.ts';
-import { failureOf } from '../../../../src/engine/check/search/goals.ts';
+import { findViolatedInvariant } from '../../../../src/engine/check/search/goals.ts';
 import type { SentMessage } from '../../../../src/engine/check/search/model.ts';
 import { MULTI_PAXOS_FLAWS } from '../../../../src/engine/protocols/multi-paxos/flaws.ts';
 import { MULTI_PAXOS_INVARIANTS } from '../../../../src/engine/protocols/multi-paxos/invariants.ts';
@@ -28,7 +28,7 @@ class Invariants implements Monitor<MultiPaxosMessage> {
       disk: disk.capture(),
       timers: [],
     }));
-    const failure = failureOf(MULTI_PAXOS_INVARIANTS, { nodes, messages: [...this.sent.values()] });
+    const failure = findViolatedInvariant(MULTI_PAXOS_INVARIANTS, { nodes, messages: [...this.sent.values()] });
     return failure ? [{ ...failure, step: simulator.step }] : [];
   }
 

@@ -66,7 +66,7 @@ export function clusters(create: ServerFactory, asksForProgress: boolean): Subje
  * Finds the first run that shows the bug, trying seeds from `first` on. Returns undefined if `patience` seeds don't
  * show it.
  */
-export function failingRun(
+export function findFailingRaftRun(
   { given, create }: RaftMutant,
   first: number,
   patience: number,

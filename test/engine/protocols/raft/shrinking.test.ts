@@ -4,7 +4,7 @@ import { renameRaftCommand, withoutRaftNode } from '../../../../src/engine/proto
 import { withoutNode } from '../../../../src/engine/check/shrinking/without-node.ts';
 import { assertFails, assertMinimal } from '../../check/shrinking/minimality.ts';
 import { raftMutants } from './mutants.ts';
-import { clusters, failingRun } from './shrink-mutants.ts';
+import { clusters, findFailingRaftRun } from './shrink-mutants.ts';
 
 /** Bugs that show soon, and need nothing but the servers' own code, or a few faults. */
 const SAMPLE = [
@@ -18,7 +18,7 @@ describe('a shrunk run that breaks Raft', () => {
   for (const name of SAMPLE) {
     it(`shows the same violation in a small part of it: ${name}`, () => {
       const mutant = raftMutants.find((each) => each.name === name)!;
-      const run = failingRun(mutant, 1, 300)!;
+      const run = findFailingRaftRun(mutant, 1, 300)!;
       const subject = clusters(mutant.create, run.property === 'progress');
       const result = new RunShrinker(subject, run).run();
       assert.ok(result.kind === 'minimal');

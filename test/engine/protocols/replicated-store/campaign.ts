@@ -135,7 +135,7 @@ export function isInconsistent(seed: number, kind: StoreKind): boolean {
  * Runs a store with busy clients and no faults.
  * @returns the first read that is not linearizable
  */
-export function firstAnomaly(seed: number, parameters: Partial<StoreParameters>): Violation | undefined {
+export function findFirstAnomaly(seed: number, parameters: Partial<StoreParameters>): Violation | undefined {
   const schedule = commandsAtRandom(Random.fromSeed(seed), storeParameters({}).regions, 0.2, 200, QUORUM);
   const system = storeSystem({ ...storeParameters({}), ...parameters });
   const monitor = relay(() => new Consistency());

@@ -21,14 +21,14 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { sampleSize } from '../../../harness/sample.ts';
 import { assertSafe } from '../hunts.ts';
-import { firstAnomaly, isInconsistent, hunt, partitionedStore } from './campaign.ts';
+import { findFirstAnomaly, isInconsistent, hunt, partitionedStore } from './campaign.ts';
 
 const SEEDS = 150;
 
 /** Finds the first random run with an anomaly, and returns the anomaly's message. */
 function anomalyOf(parameters: Partial<StoreParameters>): string {
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const anomaly = firstAnomaly(seed, { kind: QUORUM, ...parameters });
+    const anomaly = findFirstAnomaly(seed, { kind: QUORUM, ...parameters });
     if (anomaly) return anomaly.message;
   }
   return 'none';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { parseCsv } from '../../../../src/hosts/cli/grade/csv.ts';
 import { enterGrades, readSheet } from '../../../../src/hosts/cli/grade/gradebook.ts';
 import { decodeLeniently } from '../../../../src/hosts/cli/read-text.ts';
-import { scoresOf } from '../../../../src/hosts/cli/grade/spreadsheet.ts';
+import { buildScoreSheet } from '../../../../src/hosts/cli/grade/spreadsheet.ts';
 import { BROKEN, EXERCISE, UNLIKE } from './results.ts';
 
 function enter(text: string, learners: object[], exercise = EXERCISE, isBrief = false) {
@@ -21,7 +21,7 @@ describe('grades in a roster', () => {
   it('describe a case in a brief remark only once it is released', () => {
     const exercise = { ...EXERCISE, cases: [{ id: 'a', title: 'Secret', visibility: 'after_due_date' }] };
     const grades = [{ ...BROKEN, problem: null, cases: [{ id: 'a', state: 'failed', message: 'It is 7.' }] }];
-    const remarkAt = (release) => scoresOf({ exercise, grades, release }).rows[0].at(-1);
+    const remarkAt = (release) => buildScoreSheet({ exercise, grades, release }).rows[0].at(-1);
     assert.deepEqual(
       [remarkAt(undefined), remarkAt('after_due_date')],
       ['fails a hidden test', 'fails "Secret": It is 7.'],

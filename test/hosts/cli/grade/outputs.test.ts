@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { buildFeedback } from '../../../../src/hosts/cli/grade/feedback.ts';
 import { formatGradescopeResults } from '../../../../src/hosts/cli/grade/gradescope.ts';
 import {
-  firstFailureOf,
+  describeFirstFailure,
   formatGradesAsJson,
   formatGradesAsJunit,
   formatTable,
@@ -53,15 +53,18 @@ Failures by test case:
   });
 
   it('have the first failure in full, unless its case is hidden', () => {
-    assert.match(firstFailureOf(grades), /^First failure \(counts\):\n.*\n {2}Where: counter.ts:3\n[^]*Seed: 7$/);
-    assert.equal(firstFailureOf({ ...grades, grades: [{ ...HOSTILE, cases: HOSTILE.cases.slice(1) }] }), undefined);
+    assert.match(describeFirstFailure(grades), /^First failure \(counts\):\n.*\n {2}Where: counter.ts:3\n[^]*Seed: 7$/);
+    assert.equal(
+      describeFirstFailure({ ...grades, grades: [{ ...HOSTILE, cases: HOSTILE.cases.slice(1) }] }),
+      undefined,
+    );
   });
 
   it("have the first failure's hint below its message, in the learner's language", () => {
     const cases = [{ id: 'counts', state: 'failed', message: 'It lost 2.', hint: 'Is it null?' }];
     const grade = { ...HOSTILE, cases, wording: (text) => text.replace('null', 'None') };
     assert.equal(
-      firstFailureOf({ ...grades, grades: [grade] }),
+      describeFirstFailure({ ...grades, grades: [grade] }),
       'First failure (counts):\n  It lost 2.\n  Hint: Is it None?',
     );
   });

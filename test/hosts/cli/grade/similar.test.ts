@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { findExercise, type Exercise } from '../../../../src/hosts/cli/grade/exercise.ts';
-import { groupsOf, findSimilarities, type Similarities } from '../../../../src/hosts/cli/grade/similar.ts';
+import { groupSimilarLearners, findSimilarities, type Similarities } from '../../../../src/hosts/cli/grade/similar.ts';
 import { python, type Language } from '../../../../src/course/grader/languages/language.ts';
 import { inProject } from '../../../../scripts/lib/project.ts';
 
@@ -116,7 +116,7 @@ export class LamportClock {
 
   it('form one group when a later pair links two groups', () => {
     const pairs = ['ed', 'cb', 'xy', 'dc', 'ab'].map(([one, other]) => ({ learners: [one, other] }));
-    assert.deepEqual(groupsOf(pairs), [
+    assert.deepEqual(groupSimilarLearners(pairs), [
       ['a', 'b', 'c', 'd', 'e'],
       ['x', 'y'],
     ]);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { BackedUp } from '../../../../src/hosts/vscode/course/backup.ts';
 import { keptFiles } from '../../../../src/hosts/vscode/course/kept-files.ts';
-import { storageOf } from '../../../../src/hosts/vscode/course/storage.ts';
+import { createStorage } from '../../../../src/hosts/vscode/course/storage.ts';
 import { createMemento } from '../fake.ts';
 
 describe("the copies of a learner's files in VS Code's state", () => {
@@ -90,7 +90,10 @@ describe("the copies of a learner's files in VS Code's state", () => {
   });
 
   const storageWith = (workspaceState: object, remoteName?: string) =>
-    storageOf({ env: { remoteName } }, { globalState: state, workspaceState, globalStorageUri: { fsPath: folder } });
+    createStorage(
+      { env: { remoteName } },
+      { globalState: state, workspaceState, globalStorageUri: { fsPath: folder } },
+    );
 
   it('include answers and predictions, in the global state', async () => {
     for (const name of ['answers', 'predictions']) keptFiles(folder, name).restore('a', 1, 1000);

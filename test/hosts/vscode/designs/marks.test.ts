@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { mayHaveDesign } from '../../../../src/hosts/vscode/designs/files.ts';
-import { diagnosticsOf, lensesOf } from '../../../../src/hosts/vscode/designs/marks.ts';
+import { computeDiagnostics, computeLenses } from '../../../../src/hosts/vscode/designs/marks.ts';
 import { createFake } from '../fake.ts';
 
 const QUOTED = '> ```mermaid\r\n> graph TD\r\n>   users --> api[API]\r\n>   %% api: 20 lightyears\r\n> ```';
@@ -15,14 +15,14 @@ describe('a file with flowcharts', () => {
 
   it('has a lens above each design, and above no other drawing', () => {
     const lenses = (name: string, text: string) =>
-      lensesOf(vscode, file(name, text)).map(({ command }) => command?.title);
+      computeLenses(vscode, file(name, text)).map(({ command }) => command?.title);
     assert.deepEqual(lenses('shop.MMD', '\ufeffflowchart LR\n users --> api[API]'), ['Run This Design']);
     assert.deepEqual(lenses('talk.mmd', 'sequenceDiagram\n users->>api: hello'), []);
   });
 
   it("marks the words of a design's comment that can't be read, also in a quotation", () => {
     const pipeline = '```mermaid\nflowchart LR\n  commit --> build --> test --> deploy\n  %% goal: faster\n```\n';
-    const marks = diagnosticsOf(vscode, file('notes.md', pipeline + QUOTED));
+    const marks = computeDiagnostics(vscode, file('notes.md', pipeline + QUOTED));
     assert.equal(JSON.stringify(marks.map(({ range }) => range)), '["9:13-9:26"]');
   });
 

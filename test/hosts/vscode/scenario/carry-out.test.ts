@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { carryOutPoints, runsOf } from '../../../../src/hosts/vscode/scenario/carry-out.ts';
 import { runServiceFor } from '../run-service.ts';
 import { createFake } from '../fake.ts';
 
 const RUN_SERVICE = runServiceFor(createFake().vscode);
-const SCENE = sceneOf('scenario "A" system raft seeds 3..14 until 1s sweep nodes 3, 5 plot: sent messages');
+const SCENE = compileOrThrow('scenario "A" system raft seeds 3..14 until 1s sweep nodes 3, 5 plot: sent messages');
 /** The sweep has two points with twelve seeds each. */
 const RUNS = 24;
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { encodeRunLink, decodeRunLink } from '../../../../src/simulation/workers/run-link.ts';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { scenarioOfRun } from '../../../../src/simulation/scenario/recorded.ts';
 import { carryOut } from '../../../../src/simulation/scenario/trial.ts';
-import { counterpartsOf } from '../../../../src/simulation/sessions/counterparts.ts';
+import { listCounterparts } from '../../../../src/simulation/sessions/counterparts.ts';
 import { replayRun, restoreSession } from '../../../../src/simulation/sessions/opening.ts';
 import { designSimulation } from '../../../../src/simulation/catalog/design/definition.ts';
 import { savedDesign } from '../../../../src/simulation/catalog/design/saved.ts';
@@ -86,14 +86,14 @@ describe('the simulation of a design', () => {
   it('becomes a scenario that needs no file, and has the same run', async () => {
     const session = await crashed();
     const recorded = await session.recorded();
-    const { run, failures } = carryOut(sceneOf(scenarioOfRun('A', recorded)), 1);
+    const { run, failures } = carryOut(compileOrThrow(scenarioOfRun('A', recorded)), 1);
     assert.deepEqual([run.steps, failures], [(await session.snapshot()).head.step, []]);
-    assert.ok(counterpartsOf(recorded).every(({ refusal }) => !refusal?.includes('no simulation of type')));
+    assert.ok(listCounterparts(recorded).every(({ refusal }) => !refusal?.includes('no simulation of type')));
   });
 
   it('reports a goal once while it stays missed', () => {
     const text = 'scenario "A" system design { load 20 } until 14s at 1s { crash db }';
-    const { failures } = carryOut(sceneOf(text, { design: SHOP }), 1);
+    const { failures } = carryOut(compileOrThrow(text, { design: SHOP }), 1);
     assert.deepEqual(
       failures.map(({ what }) => what),
       ['p99', 'errors'],

@@ -16,7 +16,7 @@ function drawn(lines: readonly string[]) {
 }
 
 /** Runs a drawing at the scale that a panel would use. */
-function ran(lines: readonly string[], seconds: number, events = '') {
+function runDrawing(lines: readonly string[], seconds: number, events = '') {
   const design = drawn(lines);
   const result = run(design, seconds, events, scaleIn(design, {}));
   return { ...result, noted: (name: string) => result.notes.filter(({ note }) => note === name).length };
@@ -28,7 +28,7 @@ const NOTHING_LOST = '%% goal: no accepted order lost';
 
 describe('bandwidth', () => {
   const downloads = (rate: number, size: string) =>
-    ran(
+    runDrawing(
       [
         `users[${rate} requests/s] -->|${size} video download| lb[Load balancer] --> api[Video server x2] --> s3[(S3)]`,
         READS,
@@ -49,7 +49,7 @@ describe('bandwidth', () => {
 
 describe('open connections', () => {
   it("don't fit on one server if there are five million", () => {
-    const result = ran(
+    const result = runDrawing(
       [
         'users[5,000,000 concurrent connections] --> lb[Load balancer] --> ws[WebSocket server x1]',
         '%% users: 1,000 requests a second',
@@ -67,19 +67,19 @@ describe('open connections', () => {
   const RESTART = '2 gw crash, 3 gw restart';
 
   it('come back as a herd after a restart, which overloads the service behind them', () => {
-    const result = ran(GATEWAYS, 12, RESTART);
+    const result = runDrawing(GATEWAYS, 12, RESTART);
     assertBetween(result.mean('s', 'arrivals', 4, 8), 30_000, 60_000, 'The load on the sessions');
     assert.equal(result.mean('s', 'busy', 5, 10), 1);
   });
 
   it('come back without overload if clients back off', () => {
-    const result = ran([...GATEWAYS, '%% users: backoff 30 s'], 70, RESTART);
+    const result = runDrawing([...GATEWAYS, '%% users: backoff 30 s'], 70, RESTART);
     assertBetween(result.mean('s', 'busy', 5, 60), 0.45, 0.65, 'The utilization of the sessions');
     assert.deepEqual([result.noted('saturated'), result.noted('reconnected'), result.users(68).errors], [0, 1, 0]);
   });
 
   it('move to the other servers when one is lost', () => {
-    const result = ran(GATEWAYS, 30, '2 gw lose 1');
+    const result = runDrawing(GATEWAYS, 30, '2 gw lose 1');
     assert.deepEqual(
       result.notes.find(({ note }) => note === 'disconnected'),
       { note: 'disconnected', clients: 83_334 },
@@ -90,7 +90,7 @@ describe('open connections', () => {
 
 describe('a hot key', () => {
   const row = (rate: number, ...more: string[]) =>
-    ran(
+    runDrawing(
       [`users[${rate} requests/s] --> api[API x8] --> db[(PostgreSQL)]`, '%% users: hot key 100%', WRITES, ...more],
       20,
     );
@@ -105,7 +105,7 @@ describe('a hot key', () => {
   });
 
   const item = (requests: string) =>
-    ran(['users[2,500 requests/s] --> api[API x10] --> db[(DynamoDB)]', '%% users: hot key 100%', requests], 12);
+    runDrawing(['users[2,500 requests/s] --> api[API x10] --> db[(DynamoDB)]', '%% users: hot key 100%', requests], 12);
 
   it('in DynamoDB takes 2,500 reads a second, but only 1,000 writes', () => {
     assert.equal(item(READS).users().errors, 0);
@@ -115,7 +115,7 @@ describe('a hot key', () => {
 
 describe('CPU time', () => {
   it('lets 16 cores of PostgreSQL answer about 100,000 reads by primary key a second', () => {
-    const result = ran(
+    const result = runDrawing(
       ['users[20,000 requests/s] --> api[API x40] -->|SELECT by primary key| db[(PostgreSQL 16 cores)]', READS],
       8,
     );
@@ -123,7 +123,7 @@ describe('CPU time', () => {
   });
 
   const waiting = (...more: string[]) =>
-    ran(['users[3,000 requests/s] --> api[API] --> pay[Stripe]', WRITES, ...more], 10);
+    runDrawing(['users[3,000 requests/s] --> api[API] --> pay[Stripe]', WRITES, ...more], 10);
 
   it('is all that an event loop needs while it waits, but a thread pool runs out', () => {
     const loop = waiting('%% api: no blocking');
@@ -133,7 +133,7 @@ describe('CPU time', () => {
   });
 
   it('limits six Cassandra nodes, which have no quota for a partition', () => {
-    const result = ran(['users[30,000 requests/s] --> api[API x40] --> db[(Cassandra x6)]', WRITES], 8);
+    const result = runDrawing(['users[30,000 requests/s] --> api[API x40] --> db[(Cassandra x6)]', WRITES], 8);
     assertBetween(result.mean('db', 'busy'), 0.3, 0.5, 'The utilization of the busiest node');
     assert.deepEqual(result.missed, []);
   });
@@ -141,7 +141,7 @@ describe('CPU time', () => {
 
 describe('scaling', () => {
   it('takes managed services past their default quotas', () => {
-    const result = ran(
+    const result = runDrawing(
       ['users[50,000 requests/s] --> gw[API Gateway] --> f[Lambda] --> s3[(S3)]', 'f --> db[(DynamoDB)]'],
       8,
     );
@@ -151,17 +151,17 @@ describe('scaling', () => {
   const FLEET = ['users[20,000 requests/s] --> api[API, autoscaled]', '%% api: scaling delay 10 s'];
 
   it('begins with the servers that the load needs', () => {
-    assert.deepEqual(ran(FLEET, 5).missed, []);
+    assert.deepEqual(runDrawing(FLEET, 5).missed, []);
   });
 
   it('helps with a jump in the load only after its delay', () => {
-    const result = ran(FLEET, 30, '2 users load 3x');
+    const result = runDrawing(FLEET, 30, '2 users load 3x');
     assertBetween(result.users(6, 12).errors, 0.1, 0.4, 'The error rate before new servers are ready');
     assert.equal(result.users(20).errors, 0);
   });
 
   it('removes the servers that it added, once the jump has been over for its delay', () => {
-    const { notes } = ran(FLEET, 45, '2 users load 3x, 25 users load 1x');
+    const { notes } = runDrawing(FLEET, 45, '2 users load 3x, 25 users load 1x');
     const sizes = (name: string) => notes.filter(({ note }) => note === name).map(({ servers }) => servers);
     const initial = drawn(FLEET).boxes[1].settings.servers;
     assert.ok(sizes('scaled-out').at(-1) > initial);
@@ -169,11 +169,11 @@ describe('scaling', () => {
   });
 
   it('keeps added servers through a lull that is shorter than its delay', () => {
-    assert.equal(ran(FLEET, 40, '2 users load 3x, 25 users load 1x, 30 users load 3x').noted('scaled-in'), 0);
+    assert.equal(runDrawing(FLEET, 40, '2 users load 3x, 25 users load 1x, 30 users load 3x').noted('scaled-in'), 0);
   });
 
   it('lets added consumers work off a backlog', () => {
-    const result = ran(
+    const result = runDrawing(
       ['users[300 requests/s] --> q[[Queue]] --> w[Worker, autoscaled]', '%% w: scaling delay 3 s', WRITES],
       30,
       '1 users load 8x',
@@ -183,7 +183,7 @@ describe('scaling', () => {
   });
 
   it("doesn't lift the limit of a log's partitions", () => {
-    const result = ran(
+    const result = runDrawing(
       ['users[10,500 requests/s] --> api[API x4] --> k[[Kafka]] --> c[Consumer x50] --> db[(DynamoDB)]', WRITES],
       10,
     );
@@ -193,7 +193,7 @@ describe('scaling', () => {
 
 describe('slow work', () => {
   it('takes seconds at a language model, and its callers wait for that', () => {
-    const users = ran(['users[20 requests/s] --> api[API] --> llm[OpenAI GPT-4]', WRITES], 40).users(15);
+    const users = runDrawing(['users[20 requests/s] --> api[API] --> llm[OpenAI GPT-4]', WRITES], 40).users(15);
     assertBetween(users.mean / SECOND, 3.5, 4.5, 'The mean latency in seconds');
     assert.equal(users.errors, 0);
   });
@@ -207,7 +207,7 @@ describe('slow work', () => {
   });
 
   it('piles up in front of a transcoder, and is not delivered twice', () => {
-    const result = ran(
+    const result = runDrawing(
       ['users[1 requests/s] --> api[API] --> q[[Queue]] --> t[FFmpeg transcoding worker] --> s3[(S3)]', WRITES],
       120,
     );
@@ -225,23 +225,23 @@ describe('a write-behind cache', () => {
   ];
 
   it('merges the writes to a key', () => {
-    const result = ran(LIKES, 10);
+    const result = runDrawing(LIKES, 10);
     assertBetween(result.mean('db', 'arrivals', 2), 18, 26, 'Writes a second, of 200,');
     assert.deepEqual(result.missed, []);
   });
 
   it('loses what it has not flushed when it crashes', () => {
-    assert.ok(ran(LIKES, 6, '3 redis crash, 3.1 redis restart').missed.includes('nothing-lost'));
+    assert.ok(runDrawing(LIKES, 6, '3 redis crash, 3.1 redis restart').missed.includes('nothing-lost'));
   });
 
   it('keeps its writes while the store is down', () => {
-    assert.deepEqual(ran(LIKES, 12, '3 db crash, 7 db restart').missed, []);
+    assert.deepEqual(runDrawing(LIKES, 12, '3 db crash, 7 db restart').missed, []);
   });
 });
 
 describe('a message', () => {
   const through = (broker: string, events: string, ...more: string[]) =>
-    ran(
+    runDrawing(
       [
         `users[50 requests/s] --> api[API x2] --> q[[${broker}]] --> w[Worker] --> db[(PostgreSQL)]`,
         WRITES,
@@ -267,7 +267,7 @@ describe('a message', () => {
   });
 
   const published = (arrows: string, events: string, seconds = 8) =>
-    ran(
+    runDrawing(
       [
         'users[50 requests/s] --> api[Order API x2] --> db[(PostgreSQL)]',
         `${arrows} k[[Kafka]] --> w[Shipping worker x2]`,
@@ -303,7 +303,7 @@ describe('a message', () => {
 
 describe('a replicated cluster', () => {
   it('of Redis fails over with its keys', () => {
-    const result = ran(
+    const result = runDrawing(
       [
         'users[200 requests/s] --> api[API x2] --> r[(Redis x3)]',
         'api --> db[(PostgreSQL)]',
@@ -318,7 +318,7 @@ describe('a replicated cluster', () => {
   });
 
   it('of Kafka loses a third of its partitions until it has new leaders', () => {
-    const result = ran(
+    const result = runDrawing(
       ['users[200 requests/s] --> api[API x2] --> k[[Kafka]] --> w[Worker]', WRITES],
       12,
       '2 k fail over',
@@ -328,7 +328,7 @@ describe('a replicated cluster', () => {
   });
 
   it('of Cassandra goes on without a node', () => {
-    const result = ran(
+    const result = runDrawing(
       ['users[200 requests/s] --> api[API x2] --> db[(Cassandra x6)]', WRITES, NOTHING_LOST],
       6,
       '2 db lose 1',
@@ -340,7 +340,7 @@ describe('a replicated cluster', () => {
 
 describe('a CDN', () => {
   it('keeps serving its hits while its origin is down', () => {
-    const result = ran(['users[20,000 requests/s] --> cdn[CloudFront] --> s3[(S3)]', READS], 22, '2 s3 crash');
+    const result = runDrawing(['users[20,000 requests/s] --> cdn[CloudFront] --> s3[(S3)]', READS], 22, '2 s3 crash');
     assertBetween(result.users(10).errors, 0.08, 0.12, 'The error rate');
   });
 });

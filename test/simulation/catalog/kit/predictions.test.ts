@@ -8,10 +8,10 @@ import { CommitServer } from '../../../../src/engine/protocols/paxos-commit/serv
 import { namesOf } from '../../../../src/engine/sim/names.ts';
 import type { Node } from '../../../../src/engine/sim/node.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { carryOut } from '../../../../src/simulation/scenario/trial.ts';
 import { formatValue } from '../../../../src/simulation/catalog/multi-paxos/format.ts';
-import { valuesOf } from '../../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../../src/simulation/catalog/parameters.ts';
 import { findNextPrediction } from '../../../../src/simulation/catalog/kit/predictions.ts';
 import { simulationOfType, simulations } from '../../../../src/simulation/catalog/registry.ts';
 import { createSession, type Session } from '../../../harness/sessions.ts';
@@ -208,7 +208,7 @@ const nameOf = (nodes: Nodes, id: number | null) => (id === null ? undefined : n
 
 describe('what a new leader does', () => {
   it('can be predicted if there is a gap: a no-op, and then the accepted value after it', async () => {
-    const scene = sceneOf(
+    const scene = compileOrThrow(
       await readFile(
         new URL('../../../../exercises/core/topics/multi-paxos/scenarios/filled-hole.dsim', import.meta.url),
         'utf8',
@@ -251,7 +251,7 @@ describe('the right answer', () => {
       const definition = simulationOfType(type);
       const kinds = new Map<string, Set<number>>();
       for (let seed = 1; seed <= seeds; seed++) {
-        const values = valuesOf(
+        const values = resolveValues(
           definition.parameters,
           fitting(definition.type, { ...changes, faults: 2 + (seed % 2), seed }),
         );

@@ -62,7 +62,7 @@ function repaired(state: State, repair: Repair): State {
 }
 
 /** The fewest repairs that are enough, found by trying all of them; undefined if nothing helps. */
-function fewestRepairs(state: State, leaders: readonly number[]): number | undefined {
+function findFewestRepairs(state: State, leaders: readonly number[]): number | undefined {
   const size = state.conditions.length;
   const possible: Repair[] = [];
   for (let node = 0; node < size; node++) {
@@ -121,7 +121,7 @@ describe('reaching a quorum', () => {
       fc.property(fc.integer({ min: 1, max: 4 }).chain(stateOf), (state) => {
         const leaders = state.conditions.map((_, node) => node);
         const ways = findSmallestRepairs(ensembleIn(state));
-        const fewest = fewestRepairs(state, leaders);
+        const fewest = findFewestRepairs(state, leaders);
         assert.equal(ways[0]?.length, fewest);
         assert.equal(new Set(ways.map((way) => JSON.stringify(way))).size, ways.length);
         for (const way of ways) {

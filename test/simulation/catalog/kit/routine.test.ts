@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { networkWhen } from '../../../harness/network.ts';
-import { played } from '../../../harness/played.ts';
+import { stepToNetworkView } from '../../../harness/network.ts';
+import { runScenarioText } from '../../../harness/played.ts';
 import { createSession } from '../../../harness/sessions.ts';
 
 /** The titles of the next steps, up to but not including the one that matches `last`. */
@@ -18,7 +18,7 @@ describe('the steps that matter', () => {
     const session = createSession('two-phase-commit');
     await session.seek({ time: 1000 });
     await session.act({ kind: 'command', node: 0, command: 'T1' });
-    await networkWhen(session, /votes yes/);
+    await stepToNetworkView(session, /votes yes/);
     await session.act({ kind: 'crash', node: 0 });
     const titles = await stepsUntil(session, /in doubt/);
     assert.equal(titles.filter((title) => title.includes('is down, and misses')).length, 1, titles.join('\n'));
@@ -28,9 +28,9 @@ describe('the steps that matter', () => {
     const session = createSession('two-phase-commit');
     await session.seek({ time: 1000 });
     await session.act({ kind: 'command', node: 0, command: 'T1' });
-    await networkWhen(session, /votes yes/);
+    await stepToNetworkView(session, /votes yes/);
     await session.act({ kind: 'crash', node: 0 });
-    await networkWhen(session, /in doubt/);
+    await stepToNetworkView(session, /in doubt/);
     assert.deepEqual(await stepsUntil(session, /is down, and misses/), []);
   });
 
@@ -38,15 +38,15 @@ describe('the steps that matter', () => {
     const session = createSession('two-phase-commit', { latencyMin: 10_000, latencyMax: 10_000 });
     await session.seek({ time: 1000 });
     await session.act({ kind: 'command', node: 0, command: 'T1' });
-    await networkWhen(session, /votes yes/);
+    await stepToNetworkView(session, /votes yes/);
     await session.act({ kind: 'crash', node: 0 });
-    await networkWhen(session, /in doubt/);
+    await stepToNetworkView(session, /in doubt/);
     await session.act({ kind: 'restart', node: 0 });
     assert.deepEqual(await stepsUntil(session, /aborts T1/), ['c has no record of T1, and answers abort.']);
   });
 
   it('leave out the rejection of a leader that has stepped down already', async () => {
-    const { session } = played(`scenario "two leaders"
+    const { session } = runScenarioText(`scenario "two leaders"
       system raft { nodes 3, clients 1, latency-min 20ms, latency-max 20ms, heartbeat-interval 100ms, election-timeout-min 400ms, election-timeout-max 600ms }
       until 1s view cluster
       at 1ms { fire election of n1 }
@@ -54,7 +54,7 @@ describe('the steps that matter', () => {
       at 290ms { fire election of n2 }
       at 400ms { heal }`);
     await session.moveTo(400_000);
-    await networkWhen(session, /n1 steps down/);
+    await stepToNetworkView(session, /n1 steps down/);
     const { messages } = await session.snapshot();
     assert.equal(messages.filter(({ from, type }) => from === 0 && type === 'AppendEntries').length, 2);
     const titles = await stepsUntil(session, /n2 appends/);
@@ -67,7 +67,7 @@ describe('the steps that matter', () => {
   it('tell once that several followers reject a stale leader', async () => {
     const [N1, CLIENT] = [0, 5];
     const session = createSession('raft', { clients: 1 });
-    await networkWhen(session, /n1 becomes leader/);
+    await stepToNetworkView(session, /n1 becomes leader/);
     await session.act({
       kind: 'partition',
       groups: [
@@ -76,7 +76,7 @@ describe('the steps that matter', () => {
       ],
     });
     await session.act({ kind: 'command', node: CLIENT, command: 'set x 1' });
-    await networkWhen(session, /becomes leader/);
+    await stepToNetworkView(session, /becomes leader/);
     const [{ id: leader }] = (await session.snapshot()).nodes.filter(({ id, role }) => role === 'leader' && id !== N1);
     await session.seek({ time: (await session.snapshot()).cursor.time + 30_000 });
     // The new leader stays away, so that the old one can only learn of its term from a rejection.
@@ -88,7 +88,7 @@ describe('the steps that matter', () => {
 
   it('include the last heartbeat of a crashed leader, and no other', async () => {
     const session = createSession('raft');
-    await networkWhen(session, /sends heartbeats/);
+    await stepToNetworkView(session, /sends heartbeats/);
     const leader = (await session.snapshot()).nodes.find(({ role }) => role === 'leader');
     await session.act({ kind: 'crash', node: leader.id });
     const titles = await stepsUntil(session, /starts an election/);

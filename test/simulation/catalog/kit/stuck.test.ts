@@ -8,20 +8,20 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
-import { valuesOf } from '../../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../../src/simulation/catalog/parameters.ts';
 import { simulationOfType } from '../../../../src/simulation/catalog/registry.ts';
 import { seeds } from '../../../harness/seeds.ts';
 import { createSession } from '../../../harness/sessions.ts';
 import { nodeConditions } from '../../../../src/simulation/catalog/kit/stuck.ts';
 import {
   collectDoubts as threePhaseDoubts,
-  partsOf as partsOfThreePhase,
+  collectParts as partsOfThreePhase,
 } from '../../../../src/simulation/catalog/three-phase-commit/doubt.ts';
 import {
   waysOut as waysOutOfThreePhase,
   whoIsBlocked,
 } from '../../../../src/simulation/catalog/three-phase-commit/standing.ts';
-import { doubtsOf, leftInDoubt } from '../../../../src/simulation/catalog/two-phase-commit/doubt.ts';
+import { findDoubts, leftInDoubt } from '../../../../src/simulation/catalog/two-phase-commit/doubt.ts';
 import { waysOut } from '../../../../src/simulation/catalog/two-phase-commit/standing.ts';
 import { repair } from '../repairs.ts';
 import { viewAfter } from '../sessions.ts';
@@ -30,7 +30,7 @@ import type { Values } from '../../../../src/simulation/catalog/kit/definition.t
 /** A run of a simulation, and whether it counts as stuck. */
 function runOf(type: string, changes: Readonly<Record<string, number>>) {
   const definition = simulationOfType(type);
-  const values = valuesOf(definition.parameters, changes);
+  const values = resolveValues(definition.parameters, changes);
   const system = definition.build(values);
   const run = new Run({ system, seed: 1, schedule: [] });
   const act = (action: Action) => run.act(run.at(run.steps).now, action);
@@ -114,7 +114,7 @@ describe('a run that can make no progress', () => {
           )
           .map(({ id }) => id);
       const blockedNow = () =>
-        doubtsOf(head()).flatMap((doubt) => leftInDoubt(doubt, nodeConditions(head()), cooperative === 1));
+        findDoubts(head()).flatMap((doubt) => leftInDoubt(doubt, nodeConditions(head()), cooperative === 1));
       const left = blockedNow();
       const what = `trial ${trial}`;
       assert.equal(stuck() !== undefined, left.length > 0, what);
@@ -123,7 +123,7 @@ describe('a run that can make no progress', () => {
       // its way.
       for (const node of left) assert.ok(inDoubt().includes(node), what);
       assert.deepEqual(blockedNow(), inDoubt(), what);
-      const [doubt] = doubtsOf(head());
+      const [doubt] = findDoubts(head());
       if (!doubt || inDoubt().length === 0) continue;
       blocked++;
       const waiting = inDoubt();

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Operation } from '../../../../src/engine/check/history.ts';
 import type { RegisterOperation, Value } from '../../../../src/engine/check/consistency/register-history.ts';
-import { verdictOf } from '../../../../src/simulation/catalog/kit/verdict.ts';
+import { judgeRegisterHistory } from '../../../../src/simulation/catalog/kit/verdict.ts';
 
 /**
  * Judges a history that has a line for each client, whose operations follow one another: `w x 1`, `r x 1`, `r x -`.
@@ -24,7 +24,7 @@ function verdictOn(...clients: string[]) {
       ];
     }),
   );
-  return verdictOf(history, (id) => `c${history[id]!.process + 1}`);
+  return judgeRegisterHistory(history, (id) => `c${history[id]!.process + 1}`);
 }
 
 const standings = (verdict: ReturnType<typeof verdictOn>) => verdict!.rungs.map(({ standing }) => standing[0]).join('');
@@ -78,7 +78,7 @@ describe("the verdict on the clients' observations", () => {
     };
     const summaryOf = (...reads: Operation<RegisterOperation, Value>[]): string | undefined => {
       const history = [write, ...reads];
-      return verdictOf(history, (id) => `c${history[id]!.process + 1}`)?.summary;
+      return judgeRegisterHistory(history, (id) => `c${history[id]!.process + 1}`)?.summary;
     };
     assert.equal(
       summaryOf(read(1, 1, 10), read(2, null, 20)),

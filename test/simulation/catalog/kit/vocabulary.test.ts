@@ -5,7 +5,7 @@ import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { findTimer } from '../../../../src/simulation/scenario/setting.ts';
 import type { Values } from '../../../../src/simulation/catalog/kit/definition.ts';
-import { valuesOf } from '../../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../../src/simulation/catalog/parameters.ts';
 import { simulations } from '../../../../src/simulation/catalog/registry.ts';
 import { faultedCluster } from '../../../engine/protocols/raft/campaign.ts';
 import { fitting } from '../fitting.ts';
@@ -63,7 +63,7 @@ function timersIn(type: string): ReadonlySet<string> {
           : [],
       ),
     );
-    const values: Values = valuesOf(
+    const values: Values = resolveValues(
       parameters,
       fitting(type, { ...choices, ...BUSY[type], seed, faults: 1 + (seed % 3), faultsUntil: 8 * SECOND }),
     );

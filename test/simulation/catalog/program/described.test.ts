@@ -7,7 +7,7 @@ import { SECOND } from '../../../../src/engine/sim/time.ts';
 import type { TraceEvent } from '../../../../src/engine/sim/trace.ts';
 import { readClaims, withClaims } from '../../../../src/programs/own-code/own-claims.ts';
 import * as own from '../../../../src/simulation/catalog/own-simulations.ts';
-import { valuesOf } from '../../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../../src/simulation/catalog/parameters.ts';
 import { describedSimulation, type OwnSimulation } from '../../../../src/simulation/catalog/program/described.ts';
 
 /** A registered simulation with these claims. */
@@ -44,7 +44,7 @@ describe('the architecture of a pack’s simulation', () => {
 
   it('numbers what a command causes, with the author’s names and sentences', () => {
     const definition = withBox({});
-    const values = valuesOf(definition.parameters, {});
+    const values = resolveValues(definition.parameters, {});
     const built = definition.build(values);
     const create = (context) => ({
       onStart() {},
@@ -95,7 +95,7 @@ describe('a simulation of a pack', () => {
     ];
     const outcome = (claim: string, changes = {}, schedule: Schedule = []) => {
       const definition = describedSimulation(withClaims(clock(claim)));
-      const values = valuesOf(definition.parameters, changes);
+      const values = resolveValues(definition.parameters, changes);
       const { nodes, network } = definition.build(values);
       const system = { network, nodes: nodes.map((node) => ({ ...node, create: counting })) };
       const run = new Run({ system, seed: 1, schedule, monitor: () => definition.monitor(values, system) });

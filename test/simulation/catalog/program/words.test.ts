@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { playedSimulation } from '../../../../src/simulation/catalog/program/played.ts';
-import { valuesOf } from '../../../../src/simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../../src/simulation/catalog/parameters.ts';
 import {
   compareStates,
   describeChange,
@@ -50,7 +50,7 @@ describe('the words for a program', () => {
   it('name the nodes to play with, and give commands to those that exist', () => {
     const commands = [1, 2].map((node) => ({ node, command: 'go', at: 5 }));
     const played = playedSimulation({ nodes: { names: ['hub'], noun: 'spoke', initial: 2 }, commands }, true);
-    const values = valuesOf(played.parameters, {});
+    const values = resolveValues(played.parameters, {});
     assert.deepEqual(played.build(values).labels, { n0: 'hub', n1: 'spoke 1' });
     assert.deepEqual(played.schedule(values), [{ at: 5_000, action: { kind: 'command', node: 1, command: 'go' } }]);
   });

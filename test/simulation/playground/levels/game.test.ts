@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { Game } from '../../../../src/simulation/playground/levels/game.ts';
 import { describeGame } from '../../../../src/simulation/playground/levels/words.ts';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../../../src/simulation/scenario/print/print.ts';
 import { DROP, gameOf, level } from './scenes.ts';
 
@@ -115,14 +115,17 @@ describe('a level', () => {
   });
 
   it('is printed as it was written', () => {
-    const scene = sceneOf(level('allow drop, hold of prepare at p1, p2 2 times ignore inquiry par 2'));
-    assert.deepEqual(sceneOf(print(scene)), scene);
+    const scene = compileOrThrow(level('allow drop, hold of prepare at p1, p2 2 times ignore inquiry par 2'));
+    assert.deepEqual(compileOrThrow(print(scene)), scene);
   });
 
   it('has no move with a hidden duration, and no solution of its own', () => {
-    assert.throws(() => sceneOf(level('move "Wait" { wait 1s } par 1')), /only has actions/);
-    assert.throws(() => sceneOf(level('move "A" { heal } solution "A" par 1')), /referee finds the solution/);
-    assert.throws(() => sceneOf(level('move "A" { heal } solution "A" allow drop')), /belongs to a puzzle in turns/);
-    assert.throws(() => sceneOf(level('allow drop, crash par 1')), /separately/);
+    assert.throws(() => compileOrThrow(level('move "Wait" { wait 1s } par 1')), /only has actions/);
+    assert.throws(() => compileOrThrow(level('move "A" { heal } solution "A" par 1')), /referee finds the solution/);
+    assert.throws(
+      () => compileOrThrow(level('move "A" { heal } solution "A" allow drop')),
+      /belongs to a puzzle in turns/,
+    );
+    assert.throws(() => compileOrThrow(level('allow drop, crash par 1')), /separately/);
   });
 });

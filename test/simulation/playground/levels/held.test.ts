@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { played } from '../played.ts';
+import { openInPlayground } from '../played.ts';
 import { level } from './scenes.ts';
 
 const DONATION = `scenario "Count one donation twice"
@@ -27,7 +27,7 @@ puzzle from 100ms {
 
 /** Makes the moves whose labels begin like this, and returns the puzzle. */
 async function after(text: string, ...moves: string[]) {
-  const { view, choose } = await played(text);
+  const { view, choose } = await openInPlayground(text);
   let { puzzle, input } = view.play;
   for (const move of moves) {
     const choice = puzzle.moves.findIndex(({ label, isOffered }) => isOffered && label.startsWith(move));

@@ -3,7 +3,7 @@ import { checkPlayground } from '../../../../src/simulation/playground/check.ts'
 import { FIRST_INTERVENTION, Game } from '../../../../src/simulation/playground/levels/game.ts';
 import { Referee } from '../../../../src/simulation/playground/levels/referee.ts';
 import { finishSearch, searchFrom } from '../../../../src/simulation/playground/levels/search.ts';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { perform } from '../../../../src/simulation/workers/perform.ts';
 import { DROP, gameOf, level } from './scenes.ts';
 
@@ -54,7 +54,7 @@ describe('the referee of a level', () => {
   });
 
   it('rules on a thread, too', () => {
-    assert.deepEqual(perform({ kind: 'ruling', scene: 0, choices: [] }, [sceneOf(level())]).ruling, rulingOn());
+    assert.deepEqual(perform({ kind: 'ruling', scene: 0, choices: [] }, [compileOrThrow(level())]).ruling, rulingOn());
   });
 });
 
@@ -68,7 +68,7 @@ describe('the check of a level', () => {
   };
   for (const [clauses, expected] of Object.entries(cases))
     it(`${expected ? 'rejects' : 'accepts'} ${clauses}`, async () => {
-      const problem = await checkPlayground(sceneOf(level(clauses)));
+      const problem = await checkPlayground(compileOrThrow(level(clauses)));
       if (expected) assert.match(problem, expected);
       else assert.equal(problem, undefined);
     });
@@ -76,7 +76,7 @@ describe('the check of a level', () => {
   it('rejects a level that falls to blind play', async () => {
     const goal = 'par 2 win when p1 is crashed and p2 is crashed';
     const check = (clauses, isWarmUp = false) =>
-      checkPlayground(sceneOf(level(`${clauses} ${goal}`).replace(/fix .*/, '')), undefined, isWarmUp);
+      checkPlayground(compileOrThrow(level(`${clauses} ${goal}`).replace(/fix .*/, '')), undefined, isWarmUp);
     assert.match(await check('allow crash at p1, p2 2 times'), /in the order shown/);
     assert.match(await check('allow crash 2 times'), /Random moves solve the puzzle in \d+ of 200/);
     assert.equal(await check('allow crash 2 times', true), undefined, 'A warm-up may.');

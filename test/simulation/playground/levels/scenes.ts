@@ -2,7 +2,7 @@
 import { simulationOf } from '../../../../src/simulation/catalog/registry.ts';
 import { FIRST_INTERVENTION, Game } from '../../../../src/simulation/playground/levels/game.ts';
 import { labelOfChoice } from '../../../../src/simulation/playground/levels/words.ts';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 
 const BLOCKED = 'win finally p1 has commits = 1 and p2 has in-doubt = true';
 
@@ -23,7 +23,7 @@ export const DROP = 'Drop “commit T1” from Coordinator to Hotels';
 
 /** A game after the moves with these labels. */
 export function gameOf(text, ...moves) {
-  const scene = sceneOf(text);
+  const scene = compileOrThrow(text);
   const setup = { definition: simulationOf(scene.system), pause: async () => {} };
   const game = new Game(scene, setup);
   const labels = () =>

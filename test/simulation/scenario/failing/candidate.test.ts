@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { judgeScene } from '../../../../src/simulation/scenario/failing/candidate.ts';
 
 function judged(text: string, why: string, until = 3 * SECOND) {
-  const scene = sceneOf(`scenario "A" system raft { nodes 3 } until 3s ${text}`);
+  const scene = compileOrThrow(`scenario "A" system raft { nodes 3 } until 3s ${text}`);
   const work = judgeScene({ scene, seed: 1, until }, { kind: 'claim', why });
   for (;;) {
     const { done, value } = work.next();

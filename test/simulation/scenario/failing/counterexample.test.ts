@@ -1,5 +1,5 @@
-import { accountOf } from '../../../../src/simulation/scenario/account.ts';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { runAndRecount } from '../../../../src/simulation/scenario/account.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import {
   buildCounterexample,
   type Counterexample,
@@ -21,12 +21,12 @@ function* shown({ session, story, view }: Counterexample): Iterable<string> {
 
 describe('a counterexample', () => {
   examples(new URL('./counterexample.txt', import.meta.url), function* (text) {
-    const scene = sceneOf(`scenario "A" ${text}`);
+    const scene = compileOrThrow(`scenario "A" ${text}`);
     yield 'shrunk';
     yield* shown(buildCounterexample(scene, { seed: SEED, position: 0 }, true));
     yield 'not shrunk';
     yield* shown(buildCounterexample(scene, { seed: SEED, position: 0 }, false));
-    const { events, nodes } = accountOf(scene, SEED);
+    const { events, nodes } = runAndRecount(scene, SEED);
     yield 'account';
     for (const { time, text, more } of events) yield `  ${time} µs: ${text}${more > 0 ? ` (and ${more} more)` : ''}`;
     for (const node of nodes) yield `  ${node}`;

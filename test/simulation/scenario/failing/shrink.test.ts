@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import type { Scene } from '../../../../src/engine/scene/scene.ts';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { buildCounterexample, describeShrinking } from '../../../../src/simulation/scenario/failing/counterexample.ts';
 import { shrinkScene } from '../../../../src/simulation/scenario/failing/shrink.ts';
 import { carryOut } from '../../../../src/simulation/scenario/trial.ts';
@@ -14,7 +14,7 @@ function firstFailing(scene: Scene): number {
 }
 
 function shrunk(text: string, seed?: number) {
-  const scene = sceneOf(`scenario "It fails" ${text}`);
+  const scene = compileOrThrow(`scenario "It fails" ${text}`);
   const found = buildCounterexample(scene, { seed: seed ?? firstFailing(scene), position: 0 }, true);
   return { ...found, scene, schedule: found.stored.session.branches[0]!.schedule as Schedule };
 }
@@ -109,7 +109,7 @@ describe('shrinking of scenarios', () => {
   });
 
   it('stops when its budget is used up, and says so', () => {
-    const scene = sceneOf(
+    const scene = compileOrThrow(
       'scenario "Long" system raft { nodes 3 } until 6s faults hostile from 100ms until 6s finally: occurrences of crash < 5',
     );
     const run = carryOut(scene, 1);
@@ -134,7 +134,8 @@ describe('shrinking of scenarios', () => {
 
   it("refuses a failure that doesn't exist", () => {
     assert.throws(
-      () => buildCounterexample(sceneOf('scenario "Goes" system raft until 1ms'), { seed: 1, position: 0 }, true),
+      () =>
+        buildCounterexample(compileOrThrow('scenario "Goes" system raft until 1ms'), { seed: 1, position: 0 }, true),
       /has 0 failures/,
     );
   });

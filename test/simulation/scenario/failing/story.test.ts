@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { buildCounterexample } from '../../../../src/simulation/scenario/failing/counterexample.ts';
 
 describe('a claim whose event never happens', () => {
   const failureOf = (text: string) =>
-    buildCounterexample(sceneOf(`scenario "A test" ${text}`), { seed: 1, position: 0 }, false);
+    buildCounterexample(compileOrThrow(`scenario "A test" ${text}`), { seed: 1, position: 0 }, false);
 
   it('shows the values with which the event did happen', () => {
     const { failure } = failureOf(`system lambda-inside { invocations 0, retries 2 } until 10s

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { chartsOf } from '../../../../src/simulation/scenario/plot/chart.ts';
-import { svgOf, svgsOf } from '../../../../src/simulation/scenario/plot/svg.ts';
+import { drawSweepsSvg, drawChartSvgs } from '../../../../src/simulation/scenario/plot/svg.ts';
 import { tableLines, tablesOf } from '../../../../src/simulation/scenario/plot/table.ts';
-import { pointsOf, resultOf, sweepSubjectOf, type SweepResult } from '../../../../src/simulation/scenario/sweep.ts';
+import { expandSweeps, resultOf, sweepSubjectOf, type SweepResult } from '../../../../src/simulation/scenario/sweep.ts';
 import type { Trial } from '../../../../src/simulation/scenario/trial.ts';
 import { expectText } from '../../../harness/expected.ts';
 
@@ -16,8 +16,8 @@ function result(
   byPoint: readonly (readonly (number | null)[])[],
   hasFailed: (point: number, run: number) => boolean = () => false,
 ): SweepResult {
-  const scene = sceneOf(`scenario "<Elections> & more" system raft ${text}`);
-  assert.equal(pointsOf(scene).length, byPoint.length);
+  const scene = compileOrThrow(`scenario "<Elections> & more" system raft ${text}`);
+  assert.equal(expandSweeps(scene).length, byPoint.length);
   const tallies = byPoint.map((values, point) => {
     const trials = values.map((value, run): Trial => ({
       seed: run + 1,
@@ -100,9 +100,9 @@ describe('the results of a sweep', () => {
       'sweep nodes 3, 4, 50 sweep flaw none, commits-entries-of-earlier-terms, forgets-its-vote-in-a-crash plot: sent messages',
       [[1], [2], [null], [1, 3], [4], [5], [6], [7], [1500]],
     );
-    const svg = svgOf([TIMES, { ...crowded, title: 'Flaws' }], { standalone: true });
+    const svg = drawSweepsSvg([TIMES, { ...crowded, title: 'Flaws' }], { standalone: true });
     await expectText(new URL('./plots.svg', import.meta.url), svg);
-    assert.doesNotMatch(svgOf([TIMES]), /<style/);
+    assert.doesNotMatch(drawSweepsSvg([TIMES]), /<style/);
   });
 
   it('distinguish lines by shapes, not only by colors', () => {
@@ -111,16 +111,16 @@ describe('the results of a sweep', () => {
       Array.from({ length: 24 }, (_, point) => [point]),
     );
     const marks = new Set(
-      [...svgOf([many]).matchAll(/<path d="(M[^"]*Z)" fill="(var\(--surface)?/g)].map(
+      [...drawSweepsSvg([many]).matchAll(/<path d="(M[^"]*Z)" fill="(var\(--surface)?/g)].map(
         ([, shape, fill]) => `${shape}${fill}`,
       ),
     );
     assert.equal(marks.size, 12);
-    assert.ok(places(svgOf([many])).every((place) => place >= 0 && place <= 1_000));
+    assert.ok(places(drawSweepsSvg([many])).every((place) => place >= 0 && place <= 1_000));
   });
 
   it('are a narrow picture of each plot for a page', () => {
-    const svgs = svgsOf(COUNTS);
+    const svgs = drawChartSvgs(COUNTS);
     assert.deepEqual(
       svgs.map((svg) => /^<svg [^>]*width="560"[^>]*aria-label="([^"]*)"/.exec(svg)?.[1]),
       COUNTS.plots.map(({ title }) => title),
@@ -135,7 +135,7 @@ describe('the results of a sweep', () => {
   it('have a legend only for what needs one', () => {
     const one = result('sweep nodes 3, 5 sweep batch 2 plot: 0 - 1', [[-2.12345, 1], [null]], (point) => point === 1);
     const [title, yTicks, xTicks, xLabel] = ['0 - 1', ['-3', '-2', '-1', '0', '1'], ['3', '5'], 'Servers'];
-    assert.deepEqual(textsIn(svgOf([one])), [title, ...yTicks, ...xTicks, xLabel, 'no value']);
+    assert.deepEqual(textsIn(drawSweepsSvg([one])), [title, ...yTicks, ...xTicks, xLabel, 'no value']);
   });
 
   it('have a unit that follows from the calculation', () => {
@@ -146,9 +146,9 @@ describe('the results of a sweep', () => {
 
   it('have titles, ticks and a legend in each picture', async () => {
     const pictures = {
-      'two sweeps, for a page': svgsOf(COUNTS).join(''),
-      'no sweep': svgOf([result('plot: 1s + 1s plot: completed operations', [[2_000]])]),
-      'no plot, and a failed run': svgOf([result('', [[1]], () => true)]),
+      'two sweeps, for a page': drawChartSvgs(COUNTS).join(''),
+      'no sweep': drawSweepsSvg([result('plot: 1s + 1s plot: completed operations', [[2_000]])]),
+      'no plot, and a failed run': drawSweepsSvg([result('', [[1]], () => true)]),
     };
     const lines = Object.entries(pictures).flatMap(([name, svg]) => [name, ...textsIn(svg).map((text) => `  ${text}`)]);
     await expectText(new URL('./labels.txt', import.meta.url), lines);
@@ -156,7 +156,7 @@ describe('the results of a sweep', () => {
 
   it('are drawn even if there is only one point, or if none has a value', () => {
     for (const values of [[[5]], [[0]], [[null]], [[]]]) {
-      const svg = svgOf([result('plot: sent messages', values)]);
+      const svg = drawSweepsSvg([result('plot: sent messages', values)]);
       assert.doesNotMatch(svg, /NaN|undefined|Infinity/);
       assert.ok(places(svg).every((place) => place >= 0 && place <= 720));
     }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cutAt, isCutAt, isolate, sidesOf } from '../../../../webviews/simulation/faults/partitions.ts';
+import { cutAt, isCutAt, isolate, findPartitionSides } from '../../../../webviews/simulation/faults/partitions.ts';
 
 const gap = (near: number[], far: number[]) => ({ left: near[0], right: far[0], near, far });
 
@@ -50,11 +50,11 @@ describe('the sides of a partition', () => {
     const cuts = sides.flatMap((side) =>
       side.flatMap((from) => [0, 1, 2, 3].filter((to) => !side.includes(to)).map((to) => ({ from, to }))),
     );
-    assert.deepEqual(sidesOf({ nodes, cuts }), sides);
+    assert.deepEqual(findPartitionSides({ nodes, cuts }), sides);
   });
 
   it('don’t exist with a single cut link, or with none', () => {
-    assert.equal(sidesOf({ nodes, cuts: [{ from: 0, to: 1 }] }), null);
-    assert.equal(sidesOf({ nodes, cuts: [] }), null);
+    assert.equal(findPartitionSides({ nodes, cuts: [{ from: 0, to: 1 }] }), null);
+    assert.equal(findPartitionSides({ nodes, cuts: [] }), null);
   });
 });

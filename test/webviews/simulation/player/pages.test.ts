@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { pagesOf } from '../../../../webviews/simulation/player/pages.ts';
+import { buildPages } from '../../../../webviews/simulation/player/pages.ts';
 
 /** @param moments the kinds of remarks at each moment, as in `say ask` */
 const pages = (...moments: string[]) =>
-  pagesOf(moments.map((kinds) => ({ told: kinds.split(' ').map((kind) => ({ kind })) })))
+  buildPages(moments.map((kinds) => ({ told: kinds.split(' ').map((kind) => ({ kind })) })))
     .map(({ kind, moment }) => `${kind} ${moment}`)
     .join(', ');
 

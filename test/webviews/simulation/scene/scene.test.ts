@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { isFocused, useByKeyboard } from '../../keyboard.ts';
 import { modelOf } from '../../simulation-model.ts';
-import { played, simulationPanels } from '../panel.ts';
+import { runScenarioText, simulationPanels } from '../panel.ts';
 
 describe('the simulation panel: scenes', () => {
   const { showModel, showScene } = simulationPanels();
@@ -55,7 +55,9 @@ describe('the simulation panel: scenes', () => {
 
     it('asks one question after the other, and takes an answer once, however often it is submitted', async () => {
       const asks = ['One', 'Two'].map((it) => `ask "Which?" { wrong "No." right "${it}." because "It is ${it}!" }`);
-      const { session, scene } = played(`scenario "Two questions" system raft until 1s at 1ms { ${asks.join(' ')} }`);
+      const { session, scene } = runScenarioText(
+        `scenario "Two questions" system raft until 1s at 1ms { ${asks.join(' ')} }`,
+      );
       const model = modelOf(session, { scene });
       const { promise: busy, resolve: answer } = Promise.withResolvers<void>();
       const setDown: typeof model.methods.setDown = (...request) => busy.then(() => model.methods.setDown(...request));
@@ -76,7 +78,7 @@ describe('the simulation panel: scenes', () => {
         at 1ms { ask "What survives?" { wrong "The clock." right "The log." wrong "The disk." because "It has the entry." } }`;
 
       it('stores the position at which the chosen answer was written', async () => {
-        const { session, scene } = played(SHUFFLED);
+        const { session, scene } = runScenarioText(SHUFFLED);
         const model = modelOf(session, { scene });
         const stored = [];
         const setDown: typeof model.methods.setDown = (...request) => {
@@ -95,7 +97,7 @@ describe('the simulation panel: scenes', () => {
       });
 
       it('reads a stored answer as the position at which it was written', async () => {
-        const { session, scene } = played(SHUFFLED);
+        const { session, scene } = runScenarioText(SHUFFLED);
         const model = modelOf(session, { scene });
         await model.methods.setDown({
           answers: { '0.0': [WRITTEN.indexOf('The log.')] },

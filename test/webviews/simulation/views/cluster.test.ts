@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { isSettled } from '../../../../webviews/simulation/views/cluster/layout.ts';
 import { frames } from '../../panels.ts';
-import { played, simulationPanels } from '../panel.ts';
+import { runScenarioText, simulationPanels } from '../panel.ts';
 
 const CROWDED = `scenario "Crowded" system replicated-store until 9s view cluster
   label s1 "Virginia", s2 "Oregon", s3 "Ireland", c1 "Ana", c2 "Ben", x "price"
@@ -37,7 +37,7 @@ describe('the cluster view', () => {
 
   for (const width of [360, 930])
     it(`keeps the damage of a long history in sight, and covers no label, ${width} px wide`, async () => {
-      const { session } = played(CROWDED);
+      const { session } = runScenarioText(CROWDED);
       await session.seek({ time: 8_500_000 });
       const { page } = await panels.show(session, { width, height: 800, kept: { look: { tools: false } } });
       const view = page.locator('.cluster-view');
@@ -55,7 +55,7 @@ describe('the cluster view', () => {
   });
 
   it('dashes a message until it has arrived', async () => {
-    const { session } = played(`scenario "Copies" system replicated-store { store last-writer-wins } until 1s
+    const { session } = runScenarioText(`scenario "Copies" system replicated-store { store last-writer-wins } until 1s
       view cluster
       at 100ms { c1 does "write x 1" }`);
     // The copy for the nearer replica takes 41 ms, and the other one 55 ms.

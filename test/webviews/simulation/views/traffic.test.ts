@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { chartOf } from '../../../../src/simulation/catalog/kit/views/traffic-chart.ts';
+import { buildChart } from '../../../../src/simulation/catalog/kit/views/traffic-chart.ts';
 import { branches, partition, pool, status, wire } from '../../../../src/simulation/catalog/kit/views/traffic.ts';
-import { contactsOn, lanesOf, layOut, positionOn } from '../../../../webviews/simulation/views/traffic/layout.ts';
+import { contactsOn, layOutLanes, layOut, positionOn } from '../../../../webviews/simulation/views/traffic/layout.ts';
 import { reachOf, stack } from '../../../../webviews/simulation/views/traffic/plot.ts';
 import { shareScale } from '../../../../webviews/simulation/views/share-scale.ts';
 import { describeTraffic } from '../../../../webviews/simulation/views/traffic/text.ts';
 
-const dotsAt = (...rates) => lanesOf(wire(...rates), 142, 100)[0].dots;
+const dotsAt = (...rates) => layOutLanes(wire(...rates), 142, 100)[0].dots;
 
 describe('the traffic view', () => {
   it('stacks its stations where they don’t fit side by side', () => {
@@ -31,7 +31,7 @@ describe('the traffic view', () => {
 
   it('stops dots short of the arrowheads', () => {
     assert.deepEqual(
-      lanesOf(wire(), 100, 1).map((lane) => positionOn(lane, 1)),
+      layOutLanes(wire(), 100, 1).map((lane) => positionOn(lane, 1)),
       [88, 12],
     );
   });
@@ -59,7 +59,7 @@ describe('the traffic view', () => {
 
   it('turns requests back at an open breaker, and at the station behind a closed one', () => {
     const lanesIf = (state) =>
-      lanesOf({ ...wire(['active', 5, ''], ['rejected', 5, '']), breaker: { state } }, 130, 100);
+      layOutLanes({ ...wire(['active', 5, ''], ['rejected', 5, '']), breaker: { state } }, 130, 100);
     const [hinge, latch] = contactsOn(130);
     assert.equal(lanesIf('open')[0].to, hinge);
     assert.ok(lanesIf('open')[1].from < hinge);
@@ -81,7 +81,7 @@ describe('the traffic view', () => {
       wire: wire(['active', 30, 'writes']),
       parts: [pool('queue', 'Queue'), branches('limit 10/s', partitions)],
     };
-    const chart = chartOf([{ at: 0 }], {
+    const chart = buildChart([{ at: 0 }], {
       title: 'Writes',
       layers: [['success', 'served', () => 10]],
       events: [{ at: 1e6, label: 'sale' }],

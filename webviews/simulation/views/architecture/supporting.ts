@@ -1,7 +1,7 @@
 /** Leaves out the parts of a service that an experiment isn't about, and keeps their places free for when they appear. */
 import type { SupportingPart } from '../../../../src/shared/contract/views/architecture.ts';
 import type { BoardView, Card, Grid } from '../../../../src/shared/contract/views/board.ts';
-import { cardOf } from '../board/lines.ts';
+import { findCard } from '../board/lines.ts';
 
 /** @param subject the nodes that the experiment is about. Without any, every part may matter */
 export function listUnneededParts(parts: readonly SupportingPart[], subject: readonly number[]): SupportingPart[] {
@@ -33,7 +33,7 @@ export function withoutParts(board: BoardView, parts: readonly SupportingPart[])
     grid: vacate(board.grid, gone),
     ...(board.narrowGrid && { narrowGrid: vacate(board.narrowGrid, gone) }),
     flights: board.flights.filter(({ from, to }) => {
-      const [start, end] = [cardOf(kept, from), cardOf(kept, to)];
+      const [start, end] = [findCard(kept, from), findCard(kept, to)];
       return start && end && start !== end;
     }),
   };

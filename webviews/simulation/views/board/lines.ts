@@ -52,7 +52,7 @@ export const BOLD_PADDING = 18;
 /** Cards that face each other for this long are joined by a horizontal or vertical line. */
 const LEAST_FACING = 36;
 
-export function cardOf(cards: readonly Card[], node: number): Card | undefined {
+export function findCard(cards: readonly Card[], node: number): Card | undefined {
   return cards.find((card) => card.node === node || card.standsFor?.includes(node));
 }
 
@@ -62,7 +62,7 @@ export function layOutLines(
   room: Size,
   measure: Measure,
 ): { readonly routes: Route[]; readonly arrows: DrawnArrow[] } {
-  const idOf = (node: number): string => cardOf(cards, node)!.id;
+  const idOf = (node: number): string => findCard(cards, node)!.id;
   const endsOf = ({ from, to, part }: BoardView['flights'][number]): [string, string] => {
     const owner = cards.find(({ id }) => id === part)?.partOf;
     return [from === owner ? part! : idOf(from), to === owner ? part! : idOf(to)];
@@ -106,7 +106,7 @@ export function layOutLines(
         if (label) labels.push(label);
         return { start: ends[0], end: ends[0], arrow: { ...arrow, isHeadless: true }, label, isCovered: false };
       }
-      const { lane, asides: preferred } = laneOf(arrow, arrows, ends, width, isSideways ? room : undefined);
+      const { lane, asides: preferred } = chooseLane(arrow, arrows, ends, width, isSideways ? room : undefined);
       const way = line(arrow.from, arrow.to, lane);
       const isShort = arrow.isBold && arrow.isDashed && measureLine(way) < SHORTEST_LABELED;
       const beside = width / 2 + MARGIN + 6;
@@ -148,7 +148,7 @@ function placeOnEdge(card: Rect, width: number, taken: readonly Rect[], room: Si
  * How far an arrow runs from the middle between its cards, and how far from the arrow its label would best be.
  * @param sideways the room of a sideways grid
  */
-function laneOf(
+function chooseLane(
   arrow: BoardArrow,
   all: readonly BoardArrow[],
   [start, end]: readonly [Outline, Outline],

@@ -160,7 +160,7 @@ function arrangeBands(cast: Cast, scale: Scale, width: number): Band[] {
       x += column.width + BETWEEN_GROUPS;
       return column;
     });
-    const height = Math.max(...row.map((region, index) => heightOf(cast, region, scale, columns[index]!.width)));
+    const height = Math.max(...row.map((region, index) => findLeastHeight(cast, region, scale, columns[index]!.width)));
     const isRoomy = row.every(
       ({ nodes }, index) =>
         columns[index]!.width >=
@@ -177,7 +177,7 @@ function columnsWanted({ tiers, nodes }: Cast, members: readonly number[]): numb
   return servers <= 2 ? 1 : Math.ceil(Math.sqrt(servers)) + (servers > 4 ? 0.5 : 0);
 }
 
-function heightOf(cast: Cast, region: Cast['regions'][number], scale: Scale, width: number): number {
+function findLeastHeight(cast: Cast, region: Cast['regions'][number], scale: Scale, width: number): number {
   const lowest = (isRing: boolean, most: number): number | undefined => {
     for (let height = HEIGHTS_TRIED.least; height <= most; height += HEIGHTS_TRIED.step)
       if (arrange(cast, region, scale, { x: 0, y: 0, width, height }, isRing)) return height;

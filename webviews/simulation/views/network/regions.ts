@@ -1,7 +1,7 @@
 /** Divides the nodes into the areas of the picture, one for each group, and into the sides of a partition. */
 import type { Remark } from '../../../../src/shared/contract/views/tone.ts';
 import type { NetworkView } from '../../../../src/shared/contract/views/network.ts';
-import { sidesOf } from '../../faults/partitions.ts';
+import { findPartitionSides } from '../../faults/partitions.ts';
 
 export interface Region {
   readonly nodes: readonly number[];
@@ -31,7 +31,7 @@ export function divideIntoRegions({ nodes, groups }: NetworkView): readonly Regi
 /** Without a partition, all nodes are on one side. */
 export function listSides(view: NetworkView): readonly Side[] {
   const ids = view.nodes.map(({ node }) => node);
-  const sides = sidesOf({ nodes: ids.map((id) => ({ id })), cuts: view.cuts }) ?? [ids];
+  const sides = findPartitionSides({ nodes: ids.map((id) => ({ id })), cuts: view.cuts }) ?? [ids];
   return sides.map((nodes) => ({ nodes, heading: sides.length > 1 ? describeSide(nodes, view) : null }));
 }
 

@@ -1,7 +1,7 @@
 /** Fits a sequence diagram into its room: first with smaller text, then without minor rows, then without old ones. */
 import type { LaneState, SequenceRow, SequenceView } from '../../../../src/shared/contract/views/sequence.ts';
 import type { Ruler } from '../../../kit/pictures/text.ts';
-import { boxOf, laneX, layOutRow, type Box, type RowLayout, type Sheet } from './row-layout.ts';
+import { layOutBox, laneX, layOutRow, type Box, type RowLayout, type Sheet } from './row-layout.ts';
 
 export interface PlacedRow extends RowLayout {
   /** The height of its line. */
@@ -65,8 +65,8 @@ function layOutOn(sheet: Sheet, view: SequenceView, height: number): Layout {
     const x = laneX(lane, sheet);
     return {
       x,
-      name: boxOf({ text: name, tone: 'plain' }, x, room, sheet),
-      status: status && boxOf(status, x, room, sheet),
+      name: layOutBox({ text: name, tone: 'plain' }, x, room, sheet),
+      status: status && layOutBox(status, x, room, sheet),
     };
   });
   const top = Math.max(0, ...ends.map(({ name }) => name.height)) + 2 * MARGIN;

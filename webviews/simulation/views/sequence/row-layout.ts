@@ -52,7 +52,7 @@ export function laneX(lane: number, { width, lanes }: Sheet): number {
  * Wraps a text to at most `room`, and centers it on `x` as far as the sheet's edges allow.
  * @param slack how much of the room to leave free, if the words allow it
  */
-export function boxOf({ text, tone }: Remark, x: number, room: number, sheet: Sheet, slack = 0): Box {
+export function layOutBox({ text, tone }: Remark, x: number, room: number, sheet: Sheet, slack = 0): Box {
   const inner = Math.min(room, sheet.width - 2) - 2 * PADDING;
   // A long word may use up the padding, which is better than breaking it.
   const { lines, width, height } = wrapText(text, sheet.font, inner - slack, sheet.ruler, inner + 2 * PADDING);
@@ -78,7 +78,7 @@ export function layOutRow(row: SequenceRow, sheet: Sheet): RowLayout {
     marks.get(mark.lane)!.isStamp ? placeNote(mark, marks.get(mark.lane)!, row, sheet) : [],
   );
   const labels = [...placeArrowLabels(row, boxes, sheet), ...notes];
-  const remark = row.remark && boxOf(row.remark, sheet.width / 2, sheet.width - 2 * CLEARANCE, sheet);
+  const remark = row.remark && layOutBox(row.remark, sheet.width / 2, sheet.width - 2 * CLEARANCE, sheet);
   return {
     row,
     labels,
@@ -107,14 +107,14 @@ function placeMark(mark: Mark, { marks, arrows }: SequenceRow, sheet: Sheet): Bo
     return { lines: [`${mark.stamp}`], tone: mark.tone, x, y: 0, width: size, height: size, isStamp: true };
   }
   const hasNeighbor = marks.some(({ lane }) => Math.abs(lane - mark.lane) === 1);
-  if (!hasNeighbor) return boxOf(mark, x, 1.4 * laneWidth - CLEARANCE, sheet);
-  return boxOf(mark, x, laneWidth - PADDING, sheet, arrows.length > 0 ? CLEARANCE : 0);
+  if (!hasNeighbor) return layOutBox(mark, x, 1.4 * laneWidth - CLEARANCE, sheet);
+  return layOutBox(mark, x, laneWidth - PADDING, sheet, arrows.length > 0 ? CLEARANCE : 0);
 }
 
 /** The text of a timestamp stands on the side that its message doesn't take, or else on the outer one. */
 function placeNote(mark: Mark, stamp: Box, { arrows: [arrow] }: SequenceRow, sheet: Sheet): Box {
   const other = arrow ? arrow.from + arrow.to - mark.lane : (mark.concurrentWith?.lane ?? sheet.lanes / 2);
-  const box = boxOf(
+  const box = layOutBox(
     { ...mark, text: mark.text.replace(': ', '\n') },
     0,
     (sheet.width / sheet.lanes - stamp.width) / 2,
@@ -145,7 +145,7 @@ function placeArrowLabel(label: Remark, arrows: readonly SequenceArrow[], marks:
   const [hub, other] = arrows.every((arrow) => arrow.from === from) ? [from, to] : [to, from];
   const direction = Math.sign(other - hub);
   const start = laneX(hub, sheet);
-  const padded = boxOf(label, start, sheet.width, sheet);
+  const padded = layOutBox(label, start, sheet.width, sheet);
   const box = { ...padded, width: padded.width - PADDING, height: padded.height - 2 };
   const preferred = Math.max(sheet.width / sheet.lanes / 2, box.width / 2 + CLEARANCE);
   const reach = Math.max(...arrows.map((arrow) => Math.abs(laneX(arrow.to, sheet) - laneX(arrow.from, sheet))));

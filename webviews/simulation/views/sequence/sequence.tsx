@@ -8,7 +8,7 @@ import type { ViewProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
 import { MessageArrow } from './arrow.tsx';
 import { layOut, type Layout, type PlacedRow } from './layout.ts';
-import { boxOf, type Box } from './row-layout.ts';
+import { layOutBox, type Box } from './row-layout.ts';
 
 export function Sequence({ view, time }: ViewProps<SequenceView>) {
   const ref = useRef<HTMLDivElement>(null);
@@ -100,7 +100,7 @@ function Concurrency({ row: { row, marks, y }, layout }: { readonly row: PlacedR
   const earlier = layout.rows.find((each) => each.row.marks.some((mark) => mark.lane === lane && mark.stamp === stamp));
   if (!earlier) return null;
   const [from, to] = [earlier.marks.get(lane!)!, marks.get(later!.lane)!];
-  const label = boxOf({ text: 'concurrent', tone: 'warning' }, (from.x + to.x) / 2, Infinity, layout.sheet);
+  const label = layOutBox({ text: 'concurrent', tone: 'warning' }, (from.x + to.x) / 2, Infinity, layout.sheet);
   const bend = (3 * from.x + to.x) / 4;
   return (
     <g class="seq-concurrent" data-tone="warning">

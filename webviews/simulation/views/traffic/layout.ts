@@ -67,14 +67,14 @@ export function positionOn({ from, to }: Lane, share: number): number {
   return from + (to - from - Math.sign(to - from) * HEAD_ROOM) * share;
 }
 
-export function lanesOf({ sent, returned, breaker, isFlood }: Wire, length: number, fullRate: number): Lane[] {
+export function layOutLanes({ sent, returned, breaker, isFlood }: Wire, length: number, fullRate: number): Lane[] {
   const reach = breaker && breaker.state !== 'closed' ? contactsOn(length)[0] : length;
   const full = Math.max(fullRate, totalOf(sent), totalOf(returned));
   const lane = (kind: Lane['kind'], from: number, to: number, groups: readonly Group[]): Lane => ({
     kind,
     from,
     to,
-    dots: dotsOf(groups, Math.abs(to - from) - HEAD_ROOM, full),
+    dots: placeDots(groups, Math.abs(to - from) - HEAD_ROOM, full),
   });
   const outgoing = lane('sent', 0, reach, sent);
   const rejected = returned.filter(({ mark }) => mark === 'rejected');
@@ -94,7 +94,7 @@ const DOT_SPACING = 13;
 const GOLDEN_RATIO = 1.618034;
 
 /** Places fill in a fixed, scattered order, so a change of rate adds or removes dots and moves none. */
-function dotsOf(groups: readonly Group[], length: number, fullRate: number): Dot[] {
+function placeDots(groups: readonly Group[], length: number, fullRate: number): Dot[] {
   const count = Math.max(groups.length, Math.floor(length / DOT_SPACING));
   const rankOf = (index: number): number => ((index + 1) * GOLDEN_RATIO) % 1;
   const free = Array.from({ length: count }, (_, index) => index).sort((one, other) => rankOf(one) - rankOf(other));

@@ -5,7 +5,7 @@ import type { Breaker, Mark, TrafficView, Wire } from '../../../../src/shared/co
 import { memo } from '../../../kit/memo.tsx';
 import { reducedMotion } from '../../../kit/motion.ts';
 import { useClock } from '../../../kit/pictures/clock.ts';
-import { ACROSS, contactsOn, lanesOf, LONG_WIRE, positionOn, TURN, type Lane, type Layout } from './layout.ts';
+import { ACROSS, contactsOn, layOutLanes, LONG_WIRE, positionOn, TURN, type Lane, type Layout } from './layout.ts';
 import { Amounts, Cell, Shape, StatusText } from './marks.tsx';
 
 interface Props {
@@ -34,7 +34,7 @@ function DrawnWire(props: Props) {
   const { wire, view, layout } = props;
   const { isStacked } = layout;
   const wireLength = wire.breaker ? layout.breakerLength : layout.wireLength;
-  const lanes = lanesOf(wire, wireLength, view.fullRate);
+  const lanes = layOutLanes(wire, wireLength, view.fullRate);
   const [width, height] = isStacked ? [ACROSS.breadth, wireLength] : [wireLength, ACROSS.breadth];
   return (
     <div

@@ -4,10 +4,10 @@ import { endOf, isMethod, memberName, nameOf, startOf, type Source, type Spot } 
 
 /** Whether a field surely has the same value at this place as an expression, such as `context.store` or `store`. */
 export function isAlias(field: string, expression: string, spot: Spot, source: Source): boolean {
-  const local = declarationOf(expression, spot, source);
+  const local = findDeclaration(expression, spot, source);
   if (local?.origin === `this.${field}` && isUndisturbed(source.text.slice(local.end, startOf(spot.node)), field, spot))
     return true;
-  const [value, ...others] = valuesOf(field, source);
+  const [value, ...others] = findAssignedValues(field, source);
   if (!value || others.length > 0 || value.around.some((node) => isOtherMethod(node))) return false;
   // In the constructor, the field has its value only after the assignment.
   const isBeside = spot.around.some((node) => isMethod(node) && value.around.includes(node));
@@ -19,7 +19,7 @@ export function isAlias(field: string, expression: string, spot: Spot, source: S
 }
 
 /** Everything that is assigned to a field. */
-function valuesOf(field: string, source: Source): readonly Spot[] {
+function findAssignedValues(field: string, source: Source): readonly Spot[] {
   const isField = (node: Node): boolean => source.textOf(node) === `this.${field}`;
   return source.spots.flatMap(({ node, around }) => {
     if (node.type === 'AssignmentExpression' && isField(node.left)) return [{ node: node.right, around }];
@@ -30,7 +30,7 @@ function valuesOf(field: string, source: Source): readonly Spot[] {
 }
 
 /** Where a constant in a block around this place has its value from. */
-function declarationOf(
+function findDeclaration(
   name: string,
   { around }: Spot,
   source: Source,

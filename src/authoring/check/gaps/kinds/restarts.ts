@@ -8,7 +8,7 @@ const RESTARTED = '(this as any).hasRestarted';
 
 /** Ignores calls of a method, or one kind of message. */
 export const ignoreAfterRestart: Kind = (spot, source) => {
-  const entrance = entranceOf(spot.node, source);
+  const entrance = findHandlerStart(spot.node, source);
   if (!entrance) return [];
   const shown = { start: startOf(spot.node), end: entrance };
   return afterRestart(spot, source, {
@@ -30,7 +30,7 @@ export const skipSyncAfterRestart: Kind = (spot, source) => {
 };
 
 /** Where the code for a call or for a kind of message begins. */
-function entranceOf(node: Node, source: Source): number | undefined {
+function findHandlerStart(node: Node, source: Source): number | undefined {
   if (isPublicMethod(node) && !/^(onStart|onRestart|inspect)$/.test(memberName(node.key) ?? ''))
     return startOf(node.body) + 1;
   if (node.type === 'SwitchCase' && node.test?.type === 'StringLiteral' && node.consequent.length > 0)

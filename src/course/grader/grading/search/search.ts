@@ -102,7 +102,7 @@ function goThrough(realm: Realm, options: SearchOptions, { states, depth = Infin
   return onNodes(realm, options, ({ model }) => {
     const search = new BreadthFirst(model, goalsOf(options), { states, depth });
     const result = search.run();
-    if (result.kind === 'violated') return wayOf(search.space, result.path);
+    if (result.kind === 'violated') return buildWay(search.space, result.path);
     const { coverage } = result;
     const isComplete = result.kind === 'exhausted';
     const summary = isComplete
@@ -143,10 +143,10 @@ function shortenPath(
   goals: SearchGoals<string>,
   { path, property, message }: { readonly path: Path } & Failure,
 ): Found {
-  return wayOf(space, minimize(space, goals, path, { property, message }, TRIES).path);
+  return buildWay(space, minimize(space, goals, path, { property, message }, TRIES).path);
 }
 
-function wayOf(space: Space<string>, { codes, choices }: Path): Found {
+function buildWay(space: Space<string>, { codes, choices }: Path): Found {
   const { model } = space;
   const steps = stepsOf(space, codes);
   const system = { nodes: model.nodes, network: networkOf() };

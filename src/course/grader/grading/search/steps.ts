@@ -15,7 +15,7 @@ export function stepsOf(space: Space<string>, codes: readonly number[]): readonl
 }
 
 /** The code of the choice that takes this step; undefined if this world doesn't offer it. */
-export function codeOf(space: Space<string>, world: Int32Array, step: SearchStep): number | undefined {
+export function findStepCode(space: Space<string>, world: Int32Array, step: SearchStep): number | undefined {
   const open = new IntegerList();
   space.choices(world, open);
   const text = canonical(step);

@@ -4,7 +4,7 @@ import { Space } from '../../../../engine/check/search/space.ts';
 import type { Realm } from '../../realm/realm.ts';
 import type { SearchOptions } from '../api.ts';
 import { SearchedNodes, Unsteady, WorldReader } from './model.ts';
-import { codeOf, type SearchStep } from './steps.ts';
+import { findStepCode, type SearchStep } from './steps.ts';
 import { describeSearchStep } from './words.ts';
 
 /**
@@ -37,7 +37,7 @@ function follow(
 ): Int32Array {
   let world: Int32Array = space.initial;
   for (const step of steps) {
-    const code = codeOf(space, world, step);
+    const code = findStepCode(space, world, step);
     if (code === undefined) break;
     const next = new Int32Array(space.width);
     const threw = space.apply(world, code, next) === 'threw';

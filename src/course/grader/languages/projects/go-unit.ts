@@ -1,6 +1,6 @@
 /** Reads what a Go file declares and refers to. The file needn't compile. */
 import type { SourceFile } from '../../verdict.ts';
-import { blank, listCaptures, findClosingBracket, outlineOf } from '../source-text.ts';
+import { blank, listCaptures, findClosingBracket, blankBlocks } from '../source-text.ts';
 import { fileNameOf, folderOf } from './layout.ts';
 
 const COMMENT_OR_LITERAL = /\/\/.*|\/\*[^]*?\*\/|`[^`]*`|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])+'/g;
@@ -67,7 +67,7 @@ export function readUnit({ path, text }: SourceFile): Unit {
 
 function findDeclarations(code: string): readonly string[] {
   // After a missing brace, the outline would hide the rest. The file must still be found, for the compiler to say so.
-  const outline = code.split('{').length === code.split('}').length ? outlineOf(code) : code;
+  const outline = code.split('{').length === code.split('}').length ? blankBlocks(code) : code;
   const groups = [...outline.matchAll(/\b(?:type|var|const)\s*\(/g)].map(({ 0: head, index }) =>
     outline.slice(index + head.length, findClosingBracket(outline, index)),
   );

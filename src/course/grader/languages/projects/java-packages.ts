@@ -1,7 +1,7 @@
 /** Lets a solution's packages see the driver, and accepts package lines and file names that javac alone would refuse. */
 import type { SourceFile } from '../../verdict.ts';
-import { codeOf, DRIVER_PACKAGE, IMPORT, replace } from '../java-source.ts';
-import { blank, outlineOf } from '../source-text.ts';
+import { blankCommentsAndLiterals, DRIVER_PACKAGE, IMPORT, replace } from '../java-source.ts';
+import { blank, blankBlocks } from '../source-text.ts';
 import { PACKAGE, type Unit } from './java-unit.ts';
 import { fileNameOf, folderOf } from './layout.ts';
 
@@ -47,7 +47,7 @@ function qualify(packageName: string, type: string): string {
 /** Removes `public` from the classes that aren't in a file of their own name, which javac would refuse. */
 function withoutMisplacedPublic({ path, text }: Unit): string {
   const isAtHome = (type: string): boolean => fileNameOf(path) === `${type}.java`;
-  const outline = outlineOf(codeOf(text));
+  const outline = blankBlocks(blankCommentsAndLiterals(text));
   return replace(text, PUBLIC_TYPE, ([word, type = '']) => (isAtHome(type) ? undefined : blank(word)), outline);
 }
 
@@ -59,11 +59,11 @@ function renameClasses(text: string, moved: ReadonlyMap<string, string>): string
     text,
     qualified,
     ([name, type]) => (type === 'Dsim' ? driver : moved.get(name)),
-    codeOf(text),
+    blankCommentsAndLiterals(text),
   );
   const qualifyImport = ([line, name = '']: RegExpExecArray): string | undefined =>
     /^Dsim\b/.test(name) ? line.replace('Dsim', driver).replace(/\s+/g, ' ') : undefined;
-  return replace(renamed, IMPORT, qualifyImport, codeOf(renamed));
+  return replace(renamed, IMPORT, qualifyImport, blankCommentsAndLiterals(renamed));
 }
 
 function withHeader(text: string, packageName: string): string {

@@ -1,7 +1,7 @@
 /** Reads what a Java file declares and refers to. The file needn't compile. */
 import type { SourceFile } from '../../verdict.ts';
-import { bodyOf, codeOf, IMPORT, TYPE_DECLARATION } from '../java-source.ts';
-import { listCaptures, outlineOf } from '../source-text.ts';
+import { bodyOf, blankCommentsAndLiterals, IMPORT, TYPE_DECLARATION } from '../java-source.ts';
+import { listCaptures, blankBlocks } from '../source-text.ts';
 
 export const PACKAGE = /\bpackage\s+([\p{L}\w.]+)\s*;/gu;
 const DOTTED_NAME = /(?<![\p{L}\w$.])[\p{L}_$][\p{L}\w$]*(?:\s*\.\s*[\p{L}\w$]+)*/gu;
@@ -20,7 +20,7 @@ export interface Unit extends SourceFile {
 
 export function readUnit({ path, text }: SourceFile): Unit {
   const body = bodyOf(text);
-  const imports = listCaptures(codeOf(text), IMPORT);
+  const imports = listCaptures(blankCommentsAndLiterals(text), IMPORT);
   const imported = imports.map((name) => name.split('.').at(-1));
   const references = findFreeNames(body).filter((name) => !imported.includes(name.split('.')[0]));
   return {
@@ -29,7 +29,7 @@ export function readUnit({ path, text }: SourceFile): Unit {
     package: listCaptures(body, PACKAGE)[0] ?? '',
     imports,
     types: listCaptures(body, TYPE_DECLARATION),
-    topLevel: listCaptures(outlineOf(body), TYPE_DECLARATION),
+    topLevel: listCaptures(blankBlocks(body), TYPE_DECLARATION),
     references: new Set([...imports, ...references]),
   };
 }

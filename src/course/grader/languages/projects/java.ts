@@ -1,6 +1,6 @@
 /** Java projects: the classes that the tests use, and all that those refer to, in any files and packages. */
 import type { SourceFile } from '../../verdict.ts';
-import { adaptJava, bodyOf, codeOf, IMPORT, replace, TYPE_DECLARATION } from '../java-source.ts';
+import { adaptJava, bodyOf, blankCommentsAndLiterals, IMPORT, replace, TYPE_DECLARATION } from '../java-source.ts';
 import { applyEdits, blank, listCaptures, findClosingBracket } from '../source-text.ts';
 import { arrangePackages } from './java-packages.ts';
 import { readUnit, type Unit } from './java-unit.ts';
@@ -15,7 +15,7 @@ export const javaLayout: Layout = {
     const [first = MAIN_CLASS] = exports.flatMap(classNamesOf);
     const name = fileNameOf(file.path).toLowerCase();
     const isNamed = (type: string): boolean => name === `${type.toLowerCase()}.java`;
-    const declaresIt = listCaptures(codeOf(file.text), TYPE_DECLARATION).includes(first);
+    const declaresIt = listCaptures(blankCommentsAndLiterals(file.text), TYPE_DECLARATION).includes(first);
     if (isNamed(MAIN_CLASS)) return declaresIt ? FIT.certain : FIT.likely;
     return isNamed(first) ? FIT.likely : declaresIt ? FIT.possible : FIT.none;
   },
@@ -27,7 +27,7 @@ export const javaLayout: Layout = {
     return {
       entry: entry.path,
       sources: used.map((unit) => code[units.indexOf(unit)]!),
-      running: used.map(({ path, text }) => ({ path, text: codeOf(text) })),
+      running: used.map(({ path, text }) => ({ path, text: blankCommentsAndLiterals(text) })),
       copies: adaptJava(arrangePackages(used, [...units, ...others.map(readUnit)])),
     };
   },
@@ -91,5 +91,8 @@ function withoutMain(file: SourceFile): SourceFile {
   const text = applyEdits(file.text, edits);
   const words = new Set(bodyOf(text).match(/[\p{L}\w$]+/gu)).add('*');
   const isNeeded = (imported: string): boolean => words.has(imported.split('.').at(-1) ?? '');
-  return { ...file, text: replace(text, IMPORT, ([, name = '']) => (isNeeded(name) ? undefined : ''), codeOf(text)) };
+  return {
+    ...file,
+    text: replace(text, IMPORT, ([, name = '']) => (isNeeded(name) ? undefined : ''), blankCommentsAndLiterals(text)),
+  };
 }

@@ -3,7 +3,7 @@ import type { Scene, Statement, Strand } from '../../../../engine/scene/scene.ts
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import type { Moment, SceneView } from '../../../../shared/contract/simulation.ts';
 import { formatTime } from '../../../../simulation/catalog/kit/format.ts';
-import { valuesOf } from '../../../../simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../../simulation/catalog/parameters.ts';
 import { simulationOf } from '../../../../simulation/catalog/registry.ts';
 import type { SavedSession } from '../../../../simulation/catalog/saved.ts';
 import { SEED } from '../../../../simulation/scenario/setting.ts';
@@ -39,8 +39,8 @@ export async function playChapter(
   play: Play,
 ): Promise<{ session: SavedSession; moments: (Moment | undefined)[]; end: number }> {
   const { parameters, horizon } = simulationOf(guide);
-  const seed = valuesOf(parameters, chapter.values)[SEED] ?? 0;
-  const { strands, marks } = strandsOf(chapter.steps);
+  const seed = resolveValues(parameters, chapter.values)[SEED] ?? 0;
+  const { strands, marks } = buildStrands(chapter.steps);
   const scene = { ...sceneWith(guide.type, chapter.values), seeds: { first: seed, last: seed }, schedule, strands };
   for (let patience = isTied(guide) ? PATIENCE.tied : PATIENCE.untied; ; patience *= 4) {
     const until = Math.min(chapter.end + patience, horizon + 1);
@@ -61,7 +61,7 @@ export async function playChapter(
   }
 }
 
-function strandsOf(steps: readonly GuideStep[]): { strands: Strand[]; marks: Mark[] } {
+function buildStrands(steps: readonly GuideStep[]): { strands: Strand[]; marks: Mark[] } {
   const strands: (Strand & { then: Statement[] })[] = [];
   const marks: Mark[] = [];
   for (const step of steps) {

@@ -4,7 +4,7 @@ import type { Micros } from '../../../../engine/sim/time.ts';
 import type { GuidedSimulation } from '../../model.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import type { Values } from '../../../../simulation/catalog/kit/definition.ts';
-import { numbersOf, valuesOf } from '../../../../simulation/catalog/parameters.ts';
+import { parseWrittenValues, resolveValues } from '../../../../simulation/catalog/parameters.ts';
 import { simulationOf } from '../../../../simulation/catalog/registry.ts';
 import { compile } from '../../../../simulation/scenario/compile/compile.ts';
 import { writeValues } from '../../../../simulation/scenario/print/parameters.ts';
@@ -52,12 +52,12 @@ export function isTied({ steps }: Guide): boolean {
 }
 
 /** @throws GuideMistake */
-export function chaptersOf(guide: Guide): Chapter[] {
+export function parseChapters(guide: Guide): Chapter[] {
   const { type, parameters, steps } = guide;
   const definition = simulationOf({ type });
   const opensAt = steps[0]?.time ?? definition.opensAt ?? 0;
   const chapters: Chapter[] = [];
-  let values = numbersOf(definition.parameters, parameters);
+  let values = parseWrittenValues(definition.parameters, parameters);
   for (const [position, step] of steps.entries()) {
     const read = <Written, Read>(field: Field, written: Written | undefined, how: (written: Written) => Read) => {
       try {
@@ -73,9 +73,9 @@ export function chaptersOf(guide: Guide): Chapter[] {
       chapters.push({ values, continues: !startsOver, steps: [], end: 0 });
     const chapter = chapters.at(-1)!;
     const event = read('event', step.event, (name) => eventCalled(guide, name));
-    const shows = read('shows', step.shows, (text) => conditionOf(type, values, text));
+    const shows = read('shows', step.shows, (text) => parseCondition(type, values, text));
     const statements = read('do', step.do, (text) => {
-      if (!step.set && !step.explore) return statementsOf(type, values, text);
+      if (!step.set && !step.explore) return parseStatements(type, values, text);
       throw new UserError(
         `A step with "do" can't have "${step.set ? 'set' : 'explore'}" as well.`,
         'Make two steps of it.',
@@ -86,8 +86,8 @@ export function chaptersOf(guide: Guide): Chapter[] {
     chapter.end = time ?? chapter.end;
     for (const each of statements ?? []) if (each.kind === 'wait') chapter.end += each.time;
     read('set', step.set, (changes) => {
-      values = { ...values, ...numbersOf(definition.parameters, changes) };
-      valuesOf(definition.parameters, values);
+      values = { ...values, ...parseWrittenValues(definition.parameters, changes) };
+      resolveValues(definition.parameters, values);
     });
   }
   return chapters;
@@ -114,7 +114,7 @@ function eventCalled(guide: Guide, name: string): Condition | undefined {
   return sought ? { kind: 'event', name: sought, at: null, where: [] } : undefined;
 }
 
-function conditionOf(type: string, values: Values, text: string): Condition {
+function parseCondition(type: string, values: Values, text: string): Condition {
   const { claims, strands } = sceneWith(type, values, `finally: ${text}`);
   const [{ claim }, ...others] = claims as [Claim, ...Claim[]];
   if (claim.kind !== 'finally' || others.length + strands.length > 0)
@@ -122,7 +122,7 @@ function conditionOf(type: string, values: Values, text: string): Condition {
   return claim.condition;
 }
 
-function statementsOf(type: string, values: Values, text: string): Statement[] {
+function parseStatements(type: string, values: Values, text: string): Statement[] {
   return sceneWith(type, values, `at 0s {\n${text}\n}`).strands.flatMap(({ then }) => then.flatMap(flattened));
 }
 

@@ -5,7 +5,7 @@ import type { Moment } from '../../../../shared/contract/simulation.ts';
 import { simulationOf } from '../../../../simulation/catalog/registry.ts';
 import type { SavedSession } from '../../../../simulation/catalog/saved.ts';
 import { playChapter, type Play, type Played } from './chapter.ts';
-import { chaptersOf, isTied, type Chapter, type Guide } from './steps.ts';
+import { parseChapters, isTied, type Chapter, type Guide } from './steps.ts';
 
 /**
  * @param stored the learner's runs from a version that played guides. They stay as they are, and the scene's follow
@@ -13,7 +13,7 @@ import { chaptersOf, isTied, type Chapter, type Guide } from './steps.ts';
  */
 export function sceneOfGuide(guide: Guide, play: Play, stored?: SavedSession): Promise<Played> {
   // Checking a condition takes the scene a step further, so only authors pay for it.
-  const chapters = chaptersOf(guide).map((chapter) => ({
+  const chapters = parseChapters(guide).map((chapter) => ({
     ...chapter,
     steps: chapter.steps.map((step) => ({ ...step, shows: undefined })),
   }));
@@ -22,7 +22,7 @@ export function sceneOfGuide(guide: Guide, play: Play, stored?: SavedSession): P
 
 /** Plays a guide, and checks what its steps show. @throws GuideMistake */
 export async function rehearseGuide(guide: Guide, play: Play): Promise<void> {
-  await playChapters(guide, chaptersOf(guide), play);
+  await playChapters(guide, parseChapters(guide), play);
 }
 
 async function playChapters(guide: Guide, chapters: readonly Chapter[], play: Play, stored?: SavedSession) {
@@ -42,7 +42,7 @@ async function playChapters(guide: Guide, chapters: readonly Chapter[], play: Pl
     }
     const { session, moments: reached } = played;
     const branch = branches.length;
-    const told = momentsOf(chapter, reached);
+    const told = buildMoments(chapter, reached);
     // The texts of an untied guide are about the learner's own run, which mustn't be decided in advance.
     const loosened = told.map((moment) => ({ ...moment, step: 0, target: { time: moment.time } }));
     moments.push(...(isTied(guide) ? told : loosened).map((moment) => (branch === 0 ? moment : { ...moment, branch })));
@@ -60,7 +60,7 @@ async function playChapters(guide: Guide, chapters: readonly Chapter[], play: Pl
 }
 
 /** A step without a moment of its own is told with the last one. */
-function momentsOf({ steps }: Chapter, reached: readonly (Moment | undefined)[]): Moment[] {
+function buildMoments({ steps }: Chapter, reached: readonly (Moment | undefined)[]): Moment[] {
   const moments: Moment[] = [];
   for (const [index, { text, time, event }] of steps.entries()) {
     const last = moments.at(-1);

@@ -35,7 +35,7 @@ export function readMetrics(run: Run): Metrics {
   const boxes = trial.plan.parts.flatMap(({ box }) => binding.model.components.get(box.id) ?? []);
   return {
     boxes: new Map(boxes.map((box) => [box, readBox(box, run)])),
-    arrows: arrowsOf(run),
+    arrows: measureArrows(run),
     errors: new Map(binding.routes.map((route) => [route, gauges.errorsOf(route)])),
   };
 }
@@ -63,7 +63,7 @@ export function membersOf(id: string, { tiers }: Binding): readonly string[] {
 }
 
 /** The calls on each drawn arrow, by second. The arrows of a tier share theirs evenly. */
-function arrowsOf({ binding, testbed, trial, gauges }: Run): Metrics['arrows'] {
+function measureArrows({ binding, testbed, trial, gauges }: Run): Metrics['arrows'] {
   const { parts } = trial.plan;
   const flows = parts.flatMap((part) =>
     [...part.callees.keys()].flatMap((node) => {

@@ -35,7 +35,7 @@ export function takePipeline(start: Sentence, rest: Sentence[]): readonly Senten
       'Write the commands by themselves, between MULTI and EXEC if they run together.',
     );
   const queued = commands.map((command) => ({ ...command, text: client + command.text.slice(name.length) }));
-  return through(kind === 'pipeline' ? name : client, transactionOf(start, queued, end, names));
+  return through(kind === 'pipeline' ? name : client, rewriteAsTransaction(start, queued, end, names));
 }
 
 const through = (connection: string, sentences: readonly Sentence[]): readonly Sentence[] =>
@@ -60,13 +60,18 @@ function chainIn(sentence: Sentence): readonly Sentence[] | undefined {
     commands.push({ ...sentence, text: client + rest.slice(0, rest.length - call.after.length) });
     rest = call.after.trim();
   }
-  return through(client, transactionOf(sentence, commands, sentence, names));
+  return through(client, rewriteAsTransaction(sentence, commands, sentence, names));
 }
 
 /** @param names what takes the replies: a variable for each, one for their list, or a pattern */
-function transactionOf(start: Sentence, commands: readonly Sentence[], end: Sentence, names = ''): readonly Sentence[] {
+function rewriteAsTransaction(
+  start: Sentence,
+  commands: readonly Sentence[],
+  end: Sentence,
+  names = '',
+): readonly Sentence[] {
   if (names.startsWith('['))
-    return [...transactionOf(start, commands, end, 'replies'), { ...end, text: `${names} = replies` }];
+    return [...rewriteAsTransaction(start, commands, end, 'replies'), { ...end, text: `${names} = replies` }];
   const isList = /^\w+$/.test(names);
   const targets = names.includes(',') ? names.split(/, ?/) : commands.map((_, at) => names && `${names}[${at}]`);
   if (targets.length !== commands.length)

@@ -1,7 +1,7 @@
 /** Redis commands as Lua scripts and client libraries write them: as calls, which can be inside an expression. */
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { isInMemory } from '../../stores.ts';
-import { parseBracketed, entryOf, itemsOf } from '../arguments.ts';
+import { parseBracketed, parseEntry, parseItems } from '../arguments.ts';
 import type { Emitter } from '../emitter.ts';
 import { maskNestedText, mentions, unquoted, type Sentence } from '../outline.ts';
 import { REDIS_CLIENT } from './names.ts';
@@ -59,14 +59,14 @@ const withoutGoDurations = (text: string): string =>
 
 /** Clients take options and fields as quoted words, lists, maps or builders. */
 function operandsFor(command: string, argument: string, index: number): readonly string[] {
-  if (argument.startsWith('[')) return itemsOf(argument) ?? [argument];
+  if (argument.startsWith('[')) return parseItems(argument) ?? [argument];
   const map = argument.replace(/^mapping ?= ?/, '');
-  const entries = index > 0 && /^\{.*[:, ]/.test(map) ? itemsOf(map) : undefined;
+  const entries = index > 0 && /^\{.*[:, ]/.test(map) ? parseItems(map) : undefined;
   if (entries && /^hm?set$/.test(command) && index === 1)
-    return entries.map(entryOf).flatMap(([field, value]) => [`'${field || value}'`, value]);
+    return entries.map(parseEntry).flatMap(([field, value]) => [`'${field || value}'`, value]);
   if (entries && command === 'zadd' && index === 1) return scoreAndMember(entries) ?? [argument];
   if (!/^(?:set|p?expire|zadd)$/.test(command) || index < (command === 'zadd' ? 1 : 2)) return [argument];
-  if (entries) return entries.map((entry) => entryOf(entry).join(' = '));
+  if (entries) return entries.map((entry) => parseEntry(entry).join(' = '));
   if (/^(?:new )?SetParams(?:\(\))?(?:\.\w+\([^()]*\))+$/i.test(argument))
     return [...argument.matchAll(/\.(?!setParams)(\w+)\(([^()]*)\)/g)].map(([, flag, value]) => `${flag} ${value}`);
   return [argument.replace(QUOTED_FLAG, '$1')];
@@ -74,7 +74,7 @@ function operandsFor(command: string, argument: string, index: number): readonly
 
 /** node-redis has `{score: 1, value: member}`, and redis-py `{member: 1}`. */
 function scoreAndMember(entries: readonly string[]): readonly string[] | undefined {
-  const { score, value } = Object.fromEntries(entries.map(entryOf));
+  const { score, value } = Object.fromEntries(entries.map(parseEntry));
   if (score && value && entries.length === 2) return [score, value];
   const pair = /^(f?"[^"]*"|f?'[^']*'|:?[\w.()]+) ?: ?(.+)$/.exec(entries[0] ?? '');
   return pair && entries.length === 1 ? [pair[2]!, pair[1]!] : undefined;

@@ -1,6 +1,6 @@
 /** Calls to providers and queues as their SDKs write them, in terms of the statements `call`, `publish` and `ack`. */
 import { UserError } from '../../../../shared/util/user-error.ts';
-import { entryOf, itemsOf, spread } from '../arguments.ts';
+import { parseEntry, parseItems, spread } from '../arguments.ts';
 import { constant } from '../assembly.ts';
 import { requireNoEffect, requirePlain } from '../discarded.ts';
 import type { Emitter } from '../emitter.ts';
@@ -51,8 +51,8 @@ export interface Receive {
 export function readReceive(text: string): Receive | undefined {
   const [, variable, verb = '', rest = ''] = RECEIVE.exec(text.trim()) ?? [];
   if (variable === undefined) return undefined;
-  const [first = ''] = spread(itemsOf(rest) ?? [rest]);
-  const [name, value] = entryOf(first);
+  const [first = ''] = spread(parseItems(rest) ?? [rest]);
+  const [name, value] = parseEntry(first);
   const queue = /^(?:queue|topic|$)/i.test(name) ? value.trim() : '';
   return { variable: variable.toLowerCase(), queue, needsDelete: /sqs|message/i.test(verb), verb, operands: rest };
 }
@@ -86,10 +86,10 @@ function asPublish(out: Emitter, text: string): string | undefined {
   const { assembly } = out;
   const [, broker = '', rest] = SEND.exec(text) ?? [];
   if (rest === undefined) return undefined;
-  const written = bodyAndOptionsOf(rest);
+  const written = parseBodyAndOptions(rest);
   let [queue, body, deduplication] = ['', '', ''];
   for (const item of written) {
-    const [name, value] = entryOf(item);
+    const [name, value] = parseEntry(item);
     const plain = value.replace(/^json\.(?:dumps|stringify)\((.*)\)$/i, '$1');
     if (/^(?:messagebody|body|value|)$/i.test(name) && plain.startsWith('{') && !body) body = plain;
     else if (/^(?:queueurl|queue|topic|)$/i.test(name) && /^['"]?[\w-]+['"]?$/.test(value) && !queue) queue = value;
@@ -106,30 +106,31 @@ function asPublish(out: Emitter, text: string): string | undefined {
   return `publish ${assembly.boxes.named(broker)?.id ?? ''} ${queue} ${body}${deduplication}`;
 }
 
-function bodyAndOptionsOf(text: string): readonly string[] {
-  const items = itemsOf(text.startsWith('(') ? text : `(${text.replace(/^(?:to )?([\w-]+) /i, '$1, ')})`) ?? [text];
+function parseBodyAndOptions(text: string): readonly string[] {
+  const items = parseItems(text.startsWith('(') ? text : `(${text.replace(/^(?:to )?([\w-]+) /i, '$1, ')})`) ?? [text];
   if (!/^\{ ?(?:QueueUrl\b|topic\b.*\bmessages\b)/i.test(items[0] ?? '')) return items;
   // KafkaJS takes a list of messages.
   return spread(items).flatMap((item) => {
-    const [name, value] = entryOf(item);
-    const messages = name === 'messages' ? itemsOf(value) : undefined;
+    const [name, value] = parseEntry(item);
+    const messages = name === 'messages' ? parseItems(value) : undefined;
     return messages?.length === 1 ? spread(messages) : item;
   });
 }
 
 function asProviderCall(out: Emitter, text: string): string | undefined {
   const [, object = '', method = '', rest = ''] = /^(\w+)\.([\w.]+)(\(.*)$/.exec(text) ?? [];
-  const [receiver, items] = [object.toLowerCase(), itemsOf(rest)];
+  const [receiver, items] = [object.toLowerCase(), parseItems(rest)];
   const isDrawn = out.assembly.boxes.all.some((box) => box.kind === 'outside-service' && isCalled(box, receiver));
   const action = ACTION.exec(method.toLowerCase().replace(/^payment_?intents?\.create$/, 'charge'))?.[1];
   if (!items || !action || !(isDrawn || ANY_PROVIDER.test(receiver))) return undefined;
   const [, key] =
     spread(items)
-      .map(entryOf)
+      .map(parseEntry)
       .find(([name, value]) => KEY_NAME.test(name || value)) ?? [];
   if (key === undefined && /key|idem|token|request_?id/i.test(rest))
     throw new UserError('Which argument is the idempotency key?', 'Name it, as in "idempotency_key = :request_id".');
-  for (const item of spread(items)) if (entryOf(item)[1] !== key) requireNoEffect(out, item, "a provider's arguments");
+  for (const item of spread(items))
+    if (parseEntry(item)[1] !== key) requireNoEffect(out, item, "a provider's arguments");
   if (action === 'refund') out.assumeOnce('A refund undoes one whole charge here, whatever its arguments are.');
   return `call ${isDrawn ? receiver : 'provider'} ${action}${key ? `, idempotency key ${key}` : ''}`;
 }

@@ -1,6 +1,6 @@
 /** SQL as a driver takes it: in quotation marks, followed by its bind parameters. */
 import { UserError } from '../../../../shared/util/user-error.ts';
-import { itemsOf } from '../arguments.ts';
+import { parseItems } from '../arguments.ts';
 import { ROW_COUNT, type Emitter } from '../emitter.ts';
 import { mentions, type Sentence } from '../outline.ts';
 import { SQL_CLIENT } from './names.ts';
@@ -28,7 +28,7 @@ export interface DriverCall {
 /** Reads `db.query('select … $1', [id])` as `select … $1 using id`. Undefined if the text is no such call. */
 export function readDriverCall(text: string): DriverCall | undefined {
   const [, receiver = '', method = '', , sql, rest = ''] = CALL.exec(text) ?? [];
-  const values = itemsOf(`(${rest})`);
+  const values = parseItems(`(${rest})`);
   if (sql === undefined || !values) return undefined;
   if (!SENDS.test(method))
     throw new UserError(
@@ -36,7 +36,7 @@ export function readDriverCall(text: string): DriverCall | undefined {
       `Write "${receiver}.query(…)", or the statement by itself.`,
     );
   const handle = receiver.toLowerCase();
-  const listed = (values.length === 1 && itemsOf(values[0]!)) || values;
+  const listed = (values.length === 1 && parseItems(values[0]!)) || values;
   const placed = handle === 'replica' ? `${sql} on replica` : sql;
   return { handle, method, statement: listed.length > 0 ? `${placed} using ${listed.join(', ')}` : placed };
 }

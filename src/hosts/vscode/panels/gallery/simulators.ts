@@ -54,8 +54,8 @@ export function simulatorGallery({ vscode, course, progress, open }: GalleryServ
       async picture({ id }) {
         const simulator = (await all()).find((each) => each.id === id);
         const script = simulator && (await load(simulator))?.script;
-        const { pictureOf } = await import('../../../../simulation/simulators/picture.ts');
-        return script ? pictureOf(script, yieldToEventLoop).catch(leaveOut) : null;
+        const { playCardPicture } = await import('../../../../simulation/simulators/picture.ts');
+        return script ? playCardPicture(script, yieldToEventLoop).catch(leaveOut) : null;
       },
       async open({ id }) {
         await open({ freePlay: id });

@@ -13,7 +13,7 @@ import { pastInterviews } from '../../../../course/interview/past.ts';
 import { shortenNames } from '../../../../course/interview/report/short-names.ts';
 import { writtenIn } from '../../../../course/interview/situation.ts';
 import { designDrillsIn } from '../../../../course/pack/design-drills/offered.ts';
-import { divesOf } from '../../../../course/pack/deep-dives/dive.ts';
+import { buildDives } from '../../../../course/pack/deep-dives/dive.ts';
 import { buildAnswerDrawing } from '../../designs/beside-answers.ts';
 import type { PanelContent } from '../content.ts';
 import { FieldEditor } from '../answer-editor/edited-field.ts';
@@ -57,7 +57,7 @@ async function openSession(
   const set = await buildQuestionSet(vscode, catalog, learner, subject, progress.clock(), stored?.set);
   const scenario = set.questions[0]!;
   const pack = catalog.topic(scenario.topic)?.pack ?? {};
-  const dives = set.posed ? sharedDives(pack) : divesOf(pack, scenario.question);
+  const dives = set.posed ? sharedDives(pack) : buildDives(pack, scenario.question);
   const packQuestions = catalog.topics
     .filter(({ topic }) => topic.packId === scenario.topic.packId)
     .flatMap(({ topic }) => topic.questions.map((question) => ({ topic, question })));

@@ -12,7 +12,7 @@ import { step } from '../../../../course/interview/reducer.ts';
 import { reviewPrompt, type ReviewRequest } from '../../../../course/interview/review.ts';
 import { writtenIn } from '../../../../course/interview/situation.ts';
 import { INITIAL_STATE, type Context, type InterviewSet, type State } from '../../../../course/interview/state.ts';
-import { summaryOf } from '../../../../course/interview/report/summary.ts';
+import { summarizeInterview } from '../../../../course/interview/report/summary.ts';
 import { firstPrompt } from '../../../../course/interview/talk/requests.ts';
 import { viewOfInterview } from '../../../../course/interview/view.ts';
 import { interviewGoal } from '../../../../course/progress/preparation.ts';
@@ -145,7 +145,7 @@ export class Session implements Disposable {
 
   /** Keeps the finished interview among the past ones. */
   async keep(): Promise<void> {
-    await this.services.written.keep(...writtenInterview({ ...summaryOf(this.interview), panel: this.saved }));
+    await this.services.written.keep(...writtenInterview({ ...summarizeInterview(this.interview), panel: this.saved }));
   }
 
   dispose(): void {

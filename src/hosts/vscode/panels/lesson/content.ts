@@ -48,12 +48,15 @@ export async function openLesson(
   webview: vscode.Webview,
 ): Promise<PanelContent<LessonContract>> {
   await services.course.catalog();
-  const found = lessonOf(services, ref);
+  const found = requireLesson(services, ref);
   await services.progress.update((before, now) => recordStart(before, lessonKey(ref), now));
   return lessonContent(services, ref, found, webview);
 }
 
-function lessonOf({ vscode, course }: LessonPanelServices, ref: TopicRef): FoundTopic & { readonly lesson: string } {
+function requireLesson(
+  { vscode, course }: LessonPanelServices,
+  ref: TopicRef,
+): FoundTopic & { readonly lesson: string } {
   const found = course.current.topic(ref);
   const lesson = found?.topic.lesson ?? null;
   if (!found || lesson === null)
@@ -156,7 +159,7 @@ async function lessonState(
   webview: vscode.Webview,
 ): Promise<Omit<LessonState, 'goTo'>> {
   const { vscode, course, progress, next } = services;
-  const { pack, topic, lesson } = lessonOf(services, ref);
+  const { pack, topic, lesson } = requireLesson(services, ref);
   const [files, { renderLesson }, glossary, { listLessonFigures }, { withSpokenAnswers }] = await Promise.all([
     packFiles(pack),
     import('../../../../course/pack/markdown.ts'),

@@ -136,13 +136,13 @@ class PlotsContent implements PanelContent<PlotsContract> {
   }
 
   async state(): Promise<PlotsState> {
-    const { plotsOf } = await import('../../scenario/report.ts');
+    const { renderPlots } = await import('../../scenario/report.ts');
     const outcome = this.outcome;
     // These values are read together, so that they are consistent.
     const shown = {
       title: this.name,
       progress: this.progress,
-      report: outcome && { ...outcome.findings, plots: plotsOf(outcome.result) },
+      report: outcome && { ...outcome.findings, plots: renderPlots(outcome.result) },
       expected: outcome?.expected ?? 0,
       hasChanged: this.hasChanged,
       complaint: this.complaint,
@@ -183,7 +183,7 @@ class PlotsContent implements PanelContent<PlotsContract> {
   private async carryOut(text: string, scene: Scene, stopping: AbortController): Promise<void> {
     const isLatest = (): boolean => this.stopping === stopping;
     try {
-      const [{ carryOutPoints, runsOf }, { findingsOf, sweepResult }] = await Promise.all([
+      const [{ carryOutPoints, runsOf }, { collectFindings, sweepResult }] = await Promise.all([
         import('../../scenario/carry-out.ts'),
         import('../../../../simulation/scenario/findings.ts'),
       ]);
@@ -197,7 +197,7 @@ class PlotsContent implements PanelContent<PlotsContract> {
         this.outcome = v.parse(Outcome, {
           text,
           design: scene.system.design,
-          findings: findingsOf(scene, tallies, text),
+          findings: collectFindings(scene, tallies, text),
           result,
           expected: runsOf(scene),
         });
@@ -244,11 +244,11 @@ class PlotsContent implements PanelContent<PlotsContract> {
   private async saveSvg(): Promise<null> {
     const { vscode } = this.services;
     if (!this.outcome) throw new UserError(vscode.l10n.t('There is no plot yet.'));
-    const { svgOf } = await import('../../../../simulation/scenario/plot/svg.ts');
+    const { drawSweepsSvg } = await import('../../../../simulation/scenario/plot/svg.ts');
     // Not awaited, so the panel can do other things while the dialog is open.
     savePicture(
       vscode,
-      { format: 'svg', data: svgOf([this.outcome.result], { standalone: true }) },
+      { format: 'svg', data: drawSweepsSvg([this.outcome.result], { standalone: true }) },
       nameOf(this.file).replace(/\.dsim$/, ''),
     );
     return null;

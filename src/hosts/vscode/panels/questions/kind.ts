@@ -16,10 +16,10 @@ export function questionsPanel(services: QuestionsPanelServices): PanelKind<Ques
     choose,
     async open(subject, before) {
       const judgment = await loadJudge(services.runService);
-      const { assessmentOf, buildQuestionSet } = await import('./question-sets.ts');
+      const { requireAssessment, buildQuestionSet } = await import('./question-sets.ts');
       if ('assessment' in subject) {
         const { AssessmentContent } = await import('./assessment.ts');
-        const assessment = assessmentOf(vscode, await course.catalog(), subject.assessment);
+        const assessment = requireAssessment(vscode, await course.catalog(), subject.assessment);
         return new AssessmentContent(services, judgment, assessment, before);
       }
       const { pastInterviews } = await import('../../../../course/interview/past.ts');

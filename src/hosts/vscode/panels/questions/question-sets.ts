@@ -87,7 +87,7 @@ export function questionAt<Asked>({ l10n }: VsCode, questions: readonly Asked[],
 }
 
 /** @throws UserError with a message for users if the module has none */
-export function assessmentOf({ l10n }: VsCode, catalog: Catalog, ref: ModuleRef): Assessment {
+export function requireAssessment({ l10n }: VsCode, catalog: Catalog, ref: ModuleRef): Assessment {
   const assessment = catalog.module(ref)?.assessment;
   if (!assessment) throw new UserError(l10n.t('No loaded pack has an assessment of the module "{0}".', ref.moduleId));
   return assessment;

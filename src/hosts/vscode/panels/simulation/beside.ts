@@ -91,8 +91,8 @@ export class Beside implements Disposable {
       playOn: (target) => named(this.playOn(target)),
       act: (action) => named(this.act(action)),
       counterparts: async () => {
-        const { counterpartsOf } = await import('../../../../simulation/sessions/counterparts.ts');
-        return [...counterpartsOf(await session.recorded())];
+        const { listCounterparts } = await import('../../../../simulation/sessions/counterparts.ts');
+        return [...listCounterparts(await session.recorded())];
       },
       openCounterpart: async ({ type }) => {
         await this.openCounterpart(type);

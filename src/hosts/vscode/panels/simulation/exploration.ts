@@ -15,7 +15,7 @@ import { Measurement } from '../../../../simulation/measurement/exploration/meas
 import { requireExploration } from '../../../../simulation/measurement/exploration/registry.ts';
 import { openTrialRun, type OpenedTrial } from '../../../../simulation/measurement/exploration/run.ts';
 import { KEPT_MEASUREMENTS, viewExploration } from '../../../../simulation/measurement/exploration/view.ts';
-import { valuesOf } from '../../../../simulation/catalog/parameters.ts';
+import { resolveValues } from '../../../../simulation/catalog/parameters.ts';
 import type { Disposable } from '../../disposables.ts';
 import { startMeasuring, type MeasuringThread } from '../../exploration/measuring-thread.ts';
 
@@ -95,7 +95,7 @@ export class PanelExploration implements Disposable {
    */
   measure({ values: changes }: ExplorationOrder): MeasuringRefusal {
     const exploration = this.offered;
-    const values = valuesOf(exploration.parameters, changes);
+    const values = resolveValues(exploration.parameters, changes);
     const complaints = exploration.complaints(values);
     if (complaints.length === 0) this.begin(values);
     return { complaints: [...complaints] };

@@ -2,7 +2,7 @@
 import { coreOf, deeperOf } from '../../../../course/pack/core.ts';
 import { flowQuestionTitle, isFlowQuestion } from '../../../../course/pack/flow-questions.ts';
 import { isInterviewQuestion } from '../../../../course/pack/interview-questions.ts';
-import { sectionsOf } from '../../../../course/pack/markdown.ts';
+import { parseMarkdownSections } from '../../../../course/pack/markdown.ts';
 import type { DistributedSystemsTopic, Question } from '../../../../course/pack/model.ts';
 import { nameOf } from '../../../../course/practice/topic-question.ts';
 import { missedQuestions } from '../../../../course/progress/mastery.ts';
@@ -65,7 +65,7 @@ function missedLines(vscode: VsCode, topic: DistributedSystemsTopic, { current, 
 function labelOf(question: Question): string {
   if (isFlowQuestion(question)) return flowQuestionTitle(question);
   if (isInterviewQuestion(question)) return question.title;
-  return sectionsOf(question.prompt)
+  return parseMarkdownSections(question.prompt)
     .map(({ text }) => text)
     .join(' ')
     .trim();

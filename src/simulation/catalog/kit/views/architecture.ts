@@ -89,7 +89,7 @@ export function architectureView<Message, Note>(
       tiers: tiers.map(({ boxes, ...tier }) => ({ ...tier, boxes: boxes.map(complete) })),
       abouts,
       ...traced,
-      events: happenings.map((each) => eventOf(each, look.zones, all, moment)),
+      events: happenings.map((each) => describeHappening(each, look.zones, all, moment)),
       ...(look.phases && { phases: look.phases(moment) }),
       gauges: [...(look.gauges?.(moment) ?? [])],
     };
@@ -97,7 +97,7 @@ export function architectureView<Message, Note>(
   };
 }
 
-function eventOf(
+function describeHappening(
   happening: Happening,
   zones: readonly string[],
   all: readonly BoxLook[],

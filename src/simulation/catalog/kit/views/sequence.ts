@@ -69,7 +69,7 @@ const MAX_CAPTIONS = 1000;
 /** The row limit, which is more than any picture has room for. */
 const MAX_ROWS = 50;
 
-export function sequenceOf<Message, Note = never>(
+export function buildSequenceView<Message, Note = never>(
   moment: Moment<Message>,
   options: SequenceOptions<Message, Note>,
 ): SequenceView {

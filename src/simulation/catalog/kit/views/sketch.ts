@@ -94,7 +94,7 @@ export function hopsOf({ steps }: TracedRequest): Hop[] {
   );
 }
 
-export function boxOf({ tiers }: Service, node: NodeId): Box | undefined {
+export function findBox({ tiers }: Service, node: NodeId): Box | undefined {
   return tiers.flatMap(({ boxes }) => boxes).find((box) => box.node === node);
 }
 

@@ -22,7 +22,7 @@ interface ChartSketch<Sample> extends Partial<Pick<Chart, 'unit' | 'limit' | 'pe
 }
 
 /** A chart of samples, each with the time at which it begins. Layers that have always been empty are left out. */
-export function chartOf<Sample extends { readonly at: Micros }>(
+export function buildChart<Sample extends { readonly at: Micros }>(
   all: readonly Sample[],
   { layers, span = SECOND, since = -Infinity, events = [], ...rest }: ChartSketch<Sample>,
 ): Chart {

@@ -3,7 +3,7 @@ import type { Cell, NetworkTable, TableRow } from '../../../../shared/contract/v
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NameOf } from '../../kit/definition.ts';
 import { drawCommitBar, listLatestIndexes, remark } from '../../kit/views/network.ts';
-import { entryAt, lengthOf, logOf, raftStateOf, type Log } from './state.ts';
+import { entryAt, lengthOf, readNodeLog, readNodeRaftState, type Log } from './state.ts';
 
 const LONGEST_COMMAND = 9;
 
@@ -15,12 +15,12 @@ export function logTable(
   leaderOf: (server: Server) => Server | undefined,
   nameOf: NameOf,
 ): NetworkTable {
-  const logs = new Map(servers.map((server) => [server, logOf(server)]));
+  const logs = new Map(servers.map((server) => [server, readNodeLog(server)]));
   const last = Math.max(0, ...[...logs.values()].map((log) => (log ? lengthOf(log) : 0)));
-  const hasCommands = servers.some((server) => raftStateOf(server)?.commitIndex !== undefined);
+  const hasCommands = servers.some((server) => readNodeRaftState(server)?.commitIndex !== undefined);
   const indexes = listLatestIndexes(last);
   const rowOf = (server: Server): TableRow => {
-    const [state, log, leader] = [raftStateOf(server), logs.get(server), leaderOf(server)];
+    const [state, log, leader] = [readNodeRaftState(server), logs.get(server), leaderOf(server)];
     const commitIndex = state?.commitIndex;
     // A server that is down doesn't know what is committed.
     const known = commitIndex ?? (hasCommands ? 0 : Infinity);

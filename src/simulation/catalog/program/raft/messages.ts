@@ -44,7 +44,7 @@ export function readRecentHistory({ trace, step }: TracedMoment<unknown>, conten
 }
 
 /** The server itself and those that it has written to in a term. With several Raft groups, that isn't every server. */
-export function groupOf(server: number, term: number, { exchanges }: History): readonly number[] {
+export function findGroup(server: number, term: number, { exchanges }: History): readonly number[] {
   const sent = exchanges.filter((each) => !each.isDelivery && each.from === server && each.term === term);
   return [...new Set([server, ...sent.map(({ to }) => to)])];
 }

@@ -9,8 +9,8 @@ import { buildNetworkView, remark, buildTally, type NodeLook } from '../../kit/v
 import { withholdTick } from '../../raft/counts.ts';
 import type { ContentOf } from '../words.ts';
 import { logTable } from './log-table.ts';
-import { grantIn, groupOf, isRoutine, labelOf, readRecentHistory, votesFor, type History } from './messages.ts';
-import { entryAt, lengthOf, logOf, raftStateOf, type RaftState } from './state.ts';
+import { grantIn, findGroup, isRoutine, labelOf, readRecentHistory, votesFor, type History } from './messages.ts';
+import { entryAt, lengthOf, readNodeLog, readNodeRaftState, type RaftState } from './state.ts';
 
 type Moment = PicturedMoment<unknown>;
 type Server = Node<unknown>;
@@ -41,9 +41,9 @@ export function drawLearnersNetwork(named: Moment, { contentOf, expectsEntries, 
   const servers = moment.simulator.nodes.filter(({ kind }) => kind === 'server');
   const history = readRecentHistory(moment, contentOf);
   const groups = servers.flatMap((server) => {
-    const state = raftStateOf(server);
+    const state = readNodeRaftState(server);
     return state && state.role !== 'follower'
-      ? { server, state, members: groupOf(server.id, state.term, history) }
+      ? { server, state, members: findGroup(server.id, state.term, history) }
       : [];
   });
   const leaders = groups.filter(({ state }) => state.role === 'leader').sort((a, b) => b.state.term - a.state.term);
@@ -52,25 +52,26 @@ export function drawLearnersNetwork(named: Moment, { contentOf, expectsEntries, 
     members.some(
       (id) =>
         leaders.some((other) => other.server.id === id && other.state.term > term) ||
-        (logOf(moment.simulator.nodes[id]!)?.entries.at(-1)?.term ?? 0) > term,
+        (readNodeLog(moment.simulator.nodes[id]!)?.entries.at(-1)?.term ?? 0) > term,
     ),
   );
   const leaderOf = (server: Server): Server | undefined => {
     const found = leaders.find((each) => !stale.includes(each) && each.members.includes(server.id));
     // A deposed leader's log says nothing about the entries of later terms.
-    const latest = Math.max(raftStateOf(server)?.term ?? 0, logOf(server)?.entries.at(-1)?.term ?? 0);
+    const latest = Math.max(readNodeRaftState(server)?.term ?? 0, readNodeLog(server)?.entries.at(-1)?.term ?? 0);
     return found && found.state.term >= latest ? found.server : undefined;
   };
   const table = logTable(servers, leaderOf, moment.nameOf);
   const cells = table.rows.flatMap((row) => row.cells.filter((cell) => cell !== null));
-  const hasCommitment = cells.length > 0 && servers.some((server) => raftStateOf(server)?.commitIndex !== undefined);
+  const hasCommitment =
+    cells.length > 0 && servers.some((server) => readNodeRaftState(server)?.commitIndex !== undefined);
   const isOneGroup = groups.some(({ members }) => members.length === servers.length);
   const hasEvidence = servers.some(({ id }) => evidenceOf?.(id));
   const favored = receiverOfVote(moment, contentOf);
   return buildNetworkView(moment, {
     words: { isRoutineMessage: (message, request) => isRoutine(contentOf(message), request && contentOf(request)) },
     describeNode(node) {
-      const state = raftStateOf(node);
+      const state = readNodeRaftState(node);
       const members = groups.find(({ server }) => server === node)?.members ?? [];
       const tally = state && drawTally(node.id, state, members, { history, servers, hasNewVote: favored === node.id });
       const look = state
@@ -109,7 +110,7 @@ function describeServer(
   const timer = longest && { timer: { from: longest.setAt, until: longest.firesAt } };
   if (role === 'candidate') return { ...look, ...timer, caption: remark(role), rank: 'contender' };
   const favorite = votedFor === undefined ? undefined : simulator.nodes[votedFor];
-  const candidacy = favorite && raftStateOf(favorite);
+  const candidacy = favorite && readNodeRaftState(favorite);
   const isWaiting = candidacy?.role === 'candidate' && candidacy.term === term;
   return { ...look, ...timer, caption: remark(isWaiting ? `voted for ${nameOf(favorite!.id)}` : role) };
 }
@@ -142,7 +143,7 @@ function drawTally(
   const entry = entryAt(log, index);
   if (!entry) return undefined;
   const holders = servers.filter(
-    (each) => members.includes(each.id) && entryAt(logOf(each), index)?.term === entry.term,
+    (each) => members.includes(each.id) && entryAt(readNodeLog(each), index)?.term === entry.term,
   );
   const tally = buildTally(holders.length, members.length, needs, counted(holders.length, 'copy', 'copies'));
   return entry.term !== term && holders.length >= needs ? withholdTick(tally) : tally;

@@ -39,13 +39,13 @@ export function readRaftState(shown: unknown): RaftState | undefined {
   };
 }
 
-export function raftStateOf(node: Node<unknown>): RaftState | undefined {
+export function readNodeRaftState(node: Node<unknown>): RaftState | undefined {
   return readRaftState(shownBy(node));
 }
 
 /** A crashed server shows nothing, so its log is the one in its store, under the key that the starters use. */
-export function logOf(node: Node<unknown>): Log | undefined {
-  if (node.status !== 'crashed') return raftStateOf(node)?.log;
+export function readNodeLog(node: Node<unknown>): Log | undefined {
+  if (node.status !== 'crashed') return readNodeRaftState(node)?.log;
   const snapshot = readStored(node, 'snapshot');
   const start = snapshot === undefined ? 0 : countIn(snapshot, 'length');
   return start === undefined ? undefined : logIn(readStored(node, 'log'), start);

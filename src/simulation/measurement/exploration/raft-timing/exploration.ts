@@ -6,7 +6,7 @@ import { START_MODES } from '../../../../engine/protocols/raft/options.ts';
 import type { Values } from '../../../catalog/kit/definition.ts';
 import type { Exploration, Trial, TrialRun } from '../exploration.ts';
 import { formatDuration } from '../../../catalog/kit/format.ts';
-import { valuesOf } from '../../../catalog/parameters.ts';
+import { resolveValues } from '../../../catalog/parameters.ts';
 import { RAFT_PARAMETERS } from '../../../catalog/raft/parameters.ts';
 import { aliveIn, electionSetting, TIMING_PARAMETERS, timingComplaints, timingValues } from './parameters.ts';
 import { TIMING_PRESETS } from './presets.ts';
@@ -95,7 +95,7 @@ function run(values: Values, seed: number): TrialRun {
   }
   try {
     const setting = electionSetting(values);
-    const simulated = valuesOf(RAFT_PARAMETERS, {
+    const simulated = resolveValues(RAFT_PARAMETERS, {
       start: START_MODES.indexOf(start === 1 ? 'led' : 'cold'),
       nodes: servers,
       clients: 0,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { affirms, clausesOf } from '../../../../../src/design/drawing/model/mentions.ts';
+import { affirms, splitIntoClauses } from '../../../../../src/design/drawing/model/mentions.ts';
 import { packOf } from '../../loaded.ts';
 import { load, SAMPLE } from '../../packs.ts';
 
@@ -21,7 +21,7 @@ async function finds(engine, word, label) {
   const manifest = SAMPLE['pack.json'].replace('^0.1.0', engine);
   const pack = packOf(await load({ ...SAMPLE, 'pack.json': manifest, [QUESTIONS]: SAMPLE[QUESTIONS] + question }));
   const { questions } = pack.modules.flatMap(({ topics }) => topics).find(({ topicId }) => topicId === 'order');
-  return affirms(clausesOf(label), questions.at(-1).conditions.responsibilities[0].words);
+  return affirms(splitIntoClauses(label), questions.at(-1).conditions.responsibilities[0].words);
 }
 
 describe("a responsibility's words", () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { sceneOfGuide } from '../../../../../src/course/pack/legacy/guides/translate.ts';
 import { sceneView } from '../../../../../src/simulation/scenario/moments.ts';
-import { sessionOf } from '../../../../../src/simulation/scenario/session.ts';
+import { buildSavedSession } from '../../../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../../../src/simulation/scenario/trial.ts';
 import { restoreSession } from '../../../../harness/sessions.ts';
 
@@ -11,7 +11,7 @@ export const GUIDES = JSON.parse(readFileSync(new URL('../../../../fixtures/guid
 
 export async function play(scene) {
   const run = carryOut(scene, scene.seeds.first);
-  return { scene: sceneView(scene, run), session: sessionOf(scene, scene.seeds.first, run) };
+  return { scene: sceneView(scene, run), session: buildSavedSession(scene, scene.seeds.first, run) };
 }
 
 /** The scene of a sample, and its session at the first moment. */

@@ -3,7 +3,7 @@ import { LanguageModels } from '../../../../../src/hosts/vscode/language-model/l
 import { Interviewer } from '../../../../../src/hosts/vscode/panels/interview/interviewer.ts';
 import { firstPrompt } from '../../../../../src/course/interview/talk/requests.ts';
 import { DESIGN } from '../../../../course/interview/box-office.ts';
-import { talked } from '../../../../course/interview/talk/talked.ts';
+import { startTalkedInterview } from '../../../../course/interview/talk/talked.ts';
 import { until } from '../../../../harness/until.ts';
 import { createFake, createMemento, fakeModel, LanguageModelTextPart, LanguageModelToolCallPart } from '../../fake.ts';
 
@@ -15,7 +15,7 @@ const run = (id: string) => new LanguageModelToolCallPart(id, 'dsim_run_scenario
  * @param replies the parts of the model's answers; after these it says "Go on."
  */
 async function interview(replies: (unknown[] | Error)[] = [], traits = (_instructions: string): object => ({})) {
-  const mock = await talked({ mode: 'drill', stage: 'design' });
+  const mock = await startTalkedInterview({ mode: 'drill', stage: 'design' });
   const { vscode, models } = createFake();
   const [sent, tools, designs] = [[], [], []];
   const model = fakeModel(() => {

@@ -4,13 +4,13 @@ import { MainView } from '../../../../../src/shared/contract/views/main-view.ts'
 import { dividersOf, splitIntoSides } from '../../../../../src/simulation/catalog/kit/views/cluster-faults.ts';
 import { simulationOf } from '../../../../../src/simulation/catalog/registry.ts';
 import { PlayedRun } from '../../../../../src/simulation/playground/played-run.ts';
-import { sceneOf } from '../../../../../src/simulation/scenario/compile/compile.ts';
+import { compileOrThrow } from '../../../../../src/simulation/scenario/compile/compile.ts';
 import { describeView } from '../../../../../webviews/simulation/views/text.ts';
 import { examples } from '../../../../harness/expected.ts';
 import { restoreSession } from '../../../../harness/sessions.ts';
 
 async function playToEnd(text: string) {
-  const scene = sceneOf(`scenario "Test" ${text}`);
+  const scene = compileOrThrow(`scenario "Test" ${text}`);
   const played = new PlayedRun(scene, { definition: simulationOf(scene.system), pause: async () => {} });
   await played.runTo(scene.until);
   return {

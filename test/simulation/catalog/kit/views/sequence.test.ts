@@ -4,7 +4,7 @@ import { Simulator } from '../../../../../src/engine/sim/simulator.ts';
 import { Trace } from '../../../../../src/engine/sim/trace.ts';
 import { SequenceView } from '../../../../../src/shared/contract/views/sequence.ts';
 import { numberedCaption } from '../../../../../src/simulation/catalog/kit/views/sequence-folding.ts';
-import { sequenceOf } from '../../../../../src/simulation/catalog/kit/views/sequence.ts';
+import { buildSequenceView } from '../../../../../src/simulation/catalog/kit/views/sequence.ts';
 import { describeSequence } from '../../../../../webviews/simulation/views/sequence/text.ts';
 import { examples } from '../../../../harness/expected.ts';
 
@@ -42,7 +42,7 @@ function draw(lines: readonly string[], options = {}, stepsBack = 0): SequenceVi
   const trace = new Trace();
   const simulator = new Simulator({ system: { nodes, network }, seed: 1, schedule, trace });
   while (simulator.advance());
-  const view = sequenceOf(
+  const view = buildSequenceView(
     { simulator, trace, step: trace.steps - stepsBack, nameOf: (node) => NAMES[node] },
     {
       messages: { ping: () => 'ping', pong: () => 'pong', write: () => 'write' },

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { chartOf, withTotal } from '../../../../../src/simulation/catalog/kit/views/traffic-chart.ts';
+import { buildChart, withTotal } from '../../../../../src/simulation/catalog/kit/views/traffic-chart.ts';
 import {
   boundedQueue,
   branches,
@@ -105,15 +105,15 @@ describe('the parts of a traffic view', () => {
 
 describe('the chart of a traffic view', () => {
   it('has a layer only once it has a value, so that the legend gives nothing away', () => {
-    assert.deepEqual(chartOf(secondsOf([0, 0]), { title: '', layers: [FAILED] }).layers, []);
+    assert.deepEqual(buildChart(secondsOf([0, 0]), { title: '', layers: [FAILED] }).layers, []);
     const seconds = secondsOf([0, 2, 3]);
-    assert.deepEqual(chartOf(seconds, { title: '', layers: [withTotal(seconds, FAILED)] }).layers, [
+    assert.deepEqual(buildChart(seconds, { title: '', layers: [withTotal(seconds, FAILED)] }).layers, [
       { mark: 'failure', name: 'failed (5 total)', values: [0, 2, 3] },
     ]);
   });
 
   it('averages the seconds of a long run', () => {
-    const { layers, end } = chartOf(secondsOf(Array.from({ length: 400 }, (_, second) => second % 2)), {
+    const { layers, end } = buildChart(secondsOf(Array.from({ length: 400 }, (_, second) => second % 2)), {
       title: '',
       layers: [FAILED],
     });
@@ -122,7 +122,7 @@ describe('the chart of a traffic view', () => {
   });
 
   it('begins with the part of a second that reaches into it', () => {
-    const { times, layers } = chartOf(secondsOf([1, 2, 3]), { title: '', layers: [FAILED], since: 1.5e6 });
+    const { times, layers } = buildChart(secondsOf([1, 2, 3]), { title: '', layers: [FAILED], since: 1.5e6 });
     assert.deepEqual(times, [1.5e6, 2e6]);
     assert.deepEqual(layers[0].values, [2, 3]);
   });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { networkWhen } from '../../../../harness/network.ts';
+import { stepToNetworkView } from '../../../../harness/network.ts';
 import { createSession } from '../../../../harness/sessions.ts';
 import { presetOf } from '../../../../harness/simulators.ts';
 import { expectNothingOverlaps } from '../../../overlaps.ts';
-import { played, simulationPanels } from '../../panel.ts';
+import { runScenarioText, simulationPanels } from '../../panel.ts';
 
 const WIDTHS = [460, 930, 1600];
 const SMALLEST_TEXT = 11;
@@ -86,52 +86,52 @@ describe('the network view', () => {
   /** Each function leads a session to the step with its tallest close-up. */
   const CLOSE_UPS = {
     async 'a log repair'() {
-      const { session } = played(presetOf('raft/diverged'));
+      const { session } = runScenarioText(presetOf('raft/diverged'));
       await session.moveTo(2_600_000);
       await session.act({ kind: 'restart', node: 0 });
-      await networkWhen(session, /replaces its log/);
+      await stepToNetworkView(session, /replaces its log/);
       return session;
     },
     async 'an adopted value'() {
-      const { session } = played(presetOf('paxos/reports'));
+      const { session } = runScenarioText(presetOf('paxos/reports'));
       await session.moveTo(900_000);
       await session.act({ kind: 'command', node: 2, command: 'tacos' });
-      await networkWhen(session, /must adopt/);
+      await stepToNetworkView(session, /must adopt/);
       return session;
     },
     async 'blocked participants'() {
       const session = createSession('two-phase-commit');
       await session.seek({ time: 1000 });
       await session.act({ kind: 'command', node: 0, command: 'T1' });
-      await networkWhen(session, /gets a yes/);
+      await stepToNetworkView(session, /gets a yes/);
       await session.act({ kind: 'crash', node: 0 });
-      await networkWhen(session, /in doubt/);
+      await stepToNetworkView(session, /in doubt/);
       return session;
     },
     async 'a group’s failover'() {
       const session = createSession('commit-over-groups', { groups: 2, latencyMin: 20_000, latencyMax: 20_000 });
       await session.seek({ time: 800_000 });
       await session.act({ kind: 'command', node: 0, command: 'T1' });
-      await networkWhen(session, /b1 learns that group b has prepared/);
+      await stepToNetworkView(session, /b1 learns that group b has prepared/);
       await session.act({ kind: 'crash', node: 3 });
-      await networkWhen(session, /b\d commits T1/);
+      await stepToNetworkView(session, /b\d commits T1/);
       return session;
     },
     async 'an overtaken ballot'() {
       const session = createSession('paxos', { learners: 0, wishes: 0, latencyMin: 60_000, latencyMax: 60_000 });
       await session.act({ kind: 'command', node: 0, command: 'pizza' });
-      await networkWhen(session, /promises ballot 1/);
+      await stepToNetworkView(session, /promises ballot 1/);
       await session.act({ kind: 'command', node: 1, command: 'sushi' });
-      await networkWhen(session, /refuses ballot 1/);
+      await stepToNetworkView(session, /refuses ballot 1/);
       return session;
     },
     async 'a new leader of five Multi-Paxos servers'() {
       const session = createSession('multi-paxos', { nodes: 5 });
       await session.seek({ time: 700_000 });
       await session.act({ kind: 'command', node: 5, command: 'set x 1' });
-      await networkWhen(session, /chosen in slot 1/);
+      await stepToNetworkView(session, /chosen in slot 1/);
       await session.act({ kind: 'crash', node: 0 });
-      await networkWhen(session, /leads in ballot/);
+      await stepToNetworkView(session, /leads in ballot/);
       return session;
     },
   };

@@ -2,7 +2,10 @@
 import type { RumorTree } from '../../../../../src/shared/contract/views/subjects/gossip.ts';
 
 /** Gives each leaf a row, and centers a parent on its children. No two lines can cross then. */
-export function rowsOf(branches: RumorTree['branches']): { readonly rows: readonly number[]; readonly count: number } {
+export function assignRows(branches: RumorTree['branches']): {
+  readonly rows: readonly number[];
+  readonly count: number;
+} {
   const rows: number[] = [];
   let count = 0;
   const place = (branch: number): number => {

@@ -4,7 +4,7 @@ import type { RumorTree } from '../../../../../src/shared/contract/views/subject
 import type { Point } from '../../../../kit/pictures/geometry.ts';
 import { Arrow } from '../../../../kit/pictures/arrow.tsx';
 import { useSize } from '../../../../kit/pictures/size.ts';
-import { rowsOf } from './gossip-layout.ts';
+import { assignRows } from './gossip-layout.ts';
 
 const LARGEST_DISC = 42;
 /** A smaller disc has no room for its name. */
@@ -16,7 +16,7 @@ const LEAST_ROWS = 4;
 export function RoundTree({ tree: { rounds, branches } }: { readonly tree: RumorTree }) {
   const plot = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(plot);
-  const { rows, count } = rowsOf(branches);
+  const { rows, count } = assignRows(branches);
   const [column, row] = [width / rounds.length, height / Math.max(LEAST_ROWS, count)];
   const size = Math.max(4, Math.min(LARGEST_DISC, row - 3, column / 2));
   const centers = branches.map(({ round }, branch): Point => ({

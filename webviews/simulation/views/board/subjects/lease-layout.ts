@@ -39,7 +39,7 @@ const CARD_GAP = 12;
 const [LEAST, AHEAD, GROWTH] = [3, 0.6, 0.5];
 
 /** Builds the time scale. It is linear, except that a learner's long wait doesn't squeeze what came before it. */
-export function scaleOf({ from, unit, bars, arrows }: Timeline, now: number): Scale {
+export function buildScale({ from, unit, bars, arrows }: Timeline, now: number): Scale {
   const ends = [...bars, ...arrows].flatMap((each) => [each.from, each.until ?? now]);
   const times = [...new Set([from, now, ...ends])].filter((at) => at >= from && at <= now).sort((a, b) => a - b);
   const gaps = times.slice(1).map((until, index) => ({ start: times[index]!, duration: until - times[index]! }));
@@ -75,7 +75,7 @@ export function layOutTimeline(
   const lanes = heads.map((head) => centerOf(head).y);
   const laneOf = (key: number | string): number =>
     lanes[cards.findIndex(({ id, node }) => key === id || key === node)]!;
-  const scale = scaleOf(timeline, time);
+  const scale = buildScale(timeline, time);
   const xOf = (at: number): number => left + width * scale.at(at);
   const between = (from: number, to: number, x: number, endX: number): Line => {
     const edge = (Math.sign(to - from) * BAR_HEIGHT) / 2;
