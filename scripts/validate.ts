@@ -19,7 +19,7 @@ import {
   formatQuantity,
   formatTolerance,
 } from '../src/simulation/measurement/published/claim.ts';
-import { experiments } from '../src/simulation/measurement/published/measurements/all.ts';
+import { reproductions } from '../src/simulation/measurement/published/measurements/all.ts';
 import { formatReport } from '../src/simulation/measurement/published/report.ts';
 import {
   compare,
@@ -28,7 +28,7 @@ import {
   describeSample,
   Results,
   RESULTS_VERSION,
-  type ExperimentResult,
+  type ReproductionResult,
   type ResultTable,
 } from '../src/simulation/measurement/published/results.ts';
 import type { Table } from '../src/simulation/measurement/published/table.ts';
@@ -59,20 +59,20 @@ function chosenTables(sections: readonly string[]): readonly Table[] {
 }
 
 /**
- * The experiments that the rows of the tables need. For all tables, every experiment runs, because some only produce a
- * distribution.
+ * The reproductions that the rows of the tables need. For all tables, every reproduction runs, because some only
+ * produce a distribution.
  */
-function experimentsFor(chosen: readonly Table[]): typeof experiments {
-  if (chosen.length === tables.length) return experiments;
-  const needed = new Set(chosen.flatMap(({ rows }) => rows.map(({ experiment }) => experiment)));
-  return experiments.filter(({ id }) => needed.has(id));
+function reproductionsFor(chosen: readonly Table[]): typeof reproductions {
+  if (chosen.length === tables.length) return reproductions;
+  const needed = new Set(chosen.flatMap(({ rows }) => rows.map(({ reproduction }) => reproduction)));
+  return reproductions.filter(({ id }) => needed.has(id));
 }
 
-function print(compared: readonly ResultTable[], measured: readonly ExperimentResult[]): void {
+function print(compared: readonly ResultTable[], measured: readonly ReproductionResult[]): void {
   for (const { section, title, source, place, year, rows } of compared) {
     console.log(`\n${section}  ${title}\n   ${source}, ${year}: ${place}`);
-    const cells = rows.map(({ what, claim, unit, measured: value, within, experiment }) => {
-      const result = measured.find(({ id }) => id === experiment);
+    const cells = rows.map(({ what, claim, unit, measured: value, within, reproduction }) => {
+      const result = measured.find(({ id }) => id === reproduction);
       return [
         within ? '✔ within ' : '✖ OUTSIDE',
         what,
@@ -99,14 +99,14 @@ function printAligned(lines: readonly (readonly string[])[]): void {
 }
 
 /** Replaces the stored results of the measured sections, and keeps the others. */
-async function write(compared: readonly ResultTable[], measured: readonly ExperimentResult[]): Promise<void> {
+async function write(compared: readonly ResultTable[], measured: readonly ReproductionResult[]): Promise<void> {
   const stored = v.parse(Results, JSON.parse(await readFile(resultsFile, 'utf8')));
   const results: Results = {
     version: RESULTS_VERSION,
     extension: await extensionVersion(),
     tables: tables.flatMap(({ title }) => [...compared, ...stored.tables].find((table) => table.title === title) ?? []),
-    experiments: experiments.flatMap(
-      ({ id }) => [...measured, ...stored.experiments].find((result) => result.id === id) ?? [],
+    reproductions: reproductions.flatMap(
+      ({ id }) => [...measured, ...stored.reproductions].find((result) => result.id === id) ?? [],
     ),
   };
   await writeFile(resultsFile, writeCompactly(results));
@@ -122,7 +122,7 @@ async function extensionVersion(): Promise<string> {
 async function validateFigures(sections: readonly string[]): Promise<number> {
   const chosen = chosenTables(sections);
   const started = performance.now();
-  const measured = await measureAll(experimentsFor(chosen), flags.quick ? 'quick' : 'full');
+  const measured = await measureAll(reproductionsFor(chosen), flags.quick ? 'quick' : 'full');
   const compared = compare(chosen, measured, flags.date ?? new Date().toISOString().slice(0, 10));
   print(compared, measured);
   const misses = countMisses(compared);

@@ -1,24 +1,24 @@
 /**
- * Distributes experiments over worker threads. Each depends only on its parameters, so it doesn't matter which thread
+ * Distributes reproductions over worker threads. Each depends only on its parameters, so it doesn't matter which thread
  * runs it.
  */
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { Experiment } from '../../src/simulation/measurement/published/experiment.ts';
-import type { ExperimentResult } from '../../src/simulation/measurement/published/results.ts';
+import type { Reproduction } from '../../src/simulation/measurement/published/reproduction.ts';
+import type { ReproductionResult } from '../../src/simulation/measurement/published/results.ts';
 
 export interface Task {
-  readonly experiment: string;
+  readonly reproduction: string;
   readonly samples: number;
 }
 
-/** The results in the order of the experiments. Reports the progress on standard error. */
+/** The results in the order of the reproductions. Reports the progress on standard error. */
 export async function measureAll(
-  experiments: readonly Experiment[],
+  reproductions: readonly Reproduction[],
   size: 'full' | 'quick',
-): Promise<ExperimentResult[]> {
-  const results = new Array<ExperimentResult>(experiments.length);
-  const queue = [...experiments.entries()];
+): Promise<ReproductionResult[]> {
+  const results = new Array<ReproductionResult>(reproductions.length);
+  const queue = [...reproductions.entries()];
   let done = 0;
   const work = async (): Promise<void> => {
     const worker = new Worker(new URL('./worker.ts', import.meta.url));
@@ -26,23 +26,23 @@ export async function measureAll(
       for (let next = queue.shift(); next; next = queue.shift()) {
         const [index, { id, samples }] = next;
         const started = performance.now();
-        results[index] = await ask(worker, { experiment: id, samples: samples[size] });
+        results[index] = await ask(worker, { reproduction: id, samples: samples[size] });
         console.error(
-          `${++done} of ${experiments.length}  ${id}  ${((performance.now() - started) / 1000).toFixed(1)} s`,
+          `${++done} of ${reproductions.length}  ${id}  ${((performance.now() - started) / 1000).toFixed(1)} s`,
         );
       }
     } finally {
       await worker.terminate();
     }
   };
-  await Promise.all(Array.from({ length: Math.min(availableParallelism(), experiments.length) }, work));
+  await Promise.all(Array.from({ length: Math.min(availableParallelism(), reproductions.length) }, work));
   return results;
 }
 
-function ask(worker: Worker, task: Task): Promise<ExperimentResult> {
+function ask(worker: Worker, task: Task): Promise<ReproductionResult> {
   return new Promise((resolve, reject) => {
     worker.once('error', reject);
-    worker.once('message', (result: ExperimentResult) => {
+    worker.once('message', (result: ReproductionResult) => {
       worker.off('error', reject);
       resolve(result);
     });

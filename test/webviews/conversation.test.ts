@@ -9,7 +9,7 @@ import { LanguageModels } from '../../src/hosts/vscode/language-model/language-m
 import { interviewPanel } from '../../src/hosts/vscode/panels/interview/kind.ts';
 import { load, SAMPLE } from '../course/pack/packs.ts';
 import { runServiceFor } from '../hosts/vscode/run-service.ts';
-import { createFake, createMemento, fakeModel, noExperiments } from '../hosts/vscode/fake.ts';
+import { createFake, createMemento, fakeModel, noInterviewerTools } from '../hosts/vscode/fake.ts';
 import type { PanelPage } from './panel-page.ts';
 import { eventually, panelOpener } from './panels.ts';
 
@@ -46,7 +46,7 @@ describe('an interview with a language model', () => {
       written: new WrittenAnswers(createMemento()),
       next: { after: async () => ({}), onDidChange: new vscode.EventEmitter().event },
       models: new LanguageModels(vscode, createMemento()),
-      experiments: noExperiments,
+      interviewerTools: noInterviewerTools,
       runService: runServiceFor(vscode),
       openScenario: async () => undefined,
       openDesign: async () => undefined,

@@ -15,7 +15,7 @@ import { sceneView } from '../scenario/moments.ts';
 import { buildSavedSession } from '../scenario/session.ts';
 import { carryOut } from '../scenario/trial.ts';
 import { withCounts } from '../../design/report/capacity/sizing.ts';
-import { recordPlayback, runExperiment } from '../../design/report/live/playback.ts';
+import { recordPlayback, injectFault } from '../../design/report/live/playback.ts';
 import { assess } from '../../design/checks/assess.ts';
 import { savedDesign } from '../catalog/design/saved.ts';
 import type { OnProgress, Reply, Task } from './tasks.ts';
@@ -55,7 +55,7 @@ export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnPro
       case 'assessment':
         return { kind: 'assessment', assessment: assess(task.submission, task.checks, onProgress) };
       case 'playback': {
-        const story = 'fault' in task.of ? runExperiment(task.design, task.of) : task.of;
+        const story = 'fault' in task.of ? injectFault(task.design, task.of) : task.of;
         return { kind: 'playback', playback: recordPlayback(task.design, story), replay: story.replay };
       }
       case 'replay': {

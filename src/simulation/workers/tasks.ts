@@ -6,7 +6,7 @@ import type { Ruling } from '../../shared/contract/playground.ts';
 import type { SceneView } from '../../shared/contract/simulation.ts';
 import type { SerializedError } from '../../shared/util/user-error.ts';
 import type { Breaks, Comparison, Progress, Replay } from '../../design/report/answers.ts';
-import type { Experiment, Story } from '../../design/report/live/playback.ts';
+import type { FaultInjection, Story } from '../../design/report/live/playback.ts';
 import type { Design } from '../../design/run/design.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Assessment } from '../../design/checks/assess.ts';
@@ -36,7 +36,7 @@ export type Task =
   | { readonly kind: 'breaks'; readonly design: Design }
   | { readonly kind: 'comparison'; readonly designs: readonly [Design, Design] }
   | { readonly kind: 'assessment'; readonly submission: Submission; readonly checks: readonly Check[] }
-  | { readonly kind: 'playback'; readonly design: Design; readonly of: Story | Experiment }
+  | { readonly kind: 'playback'; readonly design: Design; readonly of: Story | FaultInjection }
   | { readonly kind: 'replay'; readonly text: string; readonly replay: Replay };
 
 /** The verdict on a history, in words. */

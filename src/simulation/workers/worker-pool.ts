@@ -3,7 +3,7 @@ import type { FlowReport } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { Ruling } from '../../shared/contract/playground.ts';
 import type { Breaks, Comparison, Replay } from '../../design/report/answers.ts';
-import type { Experiment, Story } from '../../design/report/live/playback.ts';
+import type { FaultInjection, Story } from '../../design/report/live/playback.ts';
 import { IN_PARTS } from '../../engine/check/import/events.ts';
 import type { Design } from '../../design/run/design.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
@@ -36,7 +36,7 @@ export interface DesignPool {
   ): Promise<Assessment<Checks> | undefined>;
   whatBreaks(design: Design, onProgress?: OnProgress): Promise<Breaks | undefined>;
   compare(one: Design, other: Design, onProgress?: OnProgress): Promise<Comparison | undefined>;
-  playback(design: Design, of: Story | Experiment): Promise<PlayedDesign | undefined>;
+  playback(design: Design, of: Story | FaultInjection): Promise<PlayedDesign | undefined>;
   /** The run behind an answer, to open in a panel. @param text of the design */
   replay(text: string, replay: Replay): Promise<SavedSession | undefined>;
 }
@@ -199,7 +199,7 @@ class Pool implements WorkerPool {
     return reply?.kind === 'comparison' ? reply.comparison : undefined;
   }
 
-  async playback(design: Design, of: Story | Experiment): Promise<PlayedDesign | undefined> {
+  async playback(design: Design, of: Story | FaultInjection): Promise<PlayedDesign | undefined> {
     const reply = await this.do({ kind: 'playback', design, of });
     return reply?.kind === 'playback' ? reply : undefined;
   }

@@ -278,7 +278,7 @@ export function fakeModel(
 }
 
 /** An empty set of tools for an interviewer who only talks. */
-export const noExperiments = { tools: async () => [], carryOut: async () => ({ text: '', isRun: false }) };
+export const noInterviewerTools = { list: async () => [], carryOut: async () => ({ text: '', isRun: false }) };
 
 type EventName = Extract<
   keyof (VsCode['window'] & VsCode['workspace'] & VsCode['extensions'] & VsCode['lm']),

@@ -35,12 +35,12 @@ const DIVES: Exploration = {
     ...sampleParameters('dives'),
   ],
   presets: [
-    { group: 'Lake', label: 'Warm', values: { cold: 0, trials: 1_000, seed: 0 }, experiment: 'raft, WAN, 0 failed' },
+    { group: 'Lake', label: 'Warm', values: { cold: 0, trials: 1_000, seed: 0 }, reproduction: 'raft, WAN, 0 failed' },
     {
       group: 'Lake',
       label: 'Cold',
       values: { cold: 1, trials: 1_000, seed: 0 },
-      experiment: 'raft, WAN, logs that differ',
+      reproduction: 'raft, WAN, logs that differ',
       baseline: { cold: 0 },
     },
   ],

@@ -10,7 +10,7 @@ const EXACT: Claim = { kind: 'absolute', value: 100, tolerance: 0, stated: true 
 const RANGE: Claim = { kind: 'range', minimum: 100, maximum: 110, stated: true };
 const WORDS = { title: 'Dives', setting: 'A lake.', remark: 'Cold.' };
 function tableOf(claim: Claim, unit: 'ms' | 'share' = 'ms') {
-  const rows = [{ id: '', what: 'Median', unit, claim, experiment: '', quantity: 'p50', measured: 1, within: true }];
+  const rows = [{ id: '', what: 'Median', unit, claim, reproduction: '', quantity: 'p50', measured: 1, within: true }];
   return { ...WORDS, section: '1', model: 'lake', source: 'Diver', place: 'table 2', year: 2001, rows };
 }
 

@@ -7,7 +7,7 @@ import { openTrialRun } from '../../../src/simulation/measurement/exploration/ru
 import { MeasuringTask } from '../../../src/simulation/measurement/exploration/task.ts';
 import { viewExploration } from '../../../src/simulation/measurement/exploration/view.ts';
 import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
-import { experimentOf } from '../../../src/simulation/measurement/published/measurements/all.ts';
+import { findReproduction } from '../../../src/simulation/measurement/published/measurements/all.ts';
 import {
   lan,
   LAN_RANGES,
@@ -44,7 +44,7 @@ const complaintsOf = (changes: Values) =>
   );
 
 describe('the settings of election timing', () => {
-  it('match the experiments that check published figures', () => {
+  it('match the reproductions that check published figures', () => {
     for (const setting of [
       wan(0),
       wan(1),
@@ -54,8 +54,12 @@ describe('the settings of election timing', () => {
     ]) {
       assert.deepEqual(electionSetting(valuesOfSetting(setting)), setting);
     }
-    for (const { label, values, experiment } of RAFT_TIMING.presets) {
-      assert.deepEqual(JSON.parse(JSON.stringify(electionSetting(values))), experimentOf(experiment).parameters, label);
+    for (const { label, values, reproduction } of RAFT_TIMING.presets) {
+      assert.deepEqual(
+        JSON.parse(JSON.stringify(electionSetting(values))),
+        findReproduction(reproduction).parameters,
+        label,
+      );
     }
   });
 
@@ -68,14 +72,16 @@ describe('the settings of election timing', () => {
   });
 
   it('include all published figures of single elections', () => {
-    const experiments = new Set(
-      tables.filter(({ model }) => model === 'raft').flatMap(({ rows }) => rows.map(({ experiment }) => experiment)),
+    const reproductions = new Set(
+      tables
+        .filter(({ model }) => model === 'raft')
+        .flatMap(({ rows }) => rows.map(({ reproduction }) => reproduction)),
     );
-    const missing = [...experiments].filter(
-      (experiment) => !RAFT_TIMING.presets.some((one) => one.experiment === experiment),
+    const missing = [...reproductions].filter(
+      (reproduction) => !RAFT_TIMING.presets.some((one) => one.reproduction === reproduction),
     );
     assert.ok(
-      missing.every((experiment) => /closed form|order of medians/.test(experiment)),
+      missing.every((reproduction) => /closed form|order of medians/.test(reproduction)),
       missing.join(),
     );
   });
@@ -111,10 +117,10 @@ describe('the figures of election timing', () => {
     assert.notDeepEqual(measured({ ...values, seed: 50 }).curve, measured(values).curve);
   });
 
-  it('match the experiments with the same number of elections', () => {
-    const { experiment, values } = preset('WAN, none of five failed');
+  it('match the reproductions with the same number of elections', () => {
+    const { reproduction, values } = preset('WAN, none of five failed');
     const { quantities } = measured({ ...values, trials: 100 });
-    for (const [name, value] of Object.entries(experimentOf(experiment).measure(100).quantities))
+    for (const [name, value] of Object.entries(findReproduction(reproduction).measure(100).quantities))
       assert.equal(quantities[name], value, name);
   });
 });

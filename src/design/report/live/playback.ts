@@ -21,7 +21,7 @@ import { measuredSnapshot } from './measured.ts';
 export type Story = Pick<Row, 'cause' | 'effect' | 'links' | 'replay'>;
 
 /** A fault of a box, or the loss of a zone or a region, at a multiple of the design's load. */
-export interface Experiment {
+export interface FaultInjection {
   readonly target: { readonly id: string } | { readonly place: string };
   readonly fault: Fault;
   readonly factor: number;
@@ -35,7 +35,7 @@ const MAX_STEPS = 1_500_000;
  * The story of one failure in a design, for playback.
  * @throws UserError if no request would notice it
  */
-export function runExperiment(drawn: Design, { target, fault, factor }: Experiment): Story {
+export function injectFault(drawn: Design, { target, fault, factor }: FaultInjection): Story {
   const design = withPlainLabels(drawn);
   const failure = listFailures(planOf(design)).find(({ key, place }) =>
     'id' in target ? key === `${fault} ${target.id}` : place === target.place,

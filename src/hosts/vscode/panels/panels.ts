@@ -41,7 +41,7 @@ import { projectPanel, storiesPanel, type StoriesPart } from '../experience/pane
 import type { ExperienceServices } from '../experience/services.ts';
 import { homePanel, type HomeSubject } from '../home/panel.ts';
 import type { VsCode } from '../host.ts';
-import { Experiments } from '../language-model/experiments.ts';
+import { InterviewerTools } from '../language-model/interviewer-tools.ts';
 import type { LanguageModels } from '../language-model/language-models.ts';
 import type { RunService } from '../scenario/run-service.ts';
 import { runLinkBase } from '../sharing/link-base.ts';
@@ -345,7 +345,7 @@ export function createPanels({
       { ...environment, work },
       interviewPanel({
         ...questionsServices,
-        experiments: new Experiments(() => tools.means(), lessonScenarios.openScenario),
+        interviewerTools: new InterviewerTools(() => tools.means(), lessonScenarios.openScenario),
         openRun: (found) => simulation.open({ found }, interview.column ?? Active),
         openLesson: (topic) => lesson.open(topic, interview.nextColumn),
         openQuestion: (ref, questionId) => openQuestions(ref, Active, questionId),

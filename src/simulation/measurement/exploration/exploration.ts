@@ -7,7 +7,7 @@ import type { Schedule } from '../../../engine/sim/schedule.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import { count, SEED_PARAMETER } from '../../catalog/kit/common-parameters.ts';
 import type { ParameterDefinition, Values } from '../../catalog/kit/definition.ts';
-import type { Quantities } from '../published/experiment.ts';
+import type { Quantities } from '../published/reproduction.ts';
 
 /** The result of one trial. */
 export interface Trial {
@@ -25,10 +25,10 @@ export interface Preset {
   /** Values of all parameters. */
   readonly values: Values;
   /**
-   * The experiment in src/simulation/measurement/published that measures the same thing, and whose figures are shown for
-   * comparison.
+   * The reproduction in src/simulation/measurement/published that measures the same thing, and whose figures are shown
+   * for comparison.
    */
-  readonly experiment: string;
+  readonly reproduction: string;
   /** Some figures compare two settings. These are the values that differ in the baseline; omitted if there is none. */
   readonly baseline?: Values;
 }

@@ -15,9 +15,9 @@ import type { Row, Table } from '../published/table.ts';
 import { tables } from '../published/tables/all.ts';
 import type { Measurement } from './measurement.ts';
 
-/** The rows of published tables that this experiment measures and for which this measurement has a value. */
-export function publishedOf(experiment: string | undefined, { quantities }: Measurement): readonly Table[] {
-  const isMeasured = (row: Row): boolean => row.experiment === experiment && quantities[row.quantity] !== undefined;
+/** The rows of published tables that this reproduction measures and for which this measurement has a value. */
+export function publishedOf(reproduction: string | undefined, { quantities }: Measurement): readonly Table[] {
+  const isMeasured = (row: Row): boolean => row.reproduction === reproduction && quantities[row.quantity] !== undefined;
   return tables
     .map((table) => ({ ...table, rows: table.rows.filter(isMeasured) }))
     .filter(({ rows }) => rows.length > 0);

@@ -150,6 +150,6 @@ function preset(quorum: PublishedQuorum): Preset {
     label: `${choiceIndex === 0 ? 'Exponential latencies' : latencies}, R = ${readQuorum}, W = ${writeQuorum}`,
     // It takes many reads to distinguish one stale read in a thousand from two.
     values: { ...initial, latencies: choiceIndex, between, readQuorum, writeQuorum, trials: 100_000 },
-    experiment: quorumId(quorum),
+    reproduction: quorumId(quorum),
   };
 }

@@ -5,7 +5,7 @@ import { sortAscending, mean } from '../../../engine/models/numbers.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { Values } from '../../catalog/kit/definition.ts';
 import { resolveValues } from '../../catalog/parameters.ts';
-import type { Quantities } from '../published/experiment.ts';
+import type { Quantities } from '../published/reproduction.ts';
 import { distribution, marginOfShare, margins, rises, summary } from '../published/distribution.ts';
 import { presetOf, type Exploration, type Trial } from './exploration.ts';
 import { CURVE_PARTS, type Measurement, type TrialOf } from './measurement.ts';

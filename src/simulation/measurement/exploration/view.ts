@@ -54,7 +54,7 @@ export function viewExploration(
 function viewMeasurement(exploration: Exploration, measurement: KeptMeasurement): MeasurementView {
   const { id, values, curve, quantities, slowest, givenUp } = measurement;
   const preset = presetOf(exploration, values);
-  const published = publishedOf(preset?.experiment, measurement);
+  const published = publishedOf(preset?.reproduction, measurement);
   const count = values['trials'] ?? 0;
   const trials = formatCount(count);
   const ended = 1 - givenUp / count;

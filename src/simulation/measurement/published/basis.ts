@@ -36,7 +36,7 @@ export const chapterOf = (section: string): string => section.split('.')[0]!;
 
 export function basisOf({ section, rows }: ResultTable): Basis {
   // One table of the chapter on two choices runs the real balancer.
-  if (rows.every(({ experiment }) => experiment.startsWith('balancer,'))) return 'emergent';
+  if (rows.every(({ reproduction }) => reproduction.startsWith('balancer,'))) return 'emergent';
   const basis = OF_SECTION[section] ?? OF_SECTION[chapterOf(section)];
   if (!basis) throw new Error(`Section ${section} has no basis.`);
   return basis;

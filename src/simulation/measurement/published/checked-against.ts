@@ -19,10 +19,10 @@ export function checkedAgainst(model: string, results: Results = storedResults()
       };
 }
 
-function viewTable(table: ResultTable, { experiments }: Results): CheckedTable {
+function viewTable(table: ResultTable, { reproductions }: Results): CheckedTable {
   const { title, source, place, year, setting, remark, rows } = table;
   const sampleOf = (row: ResultRow): string => {
-    const result = experiments.find(({ id }) => id === row.experiment);
+    const result = reproductions.find(({ id }) => id === row.reproduction);
     return result ? describeSample(result) : '';
   };
   return {

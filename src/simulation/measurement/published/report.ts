@@ -5,7 +5,7 @@ import {
   countMisses,
   countRows,
   describeSample,
-  type ExperimentResult,
+  type ReproductionResult,
   type ResultRow,
   type Results,
   type ResultTable,
@@ -33,7 +33,7 @@ const SECTIONS: Readonly<Record<string, string>> = {
 const SHOWN_PERCENTILES = [0, 10, 25, 50, 75, 90, 99, 100];
 
 export function formatReport(results: Results): string {
-  const { tables, experiments } = results;
+  const { tables, reproductions } = results;
   const { simulations, figures, close } = countEmergent(tables);
   const misses = countMisses(tables);
   const sections = [...new Set(tables.map(({ section }) => chapterOf(section)))];
@@ -53,14 +53,14 @@ export function formatReport(results: Results): string {
       `## ${SECTIONS[chapter] ?? ''}`,
       ...tables
         .filter(({ section }) => chapterOf(section) === chapter)
-        .flatMap((table) => describeTable(table, experiments)),
-      ...describeDistributions(experimentsOf(tables, experiments, chapter)),
+        .flatMap((table) => describeTable(table, reproductions)),
+      ...describeDistributions(reproductionsOf(tables, reproductions, chapter)),
     ]),
     '',
   ].join('\n');
 }
 
-function describeTable(table: ResultTable, experiments: readonly ExperimentResult[]): string[] {
+function describeTable(table: ResultTable, reproductions: readonly ReproductionResult[]): string[] {
   const { title, source, place, year, date, setting, remark, rows } = table;
   return [
     '',
@@ -72,16 +72,16 @@ function describeTable(table: ResultTable, experiments: readonly ExperimentResul
     '',
     line(['figure', 'published', 'measured', 'deviation', 'tolerance', 'verdict', 'sample']),
     line(['---', '---:', '---:', '---:', '---', '---', '---']),
-    ...rows.map((row) => describeRow(row, experiments)),
+    ...rows.map((row) => describeRow(row, reproductions)),
     ...(remark === '' ? [] : ['', remark]),
   ];
 }
 
 function describeRow(
-  { what, claim, unit, measured, within, experiment }: ResultRow,
-  experiments: readonly ExperimentResult[],
+  { what, claim, unit, measured, within, reproduction }: ResultRow,
+  reproductions: readonly ReproductionResult[],
 ): string {
-  const result = experiments.find(({ id }) => id === experiment);
+  const result = reproductions.find(({ id }) => id === reproduction);
   return line([
     what,
     formatClaim(claim, unit),
@@ -93,17 +93,17 @@ function describeRow(
   ]);
 }
 
-function experimentsOf(
+function reproductionsOf(
   tables: readonly ResultTable[],
-  experiments: readonly ExperimentResult[],
+  reproductions: readonly ReproductionResult[],
   chapter: string,
-): ExperimentResult[] {
+): ReproductionResult[] {
   const models = new Set(tables.filter(({ section }) => chapterOf(section) === chapter).map(({ model }) => model));
-  return experiments.filter(({ id }) => [...models].some((model) => id.startsWith(`${model},`)));
+  return reproductions.filter(({ id }) => [...models].some((model) => id.startsWith(`${model},`)));
 }
 
-function describeDistributions(experiments: readonly ExperimentResult[]): string[] {
-  const distributions = experiments.filter(({ percentiles }) => percentiles !== undefined);
+function describeDistributions(reproductions: readonly ReproductionResult[]): string[] {
+  const distributions = reproductions.filter(({ percentiles }) => percentiles !== undefined);
   if (distributions.length === 0) return [];
   return [
     '',

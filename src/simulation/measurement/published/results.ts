@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { isWithin } from './claim.ts';
-import type { Experiment, Measurement, Quantities } from './experiment.ts';
+import type { Reproduction, Measurement, Quantities } from './reproduction.ts';
 import { Row, Table } from './table.ts';
 
 export const RESULTS_VERSION = 1;
@@ -20,9 +20,9 @@ export type ResultTable = v.InferOutput<typeof ResultTable>;
 
 const quantities = v.record(v.string(), v.number());
 
-const ExperimentResult = v.object({
+const ReproductionResult = v.object({
   id: v.string(),
-  /** The parameters of the measurement. If the experiment's parameters have changed since, the result is stale. */
+  /** The parameters of the measurement. If the reproduction's parameters have changed since, the result is stale. */
   parameters: v.unknown(),
   unit: v.string(),
   samples: v.number(),
@@ -33,27 +33,27 @@ const ExperimentResult = v.object({
    */
   check: v.object({ samples: v.number(), quantities }),
 });
-export type ExperimentResult = v.InferOutput<typeof ExperimentResult>;
+export type ReproductionResult = v.InferOutput<typeof ReproductionResult>;
 
 export const Results = v.object({
   version: v.literal(RESULTS_VERSION),
   /** The version of the extension whose engine was measured. */
   extension: v.string(),
   tables: v.array(ResultTable),
-  experiments: v.array(ExperimentResult),
+  reproductions: v.array(ReproductionResult),
 });
 export type Results = v.InferOutput<typeof Results>;
 
 /**
- * An experiment's measurement in the form in which it is stored.
+ * A reproduction's measurement in the form in which it is stored.
  * @param check the result with the sample size for checks
  */
 export function resultOf(
-  { id, parameters, unit, samples: sizes }: Experiment,
+  { id, parameters, unit, samples: sizes }: Reproduction,
   samples: number,
   measured: Measurement,
   check: Quantities,
-): ExperimentResult {
+): ReproductionResult {
   const { percentiles } = measured;
   return {
     id,
@@ -73,17 +73,17 @@ export function resultOf(
  */
 export function compare(
   tables: readonly Table[],
-  experiments: readonly ExperimentResult[],
+  reproductions: readonly ReproductionResult[],
   date: string,
 ): ResultTable[] {
   return tables.map((table) => ({
     ...table,
     date,
     rows: table.rows.map((row) => {
-      const measured = experiments.find(({ id }) => id === row.experiment)?.quantities[row.quantity];
+      const measured = reproductions.find(({ id }) => id === row.reproduction)?.quantities[row.quantity];
       if (measured === undefined)
         throw new RangeError(
-          `"${row.quantity}" of "${row.experiment}" was not measured, and the row "${row.id}" needs it.`,
+          `"${row.quantity}" of "${row.reproduction}" was not measured, and the row "${row.id}" needs it.`,
         );
       return { ...row, measured, within: isWithin(row.claim, measured) };
     }),
@@ -99,7 +99,7 @@ export function countRows(tables: readonly Pick<Table, 'rows'>[]): number {
 }
 
 /** Describes a sample, as in `100,000 elections`. A formula has no sample. */
-export function describeSample({ samples, unit }: Pick<ExperimentResult, 'samples' | 'unit'>): string {
+export function describeSample({ samples, unit }: Pick<ReproductionResult, 'samples' | 'unit'>): string {
   if (samples === 0) return 'computed';
   return samples === 1 ? `1 ${unit.replace(/s$/, '')}` : `${formatNumber(samples)} ${unit}`;
 }

@@ -1,4 +1,4 @@
-/** Published figures as data: the source's value for each quantity, and the experiment that measures it. */
+/** Published figures as data: the source's value for each quantity, and the reproduction that measures it. */
 import * as v from 'valibot';
 import { Claim, Unit } from './claim.ts';
 
@@ -8,8 +8,8 @@ export const Row = v.object({
   what: v.string(),
   unit: Unit,
   claim: Claim,
-  /** The experiment that measures the quantity, and its name there. */
-  experiment: v.string(),
+  /** The reproduction that measures the quantity, and its name there. */
+  reproduction: v.string(),
   quantity: v.string(),
 });
 export type Row = v.InferOutput<typeof Row>;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { planOf } from '../../../../src/design/run/plan.ts';
-import { recordPlayback, runExperiment } from '../../../../src/design/report/live/playback.ts';
+import { recordPlayback, injectFault } from '../../../../src/design/report/live/playback.ts';
 import { snapshotAt } from '../../../../src/design/report/live/snapshot.ts';
 import { buildTraces } from '../../../../src/design/report/live/traces.ts';
 import { chart, designOf } from '../../drawings.ts';
@@ -57,7 +57,7 @@ describe('The trace of an operation', () => {
 });
 
 describe('The playback of a fault', () => {
-  const play = (target, fault) => recordPlayback(SHOP, runExperiment(SHOP, { target, fault, factor: 1 }));
+  const play = (target, fault) => recordPlayback(SHOP, injectFault(SHOP, { target, fault, factor: 1 }));
 
   it('shows the box down, the errors of users, and the recovery', () => {
     const { chain, seconds } = play({ id: 'api' }, 'crash');

@@ -6,8 +6,8 @@ import { writeCompactly } from '../../../../scripts/validate/json.ts';
 import { inProject } from '../../../../scripts/lib/project.ts';
 import { CheckedAgainst } from '../../../../src/shared/contract/simulation.ts';
 import { checkedAgainst } from '../../../../src/simulation/measurement/published/checked-against.ts';
-import { roundMeasurement, type Measurement } from '../../../../src/simulation/measurement/published/experiment.ts';
-import { experimentOf, experiments } from '../../../../src/simulation/measurement/published/measurements/all.ts';
+import { roundMeasurement, type Measurement } from '../../../../src/simulation/measurement/published/reproduction.ts';
+import { findReproduction, reproductions } from '../../../../src/simulation/measurement/published/measurements/all.ts';
 import { countEmergent } from '../../../../src/simulation/measurement/published/basis.ts';
 import { formatReport } from '../../../../src/simulation/measurement/published/report.ts';
 import {
@@ -29,9 +29,9 @@ function withMeasured(id: string, measured: number): Results {
   const changed = structuredClone(results);
   const row =
     changed.tables.flatMap(({ rows }) => rows).find((each) => each.id === id) ?? assert.fail(`There is no row ${id}.`);
-  const quantities = changed.experiments.find((each) => each.id === row.experiment)?.quantities ?? assert.fail();
+  const quantities = changed.reproductions.find((each) => each.id === row.reproduction)?.quantities ?? assert.fail();
   quantities[row.quantity] = measured;
-  return { ...changed, tables: compare(tables, changed.experiments, '2026-01-31') };
+  return { ...changed, tables: compare(tables, changed.reproductions, '2026-01-31') };
 }
 
 describe('the tables of published figures', () => {
@@ -41,10 +41,10 @@ describe('the tables of published figures', () => {
     assert.equal(new Set(rows.map(({ id }) => id)).size, rows.length);
   });
 
-  it('name only existing experiments, each once', () => {
-    assert.equal(new Set(experiments.map(({ id }) => id)).size, experiments.length);
-    for (const { experiment } of rows) assert.equal(experimentOf(experiment).id, experiment);
-    assert.throws(() => experimentOf('perpetual motion'), /There is no experiment "perpetual motion"/);
+  it('name only existing reproductions, each once', () => {
+    assert.equal(new Set(reproductions.map(({ id }) => id)).size, reproductions.length);
+    for (const { reproduction } of rows) assert.equal(findReproduction(reproduction).id, reproduction);
+    assert.throws(() => findReproduction('perpetual motion'), /There is no reproduction "perpetual motion"/);
   });
 
   it('have a source, a place in it and a setting', () => {
@@ -54,14 +54,14 @@ describe('the tables of published figures', () => {
 });
 
 describe('the stored results', () => {
-  it('include every experiment and every row as defined now', () => {
+  it('include every reproduction and every row as defined now', () => {
     assert.deepEqual(
-      results.experiments.map(({ id }) => id),
-      experiments.map(({ id }) => id),
+      results.reproductions.map(({ id }) => id),
+      reproductions.map(({ id }) => id),
       REMEDY,
     );
-    for (const { id, parameters, samples, unit } of experiments) {
-      const stored = results.experiments.find((each) => each.id === id);
+    for (const { id, parameters, samples, unit } of reproductions) {
+      const stored = results.reproductions.find((each) => each.id === id);
       assert.deepEqual(
         [stored?.parameters, stored?.samples, stored?.unit],
         [parameters, samples.full, unit],
@@ -70,17 +70,17 @@ describe('the stored results', () => {
     }
     assert.deepEqual(
       results.tables,
-      tables.flatMap((table, index) => compare([table], results.experiments, results.tables[index]?.date ?? '')),
+      tables.flatMap((table, index) => compare([table], results.reproductions, results.tables[index]?.date ?? '')),
       REMEDY,
     );
   });
 
-  for (const experiment of experiments) {
-    it(`are reproduced by the model: ${experiment.id}`, () => {
-      const stored = results.experiments.find(({ id }) => id === experiment.id) ?? assert.fail(REMEDY);
-      const again = roundMeasurement(experiment.measure(experiment.samples.check));
+  for (const reproduction of reproductions) {
+    it(`are reproduced by the model: ${reproduction.id}`, () => {
+      const stored = results.reproductions.find(({ id }) => id === reproduction.id) ?? assert.fail(REMEDY);
+      const again = roundMeasurement(reproduction.measure(reproduction.samples.check));
       assert.deepEqual(
-        JSON.parse(JSON.stringify(resultOf(experiment, stored.samples, stored as Measurement, again.quantities))),
+        JSON.parse(JSON.stringify(resultOf(reproduction, stored.samples, stored as Measurement, again.quantities))),
         stored,
         `The model gives other numbers than when the results were measured: ${REMEDY}.`,
       );
@@ -113,7 +113,7 @@ describe('the stored results', () => {
   });
 
   it('have a hundred percentiles of every line of Figure 16, in order', () => {
-    const lines = results.experiments.filter(({ percentiles }) => percentiles !== undefined);
+    const lines = results.reproductions.filter(({ percentiles }) => percentiles !== undefined);
     assert.equal(lines.length, 10);
     for (const { id, percentiles = [] } of lines) {
       assert.equal(percentiles.length, 101, id);

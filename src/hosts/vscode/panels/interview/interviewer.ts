@@ -15,7 +15,7 @@ import type { Prompt } from '../../language-model/tokens.ts';
 import { asPlainText, asToolMessages, type ToolRound } from '../../language-model/tool-use.ts';
 import type { InterviewServices } from './services.ts';
 
-type Services = Pick<InterviewServices, 'vscode' | 'models' | 'experiments'>;
+type Services = Pick<InterviewServices, 'vscode' | 'models' | 'interviewerTools'>;
 
 /** How often the panel updates while the interviewer is speaking. */
 const SHOW_EVERY_MS = 80;
@@ -91,7 +91,7 @@ export class Interviewer implements Disposable {
 
   /** While the candidate draws, the interviewer may first run what they propose. */
   private async replyTo(interview: Interview, asking: NonNullable<Interviewer['asking']>): Promise<string> {
-    const { vscode, models, experiments } = this.services;
+    const { vscode, models, interviewerTools } = this.services;
     const { model } = interview.state.conversation!;
     const { signal } = asking.abort;
     const ask = (tried: readonly vscode.LanguageModelChatMessage[], tools: vscode.LanguageModelChatTool[] = []) =>
@@ -102,7 +102,7 @@ export class Interviewer implements Disposable {
         onText: (partial) => ((asking.text = partial), this.changes.trigger()),
       });
     const isDrawing = interview.phase.kind === 'stage' && interview.phase.stage === 'design';
-    const tools = isDrawing && canAfford(interview, 'reply', MAX_ROUNDS) ? await experiments.tools() : [];
+    const tools = isDrawing && canAfford(interview, 'reply', MAX_ROUNDS) ? await interviewerTools.list() : [];
     const rounds: ToolRound[] = [];
     while (rounds.length < (this.rejectingResults.has(model) ? 1 : MAX_ROUNDS - 1)) {
       const reply = await ask(asToolMessages(vscode, rounds), tools).catch((error: unknown) => {
@@ -121,7 +121,7 @@ export class Interviewer implements Disposable {
     if (text.trim() !== '') this.tell({ kind: 'interject', from: 'interviewer', text });
     const results: string[] = [];
     for (const call of calls) {
-      const outcome = await this.services.experiments.carryOut(call, signal, designToRun(interview));
+      const outcome = await this.services.interviewerTools.carryOut(call, signal, designToRun(interview));
       signal.throwIfAborted();
       if (outcome.isRun) this.tell({ kind: 'interject', from: 'run', text: outcome.text });
       results.push(outcome.text);

@@ -58,9 +58,9 @@ function lanPreset([minimum, maximum]: Range): Preset {
 }
 
 function isPublished(range: Range): boolean {
-  return raftTables.some(({ rows }) => rows.some(({ experiment }) => experiment === lanId(range)));
+  return raftTables.some(({ rows }) => rows.some(({ reproduction }) => reproduction === lanId(range)));
 }
 
-function preset(group: string, label: string, setting: ElectionSetting, trials: number, experiment: string): Preset {
-  return { group, label, values: { ...valuesOfSetting(setting), trials, seed: 0 }, experiment };
+function preset(group: string, label: string, setting: ElectionSetting, trials: number, reproduction: string): Preset {
+  return { group, label, values: { ...valuesOfSetting(setting), trials, seed: 0 }, reproduction };
 }

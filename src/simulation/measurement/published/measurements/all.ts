@@ -1,46 +1,46 @@
-/** Every experiment, in the order of the report. */
+/** Every reproduction, in the order of the report. */
 import { UserError } from '../../../../shared/util/user-error.ts';
-import type { Experiment } from '../experiment.ts';
-import { balancingExperiments } from './balancing.ts';
-import { contentionExperiments } from './contention.ts';
-import { dynamoExperiments } from './dynamodb.ts';
-import { detectionExperiments } from './failure-detectors.ts';
-import { ringExperiments } from './hash-ring.ts';
-import { kinesisExperiments } from './kinesis.ts';
-import { lambdaExperiments } from './lambda.ts';
-import { queueingExperiments } from './queueing.ts';
-import { raftExperiments } from './raft.ts';
-import { serverExperiments } from './servers.ts';
-import { s3Experiments } from './s3.ts';
-import { stormExperiments } from './retry-storm.ts';
-import { stalenessExperiments } from './staleness.ts';
-import { storageExperiments } from './storage-engines.ts';
-import { supermarketExperiments } from './supermarket.ts';
+import type { Reproduction } from '../reproduction.ts';
+import { balancingReproductions } from './balancing.ts';
+import { contentionReproductions } from './contention.ts';
+import { dynamoReproductions } from './dynamodb.ts';
+import { detectionReproductions } from './failure-detectors.ts';
+import { ringReproductions } from './hash-ring.ts';
+import { kinesisReproductions } from './kinesis.ts';
+import { lambdaReproductions } from './lambda.ts';
+import { queueingReproductions } from './queueing.ts';
+import { raftReproductions } from './raft.ts';
+import { serverReproductions } from './servers.ts';
+import { s3Reproductions } from './s3.ts';
+import { stormReproductions } from './retry-storm.ts';
+import { stalenessReproductions } from './staleness.ts';
+import { storageReproductions } from './storage-engines.ts';
+import { supermarketReproductions } from './supermarket.ts';
 
-export const experiments: readonly Experiment[] = [
-  ...raftExperiments,
-  ...stalenessExperiments,
-  ...ringExperiments,
-  ...contentionExperiments,
-  ...supermarketExperiments,
-  ...balancingExperiments,
-  ...detectionExperiments,
-  ...stormExperiments,
-  ...dynamoExperiments,
-  ...s3Experiments,
-  ...lambdaExperiments,
-  ...kinesisExperiments,
-  ...storageExperiments,
-  ...queueingExperiments,
-  ...serverExperiments,
+export const reproductions: readonly Reproduction[] = [
+  ...raftReproductions,
+  ...stalenessReproductions,
+  ...ringReproductions,
+  ...contentionReproductions,
+  ...supermarketReproductions,
+  ...balancingReproductions,
+  ...detectionReproductions,
+  ...stormReproductions,
+  ...dynamoReproductions,
+  ...s3Reproductions,
+  ...lambdaReproductions,
+  ...kinesisReproductions,
+  ...storageReproductions,
+  ...queueingReproductions,
+  ...serverReproductions,
 ];
 
 /**
- * Finds an experiment by its id.
+ * Finds a reproduction by its id.
  * @throws UserError for an unknown name
  */
-export function experimentOf(id: string): Experiment {
-  const experiment = experiments.find((each) => each.id === id);
-  if (!experiment) throw new UserError(`There is no experiment "${id}".`);
-  return experiment;
+export function findReproduction(id: string): Reproduction {
+  const reproduction = reproductions.find((each) => each.id === id);
+  if (!reproduction) throw new UserError(`There is no reproduction "${id}".`);
+  return reproduction;
 }

@@ -5,7 +5,7 @@ import { mean } from '../../../../engine/models/numbers.ts';
 import { itemsOf } from '../../../../engine/protocols/past.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../../../engine/sim/time.ts';
-import { plain, type Experiment } from '../experiment.ts';
+import { plain, type Reproduction } from '../reproduction.ts';
 import { PUBLISHED_MARKETS } from './supermarket.ts';
 
 const BALANCER = 0;
@@ -33,7 +33,7 @@ const settingOf = (servers: number, load: number): BalancingParameters => ({
   latency: { kind: 'constant', value: 0 },
 });
 
-export const balancingExperiments: readonly Experiment[] = PUBLISHED_MARKETS.map(({ queues, load }) => {
+export const balancingReproductions: readonly Reproduction[] = PUBLISHED_MARKETS.map(({ queues, load }) => {
   const setting = settingOf(queues, load);
   return {
     id: balancerId(load),

@@ -3,18 +3,18 @@ import { STRATEGIES, type Strategy } from '../../../../engine/queueing/backoff.t
 import { contend, PUBLISHED_CONTENTION } from '../../../../engine/models/contention/contention.ts';
 import { mean } from '../../../../engine/models/numbers.ts';
 import { MILLISECOND } from '../../../../engine/sim/time.ts';
-import type { Experiment } from '../experiment.ts';
+import type { Reproduction } from '../reproduction.ts';
 
 const CLIENTS = [10, 100] as const;
 
 export const contentionId = (clients: number, strategy: Strategy): string =>
   `contention, ${clients} clients, ${strategy}`;
 
-export const contentionExperiments: readonly Experiment[] = CLIENTS.flatMap((clients) =>
-  STRATEGIES.map((strategy) => experiment(clients, strategy)),
+export const contentionReproductions: readonly Reproduction[] = CLIENTS.flatMap((clients) =>
+  STRATEGIES.map((strategy) => reproduction(clients, strategy)),
 );
 
-function experiment(clients: number, strategy: Strategy): Experiment {
+function reproduction(clients: number, strategy: Strategy): Reproduction {
   const setting = { ...PUBLISHED_CONTENTION, clients, strategy };
   return {
     id: contentionId(clients, strategy),

@@ -8,7 +8,7 @@ import { dynamoSystem, type DynamoParameters } from '../../../../engine/protocol
 import type { ScheduledAction } from '../../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MINUTE, SECOND, type Micros } from '../../../../engine/sim/time.ts';
-import { plain, type Experiment } from '../experiment.ts';
+import { plain, type Reproduction } from '../reproduction.ts';
 import { transactionParameters } from '../../../catalog/dynamodb-transactions/parameters.ts';
 import { dynamoParameters } from '../../../catalog/dynamodb/parameters.ts';
 
@@ -51,22 +51,22 @@ const INDEX: DynamoParameters = {
 };
 const TRANSACTIONS: TransactionLoad = { write: 1_000, itemBytes: 1.5 * KB, items: 10, rate: 50, halfFails: false };
 
-export const dynamoExperiments: readonly Experiment[] = [
-  experiment(table.hotKey, HOT_KEY, 31 * MINUTE, (seconds) => ({
+export const dynamoReproductions: readonly Reproduction[] = [
+  reproduction(table.hotKey, HOT_KEY, 31 * MINUTE, (seconds) => ({
     served: averageOf(seconds, 'served', MINUTE),
     throttled: averageOf(seconds, 'throttled', MINUTE),
     'served after half an hour': averageOf(seconds, 'served', 30 * MINUTE),
     'throttled for the key range': mean(seconds.map(({ reason }) => (reason === 'key-range' ? 1 : 0))),
   })),
-  experiment(table.burst, BURST, 25 * MINUTE, (seconds) => ({
+  reproduction(table.burst, BURST, 25 * MINUTE, (seconds) => ({
     // A second counts as throttled if at least one in a hundred of its requests is.
     'served in full for':
       ((seconds.find(({ sent, throttled }) => throttled > sent / 100)?.at ?? Infinity) - BURST.startsAt) / 1_000,
     'served after that': averageOf(seconds, 'served', 24 * MINUTE),
     'throttled after that': averageOf(seconds, 'throttled', 24 * MINUTE),
   })),
-  experiment(table.shares, SHARES, 10 * MINUTE, (seconds) => ({ served: averageOf(seconds, 'served', 9 * MINUTE) })),
-  experiment(table.index, INDEX, 3 * MINUTE, (seconds) => ({
+  reproduction(table.shares, SHARES, 10 * MINUTE, (seconds) => ({ served: averageOf(seconds, 'served', 9 * MINUTE) })),
+  reproduction(table.index, INDEX, 3 * MINUTE, (seconds) => ({
     served: averageOf(seconds, 'served', MINUTE),
     throttled: averageOf(seconds, 'throttled', MINUTE),
     'throttled for the index': mean(
@@ -143,12 +143,12 @@ export function measureTransactions({ write, itemBytes, items, rate, halfFails }
   return { committed: counts.committed / seconds, cancelled: counts.cancelled / seconds };
 }
 
-function experiment(
+function reproduction(
   id: string,
   parameters: DynamoParameters,
   until: Micros,
   quantities: (seconds: readonly Second[]) => Readonly<Record<string, number>>,
-): Experiment {
+): Reproduction {
   return {
     id,
     parameters: plain({ ...parameters, until }),

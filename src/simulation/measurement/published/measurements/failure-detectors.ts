@@ -9,7 +9,7 @@ import {
   rhythmOf,
 } from '../../../../engine/protocols/failure-detectors/phi.ts';
 import { MILLISECOND, SECOND } from '../../../../engine/sim/time.ts';
-import type { Experiment } from '../experiment.ts';
+import type { Reproduction } from '../reproduction.ts';
 import { clusterParameters } from '../../../catalog/failure-detectors/parameters.ts';
 
 export const MEMBERS = [8, 100] as const;
@@ -26,8 +26,8 @@ const HEARTBEATS = {
   intervals: [SECOND, SECOND, SECOND, SECOND],
 } as const;
 
-export const detectionExperiments: readonly Experiment[] = [
-  ...MEMBERS.map((members): Experiment => ({
+export const detectionReproductions: readonly Reproduction[] = [
+  ...MEMBERS.map((members): Reproduction => ({
     id: probeId(members),
     parameters: { members },
     unit: 'crashes',

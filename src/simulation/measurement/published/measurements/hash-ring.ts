@@ -7,7 +7,7 @@ import {
   type PlacementOptions,
   type Strategy,
 } from '../../../../engine/protocols/hash-ring/strategies.ts';
-import type { Experiment } from '../experiment.ts';
+import type { Reproduction } from '../reproduction.ts';
 
 export const TOKENS = [4, 16, 64, 256] as const;
 
@@ -16,7 +16,7 @@ const REPLICAS = 3;
 
 export const ringId = (tokens: number): string => `hash-ring, ${tokens} tokens`;
 
-export const ringExperiments: readonly Experiment[] = TOKENS.map((tokens) => ({
+export const ringReproductions: readonly Reproduction[] = TOKENS.map((tokens) => ({
   id: ringId(tokens),
   parameters: { servers: SERVERS.length, replicas: REPLICAS, tokens },
   unit: 'rings',

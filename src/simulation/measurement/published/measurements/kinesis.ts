@@ -9,7 +9,7 @@ import { itemsOf } from '../../../../engine/protocols/past.ts';
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../../../engine/sim/time.ts';
-import { plain, type Experiment, type Quantities } from '../experiment.ts';
+import { plain, type Reproduction, type Quantities } from '../reproduction.ts';
 import { kinesisParameters } from '../../../catalog/kinesis/parameters.ts';
 
 export const table = {
@@ -49,12 +49,12 @@ const SPLIT_WITH_BACKLOG: Schedule = [
   { at: 29.5 * SECOND, action: { kind: 'resume', node: FIRST_WORKER } },
 ];
 
-export const kinesisExperiments: readonly Experiment[] = [
-  experiment(table.limits, LIMITS, () => ({
+export const kinesisReproductions: readonly Reproduction[] = [
+  reproduction(table.limits, LIMITS, () => ({
     ...ratesOf('small', runOf({ ...LIMITS, rate: 1_500, recordBytes: KIB / 2 }, MINUTE), 30 * SECOND),
     ...ratesOf('large', runOf({ ...LIMITS, rate: 200, recordBytes: 10 * KIB }, MINUTE), 30 * SECOND),
   })),
-  experiment(table.oneKey, ONE_KEY, () => {
+  reproduction(table.oneKey, ONE_KEY, () => {
     const run = runOf(ONE_KEY, 2 * MINUTE, [
       { at: MINUTE, action: { kind: 'command', node: STREAM, command: 'split all' } },
     ]);
@@ -64,21 +64,21 @@ export const kinesisExperiments: readonly Experiment[] = [
       ...ratesOf('on demand', runOf({ ...ONE_KEY, onDemand: true }, 5 * MINUTE), 4 * MINUTE),
     };
   }),
-  experiment(table.readers, READERS, () => ({
+  reproduction(table.readers, READERS, () => ({
     'two, growth': measureAgeGrowth({ ...READERS, applications: 2 }),
     'three, growth': measureAgeGrowth({ ...READERS, applications: 3 }),
     'three with fan-out, growth': measureAgeGrowth({ ...READERS, applications: 3, fanOut: true }),
     // Takes larger steps, because the run lasts days.
     'first loss': findFirstLoss({ ...READERS, applications: 3, tick: 10 * MINUTE }) / HOUR,
   })),
-  experiment(table.split, SPLIT, () => {
+  reproduction(table.split, SPLIT, () => {
     const outOfOrder = (parentsFirst: boolean): number =>
       lifeIn(runOf({ ...SPLIT, parentsFirst }, MINUTE, SPLIT_WITH_BACKLOG), Results).stored.outOfOrder;
     return { 'parent first': outOfOrder(true), 'children at once': outOfOrder(false) };
   }),
 ];
 
-function experiment(id: string, parameters: KinesisParameters, quantities: () => Quantities): Experiment {
+function reproduction(id: string, parameters: KinesisParameters, quantities: () => Quantities): Reproduction {
   return {
     id,
     parameters: plain(parameters),

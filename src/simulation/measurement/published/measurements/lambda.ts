@@ -11,7 +11,7 @@ import { itemsOf } from '../../../../engine/protocols/past.ts';
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../../../engine/sim/time.ts';
-import { plain, type Experiment, type Quantities } from '../experiment.ts';
+import { plain, type Reproduction, type Quantities } from '../reproduction.ts';
 import { lambdaParameters } from '../../../catalog/lambda/parameters.ts';
 
 export const table = {
@@ -46,9 +46,9 @@ const STREAM: LambdaParameters = {
   initialization: 0,
 };
 
-export const lambdaExperiments: readonly Experiment[] = [
-  experiment(table.short, SHORT, () => ({ ...measureRates(1_000), ...measureRates(2_000) })),
-  experiment(table.scaling, SCALING, () => {
+export const lambdaReproductions: readonly Reproduction[] = [
+  reproduction(table.short, SHORT, () => ({ ...measureRates(1_000), ...measureRates(2_000) })),
+  reproduction(table.scaling, SCALING, () => {
     const { seconds } = runOf(SCALING, MINUTE);
     return {
       'environments after 20 s': seconds[19]!.environments,
@@ -56,7 +56,7 @@ export const lambdaExperiments: readonly Experiment[] = [
       throttled: seconds.reduce((sum, second) => sum + second.throttled, 0),
     };
   }),
-  experiment(table.events, EVENTS, () => {
+  reproduction(table.events, EVENTS, () => {
     const [first = 0, second = 0, third = 0, ...others] = measureFailureTimes(EVENTS);
     return {
       'second run': (second - first) / MILLISECOND,
@@ -66,7 +66,7 @@ export const lambdaExperiments: readonly Experiment[] = [
       'at the destination': runOf(EVENTS, 4 * MINUTE, badAt(SECOND)).lifeOf(EventQueue).stored.givenUp,
     };
   }),
-  experiment(table.stream, STREAM, () => {
+  reproduction(table.stream, STREAM, () => {
     const blocked = runOf(STREAM, MINUTE, badAt(10.5 * SECOND));
     const cut = runOf({ ...STREAM, onError: 'bisect' }, MINUTE, badAt(10.5 * SECOND));
     const failures = cut.seconds.reduce((sum, { failed }) => sum + failed, 0);
@@ -81,7 +81,7 @@ export const lambdaExperiments: readonly Experiment[] = [
   }),
 ];
 
-function experiment(id: string, parameters: LambdaParameters, quantities: () => Quantities): Experiment {
+function reproduction(id: string, parameters: LambdaParameters, quantities: () => Quantities): Reproduction {
   return {
     id,
     parameters: plain(parameters),

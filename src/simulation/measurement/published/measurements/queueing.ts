@@ -6,7 +6,7 @@ import { designSystem } from '../../../../design/run/system.ts';
 import { mean } from '../../../../engine/models/numbers.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../../engine/sim/time.ts';
-import { plain, type Experiment, type Quantities } from '../experiment.ts';
+import { plain, type Reproduction, type Quantities } from '../reproduction.ts';
 
 export interface QueueSetting {
   readonly servers: number;
@@ -38,7 +38,7 @@ export const NETWORKS = {
   },
 } as const satisfies Record<string, Network>;
 
-export const queueingExperiments: readonly Experiment[] = Object.values(NETWORKS).map((network) => ({
+export const queueingReproductions: readonly Reproduction[] = Object.values(NETWORKS).map((network) => ({
   id: network.id,
   parameters: plain(network),
   unit: 'jobs',

@@ -5,7 +5,7 @@ import { splitVoteProbability, type Electorate } from '../../../../engine/models
 import { sortAscending } from '../../../../engine/models/numbers.ts';
 import { MILLISECOND, SECOND } from '../../../../engine/sim/time.ts';
 import { distribution, rises, summary } from '../distribution.ts';
-import { plain, type Experiment, type Quantities } from '../experiment.ts';
+import { plain, type Reproduction, type Quantities } from '../reproduction.ts';
 
 /** The setting of the simulated WAN in chapter 9 of Ongaro's thesis. */
 export function wan(failed: number): ElectionSetting {
@@ -101,15 +101,15 @@ export const splitVoteId = ({ servers, alive, latency }: SplitVote): string =>
   `raft, split vote, ${alive} of ${servers}, latency ${latency}`;
 export const simulatedSplitVoteId = (vote: SplitVote): string => `${splitVoteId(vote)}, simulated`;
 
-export const raftExperiments: readonly Experiment[] = [
-  ...[0, 1].map(wanExperiment),
-  wanLogsExperiment(),
-  ...LAN_RANGES.map(lanExperiment),
-  lanOrderExperiment(),
+export const raftReproductions: readonly Reproduction[] = [
+  ...[0, 1].map(wanReproduction),
+  wanLogsReproduction(),
+  ...LAN_RANGES.map(lanReproduction),
+  lanOrderReproduction(),
   ...SPLIT_VOTES.flatMap((setting) => [closedForm(setting), splitVotes(setting)]),
 ];
 
-function wanExperiment(failed: number): Experiment {
+function wanReproduction(failed: number): Reproduction {
   const setting = wan(failed);
   return {
     id: wanId(failed),
@@ -121,7 +121,7 @@ function wanExperiment(failed: number): Experiment {
 }
 
 /** How much longer elections take with different logs than with equal ones, for the same seeds. */
-function wanLogsExperiment(): Experiment {
+function wanLogsReproduction(): Reproduction {
   const alike = wan(1);
   const different = wanWithLogs(1);
   return {
@@ -136,7 +136,7 @@ function wanLogsExperiment(): Experiment {
   };
 }
 
-function lanExperiment(range: Range): Experiment {
+function lanReproduction(range: Range): Reproduction {
   const setting = lan(range);
   // If timeouts differ by no more than the time of a write, an election takes hundreds of terms.
   const isSlow = range[1] - range[0] <= 1;
@@ -149,7 +149,7 @@ function lanExperiment(range: Range): Experiment {
   };
 }
 
-function lanOrderExperiment(): Experiment {
+function lanOrderReproduction(): Reproduction {
   return {
     id: lanOrderId,
     parameters: LAN_ORDER.map((range) => plain(lan(range))),
@@ -163,7 +163,7 @@ function lanOrderExperiment(): Experiment {
   };
 }
 
-function closedForm(setting: SplitVote): Experiment {
+function closedForm(setting: SplitVote): Reproduction {
   return {
     id: `${splitVoteId(setting)}, closed form`,
     parameters: plain(setting),
@@ -174,7 +174,7 @@ function closedForm(setting: SplitVote): Experiment {
 }
 
 /** The share of elections whose first term has no winner. */
-function splitVotes(vote: SplitVote): Experiment {
+function splitVotes(vote: SplitVote): Reproduction {
   const setting = splitVoteSetting(vote);
   return {
     id: simulatedSplitVoteId(vote),

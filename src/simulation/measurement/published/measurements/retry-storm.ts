@@ -1,7 +1,7 @@
 /** Measures a retry storm, and the changes that end it. */
 import { goodput, PUBLISHED_STORM, runStorm, type StormSetting } from '../../../../engine/models/retry-storm/storm.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
-import { plain, type Experiment } from '../experiment.ts';
+import { plain, type Reproduction } from '../reproduction.ts';
 
 /** How long to wait for the system to recover with a smaller load or budget. */
 const PATIENCE = 300 * SECOND;
@@ -29,7 +29,7 @@ const cut = (load: number): StormSetting => ({
   until: CUT_AT + PATIENCE,
 });
 
-export const stormExperiments: readonly Experiment[] = [
+export const stormReproductions: readonly Reproduction[] = [
   outcome(storm.retry, PUBLISHED_STORM),
   outcome(storm.noRetries, { ...PUBLISHED_STORM, retries: 0 }),
   outcome(storm.bucket, bucket(10)),
@@ -38,7 +38,7 @@ export const stormExperiments: readonly Experiment[] = [
   threshold(storm.highestBudget, { step: 5, lowest: 5, highest: 100 }, patientBucket),
 ];
 
-function outcome(id: string, setting: StormSetting): Experiment {
+function outcome(id: string, setting: StormSetting): Reproduction {
   return {
     id,
     parameters: plain(setting),
@@ -74,12 +74,12 @@ function threshold(
   id: string,
   { step, lowest, highest }: Steps,
   settingAt: (value: number) => StormSetting,
-): Experiment {
+): Reproduction {
   return {
     id,
     parameters: plain({ ...settingAt(lowest), step, lowest, highest }),
     unit: 'runs',
-    // This experiment needs no check of its own: the experiment on outcomes detects changes of the model, and is
+    // This reproduction needs no check of its own: the reproduction on outcomes detects changes of the model, and is
     // faster.
     samples: { full: 20, quick: 4, check: 0 },
     measure: (samples) => {

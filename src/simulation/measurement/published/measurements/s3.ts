@@ -11,7 +11,7 @@ import { s3System, type S3Parameters } from '../../../../engine/protocols/s3/sys
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../../../engine/sim/time.ts';
-import { plain, type Experiment, type Quantities } from '../experiment.ts';
+import { plain, type Reproduction, type Quantities } from '../reproduction.ts';
 import { s3Parameters } from '../../../catalog/s3/parameters.ts';
 
 export const table = {
@@ -28,7 +28,7 @@ const CREATE: S3Parameters = { ...s3Parameters({}), clients: 100, frontEnds: 10 
 /** The setting for measuring uploads, each of which takes a second. */
 const UPLOAD: S3Parameters = { ...s3Parameters({}), clients: 1, bandwidth: 100_000_000 };
 
-export const s3Experiments: readonly Experiment[] = [
+export const s3Reproductions: readonly Reproduction[] = [
   {
     id: table.split,
     parameters: plain(SPLIT),

@@ -6,7 +6,7 @@ import type { Settings } from '../../../../design/run/settings.ts';
 import { designSystem } from '../../../../design/run/system.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../../engine/sim/time.ts';
-import { plain, type Experiment } from '../experiment.ts';
+import { plain, type Reproduction } from '../reproduction.ts';
 
 export interface Workload {
   readonly id: string;
@@ -41,7 +41,7 @@ export const WORKLOADS = {
   service: { id: 'A small Node.js service', kind: 'service', settings: ONE_CORE, rate: 6_000 },
 } as const satisfies Record<string, Workload>;
 
-export const serverExperiments: readonly Experiment[] = Object.values(WORKLOADS).map((workload) => ({
+export const serverReproductions: readonly Reproduction[] = Object.values(WORKLOADS).map((workload) => ({
   id: workload.id,
   parameters: plain(workload),
   unit: 'jobs',

@@ -9,7 +9,7 @@ import {
 } from '../../../../engine/models/staleness/latencies.ts';
 import { readAfterWrite, type QuorumSetting } from '../../../../engine/models/staleness/staleness.ts';
 import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
-import { plain, type Experiment, type Quantities } from '../experiment.ts';
+import { plain, type Reproduction, type Quantities } from '../reproduction.ts';
 
 export interface PublishedQuorum {
   readonly latencies: 'exponential' | 'LNKD-SSD' | 'LNKD-DISK' | 'WAN';
@@ -68,7 +68,7 @@ export function freshness(times: readonly Micros[], quorums: readonly PublishedQ
   );
 }
 
-export const stalenessExperiments: readonly Experiment[] = PUBLISHED.map((published) => {
+export const stalenessReproductions: readonly Reproduction[] = PUBLISHED.map((published) => {
   const setting: QuorumSetting = {
     replicas: 3,
     readQuorum: published.readQuorum,

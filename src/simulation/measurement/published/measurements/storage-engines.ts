@@ -10,7 +10,7 @@ import {
   type Shape,
 } from '../../../../engine/models/storage-engines/lsm-tree.ts';
 import { Random } from '../../../../engine/sim/random.ts';
-import { plain, type Experiment } from '../experiment.ts';
+import { plain, type Reproduction } from '../reproduction.ts';
 
 export const RATIOS = [2, 4, 10] as const;
 
@@ -37,7 +37,7 @@ function add(levels: Levels, run: Run, shape: Shape, onMerge: (into: number, row
 }
 
 /** Counts the rows that are written to the levels with a limit. Each row is new, so merging never drops one. */
-function rewrites(compaction: Shape['compaction'], ratio: number): Experiment {
+function rewrites(compaction: Shape['compaction'], ratio: number): Reproduction {
   const shape: Shape = { compaction, ratio, buffer: BUFFER, last: 3 };
   return {
     id: lsmId(shape),
@@ -62,7 +62,7 @@ function rewrites(compaction: Shape['compaction'], ratio: number): Experiment {
 }
 
 /** Updates random rows of a fixed set, and measures how many copies there are. */
-const space: Experiment = {
+const space: Reproduction = {
   id: SPACE,
   parameters: { rows: ROWS, buffer: BUFFER, ratio: 10 },
   unit: 'writes',
@@ -82,7 +82,7 @@ const space: Experiment = {
   },
 };
 
-export const storageExperiments: readonly Experiment[] = [
+export const storageReproductions: readonly Reproduction[] = [
   ...RATIOS.flatMap((ratio) => [rewrites('leveled', ratio), rewrites('tiered', ratio)]),
   space,
 ];

@@ -1,7 +1,7 @@
 /** The supermarket model in simulation. */
 import { mean } from '../../../../engine/models/numbers.ts';
 import { timeInSystem, type SupermarketSetting } from '../../../../engine/models/supermarket/supermarket.ts';
-import type { Experiment } from '../experiment.ts';
+import type { Reproduction } from '../reproduction.ts';
 
 /** The number of queues in the published simulation, and one that is large enough to be near the fluid limit. */
 const FEW = 100;
@@ -38,7 +38,7 @@ export const FLUID_MARKETS: readonly SupermarketSetting[] = [
 export const supermarketId = ({ queues, choices, load }: SupermarketSetting): string =>
   `supermarket, ${choices} of ${queues} queues, load ${load}`;
 
-export const supermarketExperiments: readonly Experiment[] = [...PUBLISHED_MARKETS, ...FLUID_MARKETS].map(
+export const supermarketReproductions: readonly Reproduction[] = [...PUBLISHED_MARKETS, ...FLUID_MARKETS].map(
   (setting) => ({
     id: supermarketId(setting),
     parameters: { ...setting, jobsOfARun: JOBS_OF_A_RUN, warmUp: WARM_UP },

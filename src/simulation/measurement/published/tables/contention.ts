@@ -25,23 +25,23 @@ interface Tolerances {
 }
 
 function rows(clients: number, [time, calls]: readonly [number, number], strategy: Strategy, near: Tolerances): Row[] {
-  const experiment = contentionId(clients, strategy);
+  const reproduction = contentionId(clients, strategy);
   const name = strategy === 'none' ? 'no backoff' : strategy;
   return [
     {
-      id: `${experiment}, time`,
+      id: `${reproduction}, time`,
       what: `${name}: time of the last success`,
       unit: 'ms',
       claim: { kind: 'relative', value: time, tolerance: near.time, stated: near.stated },
-      experiment,
+      reproduction,
       quantity: 'time',
     },
     {
-      id: `${experiment}, calls`,
+      id: `${reproduction}, calls`,
       what: `${name}: calls`,
       unit: 'calls',
       claim: { kind: 'relative', value: calls, tolerance: near.calls, stated: near.stated },
-      experiment,
+      reproduction,
       quantity: 'calls',
     },
   ];

@@ -4,13 +4,13 @@ import type { Row, Table } from '../table.ts';
 
 const GUIDE = 'Amazon, DynamoDB Developer Guide';
 
-function rate(experiment: string, quantity: string, what: string, value: number): Row {
+function rate(reproduction: string, quantity: string, what: string, value: number): Row {
   return {
-    id: `${experiment}, ${quantity}`,
+    id: `${reproduction}, ${quantity}`,
     what,
     unit: 'qps',
     claim: { kind: 'relative', value, tolerance: 0.05, stated: false },
-    experiment,
+    reproduction,
     quantity,
   };
 }
@@ -35,7 +35,7 @@ export const dynamoTables: readonly Table[] = [
         what: 'Seconds in which the reason is the key range',
         unit: 'share',
         claim: { kind: 'absolute', value: 1, tolerance: 0, stated: true },
-        experiment: table.hotKey,
+        reproduction: table.hotKey,
         quantity: 'throttled for the key range',
       },
     ],
@@ -57,7 +57,7 @@ export const dynamoTables: readonly Table[] = [
         what: 'All reads are served for',
         unit: 'ms',
         claim: { kind: 'relative', value: 900_000, tolerance: 0.05, stated: false },
-        experiment: table.burst,
+        reproduction: table.burst,
         quantity: 'served in full for',
       },
       rate(table.burst, 'served after that', 'Served after that', 150),
@@ -95,7 +95,7 @@ export const dynamoTables: readonly Table[] = [
         what: 'Seconds in which the reason is the index',
         unit: 'share',
         claim: { kind: 'absolute', value: 1, tolerance: 0, stated: true },
-        experiment: table.index,
+        reproduction: table.index,
         quantity: 'throttled for the index',
       },
       rate(table.index, 'served with enough units', 'Served if the index has 1,000 units', 1_000),

@@ -9,7 +9,7 @@ function phiRow(quantity: string, what: string, value: number, tolerance: number
     what,
     unit: 'number',
     claim: { kind: 'relative', value, tolerance, stated: true },
-    experiment: PHI,
+    reproduction: PHI,
     quantity,
   };
 }
@@ -35,7 +35,7 @@ export const detectionTables: readonly Table[] = [
         tolerance: 0.02,
         stated: true,
       },
-      experiment: probeId(members),
+      reproduction: probeId(members),
       quantity: 'periods',
     })),
   },

@@ -22,7 +22,7 @@ export const ringTables: readonly Table[] = [
         what: `Strategy 1, ${tokens} tokens per server`,
         unit: 'number' as const,
         claim: { kind: 'absolute' as const, value: EFFICIENCY[index]!, tolerance: 0.02, stated: true },
-        experiment: ringId(tokens),
+        reproduction: ringId(tokens),
         quantity: 'efficiency',
       })),
       {
@@ -30,7 +30,7 @@ export const ringTables: readonly Table[] = [
         what: 'Strategy 3 is more even than strategy 1',
         unit: 'yes or no',
         claim: { kind: 'absolute', value: 1, tolerance: 0, stated: true },
-        experiment: ringId(64),
+        reproduction: ringId(64),
         quantity: 'equal shares are more even',
       },
     ],

@@ -4,8 +4,8 @@ import type { Row, Table } from '../table.ts';
 
 const GUIDE = 'Amazon, Lambda Developer Guide';
 
-function row(experiment: string, quantity: string, what: string, unit: Row['unit'], claim: Row['claim']): Row {
-  return { id: `${experiment}, ${quantity}`, what, unit, claim, experiment, quantity };
+function row(reproduction: string, quantity: string, what: string, unit: Row['unit'], claim: Row['claim']): Row {
+  return { id: `${reproduction}, ${quantity}`, what, unit, claim, reproduction, quantity };
 }
 
 const about = (value: number): Row['claim'] => ({ kind: 'relative', value, tolerance: 0.05, stated: false });

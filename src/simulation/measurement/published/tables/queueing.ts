@@ -24,7 +24,7 @@ function timeIn({ rate, stages }: Network): number {
 
 function row({ id }: Network, quantity: string, what: string, unit: Unit, value: number): Row {
   const claim = { kind: 'relative', value: Number(value.toPrecision(6)), tolerance: 0.02, stated: false } as const;
-  return { id: `${id}: ${quantity}`, what: `${id}: ${what}`, unit, claim, experiment: id, quantity };
+  return { id: `${id}: ${quantity}`, what: `${id}: ${what}`, unit, claim, reproduction: id, quantity };
 }
 
 const { half, busy, several, constant, jackson } = NETWORKS;

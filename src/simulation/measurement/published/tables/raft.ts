@@ -42,7 +42,7 @@ function wanTable(section: string, failed: number, figures: WanFigures): Table {
     what,
     unit: 'ms',
     claim: near(figures[quantity], tolerance, stated),
-    experiment: wanId(failed),
+    reproduction: wanId(failed),
     quantity,
   });
   return {
@@ -82,7 +82,7 @@ const logsTable: Table = {
       what: 'Rise of the mean',
       unit: 'share',
       claim: { kind: 'range', minimum: 0.15, maximum: 0.2, stated: true },
-      experiment: wanLogsId,
+      reproduction: wanLogsId,
       quantity: 'rise of the mean',
     },
     {
@@ -90,7 +90,7 @@ const logsTable: Table = {
       what: 'Rise of the median',
       unit: 'share',
       claim: { kind: 'range', minimum: 0.15, maximum: 0.2, stated: true },
-      experiment: wanLogsId,
+      reproduction: wanLogsId,
       quantity: 'rise of p50',
     },
   ],
@@ -101,7 +101,7 @@ const lanRow = ([minimum, maximum]: Range, what: string, quantity: string, claim
   what: `${minimum}–${maximum}: ${what}`,
   unit: 'ms',
   claim,
-  experiment: lanId([minimum, maximum]),
+  reproduction: lanId([minimum, maximum]),
   quantity,
 });
 const magnitude = (value: number, stated: boolean): Claim => ({ kind: 'magnitude', value, stated });
@@ -130,7 +130,7 @@ const lanTable: Table = {
       what: 'Medians in the published order',
       unit: 'yes or no',
       claim: { kind: 'absolute', value: 1, tolerance: 0, stated: true },
-      experiment: lanOrderId,
+      reproduction: lanOrderId,
       quantity: 'ordered',
     },
   ],
@@ -161,13 +161,13 @@ const splitTable: Table = {
     const [value = 0, precision = 0, simulated = 0] = SPLIT_VOTE_FIGURES[index] ?? [];
     const what = `${alive} of ${servers} up, latency ${latency}`;
     const row = (way: string, claim: Claim): Row => {
-      const experiment = `${splitVoteId(setting)}, ${way}`;
+      const reproduction = `${splitVoteId(setting)}, ${way}`;
       return {
-        id: experiment,
+        id: reproduction,
         what: `${what}: ${way}`,
         unit: 'probability',
         claim,
-        experiment,
+        reproduction,
         quantity: 'probability',
       };
     };

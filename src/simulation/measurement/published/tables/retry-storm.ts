@@ -2,12 +2,12 @@
 import { storm } from '../measurements/retry-storm.ts';
 import type { Row, Table } from '../table.ts';
 
-const recovers = (experiment: string, what: string): Row => ({
-  id: `${experiment}, recovered`,
+const recovers = (reproduction: string, what: string): Row => ({
+  id: `${reproduction}, recovered`,
   what,
   unit: 'share',
   claim: { kind: 'absolute', value: 1, tolerance: 0, stated: true },
-  experiment,
+  reproduction,
   quantity: 'recovered',
 });
 
@@ -29,7 +29,7 @@ export const stormTables: readonly Table[] = [
         what: 'Goodput before the outage, lowest of all runs',
         unit: 'share',
         claim: { kind: 'above', bound: 0.99, stated: false },
-        experiment: storm.retry,
+        reproduction: storm.retry,
         quantity: 'lowest goodput before',
       },
       {
@@ -37,7 +37,7 @@ export const stormTables: readonly Table[] = [
         what: 'Goodput after it, highest of all runs',
         unit: 'share',
         claim: { kind: 'below', bound: 0.05, stated: true },
-        experiment: storm.retry,
+        reproduction: storm.retry,
         quantity: 'highest goodput after',
       },
       recovers(storm.noRetries, 'Runs that recover without retries'),
@@ -48,7 +48,7 @@ export const stormTables: readonly Table[] = [
         what: 'Highest load at which every run recovers, in steps of 10 qps',
         unit: 'qps',
         claim: { kind: 'absolute', value: 150, tolerance: 10, stated: false },
-        experiment: storm.highestLoad,
+        reproduction: storm.highestLoad,
         quantity: 'highest',
       },
       {
@@ -56,7 +56,7 @@ export const stormTables: readonly Table[] = [
         what: 'Highest budget of retries with which every run recovers, in steps of 5 a second',
         unit: 'qps',
         claim: { kind: 'absolute', value: 20, tolerance: 5, stated: false },
-        experiment: storm.highestBudget,
+        reproduction: storm.highestBudget,
         quantity: 'highest',
       },
     ],

@@ -5,7 +5,7 @@ import real from './real-servers.json' with { type: 'json' };
 
 function row({ id }: Workload, value: number): Row {
   const claim = { kind: 'factor', value, factor: 2, stated: false } as const;
-  return { id, what: id, unit: 'qps', claim, experiment: id, quantity: 'throughput' };
+  return { id, what: id, unit: 'qps', claim, reproduction: id, quantity: 'throughput' };
 }
 
 const { postgres, redis, nginx, node } = real;

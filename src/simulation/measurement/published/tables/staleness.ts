@@ -39,8 +39,8 @@ function row(
   claim: Claim,
   unit: Row['unit'] = 'probability',
 ): Row {
-  const experiment = quorumId(quorum);
-  return { id: `${experiment}, ${quantity}`, what, unit, claim, experiment, quantity };
+  const reproduction = quorumId(quorum);
+  return { id: `${reproduction}, ${quantity}`, what, unit, claim, reproduction, quantity };
 }
 
 /**

@@ -9,7 +9,7 @@ function writesPerLevel(compaction: 'leveled' | 'tiered', ratio: number, value: 
     what: `${compaction === 'leveled' ? 'Leveled' : 'Tiered'}, size ratio ${ratio}`,
     unit: 'number',
     claim: { kind: 'absolute', value, tolerance: 0, stated: true },
-    experiment: id,
+    reproduction: id,
     quantity: 'writes per level',
   };
 }
@@ -47,7 +47,7 @@ export const storageTables: readonly Table[] = [
         what: 'Size on disk, compared with the rows that there are',
         unit: 'number',
         claim: { kind: 'relative', value: 1.111, tolerance: 0.02, stated: false },
-        experiment: SPACE,
+        reproduction: SPACE,
         quantity: 'most copies',
       },
     ],

@@ -19,7 +19,7 @@ function row(setting: SupermarketSetting, value: number, stated: boolean, id = s
     what: `${choices === 1 ? '1 choice' : `${choices} choices`}, load ${load}`,
     unit: 'service times',
     claim: { kind: 'relative', value, tolerance: 0.03, stated },
-    experiment: id,
+    reproduction: id,
     quantity: 'time',
   };
 }

@@ -32,7 +32,7 @@ async function interview(replies: (unknown[] | Error)[] = [], traits = (_instruc
   const lent = new LanguageModels(vscode, createMemento());
   await lent.listed();
   const carryOut = async (_call, _signal, design) => (designs.push(design), { text: 'Most calls fail.', isRun: true });
-  const services = { vscode, models: lent, experiments: { tools: async () => TOOLS, carryOut } };
+  const services = { vscode, models: lent, interviewerTools: { list: async () => TOOLS, carryOut } };
   const interviewer = new Interviewer(services, mock.send, () => undefined);
   const say = async (text: string) => {
     mock.send({ kind: 'say', text, design: DESIGN, model: 'stand-in' });

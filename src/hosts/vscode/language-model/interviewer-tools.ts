@@ -14,8 +14,8 @@ const OFFERED = new Map([
   ],
 ]);
 
-/** The result of an experiment that a language model has asked for. */
-export interface ExperimentResult {
+/** The result of a tool call that a language model has asked for. */
+export interface ToolCallResult {
   readonly text: string;
   /** Whether a run has opened. */
   readonly isRun: boolean;
@@ -36,7 +36,7 @@ async function embedDesign({ scenario, design }: ScenarioInput): Promise<string>
   return print(read(scenario, design));
 }
 
-export class Experiments {
+export class InterviewerTools {
   private readonly means: () => Promise<Means>;
   private readonly openScenario: (text: string) => Promise<void>;
 
@@ -45,7 +45,7 @@ export class Experiments {
     this.openScenario = openScenario;
   }
 
-  async tools(): Promise<vscode.LanguageModelChatTool[]> {
+  async list(): Promise<vscode.LanguageModelChatTool[]> {
     const [{ tools }, { simulations }] = await Promise.all([
       import('../../assistant-tools/tools.ts'),
       import('../../../simulation/catalog/registry.ts'),
@@ -61,7 +61,7 @@ export class Experiments {
   }
 
   /** @param design the candidate's, which replaces any that the model has typed */
-  async carryOut(call: vscode.LanguageModelToolCallPart, signal: AbortSignal, design = ''): Promise<ExperimentResult> {
+  async carryOut(call: vscode.LanguageModelToolCallPart, signal: AbortSignal, design = ''): Promise<ToolCallResult> {
     const { name } = call;
     const runsDesign = 'scenario' in call.input && /\bsystem\s+design\b/u.test(String(call.input.scenario));
     const input = runsDesign ? { ...call.input, design } : call.input;

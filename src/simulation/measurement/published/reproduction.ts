@@ -10,7 +10,7 @@ export interface Measurement {
   readonly percentiles?: readonly number[];
 }
 
-export interface Experiment {
+export interface Reproduction {
   readonly id: string;
   /** Everything that the result depends on. A result with other parameters is stale. */
   readonly parameters: Plain;
@@ -18,7 +18,7 @@ export interface Experiment {
   readonly unit: 'elections' | 'runs' | 'jobs' | 'reads' | 'writes' | 'rings' | 'crashes';
   /**
    * The sample sizes for a full result, for a quick look, and for the test that detects stale results. 0 for a formula,
-   * and if other experiments already cover it.
+   * and if other reproductions already cover it.
    */
   readonly samples: { readonly full: number; readonly quick: number; readonly check: number };
   measure(samples: number): Measurement;

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Experiments } from '../../../../src/hosts/vscode/language-model/experiments.ts';
+import { InterviewerTools } from '../../../../src/hosts/vscode/language-model/interviewer-tools.ts';
 import { means } from '../../assistant-tools/means.ts';
 import { LanguageModelToolCallPart } from '../fake.ts';
 
@@ -9,14 +9,14 @@ until 20s
 at 5s { service does "workers 5" }
 at 10s { service does "workers 10" }`;
 
-describe('an experiment in an interview', () => {
+describe('a tool call in an interview', () => {
   const opened: string[] = [];
-  const experiments = new Experiments(
+  const interviewerTools = new InterviewerTools(
     async () => means,
     async (text) => void opened.push(text),
   );
   const call = (name: string, input: object) =>
-    experiments.carryOut(new LanguageModelToolCallPart('1', name, input), new AbortController().signal);
+    interviewerTools.carryOut(new LanguageModelToolCallPart('1', name, input), new AbortController().signal);
 
   beforeEach(() => void (opened.length = 0));
 
@@ -43,7 +43,7 @@ describe('an experiment in an interview', () => {
 
   it('is one of two tools', async () => {
     assert.deepEqual(
-      (await experiments.tools()).map(({ name }) => name),
+      (await interviewerTools.list()).map(({ name }) => name),
       ['dsim_run_scenario', 'dsim_describe_simulation'],
     );
     assert.deepEqual(await call('delete_everything', {}), {
