@@ -29,10 +29,10 @@ export default async function bench(): Promise<Row[]> {
     const { id, conditions } = parse(read(file));
     return conditions?.flow ? { id, text: read(path.join(file, '../diagram.mmd')), effect: conditions.flow } : [];
   });
-  const drills = globSync('*/questions.yaml', { cwd: TOPICS })
+  const flowQuestions = globSync('*/questions.yaml', { cwd: TOPICS })
     .flatMap((file) => parse(read(file)).questions)
     .flatMap(({ kind, id, drawing, steps, effect }) =>
       kind === 'flow' ? { id, text: withSteps(drawing, steps), effect } : [],
     );
-  return [slowest('scenario', scenarios, 1_000), slowest('drill', drills, 100)];
+  return [slowest('scenario', scenarios, 1_000), slowest('flow question', flowQuestions, 100)];
 }

@@ -48,10 +48,10 @@ describe('a run that a person schedules', () => {
 });
 
 describe("the course's levels", () => {
-  const drills = globSync(`${import.meta.dirname}/../../../../exercises/core/topics/*/questions.yaml`)
+  const flowQuestions = globSync(`${import.meta.dirname}/../../../../exercises/core/topics/*/questions.yaml`)
     .map((file) => readFileSync(file, 'utf8'))
     .flatMap((text) => (text.includes('broken:') ? parse(text).questions : []));
-  for (const { id, drawing, broken, effect } of drills.filter((each) => each.broken))
+  for (const { id, drawing, broken, effect } of flowQuestions.filter((each) => each.broken))
     it(`${id} breaks by the referee's moves, and marks the damage`, () => {
       const play = (choices) => playSchedule(withSteps(drawing, broken), { ...NO_EFFECT, ...effect }, choices);
       const end = play(play([]).solution);
