@@ -8,7 +8,8 @@ import { CHECKS_IN_A_ROW, TIMEOUT } from '../../../engine/models/balancing/setti
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
-import { describeOutage, noteOf, toNarration } from '../kit/situation.ts';
+import { describeOutage } from '../kit/outages.ts';
+import { noteOf, toNarration } from '../kit/situation.ts';
 
 type Moment = PicturedMoment<BalancingMessage>;
 

@@ -8,7 +8,8 @@ import { CLIENTS, DEPENDENCY, SERVICE } from '../../../engine/models/calls-under
 import { formatDuration } from '../../../engine/sim/time.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
-import { describeOutage, noteOf, toNarration } from '../kit/situation.ts';
+import { describeOutage } from '../kit/outages.ts';
+import { noteOf, toNarration } from '../kit/situation.ts';
 import { measureRates } from './rates.ts';
 import { hasBreaker, roleOf, type Caller } from './view.ts';
 import { METASTABLE, STABILITY } from './words.ts';

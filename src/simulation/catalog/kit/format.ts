@@ -15,7 +15,7 @@ export function formatProbability(probability: number): string {
   return `${Number((probability * 100).toFixed(3))}%`;
 }
 
-/** Formats a count, as in `1,234,567`. */
+/** Formats a count, as in `1,234,567`. Unlike `formatNumber`, it ignores the further arguments of a callback. */
 export function formatCount(count: number): string {
   return formatNumber(count);
 }

@@ -1,7 +1,7 @@
 /** Finds the nodes that can't do their part, for the sentence that says how things stand. */
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { RunMoment } from './definition.ts';
-import { describeOutage } from './situation.ts';
+import { inWords } from './format.ts';
 
 export interface Outage {
   readonly node: NodeId;
@@ -10,7 +10,21 @@ export interface Outage {
   readonly clause: string;
 }
 
-const KINDS = { crashed: 'down', paused: 'paused', up: 'cut off' } as const;
+/** The kind of a faulty node's outage, by its status. A node that is up can only be cut off. */
+export const OUTAGE_KINDS = { crashed: 'down', paused: 'paused', up: 'cut off' } as const;
+
+/** Says why a node is of no use to its peers, such as "Cache is down"; undefined if they can all reach it. */
+export function describeOutage(
+  { simulator: { nodes, network }, nameOf }: Pick<RunMoment<unknown>, 'simulator' | 'nameOf'>,
+  node: NodeId,
+  peers: readonly NodeId[] = [],
+): string | undefined {
+  const { status, lives } = nodes[node]!;
+  if (status === 'paused') return `${nameOf(node)} is paused`;
+  if (status === 'crashed' && lives > 0) return `${nameOf(node)} is down`;
+  const cut = peers.filter((peer) => network.isBlocked(node, peer) || network.isBlocked(peer, node));
+  return cut.length > 0 ? `${nameOf(node)} is cut off from ${inWords(cut.map(nameOf), 'and')}` : undefined;
+}
 
 /** Finds the first of these nodes that is down, paused, or cut off from one of the peers that it has to reach. */
 export function findOutage(
@@ -20,7 +34,7 @@ export function findOutage(
 ): Outage | undefined {
   for (const node of nodes) {
     const clause = describeOutage(moment, node, peers);
-    if (clause !== undefined) return { node, kind: KINDS[moment.simulator.nodes[node]!.status], clause };
+    if (clause !== undefined) return { node, kind: OUTAGE_KINDS[moment.simulator.nodes[node]!.status], clause };
   }
   return undefined;
 }

@@ -3,6 +3,7 @@ import { counted } from '../../../shared/util/numbers.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from './definition.ts';
 import { inWords } from './format.ts';
+import { OUTAGE_KINDS, type Outage } from './outages.ts';
 import { faultOf } from './views/log.ts';
 
 type Moment = PicturedMoment<unknown>;
@@ -10,12 +11,10 @@ type Moment = PicturedMoment<unknown>;
 /** More parts are counted instead of named. */
 const MAX_NAMED = 3;
 
-const CONDITIONS = ['down', 'paused', 'cut off'] as const;
-
-function findCondition(moment: Moment, id: NodeId): (typeof CONDITIONS)[number] | undefined {
+function findCondition(moment: Moment, id: NodeId): Outage['kind'] | undefined {
   const node = moment.simulator.nodes[id];
   if (!node || !faultOf(moment, node)) return undefined;
-  return ({ crashed: 'down', paused: 'paused', up: 'cut off' } as const)[node.status];
+  return OUTAGE_KINDS[node.status];
 }
 
 /** Counts those of the nodes that are down, paused, or cut off from most of the others. */
@@ -26,7 +25,7 @@ export function countFaulty(moment: Moment, nodes: readonly NodeId[]): number {
 /** Sums up the faults, such as "Zone A is down, and Worker B is paused"; undefined without a fault. */
 export function describeFaults(moment: Moment): string | undefined {
   const { simulator, elements, nameOf } = moment;
-  const clauses = CONDITIONS.flatMap((condition) => {
+  const clauses = Object.values(OUTAGE_KINDS).flatMap((condition) => {
     const struck = [...simulator.nodes.keys()].filter((node) => findCondition(moment, node) === condition);
     const zones = elements.groups.filter(
       ({ kind, nodes }) => kind === 'zone' && nodes.every((node) => struck.includes(node)),

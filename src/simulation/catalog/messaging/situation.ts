@@ -8,7 +8,8 @@ import { listLostOrders, listWaitingOrders } from '../../../engine/protocols/mes
 import { layOutNodes, PRODUCER, type Places } from '../../../engine/protocols/messaging/system.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
-import { describeOutage, toNarration } from '../kit/situation.ts';
+import { describeOutage } from '../kit/outages.ts';
+import { toNarration } from '../kit/situation.ts';
 import { unpublishedOrders } from './log.ts';
 import { messagingParameters } from './parameters.ts';
 import { deliveriesAt } from './retry.ts';

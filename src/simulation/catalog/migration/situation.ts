@@ -7,7 +7,8 @@ import { BACKFILL, CUSTOMERS, keysOf, SERVERS, TABLES } from '../../../engine/mo
 import { isDropped, rowsIn } from '../../../engine/models/migration/table.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
-import { describeOutage, noteOf, toNarration } from '../kit/situation.ts';
+import { describeOutage } from '../kit/outages.ts';
+import { noteOf, toNarration } from '../kit/situation.ts';
 import { diskOf, isStale, waitingIn } from './board.ts';
 
 type Moment = PicturedMoment<MigrationMessage>;

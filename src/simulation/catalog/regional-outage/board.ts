@@ -11,8 +11,8 @@ import { PARTS } from '../../../engine/protocols/regional-outage/system.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { MINUTE, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { describeOutage } from '../kit/outages.ts';
 import { noteScanner } from '../kit/scan.ts';
-import { describeOutage } from '../kit/situation.ts';
 import { boardView, boldArrow, filledGrid, idOf, nodeCard } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
 

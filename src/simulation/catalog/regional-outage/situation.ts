@@ -8,7 +8,8 @@ import { HOSTS } from '../../../engine/protocols/regional-outage/state-checks.ts
 import { PARTS } from '../../../engine/protocols/regional-outage/system.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
-import { describeOutage, noteOf, toNarration } from '../kit/situation.ts';
+import { describeOutage } from '../kit/outages.ts';
+import { noteOf, toNarration } from '../kit/situation.ts';
 import { leasedBy } from './view.ts';
 import { DYNAMODB, EC2, NLB } from './words.ts';
 

@@ -3,7 +3,8 @@ import { BTreeEngine } from '../../../engine/models/storage-engines/btree.ts';
 import { LsmEngine, MAX_RUNS } from '../../../engine/models/storage-engines/lsm.ts';
 import type { StorageMessage } from '../../../engine/models/storage-engines/messages.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
-import { describeOutage, toNarration } from '../kit/situation.ts';
+import { describeOutage } from '../kit/outages.ts';
+import { toNarration } from '../kit/situation.ts';
 import { APP, FIRST_ENGINE, throughputAt } from './log.ts';
 
 export function situationOfStorage(moment: PicturedMoment<StorageMessage>): Narration {

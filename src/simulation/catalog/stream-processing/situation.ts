@@ -3,7 +3,8 @@ import type { StreamMessage, StreamNote } from '../../../engine/models/stream-pr
 import { BILL, JOB, LOG, PHONES } from '../../../engine/models/stream-processing/system.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
-import { describeOutage, noteOf, toNarration } from '../kit/situation.ts';
+import { describeOutage } from '../kit/outages.ts';
+import { noteOf, toNarration } from '../kit/situation.ts';
 import { streamParameters } from './parameters.ts';
 import { standingOfStream } from './view.ts';
 

@@ -106,6 +106,7 @@ export function formatQuantity(value: number, unit: Unit): string {
   }
 }
 
+/** Keeps a decimal below 10%, where a whole percentage would hide whether a result is within its tolerance. */
 function percent(share: number): string {
   const hundredths = share * 100;
   return `${Number(hundredths.toFixed(Math.abs(hundredths) < 10 ? 1 : 0))}%`;
