@@ -90,7 +90,7 @@ describe('the history of a run in the panel', () => {
     const [one, other] = [faultyHistory('raft', 5, 1_500, 5_000).history, faultyHistory('raft', 5, 1_500, 1).history];
     assert.deepEqual(one.spans, other.spans);
     for (let id = 0; id < one.columns.length; id++) {
-      for (const read of ['timeOf', 'markOf', 'lineOf', 'placeOf', 'labelOf', 'causeOf', 'endOf'] as const)
+      for (const read of ['timeOf', 'markOf', 'lineOf', 'indexOf', 'labelOf', 'causeOf', 'endOf'] as const)
         assert.equal(one.columns[read](id), other.columns[read](id), `${read}(${id})`);
     }
   });

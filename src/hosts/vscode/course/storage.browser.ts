@@ -8,7 +8,7 @@ const Entries = v.fallback(v.array(v.tuple([v.string(), v.unknown()])), []);
 
 type State = Pick<Kept, 'get' | 'update'>;
 
-export const storageOf: typeof inNode.createStorage = (_, { globalState, workspaceState }) => {
+export const createStorage: typeof inNode.createStorage = (_, { globalState, workspaceState }) => {
   const global = oneWriteAtATime(globalState);
   return {
     journal: undefined,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { storageOf } from '../../../../src/hosts/vscode/course/storage.browser.ts';
+import { createStorage } from '../../../../src/hosts/vscode/course/storage.browser.ts';
 
 function state() {
   const texts = new Map<string, string>();
@@ -12,7 +12,7 @@ function state() {
 describe("the user's data in a browser", () => {
   it('is there for the next window, in the order of writing, each kind apart', async () => {
     const places = { globalState: state(), workspaceState: state() };
-    const open = () => storageOf(undefined, places);
+    const open = () => createStorage(undefined, places);
     const first = open();
     for (const key of ['a', 'b', '__proto__', 'c']) await first.answers.update(key, `${key} once`);
     await first.answers.update('a', 'a again');
