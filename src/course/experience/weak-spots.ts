@@ -9,7 +9,7 @@ import { capitalized, listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { consequenceOf, sentenceOf, type Harm, type Row } from '../../design/report/answers.ts';
 import { requireReadableGoals } from '../../design/checks/tryout.ts';
-import { countsFor, type Count } from '../../design/report/capacity/sizing.ts';
+import { countsFor, type CountOverride } from '../../design/report/capacity/sizing.ts';
 import { withConditions } from '../../design/checks/conditions.ts';
 import { generalConditions } from '../../design/checks/general-conditions.ts';
 import { withChanges } from '../../design/drawing/model/changes.ts';
@@ -165,7 +165,7 @@ export function withProbed(project: Project, probed: Probed): Project {
 
 /** Our default number of servers is no weak spot of theirs, at their load or above it. */
 function withOpenCountsSized(model: RunnableModel): RunnableModel {
-  const isOpen = ({ id, setting }: Omit<Count, 'value'>): boolean =>
+  const isOpen = ({ id, setting }: Omit<CountOverride, 'value'>): boolean =>
     model.components.get(id)!.drawnSettings[setting] === undefined;
   const autoscalers = model.design.boxes
     .filter(({ kind }) => KINDS[kind].assumes.autoscaling?.value === false)

@@ -4,7 +4,7 @@ import type { Goal } from '../run/design.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { Cost } from './capacity/cost.ts';
-import type { Count } from './capacity/sizing.ts';
+import type { CountOverride } from './capacity/sizing.ts';
 
 /** What it takes to repeat a run of the design, and to open it at the moment in question. */
 export interface Replay {
@@ -14,7 +14,7 @@ export interface Replay {
   readonly schedule: Schedule;
   readonly at: Micros;
   /** The counts that the run has instead of those in the drawing. */
-  readonly counts?: readonly Count[];
+  readonly counts?: readonly CountOverride[];
 }
 
 /** The design at its own load, with nothing broken. */

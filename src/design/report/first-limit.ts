@@ -6,7 +6,7 @@ import { SETTINGS } from '../run/settings.ts';
 import { listed } from '../../shared/util/text.ts';
 import { maxLoadFactorOf } from './capacity/ceilings.ts';
 import { findSaturation, type Saturation } from './capacity/saturation.ts';
-import { autoscaledCountsFor, applyCounts, type Count } from './capacity/sizing.ts';
+import { autoscaledCountsFor, applyCounts, type CountOverride } from './capacity/sizing.ts';
 import { requestRate } from './words.ts';
 import type { Row } from './answers.ts';
 import { findBottleneck, harmOf, findLoadLimit, tellBacklogs, tellLoad, tellStrain, type Limit } from './limit.ts';
@@ -22,9 +22,9 @@ export function findFirstLimit(checkup: Checkup): Limit {
   const { design, plan } = own.trial;
   const saturation = findSaturation(plan);
   const load = saturation?.load ?? Infinity;
-  const isPassed = load <= own.load;
-  if (!own.isMet && !isPassed) return findLoadLimit(checkup);
-  const breach = isPassed ? undefined : breachRowOf(checkup);
+  const isLimitReached = load <= own.load;
+  if (!own.isMet && !isLimitReached) return findLoadLimit(checkup);
+  const breach = isLimitReached ? undefined : breachRowOf(checkup);
   if (breach) return { row: breach, load };
 
   const beyond = saturation ? OVERSHOOT * load : maxLoadFactorOf(own.load) * own.load;
@@ -35,7 +35,7 @@ export function findFirstLimit(checkup: Checkup): Limit {
 }
 
 /** The `load` command can only multiply traffic so far. For a higher load, this raises the users' initial rates. */
-function ratesFor({ design, plan }: Trial, load: number): readonly Count[] {
+function ratesFor({ design, plan }: Trial, load: number): readonly CountOverride[] {
   const factor = Math.ceil(load / mostLoad(design));
   const crowds = plan.parts.filter(({ behavior }) => behavior === 'users' && factor > 1);
   return crowds.map(({ box, settings }) => ({

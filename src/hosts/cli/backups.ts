@@ -28,7 +28,7 @@ export function writeWithBackup(
     if (backup !== undefined) rmSync(backup);
     throw error;
   }
-  if (!isEdit || theirs === undefined) remember(file, hash);
+  if (!isEdit || theirs === undefined) storeHash(file, hash);
   return backup;
 }
 
@@ -40,7 +40,7 @@ export function backUp(file: string): string | undefined {
 /** Records a file that a command has written piece by piece. */
 export function markAsWritten(file: string): void {
   const hash = hashOfUsersContent(file);
-  if (hash !== undefined) remember(file, hash);
+  if (hash !== undefined) storeHash(file, hash);
 }
 
 /** Hashes a file that has a user's content. Returns undefined if overwriting the file would lose nothing. */
@@ -49,7 +49,7 @@ function hashOfUsersContent(file: string): string | undefined {
     const found = statSync(file, { throwIfNoEntry: false });
     if (!found?.isFile() || found.size === 0) return undefined;
     const hash = hashOf(readFileSync(file));
-    return hash === recall(file) ? undefined : hash;
+    return hash === readStoredHash(file) ? undefined : hash;
   } catch (error) {
     throw notWritten(file, error);
   }
@@ -66,7 +66,7 @@ function copyAside(file: string): string {
   return backup;
 }
 
-function remember(file: string, hash: string): void {
+function storeHash(file: string, hash: string): void {
   try {
     writeWhole(recordOf(file), hash);
   } catch {
@@ -74,7 +74,7 @@ function remember(file: string, hash: string): void {
   }
 }
 
-function recall(file: string): string | undefined {
+function readStoredHash(file: string): string | undefined {
   try {
     return readFileSync(recordOf(file), 'utf8');
   } catch {

@@ -38,9 +38,9 @@ export function findTier(box: Component, targets: ReadonlyMap<string, Component>
 
 /** The drawing, the targets and the paths with one box for each tier. Only the boxes that a path passes count. */
 export function mergeTiers(model: DesignModel, named: ReadonlyMap<string, Component>, routes: readonly Walked[]) {
-  const isPassed = ({ id }: Component): boolean => routes.some(({ visits }) => visits.includes(id));
-  const passedFor = (box: Component): Tier => findTier(box, named, model).filter(isPassed);
-  const tiers = [...new Set(named.values())].map(passedFor).filter(({ length }) => length > 1);
+  const isVisited = ({ id }: Component): boolean => routes.some(({ visits }) => visits.includes(id));
+  const visitedTierOf = (box: Component): Tier => findTier(box, named, model).filter(isVisited);
+  const tiers = [...new Set(named.values())].map(visitedTierOf).filter(({ length }) => length > 1);
   const idOf = (id: string): string => tiers.find((tier) => tier.some((box) => box.id === id))?.[0]!.id ?? id;
   const components = new Map([...model.components].filter(([id]) => idOf(id) === id));
   for (const tier of tiers) components.set(tier[0]!.id, boxFor(tier));
@@ -50,7 +50,7 @@ export function mergeTiers(model: DesignModel, named: ReadonlyMap<string, Compon
   return {
     tiers,
     model: { ...model, components, connections },
-    targets: new Map([...named].map(([id, box]) => [id, components.get(idOf((passedFor(box)[0] ?? box).id))!])),
+    targets: new Map([...named].map(([id, box]) => [id, components.get(idOf((visitedTierOf(box)[0] ?? box).id))!])),
     paths: Object.fromEntries(routes.map(({ traffic, visits }) => [traffic.name, visits.map(idOf)])),
   };
 }

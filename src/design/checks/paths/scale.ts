@@ -10,7 +10,7 @@ import { SETTINGS } from '../../run/settings.ts';
 import { computeCapacity, type Limit } from '../../report/capacity/capacity.ts';
 import { estimateCost } from '../../report/capacity/cost.ts';
 import { TARGET_UTILIZATION } from '../../report/capacity/limits.ts';
-import { serverCountsFor, applyCounts, type Count } from '../../report/capacity/sizing.ts';
+import { serverCountsFor, applyCounts, type CountOverride } from '../../report/capacity/sizing.ts';
 import { withChanges } from '../../drawing/model/changes.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel, type RunnableModel } from '../../drawing/model/model.ts';
@@ -22,7 +22,7 @@ export interface Scale {
   /** The model with `counts` applied. */
   readonly model: RunnableModel;
   /** The counts that we chose, where the drawing gives none. */
-  readonly counts: readonly Count[];
+  readonly counts: readonly CountOverride[];
   readonly questions: readonly DesignQuestion[];
   readonly findings: readonly RawFinding[];
 }
@@ -51,7 +51,7 @@ export function assessScale(drawn: RunnableModel, walkthrough: Walkthrough): Sca
     const option = sharding.find((each) => each.component === component)?.question.answer?.option;
     return limit?.resource !== 'primary' || isSharded(component) || option === 'by key';
   };
-  const countsFor = (unsized: Design): readonly Count[] => {
+  const countsFor = (unsized: Design): readonly CountOverride[] => {
     const partitions = partitionCountsFor(unsized, mayResize);
     return [...partitions, ...serverCountsFor(applyCounts(unsized, partitions)).filter(({ id }) => mayResize(id))];
   };
@@ -170,8 +170,11 @@ function askAboutSharding(overload: Overload, walkthrough: Walkthrough) {
   return { component, question, finding };
 }
 
-function partitionCountsFor(design: Design, mayResize: (id: string, limit: Limit) => boolean): readonly Count[] {
-  return computeCapacity(design).flatMap(({ id, limits }): Count | [] => {
+function partitionCountsFor(
+  design: Design,
+  mayResize: (id: string, limit: Limit) => boolean,
+): readonly CountOverride[] {
+  return computeCapacity(design).flatMap(({ id, limits }): CountOverride | [] => {
     const limit = limits.find(({ remedy }) => remedy === 'shards');
     if (!limit || limit.utilization <= TARGET_UTILIZATION || !mayResize(id, limit)) return [];
     const { servers } = settingsOf(design.boxes.find((box) => box.id === id)!);
@@ -201,7 +204,7 @@ function findWaste(design: Design, { model, conditions }: Walkthrough): readonly
   });
 }
 
-export function tellSize({ id, setting, value }: Count, model: DesignModel): string {
+export function tellSize({ id, setting, value }: CountOverride, model: DesignModel): string {
   const component = model.components.get(id)!;
   const unit = setting === 'replicas' ? 'read replica' : unitOf(component.kind!);
   return `At this load, ${titleOf(component, model)} needs about ${about(value)} ${unit}${value === 1 ? '' : 's'}.`;

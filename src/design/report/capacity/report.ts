@@ -8,7 +8,7 @@ import { capacityAt, countOf, RECORD_BYTES, type BoxCapacity } from './capacity.
 import type { Ceiling } from './ceiling.ts';
 import { findCeilings, maxLoadFactorOf } from './ceilings.ts';
 import { hasPrimary, TARGET_UTILIZATION, tierSizeOf } from './limits.ts';
-import { countsFor, applyCounts, type Count } from './sizing.ts';
+import { countsFor, applyCounts, type CountOverride } from './sizing.ts';
 import { tellDecisiveSkew } from './skew.ts';
 import { loadOf } from './traffic.ts';
 
@@ -107,7 +107,7 @@ function partCapacityOf(part: Part, box: BoxCapacity, all: readonly BoxCapacity[
   };
 }
 
-function shortageOf(plan: Plan, { id, value }: Count, all: readonly BoxCapacity[]): Shortage {
+function shortageOf(plan: Plan, { id, value }: CountOverride, all: readonly BoxCapacity[]): Shortage {
   const part = partWithId(plan, id);
   const { label } = part.box;
   const shards = hasPrimary(part) ? part.settings.servers : 1;

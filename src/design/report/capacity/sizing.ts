@@ -11,7 +11,7 @@ import { capacityAt, countOf } from './capacity.ts';
 import { hasPrimary } from './limits.ts';
 
 /** A count that differs from the drawing's: of servers, or of the requests that users make a second. */
-export interface Count {
+export interface CountOverride {
   readonly id: string;
   readonly setting: 'servers' | 'replicas' | 'rate';
   readonly value: number;
@@ -24,7 +24,7 @@ const MAX_ROUNDS = 8;
  * The numbers of servers and partitions that boxes need at some load.
  * @param factor a multiple of the design's own load
  */
-export function countsFor(design: Design, factor = 1): readonly Count[] {
+export function countsFor(design: Design, factor = 1): readonly CountOverride[] {
   const servers = serverCountsFor(design, factor);
   const counts = [...servers, ...partitionCountsFor(applyCounts(design, servers), factor)];
   return design.boxes.flatMap((box) => counts.find(({ id }) => id === box.id) ?? []);
@@ -35,18 +35,18 @@ export function leavesPartitionsOpen({ kind, settings }: Box): boolean {
   return kind === 'log' && settings.servers === undefined;
 }
 
-function partitionCountsFor(design: Design, factor: number): readonly Count[] {
+function partitionCountsFor(design: Design, factor: number): readonly CountOverride[] {
   const open = design.boxes.filter(leavesPartitionsOpen);
   const capacities = open.length > 0 ? capacityAt(planOf(design), factor) : [];
-  return open.flatMap((box): Count | [] => {
+  return open.flatMap((box): CountOverride | [] => {
     const { limits } = capacities.find(({ id }) => id === box.id)!;
     const value = Math.min(SETTINGS.servers.most, Math.max(0, ...limits.map(({ partitions = 0 }) => partitions)));
     return value > settingsOf(box).servers ? { id: box.id, setting: 'servers', value } : [];
   });
 }
 
-export function serverCountsFor(design: Design, factor = 1): readonly Count[] {
-  const counts = new Map<string, Count>();
+export function serverCountsFor(design: Design, factor = 1): readonly CountOverride[] {
+  const counts = new Map<string, CountOverride>();
   for (let round = 0; round < MAX_ROUNDS; round++) {
     const plan = planOf(applyCounts(design, [...counts.values()]));
     const needs = new Map(capacityAt(plan, factor).map(({ id, servers }) => [id, servers]));
@@ -67,7 +67,7 @@ export function serverCountsFor(design: Design, factor = 1): readonly Count[] {
   return design.boxes.flatMap(({ id }) => counts.get(id) ?? []);
 }
 
-export function applyCounts(design: Design, counts: readonly Count[]): Design {
+export function applyCounts(design: Design, counts: readonly CountOverride[]): Design {
   if (counts.length === 0) return design;
   const boxes = design.boxes.map((box) => {
     const count = counts.find(({ id }) => id === box.id);
@@ -81,7 +81,7 @@ function scales(box: Box): boolean {
 }
 
 /** The servers that the autoscalers start for a multiple of the design's own load. */
-export function autoscaledCountsFor(design: Design, factor: number): readonly Count[] {
+export function autoscaledCountsFor(design: Design, factor: number): readonly CountOverride[] {
   const ids = new Set(design.boxes.filter(scales).map(({ id }) => id));
   return serverCountsFor(design, factor).filter(({ id }) => ids.has(id));
 }
@@ -107,6 +107,6 @@ export function withSizes(text: string): string {
   return writeMermaid(withChanges(model, 'assumed', countsFor(model.design)));
 }
 
-export function withCounts(text: string, counts: readonly Count[]): string {
+export function withCounts(text: string, counts: readonly CountOverride[]): string {
   return counts.length > 0 ? writeMermaid(withChanges(runnable(readModel(text)), 'assumed', counts)) : text;
 }

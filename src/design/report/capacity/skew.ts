@@ -85,9 +85,9 @@ export function withHotSpot(first: readonly Ceiling[], all: readonly Ceiling[], 
     ? { ...same, details: `${same.details} Expect a far larger share ${spot.event}.` }
     : { resource: limit.resource, id, load, isSoft: true, title, details: sentences.join(' ') };
   const others = first.filter((ceiling) => ceiling !== same);
-  const isPassed = others.some((ceiling) => ceiling.load <= loadOf(plan) && !ceiling.isSoft);
+  const isOtherLimitReached = others.some((ceiling) => ceiling.load <= loadOf(plan) && !ceiling.isSoft);
   const believable = spot.takesOver || (rival && isAssumedPrimary(rival, plan)) ? 1 : SURGE_SKEW;
-  if (!isPassed && skew < believable) return [hot, ...others];
+  if (!isOtherLimitReached && skew < believable) return [hot, ...others];
   return same ? first.map((ceiling) => (ceiling === same ? hot : ceiling)) : [...first, hot];
 }
 

@@ -57,11 +57,11 @@ export function recordPlayback(drawn: Design, { cause, effect, links = [], repla
   const struck = blows.flatMap(({ action }) => ('node' in action ? trial.plan.parts[action.node]!.box.id : []));
   const start = within(blows[0]?.at ?? 0);
   const worstAt = (id: string): number => {
-    const stress = (second: number): number => {
+    const severityAt = (second: number): number => {
       const box = seconds[second]!.boxes.find((each) => each.id === id);
       return (box?.utilization ?? 0) + (box?.trouble ? 1 : 0);
     };
-    return greatest([...seconds.keys()].slice(start), stress) ?? start;
+    return greatest([...seconds.keys()].slice(start), severityAt) ?? start;
   };
   const crowds = trial.plan.parts.flatMap(({ behavior, box }) => (behavior === 'users' ? box.id : []));
   return {
