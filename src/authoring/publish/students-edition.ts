@@ -4,7 +4,7 @@ import { readTests } from '../../course/grader/exercise-files.ts';
 import type { Flaw } from '../../course/pack/document.ts';
 import { DESIGNS } from '../../course/pack/design-folders.ts';
 import { keepSteps, stepsOf } from '../../course/pack/exercise-steps.ts';
-import { LANGUAGES, STEPS } from '../../course/pack/exercise-folders.ts';
+import { DEBRIEF_FILE, LANGUAGES, STEPS } from '../../course/pack/exercise-folders.ts';
 import { decode, folderOf, joinPath, readText, type PackFiles } from '../../course/pack/files.ts';
 import { HAND_IN_FILE, type HandIn } from '../../course/pack/hand-in.ts';
 import { inspectInstructions, isInstructions } from '../../course/pack/instructions.ts';
@@ -13,10 +13,11 @@ import { parseJson } from '../../course/pack/json-document.ts';
 import { findAccess } from '../../course/pack/layout.ts';
 import { renderLesson } from '../../course/pack/markdown.ts';
 import type { CodeFile } from '../../course/pack/outline.ts';
-import { ExerciseFile } from '../../course/pack/schema/exercise.ts';
+import { DebriefFile, ExerciseFile } from '../../course/pack/schema/exercise.ts';
 import { PackFile } from '../../course/pack/schema/pack.ts';
 import { TopicFile } from '../../course/pack/schema/topic.ts';
 import { validate } from '../../course/pack/validate.ts';
+import { parseYaml } from '../../course/pack/yaml-document.ts';
 import { withholdAnswers } from './answers.ts';
 import { findGiveaways, type Giveaway, type Secret } from './giveaways.ts';
 import { findPlaceholders, type Placeholder } from './placeholders.ts';
@@ -66,6 +67,10 @@ export async function buildStudentsEdition(files: PackFiles): Promise<Edition> {
   for (const folder of exercises) {
     const inFolder = (name: string): string => joinPath(folder, name);
     const { mutants: _, approach: __, ...exercise } = await read(files, inFolder('exercise.json'), ExerciseFile);
+    if (edition.has(inFolder(DEBRIEF_FILE))) {
+      const { followUps } = await read(files, inFolder(DEBRIEF_FILE), DebriefFile, parseYaml);
+      write(inFolder(DEBRIEF_FILE), jsonOf({ followUps }));
+    }
     const solution: CodeFile[] = [];
     for (const part of [
       folder,
@@ -208,12 +213,13 @@ async function findImages(
   return images.flat().flatMap(({ path }) => (inventory.has(path) ? [path] : []));
 }
 
-async function read<Schema extends typeof PackFile | typeof TopicFile | typeof ExerciseFile>(
+async function read<Schema extends typeof PackFile | typeof TopicFile | typeof ExerciseFile | typeof DebriefFile>(
   files: PackFiles,
   path: string,
   schema: Schema,
+  parse = parseJson,
 ) {
-  const { value, flaws } = validate(schema, parseJson(await readText(files, path, LARGEST_FILE)));
+  const { value, flaws } = validate(schema, parse(await readText(files, path, LARGEST_FILE)));
   const [flaw] = flaws;
   if (!value) throw new UserError(`${path}:${flaw?.line}: ${flaw?.message} ${flaw?.remedy}`);
   return value;

@@ -3,7 +3,7 @@
  * design, and the students' edition copies by the same rows. A file without a row stays with the instructor.
  */
 import { DESIGN_FILES, DESIGNS } from './design-folders.ts';
-import { ALTERNATIVE, LANGUAGES, SHARED_TESTS, STEPS } from './exercise-folders.ts';
+import { ALTERNATIVE, DEBRIEF_FILE, LANGUAGES, SHARED_TESTS, STEPS } from './exercise-folders.ts';
 import { INTERVIEW_QUESTIONS_FILE } from './interview-questions.ts';
 
 /** An `answer` is public, unless its question has `withholdSolution`. */
@@ -35,6 +35,8 @@ const EXERCISE_LAYOUT: Layout = [
     ],
   ],
   [`${LANGUAGES}/`, [[ANY_FOLDER, CODE_LAYOUT]]],
+  // The edition cuts the solution's decisions out of it.
+  [DEBRIEF_FILE, 'public'],
   ['harmless.yaml', 'withheld'],
 ];
 

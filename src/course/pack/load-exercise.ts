@@ -1,11 +1,12 @@
 /** Loads an exercise of a pack: exercise.json and the files that it refers to. */
 import { rangeOfNodes } from '../../simulation/catalog/program/words.ts';
-import { ALTERNATIVE, LANGUAGES } from './exercise-folders.ts';
+import { ALTERNATIVE, DEBRIEF_FILE, LANGUAGES } from './exercise-folders.ts';
 import { wordsOf } from './exercise-words.ts';
 import { parseJson } from './json-document.ts';
 import type { Loading, ValidFile } from './loading.ts';
 import type { Exercise } from './model.ts';
-import { ExerciseFile } from './schema/exercise.ts';
+import { DebriefFile, ExerciseFile } from './schema/exercise.ts';
+import { parseYaml } from './yaml-document.ts';
 
 /**
  * Loads an exercise. Null if a file is missing that is needed to offer and grade the exercise. Other problems are only
@@ -33,6 +34,7 @@ export async function loadExercise(
   checkCases(loading, file, folder);
   checkNodes(loading, file);
   if (!isComplete) return null;
+  const debrief = await loadDebrief(loading, folder);
   const { title, summary, difficulty, files, entry, exports, cases, limits, hints, approach, mutants } = value;
   const continues = readContinues(loading, file, topicId);
   return {
@@ -57,11 +59,18 @@ export async function loadExercise(
     ...(value.round !== undefined && { round: value.round }),
     ...wordsOf(value),
     approach,
+    ...(debrief && { debrief: debrief.value }),
     hasAlternative: loading.inventory.filesBelow(`${folder}/${ALTERNATIVE}`).length > 0,
     languages: readLanguages(loading, file, folder),
     mutants,
     ...(loading.isForStudents && { isForStudents: true }),
   };
+}
+
+/** @returns null if the exercise has no debrief, or an unusable one. The exercise works without it */
+export async function loadDebrief(loading: Loading, folder: string): Promise<ValidFile<DebriefFile> | null> {
+  const path = `${folder}/${DEBRIEF_FILE}`;
+  return loading.inventory.has(path) ? loading.data(path, parseYaml, DebriefFile) : null;
 }
 
 /** The other languages in which the exercise can be solved. */

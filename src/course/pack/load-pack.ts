@@ -9,7 +9,7 @@ import type { PackFiles } from './files.ts';
 import { takeInventory, type Inventory } from './inventory.ts';
 import { isLeftOut } from './left-out.ts';
 import { parsePackLink } from './links.ts';
-import { loadExercise } from './load-exercise.ts';
+import { loadDebrief, loadExercise } from './load-exercise.ts';
 import { loadGlossary } from './load-glossary.ts';
 import { checkLesson, type TopicsById, flawOfLink } from './load-lesson.ts';
 import { loadAssessment } from './load-questions.ts';
@@ -296,7 +296,25 @@ async function checkTopics(loading: Loading, topics: TopicsById): Promise<void> 
     checkPrerequisites(loading, found, topics);
     checkFlowQuestionsOfRaces(loading, found, topics);
     checkScenesOfAnswers(loading, found, topics);
+    await checkFollowUps(loading, found, topics);
     await checkLesson(loading, found, topics);
+  }
+}
+
+async function checkFollowUps(loading: Loading, { topic }: LoadedTopic, topics: TopicsById): Promise<void> {
+  for (const { folder, debrief } of topic.exercises) {
+    // Only the file has the positions of the names.
+    const file = debrief && (await loadDebrief(loading, folder));
+    if (!file) continue;
+    const { followUps } = file.value;
+    loading.unique(file, 'question', followUps, (index) => ['followUps', index]);
+    for (const [index, name] of followUps.entries()) {
+      const link = parsePackLink(`question:${name}`);
+      const flaw = link
+        ? flawOfLink(loading, link, topic.topicId, topics)
+        : { message: `"${name}" doesn't name an interview question.`, remedy: 'Write its id, or "topic/id".' };
+      if (flaw) loading.reportAt(file, ['followUps', index], flaw.message, flaw.remedy);
+    }
   }
 }
 

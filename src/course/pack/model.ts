@@ -7,7 +7,7 @@ import type { Challenge } from '../../design/checks/challenges/challenge.ts';
 import type { DeepDiveFile } from './deep-dives/schema.ts';
 import type { DrillContent } from './design-drills/drill.ts';
 import type { AssessmentFile } from './schema/assessment.ts';
-import type { ExerciseFile } from './schema/exercise.ts';
+import type { DebriefFile, ExerciseFile } from './schema/exercise.ts';
 import type { GlossaryFile } from './schema/glossary.ts';
 import type { PackFile } from './schema/pack.ts';
 import type { QuestionsFile } from './schema/questions.ts';
@@ -168,6 +168,7 @@ export interface Exercise extends Written<ExerciseFile, 'language' | 'continues'
   readonly continues: { readonly topicId: string; readonly exerciseId: string } | null;
   /** Whether the pack has a second solution, which takes a different approach. */
   readonly hasAlternative: boolean;
+  readonly debrief?: Frozen<DebriefFile>;
   /** The languages other than TypeScript in which it can be solved, such as "python". */
   readonly languages: readonly string[];
   /** The language that a learner has chosen; TypeScript by default. */

@@ -3,9 +3,11 @@
  * time, however much the pack contains.
  */
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { DESIGN_FILES } from './design-folders.ts';
+import { DEBRIEF_FILE } from './exercise-folders.ts';
 import { folderOf, type PackFiles } from './files.ts';
 import type { PackOrigin, PackResult } from './model.ts';
 import { nodeFiles } from './node-files.ts';
@@ -61,7 +63,7 @@ export async function loadBuiltIn(root: string): Promise<PackResult> {
 
 /**
  * The fingerprint covers the names in the folder of each topic, design and simulation too: a new lesson changes no
- * other file.
+ * other file. Nor does an exercise's new debrief.
  */
 async function fingerprint(root: string, files: readonly string[]): Promise<string> {
   const below = async (folder: string): Promise<string[]> =>
@@ -75,6 +77,8 @@ async function fingerprint(root: string, files: readonly string[]): Promise<stri
     Promise.all(files.map((file) => readFile(path.join(root, file)))),
   ]);
   const hash = createHash('sha256').update(JSON.stringify(names.map((each) => each.filter(isContent).sort())));
+  const exercises = files.filter((file) => file.endsWith('/exercise.json')).map(folderOf);
+  hash.update(exercises.filter((folder) => existsSync(path.join(root, folder, DEBRIEF_FILE))).join());
   for (const content of contents) hash.update(content);
   return hash.digest('base64');
 }

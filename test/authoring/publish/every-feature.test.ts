@@ -41,6 +41,7 @@ describe("the students' edition of a pack that uses every feature", () => {
     const [exercise] = Object.assign(topicOf(expected), { isForStudents: true }).exercises;
     const cases = exercise.cases.filter(({ id }) => id !== HIDDEN_CASE);
     Object.assign(exercise, { cases, mutants: [], approach: undefined, hasAlternative: false, isForStudents: true });
+    exercise.debrief = { decisions: [], followUps: ['why'] };
     assert.deepEqual(actual, expected);
   });
 

@@ -30,6 +30,7 @@ describe('the documentation of the pack format', () => {
       'assessments/basics.yaml': section('assessments/'),
       'topics/backlog/scenarios/lost-vote.dsim': '',
       [`${exercise}/exercise.json`]: section('exercise.json'),
+      [`${exercise}/debrief.yaml`]: section('debrief.yaml'),
       [`${exercise}/README.md`]: 'Build it.',
       [`${exercise}/starter/queue.ts`]: '',
       [`${exercise}/solution/queue.ts`]: '',

@@ -34,6 +34,7 @@ const NAMES: Readonly<Record<string, Kind>> = {
   'glossary.yaml': 'glossary',
   'topic.json': 'topic',
   'exercise.json': 'exercise',
+  'debrief.yaml': 'debrief',
   'questions.yaml': 'questions',
   'question.yaml': 'design',
   'deep-dives.yaml': 'design-deep-dives',

@@ -173,6 +173,36 @@ export const ExerciseFile = v.pipe(
 );
 export type ExerciseFile = v.InferOutput<typeof ExerciseFile>;
 
+const Decision = v.strictObject({
+  title: text('What the solution does, in a few words.', 80),
+  explanation: text('Why, and what goes wrong otherwise, in two or three sentences that hold in every language.', 700),
+});
+
+export const DebriefFile = v.pipe(
+  v.strictObject({
+    decisions: v.optional(list(Decision, "The solution's key decisions. Students' editions leave them out.", 0, 5), []),
+    followUps: v.optional(
+      list(
+        v.pipe(
+          v.string(),
+          v.regex(
+            /^([a-z0-9-]+\/){0,2}[a-z0-9-]+$/,
+            'Write the id of an interview question. If it is in another topic, write "topic/id", or "core/topic/id" for the built-in course.',
+          ),
+          v.description('An interview question, as "id", "topic/id" or "core/topic/id".'),
+        ),
+        'What an interviewer would ask next.',
+        0,
+        3,
+      ),
+      [],
+    ),
+  }),
+  v.title('Debrief'),
+  v.description('debrief.yaml: what learners read once they have solved an exercise, beside its exercise.json.'),
+);
+export type DebriefFile = v.InferOutput<typeof DebriefFile>;
+
 export const HarmlessFile = v.pipe(
   list(
     v.strictObject({

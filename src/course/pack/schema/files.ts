@@ -10,7 +10,7 @@ import { ChallengesFile } from '../challenges/schema.ts';
 import { DrillsFile } from '../design-drills/schema.ts';
 import { DeepDiveFile, DeepDiveUsesFile } from '../deep-dives/schema.ts';
 import { AssessmentFile } from './assessment.ts';
-import { ExerciseFile, HarmlessFile } from './exercise.ts';
+import { DebriefFile, ExerciseFile, HarmlessFile } from './exercise.ts';
 import { GlossaryFile } from './glossary.ts';
 import { PackFile } from './pack.ts';
 import { DesignFile, InterviewQuestionsFile, QuestionsFile } from './questions.ts';
@@ -24,6 +24,7 @@ export const fileSchemas = {
   glossary: GlossaryFile,
   topic: TopicFile,
   exercise: ExerciseFile,
+  debrief: DebriefFile,
   harmless: HarmlessFile,
   questions: QuestionsFile,
   'interview-questions': InterviewQuestionsFile,

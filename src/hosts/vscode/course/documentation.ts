@@ -15,6 +15,7 @@ const PAGES: readonly (readonly [file: RegExp, page: string])[] = [
   [/(^|\/)lesson\.md$/, 'pack-format.md#lessonmd'],
   [/(^|\/)questions\.yaml$/, 'pack-format.md#questionsyaml'],
   [/\.patch$/, 'pack-format.md#a-mutant-as-a-patch'],
+  [/(^|\/)debrief\.yaml$/, 'pack-format.md#debriefyaml'],
   [/(^|\/)harmless\.yaml$/, 'pack-format.md#harmlessyaml'],
   [/(^|\/)exercises\//, 'pack-format.md#exercisejson'],
   [/^topics\/.*\.json$/, 'pack-format.md#topicjson'],
