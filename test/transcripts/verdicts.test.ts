@@ -18,7 +18,7 @@ async function* played(editor: Editor, candidate: Candidate): AsyncIterable<stri
     const reply = (prompt: string) => JSON.stringify({ ...standIn(prompt, candidate.points), summary: 'So.' });
     const { tests, opinion } = reportIn(await interviews.review(reply));
     assert.deepEqual(tests, checked.tests, 'A language model has overruled a check.');
-    yield `With a model (${kind}): ${opinion}`;
+    yield `With a model (${kind}): ${Object.values(opinion).join('. ')}`;
   }
 }
 

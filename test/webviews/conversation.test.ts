@@ -161,7 +161,7 @@ describe('an interview with a language model', () => {
     for (const stage of ['Estimates', 'API', 'Data model', 'High-level design']) await button(`Next: ${stage}`).click();
     await button('Hand in the design').click();
     await button('Finish and get the review').click();
-    await page.getByText(/^The language model's own opinion/).waitFor();
+    await page.getByRole('heading', { name: "The language model's opinion: at the senior bar" }).waitFor();
     await page.getByText('You ask first.').waitFor();
     await button('Compare with a strong answer').click();
     await page.getByText('And then?').waitFor();

@@ -50,7 +50,7 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
         <h1 class={stages?.stage || report ? 'visually-hidden' : undefined}>{title}</h1>
         {stages?.stage && <StageBar stages={stages} />}
         {endsAt === null || stages === null ? null : <TimeLeft endsAt={endsAt} />}
-        {usage && budget && <UsageCount usage={usage} budget={budget} />}
+        {usage && budget && !report && <UsageCount usage={usage} budget={budget} />}
         {talk || interview.isOver || questions.length === 1 ? null : (
           <Navigation questions={questions} current={current} onShow={(index) => void moves.show(index)} />
         )}

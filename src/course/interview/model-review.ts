@@ -1,6 +1,7 @@
 /** A language model's review of a mock interview, as it is stored and as the panel shows it. */
 import * as v from 'valibot';
 import { Level, Reviewed, ReviewedPoint, type Decision } from '../../shared/contract/questions.ts';
+import type { Report } from '../../shared/contract/report.ts';
 import { listed } from '../../shared/util/text.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
 import { LEVEL_NAMES, Opinion } from './review.ts';
@@ -16,10 +17,9 @@ export const SavedReview = v.object({
 });
 export type SavedReview = v.InferOutput<typeof SavedReview>;
 
-/** The model's review without a step that the learner has judged. Once no step is left, its opinion is gone, too. */
-export function withoutStep({ points, opinion, ...review }: SavedReview, step: string): SavedReview {
-  const rest = Object.entries(points).filter(([id]) => id !== step);
-  return { ...review, points: Object.fromEntries(rest), ...(rest.length > 0 && { opinion }) };
+/** The model's review without its points for a step that the learner has judged. */
+export function withoutStep({ points, ...review }: SavedReview, step: string): SavedReview {
+  return { ...review, points: Object.fromEntries(Object.entries(points).filter(([id]) => id !== step)) };
 }
 
 /** What our own checks have found. */
@@ -35,15 +35,14 @@ export function viewOfReview(review: SavedReview, step: string, { challenges, de
   return { points: points[step] ?? [], summary: opinion === 'hire' && hasFailed ? '' : summary, practice };
 }
 
-/** The model's hiring opinion, labeled as its own. Undefined if it gave none. */
-export function opinionInWords({ opinion, level }: SavedReview, challenges: Checks['challenges']): string | undefined {
+/** The model's hiring opinion. Undefined if it gave none. */
+export function describeOpinion({ opinion, level }: SavedReview, challenges: Checks['challenges']): Report['opinion'] {
   if (!opinion || !level) return undefined;
-  if (opinion === 'flattery') return "The language model's opinion is left out: it credited something you never said.";
+  if (opinion === 'flattery') return { verdict: 'left out, because it credited something you never said' };
   const unsolved = unsolvedIn(challenges);
   if (opinion === 'hire' && unsolved.length > 0)
-    return `The language model's opinion was favorable, but it can't overrule a check: ${listed(unsolved)} stayed unsolved.`;
-  const would = opinion === 'hire' ? 'would' : "wouldn't";
-  return `The language model's own opinion: it ${would} hire you as a ${LEVEL_NAMES[level]} engineer.`;
+    return { verdict: 'favorable', caveat: `It can't overrule a check: ${listed(unsolved)} stayed unsolved.` };
+  return { verdict: `${opinion === 'hire' ? 'at' : 'not yet at'} the ${LEVEL_NAMES[level]} bar` };
 }
 
 function unsolvedIn(challenges: Checks['challenges']): string[] {

@@ -5,6 +5,8 @@
 import * as v from 'valibot';
 import { STANDINGS } from '../../shared/contract/challenge.ts';
 import { Grade } from '../../shared/contract/scorecard.ts';
+import { findGaps, readRecord, type Gap } from './report/gaps.ts';
+import { headlineOf } from './report/headline.ts';
 import { hasTooManySkips } from './report/outcome.ts';
 
 const PREFIX = 'interview/';
@@ -20,20 +22,6 @@ export type ScenarioRef = v.InferOutput<typeof ScenarioRef>;
 const ScenarioPanel = v.object({ set: v.object({ questions: v.tuple([ScenarioRef]), own: v.optional(v.never()) }) });
 const ProbedPanel = v.object({
   probing: v.object({ done: v.array(v.object({ outcome: v.object({ dive: v.string() }) })) }),
-});
-
-const ChallengePanel = v.object({
-  challenges: v.array(
-    v.object({
-      id: v.optional(v.string(), ''),
-      kind: v.string(),
-      standing: v.picklist(STANDINGS),
-      breaks: v.optional(v.number()),
-      mistake: v.optional(v.string()),
-      inWords: v.optional(v.unknown()),
-      isSkipped: v.optional(v.boolean()),
-    }),
-  ),
 });
 
 const PastChallenge = v.object({
@@ -96,8 +84,17 @@ export function scenarioOf({ kind, panel }: PastInterview): ScenarioRef | undefi
 
 /** How a mock's challenges ended, with their kinds, which only its panel has. Undefined if it ended with a verdict. */
 export function challengesOfMock({ challenges, panel }: PastInterview) {
-  const { success, output } = v.safeParse(ChallengePanel, panel);
-  return challenges && (success ? output.challenges : []);
+  return challenges && readRecord(panel).challenges;
+}
+
+/** The headline of a mock's review, without its period. Undefined if the mock ended with a verdict. */
+export function headlineOfMock({ challenges, panel }: PastInterview): string | undefined {
+  return challenges && headlineOf(readRecord(panel));
+}
+
+/** What went wrong or was left out in a mock, the most important first. */
+export function gapsOfMock({ challenges, panel }: PastInterview): Gap[] {
+  return challenges ? findGaps(readRecord(panel)) : [];
 }
 
 /** Whether the candidate skipped so much of a mock that it counts toward neither their plan nor their readiness. */

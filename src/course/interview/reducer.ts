@@ -183,8 +183,9 @@ function inChallenges(interview: Interview, event: InterviewEvent): Interview | 
 /** Results are recorded only now, because the tree shows them at once. */
 function beginReview(interview: Interview, effects: Effect[]): Interview {
   const { answers, scenario, challenges, level, isGuided, isSpoken, state } = interview;
+  const wrongEstimates = answers.numbers().estimates.filter(({ right }) => right === false).length;
   // The lists refresh when the progress changes, and read the stored interview then.
-  const ended = conclude(interview.with({ current: 0, level }), effects);
+  const ended = conclude(interview.with({ current: 0, level, wrongEstimates }), effects);
   for (const asked of answers.asked) {
     const isRight = answers.feedbackOn(asked)?.correct ?? null;
     if (isRight !== null) effects.push({ kind: 'record', asked, isRight });

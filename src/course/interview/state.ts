@@ -28,6 +28,8 @@ export const State = v.object({
   conversation: v.optional(Conversation),
   ...Round.entries,
   review: v.optional(SavedReview),
+  /** How many typed estimates were wrong when it ended, for the lists, which don't have the scenario to check them. */
+  wrongEstimates: v.optional(v.number()),
   /** The level that the learner was preparing for when it ended. */
   level: v.optional(Level),
   /** The frozen verdict of an interview that an earlier version has ended. */

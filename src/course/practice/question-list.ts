@@ -1,7 +1,7 @@
 /** The rows of the Interview Questions page: interview questions first, then design scenarios. */
 import type { QuestionListState, QuestionRow } from '../../shared/contract/question-list.ts';
-import { challengesOfMock, scenarioOf, type PastInterview } from '../interview/past.ts';
-import { isOpenFlaw, summarizeTests } from '../interview/report/outcome.ts';
+import { challengesOfMock, headlineOfMock, scenarioOf, type PastInterview } from '../interview/past.ts';
+import { isOpenFlaw } from '../interview/report/outcome.ts';
 import { conditionsOf } from '../pack/design-questions.ts';
 import { isInterviewQuestion, isOptional } from '../pack/interview-questions.ts';
 import type { DistributedSystemsTopic, Pack, Question } from '../pack/model.ts';
@@ -72,7 +72,7 @@ function resultOfMock({ topic, question }: TopicQuestion, past: readonly PastInt
   return {
     result: challenges.some(isOpenFlaw) ? 'missed' : 'read',
     isSelfAssessed: false,
-    mockResult: summarizeTests(challenges),
+    mockResult: headlineOfMock(latest)!,
   };
 }
 

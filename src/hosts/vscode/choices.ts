@@ -11,7 +11,7 @@ import { effortInWords } from './course/path-words.ts';
 import type { ItemRef, ModuleRef, TopicRef } from './course/refs.ts';
 import type { VsCode } from './host.ts';
 import type { FreePlay } from './panels/simulation/subject.ts';
-import { assessmentInWords } from './interview-results.ts';
+import { assessmentInWords } from './assessment-results.ts';
 
 interface Choice<Ref> extends vscode.QuickPickItem {
   readonly ref: Ref;

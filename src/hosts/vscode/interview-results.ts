@@ -1,13 +1,12 @@
-/** How a past interview or an assessment went, in a few words. */
-import { challengesOfMock, isSelfAssessed, type PastInterview } from '../../course/interview/past.ts';
-import { summarizeTests } from '../../course/interview/report/outcome.ts';
+/** How a past interview went, in a few words. */
+import { headlineOfMock, isSelfAssessed, type PastInterview } from '../../course/interview/past.ts';
 import type { VsCode } from './host.ts';
 
-/** What an interview's tests showed, or the verdict or points of an earlier version. */
+/** The headline of a mock's review, or the verdict or points of an earlier version. */
 export function resultInWords({ l10n }: VsCode, interview: PastInterview): string {
   const { kind, grade, score, share } = interview;
-  const challenges = challengesOfMock(interview);
-  if (challenges) return summarizeTests(challenges);
+  const headline = headlineOfMock(interview);
+  if (headline !== undefined) return headline;
   if (grade !== undefined) {
     const verdict = {
       hire: isSelfAssessed(interview) ? l10n.t('Passed') : l10n.t('Hire'),
@@ -30,11 +29,4 @@ export function resultInWords({ l10n }: VsCode, interview: PastInterview): strin
 /** @param title of the unfinished interview's scenario; a technical round has none */
 export function resumeInWords({ l10n }: VsCode, title: string | undefined): string {
   return l10n.t('Resume: {0}', title ?? l10n.t('Technical round'));
-}
-
-export function assessmentInWords({ l10n }: VsCode, results: readonly number[]): string {
-  const [before, ...later] = results.map((share) => Math.round(share * 100));
-  const after = later.at(-1);
-  if (before === undefined) return l10n.t('not taken yet');
-  return after === undefined ? l10n.t('{0}% right', before) : l10n.t('{0}% right at first, {1}% now', before, after);
 }

@@ -1,4 +1,4 @@
-/** The review of a design interview: what code has tested, and what is left for the candidate to mark. */
+/** The review of a design interview: the facts about each stage, and what code has tested. */
 import * as v from 'valibot';
 import { MarkedAnswer } from './dives.ts';
 import { CheckedEstimate } from './questions.ts';
@@ -46,24 +46,38 @@ export const ReportedTalk = v.object({
 });
 export type ReportedTalk = v.InferOutput<typeof ReportedTalk>;
 
+/** What the record says about one stage of the interview. */
+export const StageLine = v.object({
+  name: text,
+  /** A stage is `unchecked` if nobody has read it, or if only the candidate vouches for it. */
+  tone: v.picklist(['good', 'mixed', 'failed', 'unchecked']),
+  facts: v.array(text),
+  /** Whose word the facts rest on, unless code has checked them. */
+  source: v.optional(text),
+});
+export type StageLine = v.InferOutput<typeof StageLine>;
+
 export const Report = v.object({
   title: text,
-  /** The result as every list shows it, with the names of the open flaws. */
+  /** How much of its time the interview took. */
+  duration: v.optional(text),
+  /** What mattered most, as every list shows it. */
   summary: text,
+  /** The practice for the most important gap. */
+  practice: v.optional(PracticeLink),
+  stages: v.array(StageLine),
   tests: v.array(ReportedTest),
   /** What no test has covered. */
-  untested: text,
+  untested: v.object({ title: text, reason: text }),
   /** What the candidate left out, such as clarifying questions, a paragraph each. */
   omissions: v.array(text),
   /** Which drawings `drawing` can show. */
   drawings: v.array(v.picklist(['own', 'strong'])),
-  /** Says what no code has read. */
-  unread: text,
   talks: v.array(ReportedTalk),
   estimates: v.array(CheckedEstimate),
   /** The wrong formulas in the text. */
   miscalculations: v.array(text),
-  /** A language model's hiring opinion, in a sentence that says whose it is. */
-  opinion: v.optional(text),
+  /** A language model's hiring opinion: a phrase, and what speaks against it. */
+  opinion: v.optional(v.object({ verdict: text, caveat: v.optional(text) })),
 });
 export type Report = v.InferOutput<typeof Report>;

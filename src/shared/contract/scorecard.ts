@@ -23,6 +23,7 @@ export type Observation = v.InferOutput<typeof Observation>;
 /** Where to work on a mistake: in a lesson, a question of the course or a design drill. Only stored reviews name a stage. */
 export const Exercise = v.variant('kind', [
   v.object({ kind: v.literal('lesson'), topicId: v.string() }),
+  v.object({ kind: v.literal('quiz'), topicId: v.string() }),
   v.object({ kind: v.literal('question'), topicId: v.string(), questionId: v.string() }),
   v.object({ kind: v.literal('design-drill'), topicId: v.string(), questionId: v.string(), drillId: v.string() }),
   v.object({ kind: v.literal('stage'), area: ReviewArea }),

@@ -62,23 +62,19 @@ export function* toldChallenge({ title, position, total, task }: ChallengeView):
   if (task.result) yield `  ${task.result.outcome}: ${task.result.fact}`;
 }
 
-export function* toldReport({
-  summary,
-  tests,
-  untested,
-  omissions,
-  unread,
-  talks,
-  estimates,
-  miscalculations,
-}: Report) {
-  yield summary;
+export function* toldReport(report: Report) {
+  const { summary, stages, tests, untested, omissions, talks, estimates, miscalculations } = report;
+  yield report.practice ? `${summary} [${report.practice.label}]` : summary;
+  yield* stages.map(
+    ({ name, tone, facts, source }) => `  ${name} (${tone}): ${[...facts, source ?? []].flat().join('; ')}`,
+  );
+  yield* omissions;
   for (const { label, title, flaw, paragraphs, practice } of tests) {
     yield `  ${label}: ${title}${flaw ? ` (${flaw})` : ''}`;
     yield* paragraphs.map((paragraph) => `    ${paragraph}`);
     if (practice) yield `    ${practice.label} [${Object.values(practice.exercise).join(' ')}]`;
   }
-  yield* [untested, ...omissions, unread];
+  yield `  Not tested: ${untested.title}`;
   yield* talks.map(({ title, marks, weakChoices = [] }) => `  ${title}: ${[...weakChoices, marks].join(' ')}`);
   yield* estimates.map(({ ask, given, right }) => `  ${right === null ? '–' : right ? '✓' : '✗'} ${ask}: ${given}`);
   yield* miscalculations.map((text) => `  ✗ ${text}`);

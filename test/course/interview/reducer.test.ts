@@ -57,7 +57,7 @@ describe('the reducer of an interview', () => {
     assert.deepEqual(await play(MOCK), {
       phases: 'estimates design challenges questions wrap-up review',
       effects: ['keepText', 'keepText', 'keepText', 'keepInterview', 'record'],
-      result: '1 test, no open flaw.',
+      result: 'Your design held in the only test, but you wrote no API or data model.',
     }));
 
   it('gives feedback after each stage of a guided round, and records no result', async () => {
@@ -94,7 +94,7 @@ describe('the reducer of an interview', () => {
         removeFlow();
         assert.deepEqual(await resultsAfter([mark]), {
           recorded: [null, mark || null],
-          summary: 'Nothing tested.',
+          summary: 'Nothing was tested, and you wrote no API or data model.',
         });
       });
 
@@ -118,7 +118,13 @@ describe('the reducer of an interview', () => {
     const race = { id: 'seat', kind: 'race', title: 'The last seat', subject: 'Races', defining: true };
     scenario.question = { ...scenario.question, challenges: [race] };
     const { phases, result } = await play(MOCK);
-    assert.deepEqual([phases, result], ['estimates design challenges wrap-up review', '1 test, no open flaw.']);
+    assert.deepEqual(
+      [phases, result],
+      [
+        'estimates design challenges wrap-up review',
+        'Your design held in the only test, but you wrote no API or data model.',
+      ],
+    );
     assert.match((await play({ mode: 'mock', minutes: 60 })).phases, /challenges questions wrap-up/);
   });
 

@@ -49,8 +49,9 @@ describe('a mock interview with challenges, in the window', () => {
 
   it('plays a load, a race and two deep dives', async () => {
     const interview = await playFlashSale(workbench);
-    await interview.getByText('2 tests, no open flaw.').waitFor();
-    assert.equal(await interview.getByText('Broke, then held').count(), 2);
+    await interview.getByRole('heading', { name: 'You skipped the requirements, and you wrote no API' }).waitFor();
+    assert.equal(await interview.locator('.report-outcome', { hasText: 'Broke, then held' }).count(), 2);
+    await interview.getByRole('button', { name: 'Your drawing' }).click();
     await interview.getByRole('img', { name: 'Your design', exact: true }).waitFor();
   });
 

@@ -8,14 +8,14 @@ describe('the result of a past interview', () => {
   const resultWith = (changes: object) => resultInWords(vscode, { ...allPoints, ...changes });
 
   const after = (...standings: string[]) => {
-    const challenges = standings.map((standing) => ({ kind: 'load', standing }));
-    return resultWith({ challenges, panel: { challenges: [...challenges, { kind: 'dive', standing: 'unsolved' }] } });
+    const challenges = standings.map((standing) => ({ kind: 'load', title: 'Noon', standing }));
+    return resultWith({ challenges, panel: { challenges } });
   };
 
-  it('is what its tests showed, whatever the points and the deep dives', () => {
-    assert.equal(after('held', 'fixed with a hint', 'not checked'), '2 tests, no open flaw');
-    assert.equal(after('unsolved'), '1 test, 1 open flaw');
-    assert.equal(after('not checked'), 'Nothing tested');
+  it('is the headline of its review, whatever the points', () => {
+    assert.equal(after('held', 'fixed with a hint', 'not checked'), 'Your design held in 2 of 3 tests');
+    assert.equal(after('unsolved'), 'Your design failed the test “Noon”');
+    assert.equal(after('not checked'), 'Nothing was tested');
   });
 
   it("is an earlier version's verdict, but no Hire without a reader", () => {

@@ -115,7 +115,15 @@ const reviewedDive = {
 };
 const report = {
   title: 'Design a shop',
-  summary: '2 tests, 1 open flaw: hot keys.',
+  duration: '31 of 45 minutes',
+  summary: 'Your design failed the test “The hot row”.',
+  practice: { label: 'Practice estimation', exercise: { kind: 'quiz', topicId: 'estimation' } },
+  stages: [
+    { name: 'Requirements', tone: 'good', facts: ['3 of 5 key questions'] },
+    { name: 'Estimates', tone: 'mixed', facts: ['1 of 2 right'] },
+    { name: 'Tests', tone: 'failed', facts: ['1 failed', '1 held'] },
+    { name: 'Deep dives', tone: 'unchecked', facts: ['3 of 3 follow-ups without help'], source: 'Marked by you' },
+  ],
   tests: [
     {
       id: 'hot',
@@ -138,10 +146,9 @@ const report = {
       hasRun: false,
     },
   ],
-  untested: 'Never tested: races.',
+  untested: { title: 'Races', reason: 'No run covered them.' },
   omissions: ['You asked no clarifying question.'],
   drawings: [],
-  unread: 'The rest is unread.',
   talks: [{ id: 'retries', title: 'Retries', marks: '1 of 3 follow-ups without help.', dive: 'retries' }],
   estimates: [{ ask: 'Writes', given: '7 /s', right: false, because: 'So.' }],
   miscalculations: [],
@@ -235,9 +242,20 @@ export const interview = script(
       'then it had challenges',
       { report, dives: [reviewedDive], feedback: feedback(null, { rubric: ['Splits the row'] }) },
     ],
-    'audit; click Open the lesson: The hot row; click What the run assumed; click Splits the row',
-    'click Compare with a strong answer; click Show the answers: Retries; audit',
-    ['then a question is posed', { report: undefined, interview: going, posing }],
+    'audit; click Open the lesson: The hot row; click What the run assumed; click Practice estimation',
+    'click What an interviewer listens for; click Splits the row',
+    'click Your estimates',
+    'click Compare with a strong answer; audit',
+    'click Your deep dives; click Show the answers: Retries; audit',
+    [
+      'then a model gives its opinion',
+      {
+        report: { ...report, opinion: { verdict: 'not yet at the senior bar' } },
+        review: { points: [], summary: 'Estimate <b>first</b>.', practice: ['Caching'] },
+      },
+    ],
+    'audit',
+    ['then a question is posed', { report: undefined, review: undefined, interview: going, posing }],
     'fill Peak load = 5k; click Hot keys; audit; click Start',
     ['then a model can talk', { posing: undefined, interview: going, ...to(0), stages: null, interviewers: models }],
     'audit; click Talk with Ada',

@@ -1,39 +1,33 @@
 /** What no code has read: the points that the candidate ticks, and the questions that they talked through. */
-import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Report, ReportedTalk } from '../../../src/shared/contract/report.ts';
+import type { ReportedTalk } from '../../../src/shared/contract/report.ts';
 import { Html } from '../../kit/html.tsx';
-import { answeringPart } from '../../questions/answering.ts';
-import { CopyForAssistant } from '../../questions/copy-for-assistant.tsx';
 import type { Draft } from '../../questions/drafts.ts';
 import type { Moves } from '../../questions/moves.ts';
-import { ModelReading } from '../../questions/question.tsx';
 import { ReviewedPoints } from '../../questions/reviewed.tsx';
 import { AnswerReview, DiveReview } from './dives.tsx';
 import type { PanelProps } from './exercise-link.tsx';
 
 interface ChecklistProps extends PanelProps {
-  readonly report: Report;
   readonly draft: Draft;
   readonly moves: Moves;
-  /** The first of the buttons below the list. */
-  readonly children: ComponentChildren;
 }
 
-export function Checklist({ panel, report: { unread, opinion }, draft, moves, children }: ChecklistProps) {
-  const { questions, current, interview, feedback, reader, review } = panel.state.value;
+export function Checklist({ panel, draft, moves }: ChecklistProps) {
+  const { questions, current, interview, feedback, review } = panel.state.value;
   const rubric = feedback?.rubric ?? [];
   const marks = rubric.map((_, index) => draft.marks.value[index] ?? interview.marks?.[index] ?? false);
   const toggle = (index: number): void => {
     draft.marks.value = marks.with(index, !marks[index]);
     void moves.judge(draft, draft.marks.value);
   };
-  const hasModel = Boolean(reader?.models.length) || review !== undefined;
   return (
     <>
       {current > 0 && <Html class="prose" html={questions[current]!.prompt} />}
       <p class="muted">
-        {unread} {rubric.length > 0 && 'An interviewer listens for these:'}
+        {review?.points.length
+          ? 'The language model has ticked the points that it found. You can correct them.'
+          : 'Tick the points that you made.'}
       </p>
       <div class="report-checklist">
         {rubric.map((point, index) => (
@@ -43,12 +37,6 @@ export function Checklist({ panel, report: { unread, opinion }, draft, moves, ch
           </label>
         ))}
       </div>
-      <div class="review-again">
-        {children}
-        {!hasModel && <CopyForAssistant panel={panel} />}
-      </div>
-      {opinion && <p>{opinion}</p>}
-      {hasModel && <ModelReading panel={answeringPart(panel)} />}
       {review && review.points.length > 0 && <ReviewedPoints rubric={rubric} points={review.points} />}
     </>
   );

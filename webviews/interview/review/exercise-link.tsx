@@ -9,6 +9,7 @@ export interface PanelProps {
 
 const LABELS: Readonly<Record<Exercise['kind'], string>> = {
   lesson: 'Open the lesson',
+  quiz: 'Open the questions',
   question: 'Open the question',
   'design-drill': 'Open the drill',
   stage: 'Practice this stage',

@@ -1,6 +1,6 @@
 /** The tests of a design, each with its outcome, what happened, and its run. */
 import { useState } from 'preact/hooks';
-import type { Outcome, ReportedTest } from '../../../src/shared/contract/report.ts';
+import type { Outcome, Report, ReportedTest } from '../../../src/shared/contract/report.ts';
 import { capitalized } from '../../../src/shared/util/text.ts';
 import { LazyPicture } from '../../questions/illustrated.tsx';
 import type { PanelProps } from './exercise-link.tsx';
@@ -12,14 +12,28 @@ const SIGNS: Readonly<Record<Outcome, string>> = {
   'not tested': '–',
 };
 
-export function Tests({ panel, tests }: PanelProps & { readonly tests: readonly ReportedTest[] }) {
-  if (tests.length === 0) return null;
+export function Tests({ panel, tests, untested }: PanelProps & Pick<Report, 'tests' | 'untested'>) {
   return (
     <ul class="report-rows">
       {tests.map((test) => (
         <Test key={test.id} panel={panel} test={test} />
       ))}
+      <li>
+        <OutcomeLabel outcome="not tested" label="Not tested" />
+        <div class="report-story">
+          <strong>{untested.title}</strong>
+          <p class="muted">{untested.reason}</p>
+        </div>
+      </li>
     </ul>
+  );
+}
+
+function OutcomeLabel({ outcome, label }: Pick<ReportedTest, 'outcome' | 'label'>) {
+  return (
+    <strong class="report-outcome" data-outcome={outcome}>
+      <span aria-hidden="true">{SIGNS[outcome]}</span> {label}
+    </strong>
   );
 }
 
@@ -29,9 +43,7 @@ function Test({ panel, test }: PanelProps & { readonly test: ReportedTest }) {
   const watch = isWatching ? 'Hide it' : 'Watch it';
   return (
     <li>
-      <strong class="report-outcome" data-outcome={outcome}>
-        <span aria-hidden="true">{SIGNS[outcome]}</span> {label}
-      </strong>
+      <OutcomeLabel outcome={outcome} label={label} />
       <div class="report-story">
         <strong>{title}</strong>
         {paragraphs.map((paragraph, index) => (

@@ -36,14 +36,3 @@ export function hasTooManySkips(challenges: readonly (Ended & { readonly kind: s
   const tests = challenges.filter(isTest);
   return isMostlySkipped(challenges) || (tests.length > 1 && isMostlySkipped(tests));
 }
-
-/** A mock's result, in the words that its review and every list share. */
-export function summarizeTests(challenges: readonly (Ended & { readonly kind: string })[]): string {
-  const tests = challenges.filter((each) => isTest(each) && outcomeOf(each) !== 'not tested').length;
-  const skips = challenges.filter((each) => isTest(each) && each.isSkipped).length;
-  const skipped = skips === 0 ? '' : `, ${skips} skipped`;
-  if (tests === 0) return `Nothing tested${skipped}`;
-  const flaws = challenges.filter(isOpenFlaw).length;
-  const open = flaws === 0 ? 'no open flaw' : flaws === 1 ? '1 open flaw' : `${flaws} open flaws`;
-  return `${tests === 1 ? '1 test' : `${tests} tests`}${skipped && ` run${skipped}`}, ${open}`;
-}

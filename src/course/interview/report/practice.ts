@@ -1,10 +1,31 @@
-/** Finds what teaches the subject of a challenge. */
+/** Finds what teaches the subject of a challenge or a stage. */
 import type { PracticeLink } from '../../../shared/contract/report.ts';
+import { BUILT_IN_ID } from '../../pack/built-in.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import type { Interview } from '../interview.ts';
 import { isWritten } from '../material.ts';
+import { STAGE_TOPICS, type Gap, type PracticedStage } from './gaps.ts';
 import { findDrillOrFlowQuestion, chooseRemedy } from './remedy.ts';
+
+const STAGE_LABELS: Readonly<Record<PracticedStage, string>> = {
+  requirements: 'Read about requirements',
+  estimates: 'Practice estimation',
+  api: 'Read about API design',
+  'data-model': 'Read about data modeling',
+};
+
+/** Where a gap leads: to the practice for its first stage or challenge. */
+export function linkGapToPractice(gap: Gap, interview: Interview): PracticeLink | undefined {
+  if (!('challenges' in gap)) {
+    const stage = 'stages' in gap ? gap.stages[0]! : 'estimates';
+    const topicId = `${BUILT_IN_ID}/${STAGE_TOPICS[stage]}`;
+    return { label: STAGE_LABELS[stage], exercise: { kind: stage === 'estimates' ? 'quiz' : 'lesson', topicId } };
+  }
+  const record = interview.challenges.find(({ id }) => id === gap.challenges[0]!.id)!;
+  if (!record.dive) return linkToPractice(record, interview);
+  return { label: 'Open the lesson', exercise: { kind: 'lesson', topicId: record.dive.topic } };
+}
 
 /** Where an open flaw leads: to its drill or flow question, or else to its lesson, if the pack has one. */
 export function linkToPractice(record: ChallengeRecord, interview: Interview): PracticeLink | undefined {

@@ -1,13 +1,16 @@
 /** Builds the review of a design interview. Code can test a design but can't judge a person, so it has no verdict. */
 import { OUTCOMES, type Report } from '../../../shared/contract/report.ts';
-import { listed } from '../../../shared/util/text.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import { titleOf } from '../../practice/interview.ts';
 import type { Interview } from '../interview.ts';
-import { opinionInWords } from '../model-review.ts';
+import { describeOpinion } from '../model-review.ts';
 import { chooseOwnDrawing, chooseStrongDrawing } from './drawings.ts';
+import { findGaps, readRecord } from './gaps.ts';
+import { headlineOf } from './headline.ts';
 import { listOmissions } from './omissions.ts';
-import { isTest, summarizeTests } from './outcome.ts';
+import { isTest } from './outcome.ts';
+import { linkGapToPractice } from './practice.ts';
+import { describeDuration, listStageLines } from './stage-lines.ts';
 import { reportTalks } from './talks.ts';
 import { reportTest } from './tests.ts';
 import { tellUntested } from './untested.ts';
@@ -22,12 +25,15 @@ export function reportOn(interview: Interview): Report | undefined {
   if (scenario.question.kind !== 'design' || decision) return undefined;
   const tests = challenges
     .filter(isTest)
-    .map((record) => reportTest(record, interview))
+    .map((test) => reportTest(test, interview))
     .toSorted((one, other) => OUTCOMES.indexOf(one.outcome) - OUTCOMES.indexOf(other.outcome));
-  const flaws = [...new Set(tests.flatMap(({ flaw }) => flaw ?? []))];
+  const record = readRecord(interview.state);
   return {
     title: `${set.own ?? titleOf(scenario.question)}${isGuided ? ' (guided)' : ''}`,
-    summary: `${summarizeTests(challenges)}${flaws.length > 0 ? `: ${listed(flaws)}` : ''}.`,
+    duration: describeDuration(interview),
+    summary: `${headlineOf(record)}.`,
+    practice: findGaps(record).flatMap((gap) => linkGapToPractice(gap, interview) ?? [])[0],
+    stages: listStageLines(interview),
     tests,
     untested: tellUntested(challenges, scenario.question.challenges ?? []),
     omissions: listOmissions(interview),
@@ -35,11 +41,8 @@ export function reportOn(interview: Interview): Report | undefined {
       ...(isBlank(chooseOwnDrawing(interview).text) ? [] : (['own'] as const)),
       ...(chooseStrongDrawing(interview) ? (['strong'] as const) : []),
     ],
-    unread: review
-      ? 'Only a language model has read your API, data model and explanations.'
-      : "We didn't read your API, data model or explanations.",
     talks: reportTalks(interview),
     ...answers.numbers(review?.estimates),
-    opinion: review && opinionInWords(review, challenges),
+    opinion: review && describeOpinion(review, challenges),
   };
 }

@@ -1,16 +1,18 @@
 /** Says what no challenge has tested, so that a review full of "held" doesn't read as a certificate. */
-import { listed } from '../../../shared/util/text.ts';
+import type { Report } from '../../../shared/contract/report.ts';
+import { capitalized, listed } from '../../../shared/util/text.ts';
 import { isRunChallenge, type Challenge } from '../../../design/checks/challenges/challenge.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 import { outcomeOf } from './outcome.ts';
 
 /** @param planned the scenario's own challenges */
-export function tellUntested(records: readonly ChallengeRecord[], planned: readonly Challenge[]): string {
+export function tellUntested(records: readonly ChallengeRecord[], planned: readonly Challenge[]): Report['untested'] {
   const [runs, races] = [
     records.filter(({ run }) => run),
     records.filter((each) => each.flow && outcomeOf(each) !== 'not tested'),
   ];
-  if (runs.length + races.length === 0) return 'Never tested: load, failures and races. Nothing ran on your drawing.';
+  if (runs.length + races.length === 0)
+    return { title: 'Load, failures and races', reason: 'Nothing ran on your drawing.' };
   // An incident has traffic too, but most of its boxes have no limit, so it tests no load.
   const operations = runs
     .filter(({ kind }) => kind === 'load')
@@ -30,7 +32,7 @@ export function tellUntested(records: readonly ChallengeRecord[], planned: reado
       races.map(({ title }) => title),
     ),
   ];
-  return `Never tested: ${untested.join('; ')}.`;
+  return { title: capitalized(untested.join('; ')), reason: 'No run in this interview covered them.' };
 }
 
 function besides(what: string, tested: readonly string[]): string {

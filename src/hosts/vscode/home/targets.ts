@@ -10,7 +10,7 @@ import { commandOf } from '../commands.ts';
 import type { Agenda } from '../course/agenda.ts';
 import { describeTask } from '../course/plan-lines.ts';
 import type { VsCode } from '../host.ts';
-import { assessmentInWords } from '../interview-results.ts';
+import { assessmentInWords } from '../assessment-results.ts';
 import type { Line } from './actions.ts';
 import type { PathView } from './path.ts';
 

@@ -1,12 +1,9 @@
 import assert from 'node:assert/strict';
-import { hasTooManySkips, summarizeTests } from '../../../../src/course/interview/report/outcome.ts';
+import { hasTooManySkips } from '../../../../src/course/interview/report/outcome.ts';
 
 describe('the skipped challenges of a mock', () => {
   const [test, dive] = ['load', 'dive'].map((kind) => ({ kind, standing: 'held' }));
   const skip = (challenge) => ({ ...challenge, standing: 'not checked', isSkipped: true });
-
-  it('are counted in its result if they are tests', () =>
-    assert.equal(summarizeTests([test, skip(test), skip(test), skip(dive)]), '1 test run, 2 skipped, no open flaw'));
 
   for (const [name, challenges, expected] of [
     ['may be half of all', [test, skip(dive)], false],

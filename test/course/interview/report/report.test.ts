@@ -95,7 +95,7 @@ describe('the review of a design interview', () => {
     assert.deepEqual(reportOn({ ...HELD, kind: 'dive', dive }).talks[0].weakChoices, ['You chose “Poll”. Too slow.']);
   });
 
-  it('lists open flaws first, names them, and leaves deep dives out of the result', () => {
+  it('lists open flaws first, and opens with them', () => {
     const dive = {
       ...BROKEN,
       id: 'dive',
@@ -103,7 +103,7 @@ describe('the review of a design interview', () => {
       dive: { markedBy: 'self', answers: [{ result: 'missed' }], comparison: [] },
     };
     const { summary, tests, talks } = reportOn(HELD, dive, BROKEN);
-    assert.equal(summary, '2 tests, 1 open flaw: subject 1.');
+    assert.equal(summary, 'Your design failed the test “Title 1”.');
     assert.deepEqual(
       tests.map(({ id }) => id),
       ['c1', 'c0'],
@@ -165,21 +165,28 @@ describe('the review of a design interview', () => {
   it('tells an assistant how each challenge ended', () =>
     assert.match(chatPrompt(writtenIn(finished(['unsolved']).interview())), /Title 0: still breaks\. Seen\./));
 
-  it("labels a language model's opinion as its own", () =>
-    assert.equal(
-      read(['held'], 'hire').report.opinion,
-      "The language model's own opinion: it would hire you as a senior engineer.",
-    ));
+  it('changes nothing but the opinion when a language model gives one', () => {
+    const { opinion, ...facts } = read(['held'], 'no-hire').report;
+    assert.deepEqual(opinion, { verdict: 'not yet at the senior bar' });
+    assert.deepEqual({ ...facts, opinion: undefined }, finished(['held']).view().report);
+  });
+
+  it("keeps that opinion when the candidate corrects the model's ticks", () => {
+    const mock = finished(['held']);
+    mock.send({ kind: 'reviewed', review: { points: [[]], summary: '', opinion: 'hire' }, level: 'mid', practice: [] });
+    mock.send({ kind: 'mark', marks: [false] });
+    assert.equal(mock.view().report.opinion.verdict, 'at the mid-level bar');
+  });
 
   it("doesn't let that opinion overrule a check", () => {
     const { report, review } = read(['unsolved'], 'hire');
-    assert.match(report.opinion, /can't overrule a check: “Title 0” stayed unsolved/);
+    assert.match(report.opinion.caveat, /can't overrule a check: “Title 0” stayed unsolved/);
     assert.deepEqual([report.tests[0].outcome, review.summary], ['still breaks', '']);
     assert.equal(read(['held'], 'no-hire').report.tests[0].outcome, 'held');
   });
 
   it('leaves out the opinion of a model that flatters', () =>
-    assert.match(read(['held'], 'flattery').report.opinion, /left out/));
+    assert.match(read(['held'], 'flattery').report.opinion.verdict, /left out/));
 });
 
 describe('a scenario', () => {

@@ -6,14 +6,15 @@ const PLANNED = [{ id: 'noon', kind: 'load', traffic: [{ name: 'order' }, { name
 describe('what a review says was never tested', () => {
   it('is everything if nothing ran', () =>
     assert.match(
-      tellUntested([{ id: 'noon', kind: 'load' }, { kind: 'dive' }], PLANNED),
+      tellUntested([{ id: 'noon', kind: 'load' }, { kind: 'dive' }], PLANNED).reason,
       /Nothing ran on your drawing/,
     ));
 
   it('includes load if only an incident ran', () =>
     assert.match(
-      tellUntested([{ id: 'noon', kind: 'incident', title: 'Outage', run: {} }], [{ ...PLANNED[0], kind: 'incident' }]),
-      /^Never tested: load;/,
+      tellUntested([{ id: 'noon', kind: 'incident', title: 'Outage', run: {} }], [{ ...PLANNED[0], kind: 'incident' }])
+        .title,
+      /^Load;/,
     ));
 
   it('is all but the operations and races that ran', () =>
@@ -24,7 +25,7 @@ describe('what a review says was never tested', () => {
           { kind: 'race', title: 'Last seat', flow: {} },
         ],
         PLANNED,
-      ),
-      'Never tested: load other than “order” and “view”; outages and slowdowns; races other than “Last seat”.',
+      ).title,
+      'Load other than “order” and “view”; outages and slowdowns; races other than “Last seat”',
     ));
 });

@@ -35,6 +35,7 @@ export async function openExercise(services: InterviewServices, set: SavedSet, e
   if (exercise.kind === 'design-drill') return services.openDrill({ ...exercise, packId: scenario.packId });
   const topic = resolveTopic(exercise.topicId, scenario.packId);
   if (exercise.kind === 'lesson') return services.openLesson(topic);
+  if (exercise.kind === 'quiz') return services.openQuestion(topic);
   const { questionId } = exercise;
   const questions = (await services.course.catalog()).topic(topic)?.topic.questions ?? [];
   const isFlow = questions.some((each) => each.questionId === questionId && each.kind === 'flow');

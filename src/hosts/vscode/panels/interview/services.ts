@@ -10,7 +10,7 @@ export interface InterviewServices extends Omit<QuestionsPanelServices, 'next' |
   readonly next: Pick<NextStep, 'after' | 'open' | 'onDidChange'>;
   readonly interviewerTools: Pick<InterviewerTools, 'list' | 'carryOut'>;
   openLesson(topic: TopicRef): Promise<void>;
-  openQuestion(ref: QuestionsRef, questionId: string): Promise<void>;
+  openQuestion(ref: QuestionsRef, questionId?: string): Promise<void>;
   openDrill(ref: DrillRef): Promise<void>;
   openInterview(subject: InterviewSubject): Promise<void>;
 }

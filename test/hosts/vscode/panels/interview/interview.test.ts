@@ -155,7 +155,7 @@ describe('a mock interview in its panel', () => {
     assert.deepEqual(sent, [[{ role: 1, content: preview }]]);
     const { review, report } = await panel.state();
     assert.deepEqual([review?.points[0], reviews()], [point, [false]]);
-    assert.match(report.opinion, /^The language model's own opinion/);
+    assert.match(report.opinion.verdict, /mid-level bar|favorable/);
     assert.deepEqual((await (await open(panel.restoreData())).state()).review, review);
   });
 

@@ -1,0 +1,73 @@
+/** A language model's opinion of the interview, or the ways to get one. */
+import type { Report } from '../../../src/shared/contract/report.ts';
+import { listed } from '../../../src/shared/util/text.ts';
+import { Button } from '../../kit/button.tsx';
+import { Markdown } from '../../kit/markdown.tsx';
+import { answeringPart } from '../../questions/answering.ts';
+import { CopyForAssistant } from '../../questions/copy-for-assistant.tsx';
+import { ModelChoice } from '../../questions/model-choice.tsx';
+import { UsageCount } from '../talk/usage.tsx';
+import { Card } from './card.tsx';
+import type { PanelProps } from './exercise-link.tsx';
+
+const TITLE = "The language model's opinion";
+
+export function Opinion({ panel, opinion }: PanelProps & Pick<Report, 'opinion'>) {
+  const { reader, review } = panel.state.value;
+  const problem = reader?.problem && <p role="alert">{reader.problem}</p>;
+  if (reader?.isReading)
+    return (
+      <Card title={TITLE}>
+        <p class="review-again">
+          <span role="status">The language model is reading your interview…</span>
+          <Button appearance="secondary" onClick={() => void panel.attempt('stop', null)}>
+            Stop
+          </Button>
+        </p>
+      </Card>
+    );
+  if (!review)
+    return (
+      <Card title="Get a second opinion">
+        <p>Code can test your drawing, but it can't judge your API, data model or explanations.</p>
+        {problem}
+        <Readers panel={panel} />
+      </Card>
+    );
+  return (
+    <Card title={opinion ? `${TITLE}: ${opinion.verdict}` : TITLE}>
+      <div role="status">
+        {opinion?.caveat && <p>{opinion.caveat}</p>}
+        {review.summary !== '' && <Markdown text={review.summary} />}
+      </div>
+      <p class="muted small">
+        The model can be wrong, and its opinion changes no result.
+        {review.practice.length > 0 && ` On its advice, your next practice begins with ${listed(review.practice)}.`}
+      </p>
+      {problem}
+      <details>
+        <summary>Get another opinion</summary>
+        <Readers panel={panel} />
+      </details>
+    </Card>
+  );
+}
+
+function Readers({ panel }: PanelProps) {
+  const { reader, usage, budget } = panel.state.value;
+  return (
+    <>
+      <ModelChoice
+        panel={answeringPart(panel)}
+        models={reader?.models ?? []}
+        hasLevel
+        appearance="secondary"
+        action={(name) => `Ask ${name} for a review`}
+        onChoose={(model, level) => void panel.attempt('read', { model, level })}
+      >
+        <CopyForAssistant panel={panel} />
+      </ModelChoice>
+      {usage && budget && <UsageCount usage={usage} budget={budget} />}
+    </>
+  );
+}
