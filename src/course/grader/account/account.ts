@@ -7,8 +7,11 @@ import type { CodePlace } from '../../../engine/check/monitor.ts';
 export interface Participant {
   /** The heading of its lane, such as `Your code`, `Payment` or `Server 2`. */
   readonly name: string;
-  /** A `caller` and a `service` are played by the test. A `node` belongs to a simulation. */
-  readonly kind: 'caller' | 'code' | 'disk' | 'service' | 'node';
+  /**
+   * A `caller` and a `service` are played by the test. A `worker` is an object of the learner's that the test has named,
+   * and a `node` belongs to a simulation.
+   */
+  readonly kind: 'caller' | 'code' | 'worker' | 'disk' | 'service' | 'node';
 }
 
 /** Why an event matters to the failure. */

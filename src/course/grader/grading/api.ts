@@ -193,7 +193,7 @@ export interface NotedMoment {
   readonly effect?: 'input' | 'write' | 'send' | 'state';
   /** For a `send`: the `id` of the message. By default, the first one of the step. */
   readonly message?: number;
-  /** The method whose line is meant, such as `LamportClock.receive`, if the step has called several. */
+  /** The method that ran, such as `LamportClock.receive`, if the step has called several. The picture names it. */
   readonly method?: string;
 }
 
@@ -413,6 +413,11 @@ export interface LearnerObject {
   hold<Value = unknown>(method: string, ...values: unknown[]): Held<Value>;
   /** Reads a field or getter. */
   get<Value = unknown>(property: string): Value;
+  /**
+   * Gives the object a name, such as "Ann", and its own lane in the picture of a failure. Returns the same object. Needs
+   * `"engine": "^0.1.18"`.
+   */
+  named(name: string): LearnerObject;
 }
 
 export interface Call<Value = unknown> {
@@ -458,7 +463,10 @@ export interface Expect {
 export interface Details {
   readonly expected?: unknown;
   readonly actual?: unknown;
-  /** The export or method at fault, such as `LamportClock.receive`. By default, the one that was called last. */
+  /**
+   * The export or method whose line is the `location` in a JSON report, such as `LamportClock.receive`. By default, the
+   * one that was called last. It marks nothing in the learner's code.
+   */
   readonly at?: string;
   /** A hint for this way of failing. Learners read it in place of the case's first hint. With `''`, there is none. */
   readonly hint?: string;

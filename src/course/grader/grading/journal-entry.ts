@@ -7,6 +7,8 @@ import type { CallbackOptions, RecordedEvent } from './api.ts';
 export interface CreatedObject {
   readonly className: string;
   readonly ordinal: number;
+  /** What the test calls it, such as `Ann`. */
+  name?: string;
 }
 
 /** An event on the test's machine. Tests see it as a `RecordedEvent`, which describes the public fields. */

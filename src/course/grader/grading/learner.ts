@@ -62,7 +62,7 @@ function createObject(
   className: string,
   object: CreatedObject | undefined,
 ): LearnerObject {
-  return {
+  const created: LearnerObject = {
     ...createCallers(place, `${className}.`, object, (method, values) => life.invoke(handle, method, values)),
     hold<Value>(method: string, ...values: unknown[]): Held<Value> {
       const name = `${className}.${method}`;
@@ -80,7 +80,12 @@ function createObject(
       const task = life.get(handle, property);
       return new TaskCall<Value>(task, name, () => place.wait(task, name)).value;
     },
+    named(name) {
+      if (object) object.name = name;
+      return created;
+    },
   };
+  return created;
 }
 
 /** The three ways to call a function or method. @param prefix precedes its name in messages */

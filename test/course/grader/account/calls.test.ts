@@ -227,6 +227,17 @@ describe('the account of a test’s calls', () => {
     assert.equal(drawn().at(-1), 'worker1 to list(): list()');
   });
 
+  it('gives each named worker a lane and its own sentences, however many there are', () => {
+    const names = ['ann', 'ben', 'cem', 'dan', 'eve'];
+    for (const [id, name] of names.entries()) journal.create('Lease', [new CallbackRef(id, 'send')]).name = name;
+    const evidence = names.map((_, id) => ({ event: journal.request('send', [], id), remark: 'sent' }));
+    assert.deepEqual(
+      drawn(account(...evidence)).flatMap((row) => /^(\w+) to send/.exec(row)?.[1] ?? []),
+      ['Ann', 'Ben', 'Cem', 'Dan', 'Eve'],
+    );
+    assert.equal(sentences().at(-1), 'Eve calls send().');
+  });
+
   it('has no response that came after a crash', () => {
     const request = journal.request('f', []);
     journal.crash();

@@ -9,7 +9,7 @@ import { Lanes } from './lanes.ts';
 import { buildRows, LEFT_OUT, type Row } from './rows.ts';
 import { selectEntries, selectKept, selectShown } from './selection.ts';
 
-const LANE_ORDER: readonly Participant['kind'][] = ['caller', 'code', 'disk', 'service'];
+const LANE_ORDER: readonly Participant['kind'][] = ['caller', 'code', 'worker', 'disk', 'service'];
 
 /** Builds a failure's account from the journal. Returns undefined if nothing has happened. */
 export function buildCallAccount(

@@ -1,4 +1,5 @@
 /** Says who takes part in each entry of a journal: callers, the learner's objects, the disk and services. */
+import { capitalized } from '../../../../shared/util/text.ts';
 import type { CallbackOptions } from '../../grading/api.ts';
 import type { Entry } from '../../grading/journal-entry.ts';
 import type { Participant } from '../account.ts';
@@ -32,10 +33,20 @@ export class Lanes {
     return `${className.slice(0, 1).toLowerCase()}${className.slice(1)}${this.severalOf.has(className) ? ordinal : ''}`;
   }
 
+  /** The subject of a sentence about what the learner's code does. */
+  actorOf(entry: Entry): string {
+    const { object } = entry;
+    if (object?.name !== undefined) return capitalized(object.name);
+    return object && this.severalOf.has(object.className) ? this.variableOf(entry)! : 'Your code';
+  }
+
   /** Returns the participant that acts in an entry, and the one that receives it. */
   endsOf(entry: Entry): readonly Participant[] {
     if (entry.start) return this.endsOf(entry.start).toReversed();
-    const code: Participant = { name: this.variableOf(entry) ?? 'Your code', kind: 'code' };
+    const code: Participant =
+      entry.object?.name === undefined
+        ? { name: this.variableOf(entry) ?? 'Your code', kind: 'code' }
+        : { name: this.actorOf(entry), kind: 'worker' };
     switch (entry.kind) {
       case 'create':
       case 'call':
@@ -63,12 +74,15 @@ export class Lanes {
     return { name: named ?? (this.hasFunctionLanes && name ? `${name}()` : 'Dependencies'), kind: 'service' };
   }
 
-  /** Numbers the callers. Each call goes to the first caller that isn't waiting for another one. */
+  /**
+   * Numbers the callers. Each call goes to the first caller that isn't waiting for another one. Calls of a worker need no
+   * number, because its lane tells them apart.
+   */
   private numberCallers(entries: readonly Entry[]): void {
     let latest: Entry[] = [];
     for (const entry of entries) {
       if (entry.kind === 'crash') latest = [];
-      if (entry.kind !== 'call') continue;
+      if (entry.kind !== 'call' || entry.object?.name !== undefined) continue;
       const isOver = ({ end }: Entry): boolean => end !== undefined && end.index < entry.index;
       const [free, busy] = [latest.findIndex(isOver), latest.findIndex((call) => !isOver(call))];
       const index = free < 0 ? latest.length : free;

@@ -82,7 +82,7 @@ function foldSimilar(rows: readonly Row[], isCited: (row: Row) => boolean): read
   const keys = rows.map((row, index) => {
     const [entry, reply = entry] = row.entries;
     const isPlain = entry?.kind === 'request' && !entry.isNotable && reply?.at === entry.at && !isCited(row);
-    return isPlain ? `${entry.name}()` : String(index);
+    return isPlain ? `${entry.object?.name ?? ''} ${entry.name}()` : String(index);
   });
   const folded: Row[] = [];
   for (let index = 0; index < rows.length;) {

@@ -11,17 +11,22 @@ type Words = Pick<AccountEvent, 'kind' | 'label' | 'sentence' | 'result'>;
 export function describeEntry(entry: Entry, end: Entry | undefined, lanes: Lanes): Words {
   const { kind, name, start = entry } = entry;
   const reply = end ?? (entry.start && entry);
+  const actor = lanes.actorOf(entry);
+  const isWorker = entry.object?.name !== undefined;
   switch (kind) {
     case 'create':
       return {
         kind: 'call',
         label: `new ${callOf(entry)}`,
-        sentence: `${lanes.variableOf(entry)} = new ${callOf(entry)}`,
+        sentence: isWorker
+          ? `${actor} starts as new ${callOf(entry)}.`
+          : `${lanes.variableOf(entry)} = new ${callOf(entry)}`,
       };
     case 'call':
     case 'return': {
       const [variable, caller] = [lanes.variableOf(entry), lanes.callerOf(entry)];
-      const call = `${variable ? `${variable}.` : ''}${callOf(entry)}${caller ? ` of caller ${caller}` : ''}`;
+      const owner = isWorker ? `${actor}’s ` : variable ? `${variable}.` : '';
+      const call = `${owner}${callOf(entry)}${caller ? ` of caller ${caller}` : ''}`;
       const sentence = `${call} ${reply ? tellReturn(reply) : 'begins'}${end ? tellDelay(end) : ''}.`;
       if (kind === 'return') return { kind, label: `${name}() ${tellReturn(entry)}`, sentence };
       return { kind, label: callOf(entry), result: end && resultOf(end), sentence };
@@ -35,8 +40,8 @@ export function describeEntry(entry: Entry, end: Entry | undefined, lanes: Lanes
       const pending = !entry.end && entry.delay ? `, which would take ${formatWholeDuration(entry.delay)}` : '';
       const sentence =
         kind === 'request'
-          ? `Your code calls ${call}${end ? `, which ${tellResponse(end)}` : pending}.`
-          : `${name ? call : capitalized(call)} ${tellResponse(entry)}.`;
+          ? `${actor} calls ${call}${end ? `, which ${tellResponse(end)}` : pending}.`
+          : `${name ? `${isWorker ? `${actor}’s ` : ''}${call}` : capitalized(call)} ${tellResponse(entry)}.`;
       const named = reply && reply.error === undefined ? nameRequest(start.options?.result, [reply.value]) : undefined;
       return { kind, label, result: reply && (named ?? resultOf(reply) ?? 'done'), sentence };
     }
@@ -44,7 +49,7 @@ export function describeEntry(entry: Entry, end: Entry | undefined, lanes: Lanes
       const { value } = entry;
       const label =
         value === undefined ? `delete(${formatInline(name)})` : `set(${formatInline(name)}, ${formatInline(value)})`;
-      return { kind, label, sentence: `Your code calls store.${label}.` };
+      return { kind, label, sentence: `${actor} calls store.${label}.` };
     }
     case 'read': {
       const [label, result] = [`get(${formatInline(name)})`, formatInline(entry.value)];
@@ -62,7 +67,7 @@ export function describeEntry(entry: Entry, end: Entry | undefined, lanes: Lanes
     }
     case 'print': {
       const label = `prints ${entry.values.map(formatInline).join(' ')}`;
-      return { kind: 'note', label, sentence: `Your code ${label}.` };
+      return { kind: 'note', label, sentence: `${actor} ${label}.` };
     }
     case 'note':
       return { kind, label: name, sentence: name };
