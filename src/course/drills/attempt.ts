@@ -41,6 +41,11 @@ export function isFinished({ saidCost }: Attempt): boolean {
   return saidCost !== undefined;
 }
 
+/** Whether the first fix has a verdict. Nothing that the learner does after that changes the drill's result. */
+export function hasResult({ isFixedAtOnce }: Attempt): boolean {
+  return isFixedAtOnce !== undefined;
+}
+
 /** Only the prediction and the first fix are tested. What the learner says isn't read. */
 export function isSolved({ isPredicted, isFixedAtOnce }: Attempt): boolean {
   return isPredicted === true && isFixedAtOnce === true;

@@ -1,5 +1,5 @@
 /** Serves the panel of a design drill, and records its result. */
-import { isFinished, isSolved } from '../../../../course/drills/attempt.ts';
+import { hasResult, isFinished, isSolved } from '../../../../course/drills/attempt.ts';
 import { suggestDrill } from '../../../../course/drills/rotation.ts';
 import { DrillSession } from '../../../../course/drills/session.ts';
 import { viewOfDrill } from '../../../../course/drills/view.ts';
@@ -30,6 +30,8 @@ export async function drillContent(
   const disposables = new Disposables();
   disposables.add({ dispose: () => pool.stop() });
   const changed = disposables.add(new vscode.EventEmitter<void>());
+  // Earlier versions recorded a drill only at its end, so a restored attempt may have a result that was never recorded.
+  let isRecorded = hasResult(session.attempt) && drillStanding(progress.current, drill) !== 'new';
   /** A drill of today's plan leads on to the plan, and any other one to a further drill. */
   const findFollowing = async (): Promise<DesignDrill | 'plan' | undefined> => {
     if (!isFinished(session.attempt)) return undefined;
@@ -48,11 +50,12 @@ export async function drillContent(
     state,
     methods: {
       async move(move) {
-        const wasFinished = isFinished(session.attempt);
         await session.move(move);
         const { attempt } = session;
-        if (isFinished(attempt) && !wasFinished)
+        if (hasResult(attempt) && !isRecorded) {
+          isRecorded = true;
           await progress.update((before, now) => recordAnswer(before, drillKey(drill), isSolved(attempt), now));
+        }
         return state();
       },
       async edit(edit) {
