@@ -26,7 +26,7 @@ export function starved(onSlowMachine: string): GradingOutcome {
  */
 export function whyUngraded({ outcome, cases }: Verdict): string | undefined {
   if (outcome.kind === 'starved' || outcome.kind === 'ungraded') return outcome.message;
-  return cases.find(({ isTestBug }) => isTestBug)?.message;
+  return cases.find(({ isUngraded }) => isUngraded)?.message;
 }
 
 export function outOfMemory(

@@ -39,8 +39,8 @@ export interface CaseResult {
   /** Whether the case failed after simulating nodes, so the run can be recorded. */
   readonly hasRun?: boolean | undefined;
   readonly durationMs: number;
-  /** Whether the exercise's own test has thrown, so that the result says nothing about the code. */
-  readonly isTestBug?: true;
+  /** Whether the exercise's own test or a driver's conversion has failed, so that the result says nothing about the code. */
+  readonly isUngraded?: true;
 }
 
 /** Whether grading ran to its end, or else what stopped it. */

@@ -38,8 +38,28 @@ export function describeFailure(failure: unknown, sources: Sources, lastCall: st
   return {
     state: 'errored',
     message: `The exercise's own test has a bug${sourceLocation && ` (${sourceLocation})`}: ${message}`,
-    isTestBug: true,
+    isUngraded: true,
   };
+}
+
+/**
+ * Replaces the failure of a case in which a driver couldn't convert a value. Whatever the code did after that says
+ * nothing about it.
+ */
+export function describeUnsupported(mistakes: readonly LearnerError[]): Failure | undefined {
+  const unsupported = mistakes.find(({ thrown }) => thrown.name === 'Unsupported');
+  if (!unsupported) return undefined;
+  return {
+    state: 'errored',
+    message: `The grader can't restore one of your values${describePlace(unsupported)}, so this test isn't graded. ${unsupported.thrown.message}`,
+    isUngraded: true,
+  };
+}
+
+/** Names a value that has lost its type, if the code has thrown. Plain data is often enough, so it explains no more. */
+export function withLostType(result: CaseResult, mistakes: readonly LearnerError[]): CaseResult {
+  const loss = mistakes.find(({ thrown }) => thrown.name === 'Loss');
+  return loss && result.stack ? { ...result, message: result.message + suggestMistake(loss) } : result;
 }
 
 /**
@@ -48,8 +68,15 @@ export function describeFailure(failure: unknown, sources: Sources, lastCall: st
 function suggestCause(errors: readonly LearnerError[], sources: Sources): string {
   const warning = errors.find(({ thrown }) => thrown.name === 'Warning');
   if (!warning) return suggestFromSource(findMissingGlobal, sources) || suggestFromSource(findTimerAsNumber, sources);
-  const [sourceLocation] = warning.frames;
-  return `\n\nThis may be why: ${warning.thrown.message}${sourceLocation ? ` (${sourceLocation.file}:${sourceLocation.line})` : ''}.`;
+  return suggestMistake(warning);
+}
+
+function suggestMistake(mistake: LearnerError): string {
+  return `\n\nThis may be why: ${mistake.thrown.message}${describePlace(mistake)}.`;
+}
+
+function describePlace({ frames: [innermost] }: LearnerError): string {
+  return innermost ? ` (${innermost.file}:${innermost.line})` : '';
 }
 
 /** Suggests the cause that a search finds in the learner's code. The searches read only TypeScript and JavaScript. */

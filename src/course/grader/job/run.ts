@@ -16,7 +16,13 @@ import type { Realm } from '../realm/realm.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 import type { CaseResult, GradeEvent, GradingOutcome } from '../verdict.ts';
 import { Bench } from '../grading/bench.ts';
-import { describeFailure, describeSecondPromise, describeUnhandled } from './case-result.ts';
+import {
+  describeFailure,
+  describeSecondPromise,
+  describeUnhandled,
+  describeUnsupported,
+  withLostType,
+} from './case-result.ts';
 import { explainFailure } from './explain.ts';
 import { Output, SILENT } from './output.ts';
 import { ProgramEnded, ProgramNotStarted } from '../realm/program-runtime.ts';
@@ -243,7 +249,11 @@ async function runCase(
           durationMs,
         }
       : { id, state: 'passed', message: '', durationMs };
-  emit({ kind: 'case-ended', result });
+  const unsupported = result.state === 'passed' ? undefined : describeUnsupported(realm.mistakes);
+  emit({
+    kind: 'case-ended',
+    result: unsupported ? { id, ...unsupported, durationMs } : withLostType(result, realm.mistakes),
+  });
 }
 
 /** Decides how a case runs: as written, with one seed, with more seeds, or with a given schedule in one simulation. */

@@ -238,7 +238,7 @@ async function concludeRun(
   { report, itemsById, isRecorded }: Conclusion,
 ): Promise<void> {
   const { rounds, failingRuns, status } = services;
-  const judged = results.filter(({ isTestBug }) => !isTestBug);
+  const judged = results.filter(({ isUngraded }) => !isUngraded);
   const achievement = isRecorded && judged.length > 0 ? await saveResults(services, copy, judged) : {};
   const counted = results.filter(({ id }) => report.counts(id));
   status.end(

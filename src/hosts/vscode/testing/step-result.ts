@@ -16,8 +16,8 @@ export class StepResult {
     this.remainingIds = runIds.slice(start);
   }
 
-  add({ id, state, isTestBug }: CaseResult): void {
-    if (state !== 'skipped' && !isTestBug) this.ended[id] = state;
+  add({ id, state, isUngraded }: CaseResult): void {
+    if (state !== 'skipped' && !isUngraded) this.ended[id] = state;
   }
 
   has(id: string): boolean {

@@ -43,7 +43,7 @@ describe('the declared shapes of results', () => {
 
   it('blame the test for a crash after right results', () =>
     assert.deepEqual(
-      verdict.cases.filter(({ isTestBug }) => isTestBug).map(({ id }) => id),
+      verdict.cases.filter(({ isUngraded }) => isUngraded).map(({ id }) => id),
       ['typo', 'optional', 'misdeclared'],
     ));
 });

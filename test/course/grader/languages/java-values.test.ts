@@ -1,8 +1,7 @@
 /** What Java's driver makes of the types that a solution declares. */
 import assert from 'node:assert/strict';
 import { java } from '../../../../src/course/grader/languages/language.ts';
-import { file, request, sourceGrader } from '../support.ts';
-import { needs } from './needs.ts';
+import { DRAWS, gradeIn, roundTrip } from './round-trip.ts';
 
 /** Types that solutions store and send, each with an expression that draws one from the seeded `r`. */
 const TYPES = {
@@ -40,7 +39,6 @@ const TYPES = {
   OptionalLong: 'r.nextBoolean() ? OptionalLong.of(r.nextLong()) : OptionalLong.empty()',
 };
 
-const DRAWS = 20;
 const holders = Object.entries(TYPES).map(([type, drawn], index) => ({ type, drawn, name: `Of${index}` }));
 
 const VALUES = `import java.math.*;
@@ -114,12 +112,6 @@ class Node {
   Object inspect() { return List.of(compared, changed); }
 }`;
 
-const ROUND_TRIP = `trip: (t) => {
-  let seen;
-  t.simulate({ nodes: 2, process: 'Node', until: 100, check: ({ inspect }) => void (seen = inspect(1)) });
-  t.expect.equal(seen, [${2 * DRAWS * holders.length}, []], 'Every value comes back as it was.');
-},`;
-
 const OVERLOADS = `import java.util.*;
 
 record Point(int x, int y) {}
@@ -162,27 +154,16 @@ const CALLS = `
 
 describe('the declared types of a solution in Java', function () {
   this.timeout(300_000);
-  const grader = sourceGrader({ reuse: true });
-  after(() => grader.dispose());
-  before(needs(java));
-
-  async function grade(code, cases) {
-    const sources = [file('Solution.java', code)];
-    const { outcome, cases: results } = await grader.grade({ ...request('', cases), language: java, sources });
-    assert.deepEqual(outcome, { kind: 'completed' });
-    return Object.fromEntries(
-      results.map(({ id, state, message, actual }) => [id, [message, actual].filter(Boolean).join(' ') || state]),
-    );
-  }
+  const grade = gradeIn(java);
 
   it('come back from the store and from a message', async () =>
-    assert.deepEqual(await grade(VALUES, ROUND_TRIP), { trip: 'passed' }));
+    assert.deepEqual(await grade(VALUES, roundTrip(holders.length)), { trip: 'passed' }));
 
   it('choose the overload, and are named if a value doesn’t fit', async () => {
     const { overloads, passes, reads, misfits, unsorted } = await grade(OVERLOADS, CALLS);
     assert.deepEqual([overloads, passes], ['passed', 'passed']);
     assert.match(reads, /the value "M" doesn't fit the declared type Integer/);
-    assert.match(misfits, /The value "one" doesn't fit the declared type int\./);
-    assert.match(unsorted, /A TreeSet is stored and sent without its comparator\. Make Point Comparable/);
+    assert.match(misfits, /^IllegalArgumentException: The value "one" doesn't fit the declared type int\./);
+    assert.match(unsorted, /^Ungraded: .* A TreeSet is stored and sent without its comparator\. Make Point Comparable/);
   });
 });

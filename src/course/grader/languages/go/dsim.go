@@ -50,7 +50,7 @@ type Store struct {
 // Get reads a value into what a pointer points to, as json.Unmarshal does. It returns false if there is none.
 func (s *Store) Get(key string, into any) bool { return s.read(key, into) }
 
-func (s *Store) Set(key string, value any) { s.write(key, dsimToldPlain(value)) }
+func (s *Store) Set(key string, value any) { s.write(key, dsimToldPlain(value, dsimKept)) }
 
 func (s *Store) Delete(key string) { s.write(key, dsimTagged("undefined", nil)) }
 

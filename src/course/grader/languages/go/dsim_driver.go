@@ -215,9 +215,9 @@ func dsimShow(each dsimEvent, reply map[string]any, object reflect.Value) {
 		if message, places := dsimMissing(name); places != nil {
 			dsimWarn(message, places)
 		}
-		reply["value"] = dsimPlainOf(fields)
+		reply["value"] = dsimForTests.plain(fields)
 	} else if !method.IsValid() && fields.Kind() == reflect.Struct && fields.FieldByName(name).IsValid() {
-		reply["value"] = dsimPlainOf(fields.FieldByName(name))
+		reply["value"] = dsimForTests.plain(fields.FieldByName(name))
 	} else {
 		dsimPerform(each, reply, method)
 	}
@@ -262,7 +262,7 @@ func dsimPerform(each dsimEvent, reply map[string]any, function reflect.Value) {
 			self.objects[*each.Keep] = result
 			result = *each.Keep
 		}
-		tell("value", "returned", dsimToldPlain(result))
+		tell("value", "returned", dsimToldPlain(result, dsimForTests))
 	}, func(failure map[string]any) { tell("error", "threw", failure) })
 	self.tasks.run()
 	if !hasEnded {
@@ -339,8 +339,13 @@ func dsimMade(tag string, content any) any {
 		number, _ := strconv.ParseFloat(content.(string), 64)
 		return number
 	case "bigint":
-		number, _ := strconv.ParseInt(content.(string), 10, 64)
-		return number
+		return dsimWhole(content.(string))
+	case "object":
+		fields := content.(map[string]any)
+		for name, item := range fields {
+			fields[name] = dsimRevive(item)
+		}
+		return fields
 	case "map":
 		fields := map[string]any{}
 		for _, entry := range dsimRevive(content).([]any) {

@@ -150,21 +150,13 @@ func (c *Context) send(to int, message any) {
 	if to < 0 || to > len(c.Peers) {
 		panic(fmt.Errorf("there is no node %d", to))
 	}
-	data := dsimToldPlain(message)
-	if value := reflect.Indirect(reflect.ValueOf(message)); value.Kind() == reflect.Struct {
-		fields := data.(dsimFields)
-		var kind any
-		for _, field := range fields {
-			if field.name == "kind" {
-				kind = field.value
-			}
-		}
-		if kind == nil {
-			kind = dsimKindOf(value.Type())
-			data = append(fields, dsimField{"kind", kind})
-		}
+	data := dsimToldPlain(message, dsimKept)
+	if fields, ok := data.(dsimFields); ok {
+		owner := reflect.Indirect(reflect.ValueOf(message)).Type()
+		var kind string
+		data, kind = dsimWithKind(fields, owner)
 		// All nodes run in this program, so whoever gets the message finds its type.
-		dsimTypes[fmt.Sprint(kind)] = value.Type()
+		dsimTypes[kind] = owner
 	}
 	c.life.did("send", to, data, dsimPlaces())
 }

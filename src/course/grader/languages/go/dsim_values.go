@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -44,6 +45,9 @@ func (f dsimFields) MarshalJSON() ([]byte, error) {
 // dsimTypes are those of the messages that have been sent, and those that main hands to Run, by their kind.
 var dsimTypes = map[string]reflect.Type{}
 
+// dsimImplementations are the types that have been stored or sent behind one of the solution's interfaces, by their kind.
+var dsimImplementations = map[string]reflect.Type{}
+
 var dsimErrorType = reflect.TypeOf((*error)(nil)).Elem()
 
 // dsimFit converts plain data to its declared type.
@@ -54,12 +58,7 @@ func dsimFit(value any, target reflect.Type) reflect.Value {
 	}
 	switch target.Kind() {
 	case reflect.Interface:
-		if fields, ok := value.(map[string]any); ok {
-			if known := dsimTypes[fmt.Sprint(fields["kind"])]; known != nil {
-				value = dsimFit(value, known).Interface()
-			}
-		}
-		result.Set(reflect.ValueOf(value))
+		result.Set(dsimFitInterface(value, target))
 	case reflect.Pointer:
 		if given := reflect.ValueOf(value); given.Type() == target {
 			return given
@@ -70,6 +69,12 @@ func dsimFit(value any, target reflect.Type) reflect.Value {
 		result.Set(reflect.New(target.Elem()))
 		result.Elem().Set(dsimFit(value, target.Elem()))
 	case reflect.Struct:
+		text, isText := value.(string)
+		if reader, ok := result.Addr().Interface().(encoding.TextUnmarshaler); ok && isText {
+			if err := reader.UnmarshalText([]byte(text)); err != nil {
+				panic(err)
+			}
+		}
 		fields, _ := value.(map[string]any)
 		dsimSetFields(result, fields)
 	case reflect.Slice, reflect.Array:
@@ -89,11 +94,7 @@ func dsimFit(value any, target reflect.Type) reflect.Value {
 		}
 		fields, _ := value.(map[string]any)
 		for name, item := range fields {
-			var key any = name
-			if number, err := strconv.ParseFloat(name, 64); err == nil && target.Key().Kind() != reflect.String {
-				key = number
-			}
-			result.SetMapIndex(dsimFit(key, target.Key()), dsimFit(item, target.Elem()))
+			result.SetMapIndex(dsimFitKey(name, target.Key()), dsimFit(item, target.Elem()))
 		}
 	case reflect.Func:
 		result.Set(reflect.MakeFunc(target, func(values []reflect.Value) []reflect.Value {
@@ -107,6 +108,59 @@ func dsimFit(value any, target reflect.Type) reflect.Value {
 		return given.Convert(target)
 	}
 	return result
+}
+
+// dsimFitInterface finds a value's own type by its kind.
+func dsimFitInterface(value any, target reflect.Type) reflect.Value {
+	fields, _ := value.(map[string]any)
+	kind := fmt.Sprint(fields["kind"])
+	if known := dsimImplementations[kind]; known != nil && target.NumMethod() > 0 && known.Implements(target) {
+		return dsimFit(value, known)
+	}
+	given := reflect.ValueOf(value)
+	if known := dsimTypes[kind]; known != nil {
+		if !known.Implements(target) {
+			known = reflect.PointerTo(known)
+		}
+		given = dsimFit(value, known)
+	}
+	if !given.Type().Implements(target) {
+		dsimGiveUp(fmt.Sprintf("A value doesn't say which kind of %s it is. Use a struct that has it in a field.", target.Name()))
+	}
+	return given
+}
+
+// dsimGiveUp ends a conversion that the driver can't make, which is no fault of the solution.
+func dsimGiveUp(message string) {
+	dsimPresent.did("mistake", map[string]any{"name": "Unsupported", "message": message, "frames": dsimPlaces()})
+	panic(message)
+}
+
+// dsimFitKey reads the key of a map, which JSON has as text.
+func dsimFitKey(name string, target reflect.Type) reflect.Value {
+	var key any = name
+	if target.Kind() == reflect.String {
+		return dsimFit(key, target)
+	}
+	if whole := dsimWhole(name); whole != nil && target.Kind() != reflect.Interface {
+		key = whole
+	} else if number, err := strconv.ParseFloat(name, 64); err == nil {
+		key = number
+	} else if target.Kind() != reflect.Interface && json.Unmarshal([]byte(name), &key) == nil {
+		key = dsimRevive(key)
+	}
+	return dsimFit(key, target)
+}
+
+// dsimWhole reads a whole number without rounding it. It returns nil for any other text.
+func dsimWhole(text string) any {
+	if number, err := strconv.ParseInt(text, 10, 64); err == nil {
+		return number
+	}
+	if number, err := strconv.ParseUint(text, 10, 64); err == nil {
+		return number
+	}
+	return nil
 }
 
 // dsimSetFields also sets those of embedded structs, as if they were the struct's own.
@@ -128,12 +182,12 @@ func dsimIsEmbedded(field reflect.StructField) bool {
 }
 
 // dsimToldPlain refuses a struct that would lose all of its fields on its way, as in encoding/json.
-func dsimToldPlain(value any) any {
+func dsimToldPlain(value any, form dsimForm) any {
 	kind := reflect.TypeOf(value)
 	for kind != nil && (kind.Kind() == reflect.Pointer || kind.Kind() == reflect.Slice || kind.Kind() == reflect.Map) {
 		kind = kind.Elem()
 	}
-	isHidden := kind != nil && kind.Kind() == reflect.Struct && kind.NumField() > 0
+	isHidden := kind != nil && kind.Kind() == reflect.Struct && kind.NumField() > 0 && !(form == dsimKept && dsimIsText(kind))
 	for index := 0; isHidden && index < kind.NumField(); index++ {
 		isHidden = !kind.Field(index).IsExported() && !kind.Field(index).Anonymous
 	}
@@ -143,7 +197,7 @@ func dsimToldPlain(value any) any {
 	if lost := dsimHiddenField(kind); lost != "" {
 		dsimWarn(lost, dsimPlaces())
 	}
-	return dsimPlain(value)
+	return form.plain(reflect.ValueOf(value))
 }
 
 func dsimListOf(value any) []any {
@@ -185,10 +239,28 @@ func dsimTagged(name string, content any) map[string]any {
 	return map[string]any{"$": name, "v": content}
 }
 
-// dsimPlain is the reverse of fit.
-func dsimPlain(value any) any { return dsimPlainOf(reflect.ValueOf(value)) }
+// dsimForm says who reads a value. What the solution reads back has everything that it takes to restore the value.
+type dsimForm bool
 
-func dsimPlainOf(value reflect.Value) any {
+const (
+	dsimForTests dsimForm = false
+	dsimKept     dsimForm = true
+)
+
+// dsimLeastInexact is where the whole numbers begin that JSON's readers round.
+const dsimLeastInexact = 1 << 53
+
+var dsimTextType = reflect.TypeOf((*encoding.TextMarshaler)(nil)).Elem()
+
+// dsimIsText says whether a struct of the standard library, such as time.Time, is written as text.
+func dsimIsText(kind reflect.Type) bool {
+	return kind.Name() != "" && !dsimIsOwn(kind.PkgPath()) && reflect.PointerTo(kind).Implements(dsimTextType)
+}
+
+func dsimPlain(value any) any { return dsimForTests.plain(reflect.ValueOf(value)) }
+
+// plain is the reverse of dsimFit.
+func (form dsimForm) plain(value reflect.Value) any {
 	switch value.Kind() {
 	case reflect.Invalid:
 		return nil
@@ -196,19 +268,39 @@ func dsimPlainOf(value reflect.Value) any {
 		if value.IsNil() {
 			return nil
 		}
-		return dsimPlainOf(value.Elem())
+		data := form.plain(value.Elem())
+		if fields, ok := data.(dsimFields); ok && form == dsimKept && value.Kind() == reflect.Interface && value.NumMethod() > 0 {
+			return dsimWithImplementation(fields, value.Elem().Type())
+		}
+		return data
+	case reflect.Int, reflect.Int64:
+		if number := value.Int(); form == dsimKept && (number >= dsimLeastInexact || number <= -dsimLeastInexact) {
+			return dsimTagged("bigint", strconv.FormatInt(number, 10))
+		}
+		return value.Interface()
+	case reflect.Uint, reflect.Uint64:
+		if form == dsimKept && value.Uint() >= dsimLeastInexact {
+			return dsimTagged("bigint", strconv.FormatUint(value.Uint(), 10))
+		}
+		return value.Interface()
 	case reflect.Struct:
+		if form == dsimKept && dsimIsText(value.Type()) {
+			copied := reflect.New(value.Type())
+			copied.Elem().Set(value)
+			text, _ := copied.Interface().(encoding.TextMarshaler).MarshalText()
+			return string(text)
+		}
 		fields := make(dsimFields, 0, value.NumField()+1)
 		for index := 0; index < value.NumField(); index++ {
 			field := value.Type().Field(index)
 			if dsimIsEmbedded(field) {
-				embedded, _ := dsimPlainOf(value.Field(index)).(dsimFields)
+				embedded, _ := form.plain(value.Field(index)).(dsimFields)
 				fields = append(fields, embedded...)
 				continue
 			}
 			isLeftOut := strings.HasSuffix(field.Tag.Get("json"), ",omitempty") && value.Field(index).IsZero()
 			if field.IsExported() && !isLeftOut {
-				fields = append(fields, dsimField{dsimNameOf(field), dsimPlainOf(value.Field(index))})
+				fields = append(fields, dsimField{dsimNameOf(field), form.plain(value.Field(index))})
 			}
 		}
 		return fields
@@ -218,14 +310,14 @@ func dsimPlainOf(value reflect.Value) any {
 		}
 		items := make([]any, value.Len())
 		for index := range items {
-			items[index] = dsimPlainOf(value.Index(index))
+			items[index] = form.plain(value.Index(index))
 		}
 		if _, ok := value.Interface().(dsimSet); ok {
 			return dsimTagged("set", items)
 		}
 		return items
 	case reflect.Map:
-		return dsimPlainMap(value)
+		return form.plainMap(value)
 	case reflect.Float32, reflect.Float64:
 		if number := value.Float(); math.IsInf(number, 0) || math.IsNaN(number) {
 			return dsimTagged("number", strings.Replace(strconv.FormatFloat(number, 'f', -1, 64), "Inf", "Infinity", 1))
@@ -238,20 +330,63 @@ func dsimPlainOf(value reflect.Value) any {
 	}
 }
 
-// dsimPlainMap makes a set of a map whose values are true or empty, which is how Go writes sets.
-func dsimPlainMap(value reflect.Value) any {
+// plainMap makes a set of a map whose values are true or empty, which is how Go writes sets.
+func (form dsimForm) plainMap(value reflect.Value) any {
 	keys := value.MapKeys()
 	sort.Slice(keys, func(a, b int) bool { return fmt.Sprint(keys[a]) < fmt.Sprint(keys[b]) })
 	if item := value.Type().Elem(); item.Kind() == reflect.Struct && item.NumField() == 0 {
 		items := make([]any, len(keys))
 		for index, key := range keys {
-			items[index] = dsimPlainOf(key)
+			items[index] = form.plain(key)
 		}
 		return dsimTagged("set", items)
 	}
 	fields := map[string]any{}
 	for _, key := range keys {
-		fields[fmt.Sprint(key)] = dsimPlainOf(value.MapIndex(key))
+		fields[form.keyText(key)] = form.plain(value.MapIndex(key))
 	}
+	if _, looksTagged := fields["$"]; looksTagged && form == dsimKept {
+		return dsimTagged("object", fields)
+	}
+	return fields
+}
+
+// keyText keeps a key that isn't a string as the text of its JSON, from which it can be read back.
+func (form dsimForm) keyText(key reflect.Value) string {
+	switch {
+	case form == dsimForTests || key.Kind() == reflect.Interface || key.Kind() == reflect.Pointer:
+		return fmt.Sprint(key)
+	case key.Kind() == reflect.String:
+		return key.String()
+	case key.CanInt():
+		return strconv.FormatInt(key.Int(), 10)
+	case key.CanUint():
+		return strconv.FormatUint(key.Uint(), 10)
+	}
+	text, _ := json.Marshal(form.plain(key))
+	return string(text)
+}
+
+// dsimWithKind adds a struct's kind to its fields, unless it has one of its own.
+func dsimWithKind(fields dsimFields, owner reflect.Type) (dsimFields, string) {
+	for _, field := range fields {
+		if field.name == "kind" && field.value != nil {
+			return fields, fmt.Sprint(field.value)
+		}
+	}
+	return append(fields, dsimField{"kind", dsimKindOf(owner)}), dsimKindOf(owner)
+}
+
+// dsimWithImplementation notes which of the solution's structs is behind an interface.
+func dsimWithImplementation(fields dsimFields, implementation reflect.Type) dsimFields {
+	owner := implementation
+	if owner.Kind() == reflect.Pointer {
+		owner = owner.Elem()
+	}
+	if !dsimIsOwn(owner.PkgPath()) {
+		return fields
+	}
+	fields, kind := dsimWithKind(fields, owner)
+	dsimImplementations[kind] = implementation
 	return fields
 }

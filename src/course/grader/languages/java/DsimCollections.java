@@ -34,7 +34,7 @@ final class DsimCollections {
       constructor.trySetAccessible();
       return (Made) constructor.newInstance();
     } catch (ReflectiveOperationException error) {
-      throw new IllegalArgumentException("Declare a List, a Set or a Map instead of a " + target.getSimpleName() + ".", error);
+      throw DsimDriver.present().giveUp("Declare a List, a Set or a Map instead of a " + target.getSimpleName() + ".", error);
     }
   }
 
@@ -43,9 +43,9 @@ final class DsimCollections {
     boolean isSorted =
         collection instanceof SortedMap || collection instanceof SortedSet || collection instanceof PriorityQueue;
     if (!isSorted || item == null || item instanceof Comparable) return item;
-    throw new IllegalArgumentException(
+    throw DsimDriver.present().giveUp(
         "A " + collection.getClass().getSimpleName() + " is stored and sent without its comparator. Make "
-            + item.getClass().getSimpleName() + " Comparable, or declare a plain Map, Set or List.");
+            + item.getClass().getSimpleName() + " Comparable, or declare a plain Map, Set or List.", null);
   }
 
   private DsimCollections() {}

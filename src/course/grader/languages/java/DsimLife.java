@@ -66,6 +66,12 @@ final class DsimLife implements Dsim.Driver {
     warn(description);
   }
 
+  /** The error for a conversion that the driver can't make, which is no fault of the solution. */
+  IllegalArgumentException giveUp(String message, Throwable cause) {
+    did("mistake", new TreeMap<>(Map.of("name", "Unsupported", "message", message, "frames", DsimModules.callers())));
+    return new IllegalArgumentException(message, cause);
+  }
+
   String messageOf(Throwable error) {
     String message = error.getMessage() == null ? "" : error.getMessage();
     return error instanceof ClassCastException && misfit != null ? message + "\n\nThis may be why: " + misfit + "." : message;

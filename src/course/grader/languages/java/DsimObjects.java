@@ -43,8 +43,8 @@ final class DsimObjects {
   static Object make(Map<?, ?> values, Type declared) {
     Class<?> type = DsimTypes.classOf(declared);
     if (Modifier.isAbstract(type.getModifiers()))
-      throw new IllegalArgumentException(
-          "A value doesn't say which kind of " + type.getSimpleName() + " it is. Make " + type.getSimpleName() + " sealed.");
+      throw DsimDriver.present().giveUp(
+          "A value doesn't say which kind of " + type.getSimpleName() + " it is. Make " + type.getSimpleName() + " sealed.", null);
     try {
       Object object = blankConstructors.get(type).newInstance();
       for (Field field : fieldsOf(type)) {
@@ -53,7 +53,7 @@ final class DsimObjects {
       }
       return object;
     } catch (ReflectiveOperationException error) {
-      throw new IllegalArgumentException("A " + type.getSimpleName() + " can't be made of " + values + ".", error);
+      throw DsimDriver.present().giveUp("A " + type.getSimpleName() + " can't be made of " + values + ".", error);
     }
   }
 
@@ -74,7 +74,7 @@ final class DsimObjects {
     try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(bytes)))) {
       return in.readObject();
     } catch (IOException | ClassNotFoundException error) {
-      throw new IllegalArgumentException("A value can't be restored. Store a record of its parts instead.", error);
+      throw DsimDriver.present().giveUp("A value can't be restored. Store a record of its parts instead.", error);
     }
   }
 

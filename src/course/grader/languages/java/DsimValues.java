@@ -272,7 +272,7 @@ final class DsimValues {
       if (error.getCause() instanceof RuntimeException cause) throw cause;
       throw new IllegalArgumentException(error.getCause());
     } catch (ReflectiveOperationException error) {
-      throw new IllegalArgumentException("A " + target.getSimpleName() + " can't be made of " + fields + ".", error);
+      throw DsimDriver.present().giveUp("A " + target.getSimpleName() + " can't be made of " + fields + ".", error);
     }
   }
 

@@ -58,7 +58,7 @@ export function assembleGuest(parts: GuestParts, hostBridge: HostBridge, entry: 
     errorClass: modules.errorClass,
     held: (handle: number): unknown => lives.now().objects[handle],
   };
-  const codec = parts.createCodec(intrinsics, revivers, modules.classesOf);
+  const codec = parts.createCodec(intrinsics, revivers, modules.classesOf, host.mistake);
   parts.installNewerBuiltIns();
   parts.installGlobals(intrinsics, host, lives, print, platform.globals, sealed);
   return parts.createGuest(intrinsics, host, lives, codec, modules);

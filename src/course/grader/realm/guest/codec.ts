@@ -10,8 +10,16 @@ export interface Revivers {
   errorClass(name: string): ErrorConstructor;
 }
 
-/** Turns the guest's values into wire text and back; the counterpart of the host's `wire.ts`. */
-export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfError: (error: unknown) => string) {
+/**
+ * Turns the guest's values into wire text and back; the counterpart of the host's `wire.ts`.
+ * @param reportLoss gets the wire text of an error that names a class whose instances are stored or sent
+ */
+export function createCodec(
+  intrinsics: Intrinsics,
+  revive: Revivers,
+  exportsOfError: (error: unknown) => string,
+  reportLoss: (described: string) => void,
+) {
   const { keys, hasOwn, isPrototypeOf, isArray, stringify, parse, is, defineProperty, getPrototypeOf } = intrinsics;
   const {
     String,
@@ -64,6 +72,18 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
     return typeof name === 'string' ? name : '';
   };
 
+  const lostClasses = intrinsics.create(null) as Record<string, boolean | undefined>;
+  const noteLostClass = (prototype: object): void => {
+    const owner: unknown = hasOwn(prototype, 'constructor') ? prototype.constructor : undefined;
+    const name = typeof owner === 'function' ? nameOf(owner) : '';
+    if (name === '' || lostClasses[name]) return;
+    lostClasses[name] = true;
+    const error = new intrinsics.Error(`a stored or sent ${name} comes back as a plain object, without its methods`);
+    const descriptor = { __proto__: null, value: 'Loss' };
+    defineProperty(error, 'name', descriptor);
+    reportLoss(describe(error));
+  };
+
   /**
    * @param lossy describes values that can't travel, to show or compare them; otherwise they are an error
    * @param tag writes what JSON can't express; `untagged` is for people to read
@@ -109,6 +129,7 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
           return tag('date', intrinsics.isFinite(getTime(value)) ? `${getTime(value)}` : '"NaN"');
         if (typeof (value as { then?: unknown }).then === 'function')
           return refuse('[Promise]', 'a promise can’t be sent; await it first');
+        if (!lossy) noteLostClass(prototype);
       }
       let text = '';
       const names = keys(value);

@@ -17,10 +17,12 @@ from typing import Any, Callable
 import dsim
 
 from . import awaits, scheduler, threads, virtual, wire
+from .fitting import Fit, fitter, revive_lost
 from .life import Context, Life, Store
 from .loop import Task
 from .modules import Program
-from .values import Fit, camel, dumps_result, fitter, read_fields, revived, revivers, snake
+from .shapes import camel, snake
+from .values import dumps_result, read_fields, revived, revivers
 
 _EVENTS_BETWEEN_COLLECTIONS = 10_000
 _WAITS = {"waits": True}
@@ -173,6 +175,7 @@ def answer(line: str) -> str:
         random.seed(event["begin"]["seed"])
     present = lives[event["life"]]
     present.now = event["now"]
+    present.restore_modules()
     wire.is_tracing = "trace" in event
     wire.forget()
     awaits.begin_event()
@@ -238,6 +241,7 @@ def main() -> None:
         context=lambda _: Context(present, Store(present)),
         held=lambda number: present.objects[number],
         error=revive_error,
+        opaque=revive_lost,
     )
     for number, line in enumerate(iter(wire.read, "")):
         wire.write(answer(line))

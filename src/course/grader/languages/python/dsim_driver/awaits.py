@@ -10,7 +10,7 @@ from types import CodeType, FrameType
 from typing import Any
 
 from . import wire
-from .values import Fit
+from .fitting import Fit
 
 _MAX_IN_ONE_EVENT = 20_000
 _count = 0
@@ -66,7 +66,7 @@ def check_sync() -> None:
     frame = sys._getframe(2)
     if _drops_result(frame.f_code, frame.f_lasti):
         message = "store.sync() has no await, so your code goes on before the data is on the disk"
-        wire.did("mistake", {"name": "Warning", "message": message, "frames": wire.callers()})
+        wire.note("Warning", message)
 
 
 @functools.cache

@@ -5,15 +5,18 @@ from __future__ import annotations
 import asyncio
 import functools
 import random
+import sys
 import types
 from typing import Any, Callable
 
 from dsim import RemoteError
 
 from . import awaits, wire
+from .fitting import fitter
 from .loop import Loop
 from .modules import Program
-from .values import dumps, find_types, fitter, has_fields, kind_of, loads
+from .shapes import find_types
+from .values import dumps, dumps_message, loads
 
 
 class Life:
@@ -29,6 +32,7 @@ class Life:
         self.is_over = False
         self._program = program
         self._module: types.ModuleType | None = None
+        self._modules: dict[str, types.ModuleType] = {}
 
     @functools.cached_property
     def random(self) -> random.Random:
@@ -39,7 +43,14 @@ class Life:
         """The solution, which is loaded when it is first needed."""
         if self._module is None:
             self._module = wire.exports = self._program.load()
+            self._modules = {name: sys.modules[name] for name in self._program.specs if name in sys.modules}
         return self._module
+
+    def restore_modules(self) -> None:
+        """Annotations find their classes through `sys.modules`, where another life may have put its own since."""
+        if self._module is not None and self._module is not wire.exports:
+            wire.exports = self._module
+            sys.modules.update(self._modules)
 
     def promise(self, number: int) -> asyncio.Future[Any]:
         """A promise that the tests settle under this number."""
@@ -105,11 +116,7 @@ class Context:
     def send(self, to: int, message: Any) -> None:
         if to != self.id and to not in self.peers:
             raise ValueError(f"There is no node {to!r}.")
-        text = dumps(message)
-        if has_fields(type(message)):
-            kind = f'{{"kind":"{kind_of(type(message))}"'
-            text = f"{kind}}}" if text == "{}" else f"{kind},{text[1:]}"
-        wire.did_here("send", to, text)
+        wire.did_here("send", to, dumps_message(message))
 
     def set_timer(self, milliseconds: float, tag: str) -> None:
         if not 0 <= milliseconds < float("inf"):

@@ -91,7 +91,7 @@ def _with_warning(function: Callable[..., Any]) -> Callable[..., Any]:
 
     def call(*values: Any) -> Any:
         message = f"signal.{function.__name__}() counts real time, so it never fires here. Use asyncio.wait_for() instead"
-        wire.did("mistake", {"name": "Warning", "message": message, "frames": wire.callers()})
+        wire.note("Warning", message)
         return function(*values)
 
     return call

@@ -38,6 +38,11 @@ def did_here(kind: str, *parts: object) -> None:
     _effects.append(f'["{kind}",{",".join(map(str, parts))},[{",".join(_callers())}]]')
 
 
+def note(name: str, message: str) -> None:
+    """Notes a possible reason for a failure, in the line that is running."""
+    did("mistake", {"name": name, "message": message, "frames": callers()})
+
+
 def forget() -> None:
     """Coroutines of an ended life may still run their `finally` when they are collected. That has no effect."""
     _effects.clear()
