@@ -18,7 +18,9 @@ export function buildFailureSequence(
     return opened.includes(stretch) ? [{ stretch, label: `▾ ${fold}` }, ...events] : [{ stretch, label: `▸ ${fold}` }];
   });
   const events = subjects.filter((subject) => 'id' in subject);
-  const present = participants.filter((_, index) => events.some((event) => event.participants.includes(index)));
+  const present = participants.filter(
+    ({ isNamed }, index) => isNamed || events.some((event) => event.participants.includes(index)),
+  );
   const countOf = (role: string | null): number =>
     present.filter((other) => role !== null && other.role === role).length;
   const laneOf = ({ name, role }: (typeof present)[number]): string =>
@@ -27,7 +29,7 @@ export function buildFailureSequence(
   const hasSeveralFiles = new Set(events.flatMap(({ place }) => place?.file ?? [])).size > 1;
 
   const draw = (event: PicturedEvent): Partial<SequenceRow> => {
-    const { tone, isLost, evidence, place } = event;
+    const { tone, isLost, evidence, place, method } = event;
     const ends = event.participants.map((index) => participants[index]!);
     const [from, to] = ends.map((end) => lanes.indexOf(laneOf(end)));
     const text = [
@@ -35,7 +37,7 @@ export function buildFailureSequence(
       event.label,
     ].join(': ');
     const line = place && (hasSeveralFiles ? `${place.file.split('/').at(-1)}:${place.line}` : `line ${place.line}`);
-    const finding = evidence && [evidence.remark, line].filter(Boolean).join(' · ');
+    const finding = evidence && [evidence.remark, line ?? (method && `in ${method}`)].filter(Boolean).join(' · ');
     const remark = finding ? { text: finding, tone } : null;
     // A long text would be a tall tower on its lane, so its sentence runs across all lanes.
     if (from === undefined || (to === undefined && text.length > MAX_ON_LANE))

@@ -1,10 +1,12 @@
 /** Describes a failure as plain text. */
 import { formatAccount, headingOf } from './account/text.ts';
 import type { Wording } from './languages/wording.ts';
-import type { CaseResult } from './verdict.ts';
+import type { CaseResult, Location } from './verdict.ts';
 
 /** Formats everything known about a failure except its message. */
-export function detailsOf({ location, expected, actual, account, seed }: CaseResult): string {
+export function detailsOf(result: CaseResult): string {
+  const { expected, actual, account, seed } = result;
+  const location = placeOf(result);
   const parts = [
     ['Where', location && `${location.file}:${location.line}`],
     ['Expected', expected],
@@ -41,10 +43,12 @@ export function summaryOf({ message, expected, actual }: Pick<CaseResult, 'messa
   return `${message} Expected: ${expected}. Actual: ${actual}.`;
 }
 
-/** Matches messages that come from the grader itself, and describe what happened. */
-const HAPPENED = /^\w*(Error|Exception)(: | \(|$)| never settles: | has not settled yet: | events keep firing /;
-
 /** Whether a check of the test has failed. Otherwise the code has passed, thrown, or not come to an end. */
-export function failsCheck({ state, message, stack }: CaseResult): boolean {
-  return state === 'failed' && stack === undefined && !HAPPENED.test(message);
+export function failsCheck({ state, cause }: CaseResult): boolean {
+  return state === 'failed' && cause === undefined;
+}
+
+/** The place to name with a failure. A failed check has none, because its `location` is only a method that ran. */
+export function placeOf(result: CaseResult): Location | undefined {
+  return failsCheck(result) ? undefined : result.location;
 }

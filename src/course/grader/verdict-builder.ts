@@ -64,6 +64,14 @@ export class VerdictBuilder {
       case 'ungraded':
         return { id, state: 'errored', message: outcome.message, durationMs };
       case 'compile-error':
+        return {
+          id,
+          state: 'errored',
+          message: outcome.message,
+          location: outcome.location,
+          isAtFault: true,
+          durationMs,
+        };
       case 'missing-export':
         return { id, state: 'errored', message: outcome.message, location: outcome.location, durationMs };
       case 'not-repeatable': {

@@ -18,13 +18,18 @@ const PicturedEvent = v.object({
   isLost: v.boolean(),
   time: v.nullable(v.string()),
   place: v.nullable(Place),
+  /** The method that ran, if no line is known. */
+  method: v.nullable(v.string()),
   evidence: v.nullable(v.object({ number: index, remark: v.string() })),
 });
 export type PicturedEvent = v.InferOutput<typeof PicturedEvent>;
 
 const FailurePicture = v.object({
-  /** `role` names a participant that has no other of its role beside it, and the lane that many of them share. */
-  participants: v.array(v.object({ name: v.string(), role: v.nullable(v.string()) })),
+  /**
+   * `role` names a participant that has no other of its role beside it, and the lane that many of them share. One that
+   * `isNamed` in the failure's text has a lane even while its events are folded.
+   */
+  participants: v.array(v.object({ name: v.string(), role: v.nullable(v.string()), isNamed: v.boolean() })),
   /** The events in order. A stretch with a `fold` is hidden behind that text until the learner opens it. */
   stretches: v.array(v.object({ fold: v.nullable(v.string()), events: v.array(PicturedEvent) })),
 });
@@ -34,7 +39,7 @@ export const Failure = v.object({
   /** What went wrong in this run, in one sentence. */
   heading: v.string(),
   explanation: v.string(),
-  /** The line that threw or didn't compile. A failed check blames only the lines of its evidence. */
+  /** The line that threw or didn't compile. A failed check has only the lines of its evidence. */
   place: v.nullable(Place),
   hint: v.nullable(v.string()),
   expected: v.nullable(v.string()),

@@ -17,11 +17,14 @@ describe('a failure in words', () => {
   });
 
   it('comes from a check, unless the code has passed or thrown', () => {
-    const happened = ['Error: no', 'IOException: no', 'f never settles: no', 'f has not settled yet: no'];
-    const messages = [...happened, 'At 1 ms events keep firing and', 'It throws an Error: no'];
-    const others = [{ state: 'passed' as const }, { stack: [] }, ...messages.map((message) => ({ message }))];
+    const others = [{ state: 'passed' }, { cause: 'exception' }, { cause: 'hang' }, { message: 'ValidationError: no' }];
     const checks = others.filter((other) => failsCheck({ ...FAILURE, ...other }));
-    assert.deepEqual(checks, [{ message: 'It throws an Error: no' }]);
+    assert.deepEqual(checks, [{ message: 'ValidationError: no' }]);
+  });
+
+  it('names the line of an exception, but not the method that a check has called', () => {
+    assert.match(detailsOf({ ...FAILURE, cause: 'exception' }), /^Where: index.ts:12$/m);
+    assert.doesNotMatch(detailsOf(FAILURE), /index.ts/);
   });
 
   it('has all details, and claims to know why only with evidence', () => {
@@ -29,7 +32,7 @@ describe('a failure in words', () => {
     const numbered = steps.map((step, index) => `${index === 9 ? '10' : ` ${index + 1}`}. ${step}`);
     assert.equal(
       detailsOf({ ...FAILURE, seed: 4, account: accountWith(...steps) }),
-      ['Where: index.ts:12', 'Expected: 3', 'Actual: 1', 'What happened:', ...numbered, 'Seed: 4'].join('\n'),
+      ['Expected: 3', 'Actual: 1', 'What happened:', ...numbered, 'Seed: 4'].join('\n'),
     );
     const bare = { id: '', state: 'failed', message: '', durationMs: 1 } as const;
     assert.equal(

@@ -227,6 +227,7 @@ const charge = {
   isLost: false,
   time: '0 ms',
   place: null,
+  method: null,
   evidence: null,
 };
 const failure = {
@@ -238,8 +239,8 @@ const failure = {
   actual: '10',
   picture: {
     participants: [
-      { name: 'bank', role: 'Your code' },
-      { name: 'Payment', role: null },
+      { name: 'bank', role: 'Your code', isNamed: false },
+      { name: 'Payment', role: null, isNamed: false },
     ],
     stretches: [
       { fold: '1 more event', events: [{ ...charge, id: 0 }] },

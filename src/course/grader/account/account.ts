@@ -20,6 +20,8 @@ export interface Finding {
   readonly remark: string;
   /** A `cause` set up the failure, `context` helps to understand it, and at the `failure` it shows. */
   readonly role: 'cause' | 'context' | 'failure';
+  /** Whether the run shows that the event's line is at fault. Only such evidence is red, and no test can claim it. */
+  readonly isAtFault?: true;
 }
 
 type EventKind =
@@ -62,8 +64,10 @@ export interface AccountEvent {
   readonly sentence: string;
   /** `lost` is a write that a crash erased, or a message that never arrived. */
   readonly outcome?: 'error' | 'lost' | undefined;
-  /** The line of the learner's code that the run has recorded for the event, or else the method that ran. */
+  /** The line of the learner's code that the run has recorded for the event. */
   readonly place?: CodePlace | undefined;
+  /** The method that ran, such as `onMessage()`, if no line is known. */
+  readonly method?: string | undefined;
   /** Makes the event part of the evidence, which is numbered from 1 in the order of the events. */
   readonly finding?: Finding | undefined;
   /** Whether the event is shown with the evidence. The others are folded. */
@@ -73,7 +77,7 @@ export interface AccountEvent {
 export interface Account {
   /** The participants, in the order of their lanes. */
   readonly participants: readonly Participant[];
-  /** The events in the order in which they happened. Without any finding, the cause is unknown, and no line is blamed. */
+  /** The events in the order in which they happened. Without any finding, no line is marked. */
   readonly events: readonly AccountEvent[];
 }
 
@@ -96,6 +100,7 @@ export function mapTexts(
       label: change(event.label, event),
       sentence: change(event.sentence, event),
       ...(event.result !== undefined && { result: change(event.result, event) }),
+      ...(event.method !== undefined && { method: change(event.method) }),
       ...(event.finding && { finding: { ...event.finding, remark: change(event.finding.remark) } }),
     })),
   };

@@ -17,7 +17,7 @@ export function listLines(account: Account): readonly AccountLine[] {
     return account.events.map(({ sentence, place }, index) => ({ number: index + 1, text: sentence, place }));
   const lineOf = (event: AccountEvent): AccountLine => ({
     number: event.finding && evidence.indexOf(event) + 1,
-    text: event.finding?.remark ? `${event.sentence} [${event.finding.remark}]` : event.sentence,
+    text: `${event.sentence}${event.finding?.remark ? ` [${event.finding.remark}]` : ''}${event.method ? ` (in ${event.method})` : ''}`,
     place: event.place,
   });
   return splitAtFolds(account.events).flatMap((events) =>
@@ -51,16 +51,16 @@ export function headingOf(account: Account | undefined): string {
 }
 
 /**
- * Formats an account with one event per line. Only evidence names its line of code, because naming a line blames it.
+ * Formats an account with one event per line. Only evidence names its line of code, as in the picture.
  */
 export function formatAccount(account: Account): string {
   const lines = listLines(account);
-  const blames = evidenceOf(account).length > 0;
+  const hasEvidence = evidenceOf(account).length > 0;
   const width = String(Math.max(...lines.map(({ number = 0 }) => number))).length + 1;
   return lines
     .map(
       ({ number, text, place }) =>
-        `${(number ? `${number}.` : '').padStart(width)} ${text}${blames && number && place ? ` (${place.file}:${place.line})` : ''}`,
+        `${(number ? `${number}.` : '').padStart(width)} ${text}${hasEvidence && number && place ? ` (${place.file}:${place.line})` : ''}`,
     )
     .join('\n');
 }

@@ -2,7 +2,7 @@ import type { LearnerError } from '../realm/learner-error.ts';
 import type { Settled, Task } from '../realm/task.ts';
 import { decode } from '../realm/wire.ts';
 import type { Call, RecordedEvent, Thrown } from './api.ts';
-import { ExpectationError } from './failures.ts';
+import { HangError } from './failures.ts';
 
 /** A task as a test sees it. */
 export class TaskCall<Value> implements Call<Value> {
@@ -30,8 +30,7 @@ export class TaskCall<Value> implements Call<Value> {
   get value(): Value {
     const { name } = this;
     const { settled } = this.task;
-    if (!settled)
-      throw new ExpectationError(`${name} has not settled yet: its promise is still pending.`, { at: name });
+    if (!settled) throw new HangError(`${name} has not settled yet: its promise is still pending.`, { at: name });
     return valueOf<Value>(settled);
   }
 

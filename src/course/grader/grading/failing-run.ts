@@ -187,7 +187,7 @@ function hasCommand(schedule: Schedule): boolean {
  * Identifies a failure by all that the learner reads about it. The smaller run is drawn right below that text, so the
  * two have to agree.
  */
-function identify(failure: unknown): string | undefined {
+export function identify(failure: unknown): string | undefined {
   if (failure instanceof SeededFailure) return identify(failure.cause);
   if (failure instanceof LearnerError) return JSON.stringify([failure.message, failure.frames[0]?.line]);
   if (failure instanceof ExpectationError)

@@ -7,7 +7,7 @@ import type { Evidence } from './api.ts';
 export class ExpectationError extends GradingError {
   readonly expected: string | undefined;
   readonly actual: string | undefined;
-  /** The export or method at fault. */
+  /** The export or method that ran. */
   readonly at: string | undefined;
   readonly hint: string | undefined;
   readonly evidence: readonly Evidence[];
@@ -34,6 +34,9 @@ export class ExpectationError extends GradingError {
     this.thrown = thrown;
   }
 }
+
+/** The error for a call that doesn't come to an end, so that no check could judge it. */
+export class HangError extends ExpectationError {}
 
 /** A failure with its seed. */
 export class SeededFailure extends GradingError {

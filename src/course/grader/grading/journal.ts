@@ -28,6 +28,8 @@ export class Journal {
   readonly isTraced: boolean;
   /** The classes of which one life had several instances. */
   readonly severalOf = new Set<string>();
+  /** The messages of the errors with which the test has responded. */
+  readonly injectedErrors = new Set<string>();
   readonly now: () => number;
   private readonly tracer: Tracer;
   private count = 0;
@@ -95,6 +97,7 @@ export class Journal {
     const entry = this.finish('response', request);
     entry.content = { value };
     entry.error = error;
+    if (error !== undefined) this.injectedErrors.add(error);
   }
 
   observe(effect: LocalEffect): void {

@@ -30,7 +30,7 @@ import { Bench } from './bench.ts';
 import { compare } from './compare/compare.ts';
 import { CrashPointFinder } from './crash-points.ts';
 import { createExpect } from './expect.ts';
-import { ExpectationError, SeededFailure } from './failures.ts';
+import { ExpectationError, HangError, SeededFailure } from './failures.ts';
 import { drawCrashes, drawFaults } from './faults.ts';
 import { runHistory } from './histories/histories.ts';
 import type { Entry } from './journal-entry.ts';
@@ -337,7 +337,7 @@ export class Tester implements Grading, Place, Disturbed {
   }
 
   threw(error: LearnerError, name: string): void {
-    if (this.isRejecting) error.gaveUpIn = name;
+    if (this.isRejecting || this.journal.injectedErrors.has(error.thrown.message)) error.gaveUpIn = name;
     if (this.thrown.length < MAX_THROWN) this.thrown.push(error);
   }
 
@@ -356,7 +356,7 @@ export class Tester implements Grading, Place, Disturbed {
             clock.nextTime === Infinity
               ? 'nothing is left that could settle it'
               : `not even after ${PATIENCE / 60_000} minutes of virtual time`;
-          throw new ExpectationError(`The promise of ${name} never settles: ${why}.`, { at: name });
+          throw new HangError(`The promise of ${name} never settles: ${why}.`, { at: name });
         }
         clock.step();
       }
@@ -421,7 +421,7 @@ export class Tester implements Grading, Place, Disturbed {
     try {
       work();
     } catch (error) {
-      throw error instanceof StormError ? new ExpectationError(error.message, { at: this.lastCall }) : error;
+      throw error instanceof StormError ? new HangError(error.message, { at: this.lastCall }) : error;
     }
   }
 }

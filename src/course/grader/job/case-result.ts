@@ -1,8 +1,9 @@
 /** Turns the error that ended a case into the failure that the learner reads. */
-import { ExpectationError, SeededFailure } from '../grading/failures.ts';
+import { ExpectationError, HangError, SeededFailure } from '../grading/failures.ts';
 import { Misuse } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 import type { CaseResult, Location, SourceFile } from '../verdict.ts';
+import { isAtFault, isRuntimeError } from './fault.ts';
 import { explainMissingGlobal, findMissingGlobal } from './missing-globals.ts';
 import type { Sources } from './sources.ts';
 import { findTimerAsNumber } from './timer-as-number.ts';
@@ -29,6 +30,7 @@ export function describeFailure(failure: unknown, sources: Sources, lastCall: st
       ...(failure.expected === undefined ? {} : { expected: failure.expected }),
       ...(failure.actual === undefined ? {} : { actual: failure.actual }),
       ...(failure.hint === undefined ? {} : { hint: failure.hint }),
+      ...(failure instanceof HangError && { cause: 'hang' }),
       ...(at === undefined ? {} : { location: sources.declarationOf(at) }),
     };
   }
@@ -92,7 +94,7 @@ export function describeUnhandled(failure: LearnerError, sources: Sources, lastC
   const described = describeThrown(failure, sources, lastCall);
   if (isRuntimeError(failure, sources)) return described;
   const hint = 'Which task runs without being awaited? Catch this error inside that task, and recover there.';
-  return { ...described, hint };
+  return { ...withoutBlame(described), hint };
 }
 
 /**
@@ -105,23 +107,15 @@ export function describeSecondPromise(failure: LearnerError, sources: Sources, l
     lastCall === undefined ? undefined : sources.findAfter(sources.declarationOf(lastCall), /\.(?:then|finally)\(/);
   const method = found?.text.slice(1, -1) ?? 'then';
   return {
-    ...describeThrown(failure, sources, lastCall),
+    ...withoutBlame(describeThrown(failure, sources, lastCall)),
     message: `${name}: ${message} (in a second promise, whose rejection nothing handles). promise.${method}(…) makes another promise, which is rejected too: return or await that one, or catch its error.`,
     ...(found && { location: found.location }),
   };
 }
 
-/** Matches the errors that a language's runtime throws for a bug, such as a null dereference. */
-const RUNTIME_ERROR_NAMES =
-  /^(?:(?:Type|Reference|Range|Attribute|Key|Index|Name|UnboundLocal|ZeroDivision)Error|RuntimeWarning|(?:NullPointer|ClassCast|\w*IndexOutOfBounds|ConcurrentModification|UnsupportedOperation|Arithmetic)Exception|panic)$/;
-
-/** Whether the runtime threw this error because of a bug, as opposed to a `throw` in the learner's code. */
-function isRuntimeError({ thrown, frames: [innermost] }: LearnerError, sources: Sources): boolean {
-  return (
-    innermost !== undefined &&
-    RUNTIME_ERROR_NAMES.test(thrown.name) &&
-    !/\b(?:throw|raise|panic)\b/.test(sources.lineAt(innermost))
-  );
+/** A rejection that nothing handles shows that a handler is missing, but not where it belongs. */
+function withoutBlame({ isAtFault: _, ...failure }: Failure): Failure {
+  return failure;
 }
 
 /**
@@ -147,7 +141,9 @@ function describeThrown(failure: LearnerError, sources: Sources, lastCall: strin
       explainMissingGlobal(failure.message) +
       explainGivingUp(failure, sources) +
       suggestFromSource(findTimerAsNumber, sources),
+    cause: 'exception',
     ...(location ? { location } : {}),
+    ...(isAtFault(failure, sources) && { isAtFault: true }),
     ...(stack.length > 0 ? { stack } : {}),
   };
 }

@@ -1,7 +1,7 @@
 /** Gives a failed case its account. The case is replayed for that, because finding lines of code slows a run down. */
 import type { Account } from '../account/account.ts';
 import { buildCallAccount } from '../account/calls/build.ts';
-import { causeOf } from '../account/calls/evidence.ts';
+import { identify } from '../grading/failing-run.ts';
 import { simulate } from '../grading/simulation.ts';
 import { Tester } from '../grading/tester.ts';
 import type { Realm } from '../realm/realm.ts';
@@ -44,7 +44,7 @@ function replayCalls(realm: Realm, { body, seed, more, failure }: FailedCase, so
       body?.(tester);
       return undefined;
     } catch (again) {
-      const isSame = String(causeOf(again)) === String(causeOf(failure));
+      const isSame = identify(again) === identify(failure);
       return isSame ? buildCallAccount(tester.latestJournal, again, sources) : undefined;
     } finally {
       tester.end();

@@ -54,7 +54,8 @@ const python: Dialect = {
   records: {
     // This matches classes with a decorator such as dataclass, and named tuples.
     type: /(?:^@.*\nclass |^class (?=\w+\(\w*\.?NamedTuple))(\w+).*\n((?:[\t ].*\n?|\n)*)/gm,
-    field: /^(?: {2,4}|\t)(\w+):/gm,
+    field: /^(?: {2,4}|\t)(\w+):.*/gm,
+    optional: /=|\bNone\b|\bOptional\b/,
   },
 };
 
@@ -84,7 +85,12 @@ const java: Dialect = {
     record: ['[', ', ', ']'],
     field: '=',
   },
-  records: { type: /\brecord (\w+)(?:<[^(]*>)?\(([^)]*)\)/g, field: /[\w>\]] (\w+)\s*(?=,|$)/g },
+  records: {
+    type: /\brecord (\w+)(?:<[^(]*>)?\(([^)]*)\)/g,
+    field: /\w*[\w>\]] (\w+)\s*(?=,|$)/g,
+    // A value leaves out a field that is null, which all but a primitive can be.
+    optional: /^(?!(?:boolean|double|float|int|long|short) )/,
+  },
   enums: /\benum \w+ \{([^;}]*)/g,
 };
 
@@ -117,7 +123,11 @@ const go: Dialect = {
     record: ['{', ', ', '}'],
     field: ': ',
   },
-  records: { type: /^type (\w+) struct ?\{(.*\}$|[^]*?^\})/gm, field: /(?:^|;)[\t ]*([A-Z]\w*(?:, [A-Z]\w*)*) +\S/gm },
+  records: {
+    type: /^type (\w+) struct ?\{(.*\}$|[^]*?^\})/gm,
+    field: /(?:^|;)[\t ]*([A-Z]\w*(?:, [A-Z]\w*)*) +\S[^;\n]*/gm,
+    optional: / \*|omitempty/,
+  },
 };
 
 /** The dialect of each language other than TypeScript, by its id. */

@@ -1,6 +1,6 @@
 /** Writes values as a language does. */
 import { LEFT_OUT, type Entry, type Literal } from './literals.ts';
-import { isSameName, findRecordType, type RecordType } from './records.ts';
+import { findRecordType, hasFields, isSameName, type RecordType } from './records.ts';
 
 /** The text before a value's parts, between them, and after them. */
 type Brackets = readonly [open: string, separator: string, close: string];
@@ -69,10 +69,19 @@ export class LiteralWriter {
     const { records } = this.declared;
     // In a message between nodes, the field `kind` names the type.
     const kind = entries.find(([key]) => textOf(key) === 'kind');
-    const named = records.filter(({ name }) => isSameName(name, textOf(kind?.[1])));
-    const own = named.length > 0 ? entries.filter((entry) => entry !== kind) : entries;
-    const keys = own.map(([key]) => textOf(key)).filter((key) => key !== LEFT_OUT);
-    const type = named[0] ?? findRecordType(records, keys);
+    const keysOf = (some: readonly Entry[]): readonly string[] =>
+      some.map(([key]) => textOf(key)).filter((key) => key !== LEFT_OUT);
+    const others = entries.filter((entry) => entry !== kind);
+    const named = records.find((each) => isSameName(each.name, textOf(kind?.[1])) && hasFields(each, keysOf(others)));
+    const own = named ? others : entries;
+    // A name alone, as in `{ term, command }`, describes a value in part.
+    const type =
+      named ??
+      findRecordType(
+        records,
+        keysOf(own),
+        own.some(([, value]) => !value || isCut(value)),
+      );
     if (!type) return undefined;
     const parts = own.map(([key, value]) => {
       const field = type.fields.find((name) => isSameName(name, textOf(key))) ?? textOf(key);
@@ -99,6 +108,12 @@ export class LiteralWriter {
     });
     return quote + escaped + quote;
   }
+}
+
+/** Whether a value's text may have been cut off within it. */
+function isCut(value: Literal): boolean {
+  const last = 'items' in value ? value.items.at(-1) : 'entries' in value ? value.entries.at(-1)?.at(-1) : undefined;
+  return last ? isCut(last) : textOf(value) === LEFT_OUT;
 }
 
 function textOf(value: Literal | undefined): string {

@@ -4,6 +4,7 @@
  */
 import { escapeMarkdown } from '../../../shared/util/markdown.ts';
 import { formatAccount, headingOf } from '../../../course/grader/account/text.ts';
+import { placeOf } from '../../../course/grader/story.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
@@ -142,7 +143,8 @@ function buildPage(
 }
 
 function failureOf(failed: Exercise['cases'][number], result: CaseResult, withPoints: boolean): readonly Part[] {
-  const { location, expected, actual, account, seed } = result;
+  const { expected, actual, account, seed } = result;
+  const location = placeOf(result);
   const code = (label: string, text: string | undefined): readonly Part[] =>
     text === undefined ? [] : [{ kind: 'code', label, text }];
   const lost = withPoints ? ` (0 of ${worthOf(failed)} points)` : '';

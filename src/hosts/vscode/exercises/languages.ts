@@ -1,6 +1,6 @@
 /** The language in which a learner solves exercises: asked once, and then remembered in a setting. */
 import type { Exercise } from '../../../course/pack/model.ts';
-import { languages, type Language } from '../../../course/grader/languages/language.ts';
+import { languages, nameIn, type Language } from '../../../course/grader/languages/language.ts';
 import type { ExerciseState } from '../../../shared/contract/exercise.ts';
 import { IN_BROWSER } from '../../../shared/os/platform.ts';
 import { notInBrowser } from '../computer.ts';
@@ -9,6 +9,8 @@ import type { VsCode } from '../host.ts';
 import { readSetting, SETTINGS_SECTION } from '../settings.ts';
 
 const TYPESCRIPT = 'typescript';
+/** Matches a name such as `minimumCalls`, or that of a function, as in `acquire()`. */
+const NAME_IN_CODE = /\b[a-z]+[A-Z]\w*|\b[a-z]\w*(?=\()/g;
 
 /** An exercise's language; undefined for TypeScript. */
 export function languageOf({ language }: Pick<Exercise, 'language'>): Language | undefined {
@@ -20,10 +22,14 @@ export function inLanguage(found: FoundExercise, id: string | undefined): FoundE
   const language = languages.find((each) => each.id === id);
   if (!language) return found;
   const { entry } = language;
+  const cases = found.exercise.cases.map((each) => ({
+    ...each,
+    title: each.title.replace(NAME_IN_CODE, (name) => nameIn(language, name)),
+  }));
   return {
     entryInTexts: found.exercise.entry,
     ...found,
-    exercise: { ...found.exercise, language: language.id, entry, files: [entry] },
+    exercise: { ...found.exercise, language: language.id, entry, files: [entry], cases },
   };
 }
 

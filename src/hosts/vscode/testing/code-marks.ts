@@ -1,4 +1,7 @@
-/** Marks the evidence of a failure in the learner's code, with the numbers and colors that it has in the picture. */
+/**
+ * Marks the evidence of a failure in the learner's code, with the numbers and colors that it has in the picture. A mark
+ * is neutral, because it says what happened at a line that may be correct. Only a line at fault is red.
+ */
 import type * as vscode from 'vscode';
 import { evidenceOf, type Finding } from '../../../course/grader/account/account.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
@@ -19,6 +22,7 @@ interface Mark {
   readonly file: vscode.Uri;
   readonly line: number;
   readonly role: Finding['role'];
+  readonly tone: Tone;
   readonly title: string;
   readonly tooltip: string;
 }
@@ -26,10 +30,10 @@ interface Mark {
 /** The roles, from the one that a learner most needs to see. */
 const ROLES = ['cause', 'failure', 'context'] as const;
 const COLORS = {
-  cause: { text: 'editorWarning.foreground', line: '#e0a0301f' },
-  failure: { text: 'editorError.foreground', line: '#f050501f' },
-  context: { text: 'editorInfo.foreground', line: '#4090f01f' },
+  fault: { text: 'editorError.foreground', line: '#f050501f' },
+  neutral: { text: 'editorInfo.foreground', line: '#4090f01f' },
 };
+type Tone = keyof typeof COLORS;
 /** About what an editor shows beside the task. A title that wouldn't fit after its line stands above it. */
 const [COLUMNS, LINES] = [72, 24];
 
@@ -37,7 +41,7 @@ export class CodeMarks implements Disposable {
   private readonly vscode: VsCode;
   private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
-  private readonly styles = new Map<Finding['role'], vscode.TextEditorDecorationType>();
+  private readonly styles = new Map<Tone, vscode.TextEditorDecorationType>();
   private marks: readonly Mark[] = [];
 
   constructor(vscode: VsCode) {
@@ -109,6 +113,7 @@ export class CodeMarks implements Disposable {
         file: this.vscode.Uri.joinPath(folder, events[0]!.file),
         line: events[0]!.line - 1,
         role: ROLES.find((role) => events.some((event) => event.role === role))!,
+        tone: events.some(({ isAtFault }) => isAtFault) ? 'fault' : 'neutral',
         title: events.map(({ number, remark, sentence }) => `${number} · ${remark || sentence}`).join(' | '),
         tooltip: events.map(({ sentence }) => sentence).join('\n'),
       })),
@@ -142,11 +147,11 @@ export class CodeMarks implements Disposable {
   }
 
   private decorate(): void {
-    for (const { role } of this.marks) if (!this.styles.has(role)) this.styles.set(role, this.createStyle(role));
+    for (const { tone } of this.marks) if (!this.styles.has(tone)) this.styles.set(tone, this.createStyle(tone));
     for (const editor of this.vscode.window.visibleTextEditors) {
       const { document } = editor;
-      for (const [role, style] of this.styles) {
-        const marks = this.marksIn(document).filter((mark) => mark.role === role);
+      for (const [tone, style] of this.styles) {
+        const marks = this.marksIn(document).filter((mark) => mark.tone === tone);
         editor.setDecorations(
           style,
           marks.map((mark) => ({
@@ -158,13 +163,13 @@ export class CodeMarks implements Disposable {
     }
   }
 
-  private createStyle(role: Finding['role']): vscode.TextEditorDecorationType {
+  private createStyle(tone: Tone): vscode.TextEditorDecorationType {
     const { ThemeColor, window } = this.vscode;
-    const color = new ThemeColor(COLORS[role].text);
+    const color = new ThemeColor(COLORS[tone].text);
     return this.disposables.add(
       window.createTextEditorDecorationType({
         isWholeLine: true,
-        backgroundColor: COLORS[role].line,
+        backgroundColor: COLORS[tone].line,
         overviewRulerColor: color,
         after: { color, margin: '0 0 0 2ch' },
       }),

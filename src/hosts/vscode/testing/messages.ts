@@ -5,7 +5,7 @@ import { evidenceOf, type Account } from '../../../course/grader/account/account
 import { formatAccount, listLines } from '../../../course/grader/account/text.ts';
 import type { Wording } from '../../../course/grader/languages/wording.ts';
 import { hintOf } from '../../../course/grader/story.ts';
-import type { CaseResult, Frame, Location } from '../../../course/grader/verdict.ts';
+import type { CaseResult, Frame, Location, SourceFile } from '../../../course/grader/verdict.ts';
 import { commandLink } from '../command-link.ts';
 import { commandId } from '../commands.ts';
 import type { VsCode } from '../host.ts';
@@ -85,11 +85,9 @@ export function buildTestMessage(
   printed: readonly string[],
   wording: Wording,
 ): vscode.TestMessage {
-  const message = shouldShowAsDiff(copy, result)
+  return shouldShowAsDiff(copy, result)
     ? buildComparisonMessage(vscode, copy, result)
     : buildAccountMessage(vscode, copy, result, printed, wording(findUnaskedHint(copy, result)));
-  message.location = locateFailure(vscode, copy, result);
-  return message;
 }
 
 /** Finds the hint for a failure. The text still contains its variants for all programming languages. */
@@ -201,12 +199,20 @@ function preserveIndentation(text: string): string {
 }
 
 /**
- * Locates a failure at the result's location, or else at its innermost stack frame, or else at the top of the entry
- * file.
+ * Finds the place for a failure's message, which VS Code writes in red after a line. Unless the run shows a line to be at
+ * fault, that is the file's last blank line. A message without any location would be written after the first line.
  */
-function locateFailure(vscode: VsCode, copy: GradableCopy, { location, stack }: CaseResult): vscode.Location {
-  const sourceLocation: Location = location ?? stack?.[0] ?? { file: copy.found.exercise.entry, line: 1, column: 1 };
-  return toLocation(vscode, copy, sourceLocation);
+export function locateFailure(
+  vscode: VsCode,
+  copy: GradableCopy,
+  { location, isAtFault }: CaseResult,
+  sources: readonly SourceFile[],
+): vscode.Location {
+  if (location && isAtFault) return toLocation(vscode, copy, location);
+  const file = location?.file ?? copy.found.exercise.entry;
+  const lines = sources.find(({ path }) => path === file)?.text.split('\n') ?? [''];
+  const line = lines.findLastIndex((text) => text.trim() === '') + 1 || lines.length;
+  return toLocation(vscode, copy, { file, line, column: 1 });
 }
 
 export function toLocation(vscode: VsCode, { folder }: GradableCopy, sourceLocation: Location): vscode.Location {

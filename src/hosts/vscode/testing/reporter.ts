@@ -1,16 +1,24 @@
 import type * as vscode from 'vscode';
-import { isSameFile } from '../../../shared/os/same-file.ts';
 import type { Wording } from '../../../course/grader/languages/wording.ts';
-import type { CaseResult, GradeEvent } from '../../../course/grader/verdict.ts';
+import type { CaseResult, GradeEvent, SourceFile } from '../../../course/grader/verdict.ts';
 import { casesThrough, stepsOf, stepWith, type ExerciseStep } from '../../../course/pack/exercise-steps.ts';
 import type { VsCode } from '../host.ts';
 import type { GradableCopy } from './items.ts';
-import { hasFailingRun, findHint, formatFailure, toTerminalLines, buildTestMessage, toLocation } from './messages.ts';
+import {
+  hasFailingRun,
+  findHint,
+  formatFailure,
+  toTerminalLines,
+  buildTestMessage,
+  locateFailure,
+  toLocation,
+} from './messages.ts';
 
 interface ReportMode {
   /** Whether each case runs with only one of its seeds or schedules. */
   readonly isPartialRun: boolean;
-  readonly isShownOnPage: boolean;
+  /** The code that is being tested. */
+  readonly sources: readonly SourceFile[];
 }
 
 /**
@@ -150,22 +158,10 @@ export class RunReporter {
           item,
         );
         const message = buildTestMessage(this.vscode, this.copy, result, this.printed, this.wording);
-        // VS Code writes a message after its line, where it would cover the page's marks. An exception keeps its line.
-        const hasMarks = this.mode.isShownOnPage && [result, this.firstFailure].some(hasMarkedEvidence);
-        if (hasMarks && !result.stack?.length) message.location = findEndOfFile(this.vscode, message.location!);
+        message.location = locateFailure(this.vscode, this.copy, result, this.mode.sources);
         this.run[result.state](item, [message], result.durationMs);
         return;
       }
     }
   }
-}
-
-/** Finds the place below all code. A message without any location would be written after the first line. */
-function findEndOfFile({ Location, Position, workspace }: VsCode, location: vscode.Location): vscode.Location {
-  const document = workspace.textDocuments.find(({ uri }) => isSameFile(uri, location.uri));
-  return document ? new Location(location.uri, new Position(document.lineCount - 1, 0)) : location;
-}
-
-function hasMarkedEvidence({ account }: CaseResult): boolean {
-  return account?.events.some(({ finding, place }) => finding && place) ?? false;
 }

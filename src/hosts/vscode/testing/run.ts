@@ -125,7 +125,7 @@ async function gradeBatch(
   { exercise: exerciseItem, cases }: Batch,
   copy: GradableCopy,
   endedIds: Set<string>,
-  { debugging, only, more, isShownOnPage = false }: RunOptions,
+  { debugging, only, more }: RunOptions,
 ): Promise<void> {
   const { vscode, log, copyResults, running, failingRuns, status } = services;
   const { exercise } = copy.found;
@@ -145,7 +145,7 @@ async function gradeBatch(
           limits: { ...baseRequest.limits, seconds: baseRequest.limits.seconds * EXTRA_SEEDS_TIME_FACTOR },
         };
   const itemsById = new Map(cases.map((item) => [item.id, item]));
-  const mode = { isPartialRun: only !== undefined, isShownOnPage };
+  const mode = { isPartialRun: only !== undefined, sources: request.sources };
   const report = new RunReporter(vscode, run, copy, wording, itemsById, endedIds, mode);
   const stop = new AbortController();
   const before = copyResults.of(copy);

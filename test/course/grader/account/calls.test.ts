@@ -238,6 +238,24 @@ describe('the account of a test’s calls', () => {
     assert.equal(sentences().at(-1), 'Eve calls send().');
   });
 
+  it('holds a lost write at fault only if the test cites it as the cause, and no sync had begun', () => {
+    write('cut short');
+    journal.observe({ kind: 'sync', promise: 1 });
+    write('forgotten');
+    journal.crash();
+    const faultsOf = (role) =>
+      evidenceOf(account(...journal.entries.map((event) => ({ event: role && event, remark: 'so', role }))))
+        .filter(({ finding }) => finding.isAtFault)
+        .map(({ label }) => label);
+    assert.deepEqual([faultsOf('cause'), faultsOf('context'), faultsOf()], [["set('forgotten', 1)"], [], []]);
+  });
+
+  it('has no line for a call or its return, because the run records none', () => {
+    const call = journal.call(undefined, 'f', []);
+    journal.end(call, RETURNED);
+    assert.equal(formatAccount(account({ event: call.end, remark: 'so' })), '1. f() returns 1. [so]');
+  });
+
   it('has no response that came after a crash', () => {
     const request = journal.request('f', []);
     journal.crash();

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { buildFailurePicture } from '../../../../src/course/grader/account/picture.ts';
 import { listLines } from '../../../../src/course/grader/account/text.ts';
+import { buildFailureSequence } from '../../../../webviews/exercise/failure-sequence.ts';
 
 const participants = [
   { name: 'Caller', kind: 'caller' },
@@ -29,11 +30,23 @@ describe("a failure's picture", () => {
     );
   });
 
-  it('highlights evidence and crashes, and nothing else', () =>
+  it('highlights crashes, and evidence in red only if its line is at fault', () => {
+    const findings = [{ role: 'cause' }, { role: 'failure' }, { role: 'cause', isAtFault: true }];
+    const evidence = findings.map((finding) => call('b', { finding }));
     assert.deepEqual(
-      eventsOf(call('a'), { kind: 'crash', label: '', isShown: true }, cited('b')).map(({ tone }) => tone),
-      ['plain', 'warning', 'warning'],
-    ));
+      eventsOf(call('a'), { kind: 'crash', label: '', isShown: true }, ...evidence).map(({ tone }) => tone),
+      ['plain', 'warning', 'active', 'active', 'bad'],
+    );
+  });
+
+  it('has a lane for everyone whom the text names, even without an event', () => {
+    const names = ['Server 0', 'Server 1', 'Server 2', 'Server 12', 'Ann', 'A'];
+    const account = { participants: names.map((name) => ({ name, kind: 'node' })), events: [cited('a', { to: 0 })] };
+    const lanesFor = (text) =>
+      buildFailureSequence(buildFailurePicture(account, text)).view.lanes.map(({ name }) => name);
+    assert.deepEqual(lanesFor('It tells server 12 about ann-1, a planned order.'), ['Server 0', 'Server 12']);
+    assert.deepEqual(lanesFor('Servers 1 and 2 answer Ann.'), ['Server 0', 'Server 1', 'Server 2', 'Ann']);
+  });
 
   it('writes times in milliseconds, and from one second on in seconds', () =>
     assert.deepEqual(

@@ -1,6 +1,6 @@
 import { buildCallAccount } from '../../../../src/course/grader/account/calls/build.ts';
 
-const SOURCES = { placeOf: (frame) => frame, declarationOf: () => ({ file: 'index.ts', line: 1, column: 1 }) };
+const SOURCES = { placeOf: (frame) => frame, lineAt: () => '' };
 
 export function accountOfJournal(journal, failure?) {
   return buildCallAccount(journal, failure, SOURCES);

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { ExpectationError } from '../../../../src/course/grader/grading/failures.ts';
+import { LearnerError } from '../../../../src/course/grader/realm/learner-error.ts';
+import { ErrorValue } from '../../../../src/course/grader/realm/wire.ts';
 import { describeFailure } from '../../../../src/course/grader/job/case-result.ts';
 import { Sources } from '../../../../src/course/grader/job/sources.ts';
 
@@ -7,6 +9,24 @@ function messageFor(...lines: string[]): string {
   const sources = new Sources([{ path: 'index.ts', text: lines.join('\n') }], [], 'index.ts');
   return describeFailure(new ExpectationError('It opens.'), sources, undefined).message;
 }
+
+describe('the line that threw', () => {
+  function isAtFault(code: string, { name = 'Error', instanceOf = [], gaveUpIn } = {}) {
+    const thrown = new ErrorValue({ name, message: 'no', stack: '', instanceOf });
+    const error = Object.assign(new LearnerError(thrown, [{ file: 'index.ts', line: 1, column: 1 }]), { gaveUpIn });
+    return describeFailure(error, new Sources([{ path: 'index.ts', text: code }], [], 'index.ts'), 'f').isAtFault;
+  }
+
+  it('is at fault if nobody asked for the error', () => {
+    assert.ok(isAtFault('throw new Error();'));
+    assert.ok(isAtFault('return reply.body;', { name: 'TypeError', gaveUpIn: 'f' }));
+  });
+
+  it('is not at fault for an injected error, or for one that the task defines', () => {
+    assert.ok(!isAtFault('await action();', { gaveUpIn: 'f' }));
+    assert.ok(!isAtFault('throw new CircuitOpenError();', { instanceOf: ['CircuitOpenError'] }));
+  });
+});
 
 describe('a failure of code that tests whether a timer is a number', () => {
   for (const [assignment, test] of [

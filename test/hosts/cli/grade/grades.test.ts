@@ -13,10 +13,9 @@ describe('why a case failed', () => {
     ));
 
   it('is what happened, if the code threw an error or never returned', () => {
-    const frame = { name: 'tick', file: 'index.ts', line: 3, column: 1 };
     for (const result of [
-      { state: 'failed', message: 'Error: It is full.' },
-      { state: 'failed', message: 'x is undefined.\n\nThen a check failed: It counts.', stack: [frame] },
+      { state: 'failed', message: 'Error: It is full.', cause: 'exception' },
+      { state: 'failed', message: 'The promise of tick never settles.', cause: 'hang' },
       { state: 'errored', message: 'tick did not return within 10 s.' },
     ] as const)
       assert.equal(reason(result), `What went wrong: ${result.message}`);

@@ -53,7 +53,7 @@ Failures by test case:
   });
 
   it('have the first failure in full, unless its case is hidden', () => {
-    assert.match(describeFirstFailure(grades), /^First failure \(counts\):\n.*\n {2}Where: counter.ts:3\n[^]*Seed: 7$/);
+    assert.match(describeFirstFailure(grades), /^First failure \(counts\):\n.*\n {2}Expected: 1\n[^]*Seed: 7$/);
     assert.equal(
       describeFirstFailure({ ...grades, grades: [{ ...HOSTILE, cases: HOSTILE.cases.slice(1) }] }),
       undefined,
@@ -155,7 +155,7 @@ Failures by test case:
     assert.deepEqual(
       hostile!.tests.map((test) => Object.values(test).join(' | ')),
       [
-        'It counts | 0 | 2 | failed | It has to count.\n\nFailed check: It <script>alert(1)</script> [counts](https://example.org).\nWhere: counter.ts:3\nExpected: 1\nActual:\n```\n</pre><img src=x>\nWhat happened:\n1. counter = new Counter()\n2. counter.add() returns.\nSeed: 7 | visible',
+        'It counts | 0 | 2 | failed | It has to count.\n\nFailed check: It <script>alert(1)</script> [counts](https://example.org).\nExpected: 1\nActual:\n```\n</pre><img src=x>\nWhat happened:\n1. counter = new Counter()\n2. counter.add() returns.\nSeed: 7 | visible',
         'It starts at zero | 0.5 | 0.5 | passed |  | visible',
         'It survives a crash | 0 | 1 | failed | Not run. | after_published',
         'Nobody knows | 0 | 1 | failed | Never told.\n\nFailed check: A secret. | hidden',

@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
-import { chooseLanguage } from '../../../../src/hosts/vscode/exercises/languages.ts';
+import { chooseLanguage, inLanguage } from '../../../../src/hosts/vscode/exercises/languages.ts';
 import { fakeMachine } from '../../../course/grader/languages/machine.ts';
 import { createFake } from '../fake.ts';
+
+describe('an exercise in another language', () => {
+  it('spells the names in the titles of its tests as that language does', () => {
+    const titleIn = (id) =>
+      inLanguage({ exercise: { cases: [{ title: 'run() waits for minimumCalls' }] } }, id).exercise.cases[0].title;
+    assert.deepEqual(['python', 'go'].map(titleIn), ['run() waits for minimum_calls', 'Run() waits for MinimumCalls']);
+  });
+});
 
 describe('choosing a language for exercises', () => {
   const machine = fakeMachine();
@@ -15,7 +23,7 @@ describe('choosing a language for exercises', () => {
       details.push(items[1].detail);
       return items.find(({ label }) => label === labels[details.length - 1]);
     };
-    await chooseLanguage(vscode, { exercise: { languages: ['python'] } });
+    await chooseLanguage(vscode, { exercise: { languages: ['python'], cases: [] } });
     return { details, stored };
   }
 
@@ -33,7 +41,7 @@ describe('choosing a language for exercises', () => {
     vscode.workspace.getConfiguration = () => ({ get: () => 'python', update: assert.fail });
     vscode.window.showQuickPick = async ([typescript]) => typescript;
     const languageOf = async (isAgain) =>
-      (await chooseLanguage(vscode, { exercise: { languages: ['python'] } }, isAgain)).exercise.language;
+      (await chooseLanguage(vscode, { exercise: { languages: ['python'], cases: [] } }, isAgain)).exercise.language;
     assert.deepEqual([await languageOf(false), await languageOf(true)], ['python', undefined]);
   });
 

@@ -8,6 +8,7 @@ const placeAt = (line) => line && { file: 'index.ts', line, column: 1 };
 
 function openEditors() {
   const { vscode, providers, fire } = createFake();
+  vscode.window.createTextEditorDecorationType = ({ after }) => ({ color: after.color.id, dispose() {} });
   const [other, editor] = ['/mine/other.ts', '/mine/index.ts'].map((path) => ({
     decorations: new Map(),
     document: {
@@ -30,10 +31,10 @@ function openEditors() {
     editor,
     other,
     show(...evidence) {
-      const events = evidence.map(([line, remark, role = 'context']) => ({
+      const events = evidence.map(([line, remark, role = 'context', isAtFault]) => ({
         sentence: 'It happens.',
         place: placeAt(line),
-        finding: remark && { remark, role },
+        finding: remark && { remark, role, isAtFault },
       }));
       marks.showFailure(FakeUri.file('/mine'), { account: accountWith(...events) });
     },
@@ -57,6 +58,13 @@ describe('the marks of a failure in the code', () => {
     show([3], [7, 'lost'], [undefined, 'crash'], [LONG_LINE, 'refund'], [7, 'again']);
     assert.deepEqual(seenIn(editor), ['after 7: 1 · lost | 4 · again', 'above 12: 3 · refund']);
     assert.deepEqual([seenIn(other), other.revealed], [[], undefined]);
+  });
+
+  it('are red only on a line that the run shows to be at fault', () => {
+    const { show, editor } = openEditors();
+    show([3, 'sent', 'failure'], [5, 'read', 'cause'], [7, 'never synced', 'cause', true]);
+    const colors = [...editor.decorations].map(([{ color }, marks]) => `${color}: ${marks.map(({ range }) => range)}`);
+    assert.deepEqual(colors, ['editorInfo.foreground: 3,5', 'editorError.foreground: 7']);
   });
 
   it('scroll to the cause, with the other evidence that fits on the screen', () => {

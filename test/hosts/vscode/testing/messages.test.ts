@@ -5,7 +5,7 @@ import type { CaseResult } from '../../../../src/course/grader/verdict.ts';
 import { accountWith } from '../../../course/grader/account/support.ts';
 
 import type { GradableCopy } from '../../../../src/hosts/vscode/testing/items.ts';
-import { formatFailure, buildTestMessage } from '../../../../src/hosts/vscode/testing/messages.ts';
+import { formatFailure, buildTestMessage, locateFailure } from '../../../../src/hosts/vscode/testing/messages.ts';
 import { createFake, FakeUri } from '../fake.ts';
 
 const { vscode } = createFake();
@@ -31,6 +31,17 @@ const RESULT: CaseResult = {
   stack: [{ name: 'Clock.tick', file: 'index.ts', line: 3, column: 5 }],
   durationMs: 1,
 };
+
+describe('the line on which VS Code writes a failure', () => {
+  const location = { file: 'index.ts', line: 3, column: 1 };
+  const lineOf = (text, more = {}) =>
+    locateFailure(vscode, copy, { ...RESULT, location, ...more }, [{ path: 'index.ts', text }]).range.start.line + 1;
+
+  it('is the one that the run shows to be at fault', () => assert.equal(lineOf('a\n\nb\nc\n', { isAtFault: true }), 3));
+
+  it('is otherwise the last one without code', () =>
+    assert.deepEqual([lineOf('a\n\nb\nc\n'), lineOf('a\r\n\r\nb\r\nc')], [5, 2]));
+});
 
 describe('the message of a failed case', () => {
   it('is a comparison only for data, in an exercise without hints for cases and a test without a simulation', () => {
@@ -88,7 +99,7 @@ describe('the message of a failed case', () => {
     it('has none if the check asks for none', () => assert.equal(hintOf({ hint: '' }), undefined));
 
     it('has none for an exception or a limit', () => {
-      assert.equal(hintOf({ stack: RESULT.stack }), undefined);
+      assert.equal(hintOf({ cause: 'exception' }), undefined);
       assert.equal(hintOf({ state: 'errored' }), undefined);
     });
 

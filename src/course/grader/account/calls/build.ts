@@ -15,10 +15,10 @@ const LANE_ORDER: readonly Participant['kind'][] = ['caller', 'code', 'worker', 
 export function buildCallAccount(
   journal: Journal,
   failure: unknown,
-  sources: Pick<Sources, 'placeOf' | 'declarationOf'>,
+  sources: Pick<Sources, 'placeOf' | 'lineAt'>,
 ): Account | undefined {
   const byTest = findCitedByTest(causeOf(failure), journal.run);
-  const cited = byTest.size > 0 ? byTest : findCitedByRun(causeOf(failure), journal.entries);
+  const cited = byTest.size > 0 ? byTest : findCitedByRun(causeOf(failure), journal.entries, sources);
   const stretches = selectEntries(journal, cited);
   const lanes = new Lanes(stretches.flat(), journal.severalOf);
   const all = buildRows(stretches, journal.now(), cited, lanes);
@@ -30,14 +30,9 @@ export function buildCallAccount(
   const participants = orderLanes(rows.flatMap(endsOf));
   const evidence = [...cited.keys()].filter((entry) => cited.get(entry));
   const findPlace = (entry: Entry): Location | undefined => {
-    const { kind, name, object } = entry;
-    // An error is at the line that threw it, even in a helper.
-    const frame = findTellingFrame(entry, kind !== 'return' && evidence.includes(entry) ? evidence : []);
-    if (frame) return sources.placeOf(frame);
-    if (kind === 'create') return sources.declarationOf(name);
-    return kind === 'call' || kind === 'return'
-      ? sources.declarationOf(object ? `${object.className}.${name}` : name)
-      : undefined;
+    // An error is at the line that threw it, even in a helper. No runtime reports the line of a call or a `return`.
+    const frame = findTellingFrame(entry, entry.kind !== 'return' && evidence.includes(entry) ? evidence : []);
+    return frame && sources.placeOf(frame);
   };
   const events = rows.map((row): AccountEvent => {
     const [first, last = first] = row.entries;

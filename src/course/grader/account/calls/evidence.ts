@@ -1,6 +1,8 @@
 /** Finds the evidence for a failure on a test's machine, and the line of code behind each piece. */
 import { ExpectationError, SeededFailure } from '../../grading/failures.ts';
 import { Entry } from '../../grading/journal-entry.ts';
+import { isAtFault } from '../../job/fault.ts';
+import type { Sources } from '../../job/sources.ts';
 import { LearnerError } from '../../realm/learner-error.ts';
 import type { Frame } from '../../verdict.ts';
 import type { Finding } from '../account.ts';
@@ -9,6 +11,7 @@ import type { Finding } from '../account.ts';
 export type Cited = ReadonlyMap<Entry, Finding | undefined>;
 
 const MAX_LOST_WRITES = 2;
+const AT_FAULT = { isAtFault: true } as const;
 
 export function causeOf(failure: unknown): unknown {
   return failure instanceof SeededFailure ? causeOf(failure.cause) : failure;
@@ -19,20 +22,23 @@ export function findCitedByTest(failure: unknown, run: symbol): Cited {
   const cited = new Map<Entry, Finding | undefined>();
   if (!(failure instanceof ExpectationError)) return cited;
   for (const { event, remark, role = 'context' } of failure.evidence) {
-    if (event instanceof Entry && event.run === run)
-      cited.set(event, remark === undefined ? cited.get(event) : { remark, role });
+    if (!(event instanceof Entry) || event.run !== run) continue;
+    // The test has tied the loss to its failure, and the run shows that no sync ever began for the write.
+    const isNeverSynced = role === 'cause' && event.isLost && !event.sync;
+    cited.set(event, remark === undefined ? cited.get(event) : { remark, role, ...(isNeverSynced && AT_FAULT) });
   }
   return cited;
 }
 
 /**
- * Finds the evidence that the run itself provides: the error that ended it, or the writes that the last crash erased. A
- * crash during a sync can happen to correct code, so such a write is shown, but not blamed.
+ * Finds the evidence that the run itself provides: the error that ended it, or the writes that the last crash erased.
+ * Nothing ties such a write to the failed check, so it isn't at fault. One whose sync had begun isn't even numbered.
  */
-export function findCitedByRun(failure: unknown, entries: readonly Entry[]): Cited {
+export function findCitedByRun(failure: unknown, entries: readonly Entry[], sources: Pick<Sources, 'lineAt'>): Cited {
   if (failure instanceof LearnerError) {
     const thrown = entries.findLast(({ frames }) => frames.length > 0 && frames === failure.frames);
-    return new Map(thrown && [[thrown, { remark: 'thrown here', role: 'failure' }]]);
+    const finding: Finding = { remark: 'thrown here', role: 'failure', ...(isAtFault(failure, sources) && AT_FAULT) };
+    return new Map(thrown && [[thrown, finding]]);
   }
   const erased = entries.findLast((entry) => entry.erased?.length)?.erased ?? [];
   const unsynced = erased.filter(({ sync }) => !sync).slice(-MAX_LOST_WRITES);

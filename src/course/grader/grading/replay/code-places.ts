@@ -1,44 +1,21 @@
-/** Finds the line of the learner's code behind each step of a run. */
+/** Finds the line of the learner's code behind an effect, and the method that ran in each step of a run. */
 import type { CodePlace } from '../../../../engine/check/monitor.ts';
-import type { Effect } from '../../../../engine/sim/recorded-process.ts';
 import type { Task } from '../../realm/task.ts';
 
 /** The lines that were running, the innermost first. */
 export type Lines = readonly CodePlace[];
 
-/** The lines of the effect that explains most, in a step or in the beginning of a call. */
-interface Effects {
-  rank: number;
-  lines: Lines;
-}
-
-interface Call extends Effects {
-  /** The name of what was called, such as `LamportClock.receive`. */
-  readonly name: string;
-}
-
-interface Step extends Effects {
-  /** The calls that began or ended in this step. */
-  readonly calls: Call[];
-}
-
-/** Ranks effects by how much they explain. A write explains more than a message. Timers and syncs explain little. */
-const RANKS: Readonly<Partial<Record<Effect[0], number>>> = { write: 2, send: 1 };
-
 /** Finds places in the learner's own text. */
 export interface Sources {
-  /** The declaration of an export or a method. */
-  declarationOf(name: string): CodePlace;
   /** The place of a frame, whose column is in the compiled code. */
   placeOf(frame: CodePlace): CodePlace;
 }
 
 export class CodePlaces {
   private readonly sources: Sources;
-  private readonly steps = new Map<number, Step>();
-  private present = newStep();
-  /** The call that has begun and not yet returned or waited. */
-  private running: Call | undefined;
+  /** The methods that began or ended in each step, such as `LamportClock.receive`. */
+  private readonly steps = new Map<number, ReadonlySet<string>>();
+  private present = new Set<string>();
   /** The lines from which each line was reached. The test counts as a caller, too. */
   private readonly callers = new Map<string, Set<string>>();
 
@@ -48,28 +25,18 @@ export class CodePlaces {
 
   /** Forgets the calls of the checks between two steps. */
   beginStep(): void {
-    this.present = newStep();
+    this.present = new Set();
   }
 
   call(name: string, begin: () => Task): Task {
-    const call: Call = { name, rank: 0, lines: [] };
-    this.present.calls.push(call);
-    const outer = this.running;
-    this.running = call;
-    try {
-      const task = begin();
-      if (!task.settled) task.whenSettled(() => void this.present.calls.push(call));
-      return task;
-    } finally {
-      this.running = outer;
-    }
+    this.present.add(name);
+    const task = begin();
+    if (!task.settled) task.whenSettled(() => void this.present.add(name));
+    return task;
   }
 
-  did(kind: Effect[0], lines: Lines): void {
-    if (lines.length === 0) return;
-    const { [kind]: rank = 0 } = RANKS;
-    const outranked = [this.present, ...(this.running ? [this.running] : [])].filter((effects) => effects.rank < rank);
-    for (const effects of outranked) Object.assign(effects, { rank, lines });
+  /** Records the lines of an effect. */
+  reach(lines: Lines): void {
     for (const [index, place] of lines.entries()) {
       const [line, caller] = [keyOf(place), lines[index + 1]];
       this.callers.set(line, (this.callers.get(line) ?? new Set()).add(caller ? keyOf(caller) : 'test'));
@@ -81,26 +48,10 @@ export class CodePlaces {
     this.beginStep();
   }
 
-  /**
-   * The line that wrote or sent something, or else the method that ran. Undefined if no code ran, as in a crash.
-   * @param method such as `LamportClock.receive`, in which the place has to be
-   */
-  at(step: number, method?: string): CodePlace | undefined {
-    const { lines, calls } = this.steps.get(step) ?? newStep();
-    if (method !== undefined)
-      return (
-        this.lineAmong(calls.find(({ name }) => name === method)?.lines ?? []) ?? this.sources.declarationOf(method)
-      );
-    if (lines.length > 0) return this.lineAmong(lines);
-    // A value that a method returns after a wait was written before.
-    const call = calls.find((each) => each.lines.length > 0) ?? calls[0];
-    return call && (this.lineAmong(call.lines) ?? this.sources.declarationOf(call.name));
-  }
-
-  /** The declaration of the first method that ran. */
-  methodAt(step: number): CodePlace | undefined {
-    const call = this.steps.get(step)?.calls[0];
-    return call && this.sources.declarationOf(call.name);
+  /** The method that ran in a step. Undefined if none did, or several. */
+  methodAt(step: number): string | undefined {
+    const [method, other] = this.steps.get(step) ?? [];
+    return other === undefined ? method : undefined;
   }
 
   /**
@@ -111,10 +62,6 @@ export class CodePlaces {
     const frame = lines.find((line) => (this.callers.get(keyOf(line))?.size ?? 0) < 2) ?? lines.at(-1);
     return frame && this.sources.placeOf(frame);
   }
-}
-
-function newStep(): Step {
-  return { rank: 0, lines: [], calls: [] };
 }
 
 function keyOf({ file, line }: CodePlace): string {

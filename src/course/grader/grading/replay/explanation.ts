@@ -5,7 +5,7 @@ import { capitalized } from '../../../../shared/util/text.ts';
 import type { Account, AccountEvent } from '../../account/account.ts';
 import type { RunEvent } from './chronicle.ts';
 import type { CodePlaces } from './code-places.ts';
-import type { MarkedRun } from './evidence.ts';
+import type { Mark, MarkedRun } from './evidence.ts';
 import type { Narration, Narrator } from './narrator.ts';
 import { selectShown, withOneArrowEach } from './selection.ts';
 
@@ -45,7 +45,7 @@ export class Explanation {
     return { participants: this.narrator.names.map((name) => ({ name: capitalized(name), kind: 'node' })), events };
   }
 
-  /** The account's findings. If it has none, its shown events, which blame no line. */
+  /** The account's findings. If it has none, its shown events, which mark no line. */
   evidence(): readonly Evidence[] {
     const { events, marks } = this.run;
     return events
@@ -65,11 +65,14 @@ export class Explanation {
   private describe(event: RunEvent): AccountEvent {
     const mark = this.run.marks.get(event);
     const place = this.placeOf(event);
+    const method = mark && !place ? this.methodOf(event, mark) : undefined;
+    const isAtFault = mark?.role === 'cause' && event.kind === 'write' && event.isErased && !event.sync;
     return {
       ...this.narrate(event),
       at: Math.round(event.time / MILLISECOND),
       ...(place && { place }),
-      ...(mark && { finding: { remark: mark.remark, role: mark.role } }),
+      ...(method && { method }),
+      ...(mark && { finding: { remark: mark.remark, role: mark.role, ...(isAtFault && { isAtFault }) } }),
       isShown: this.shown.has(event),
     };
   }
@@ -87,17 +90,17 @@ export class Explanation {
     return { ...narration, ...(effect === 'state' && value !== undefined && { label: value }), sentence };
   }
 
+  /** The line that the run has recorded for an event. An assignment or a message's arrival leaves no such trace. */
   private placeOf(event: RunEvent): CodePlace | undefined {
-    if (event.kind === 'note' && event.isBetweenSteps) return undefined;
-    const { places } = this;
-    const { method, effect = event.kind } = this.run.marks.get(event)?.moment ?? {};
-    if (method !== undefined || effect === 'note') return places.at(event.step, method);
+    const { lines = [] } = event;
     // A timer's duration is computed where it is set, even if that is a helper.
-    if (event.kind === 'timer' && event.lines?.[0]) return places.lineAmong([event.lines[0]]);
-    // An assignment leaves no trace. All that is known is the sync after which it came, or else its handler.
-    const located =
-      effect === 'state' ? this.run.events.find(({ kind, step }) => kind === 'synced' && step === event.step) : event;
-    return places.lineAmong(located?.lines ?? []) ?? places.methodAt(event.step);
+    return this.places.lineAmong(event.kind === 'timer' ? lines.slice(0, 1) : lines);
+  }
+
+  private methodOf(event: RunEvent, { moment }: Mark): string | undefined {
+    const hasRun = event.kind !== 'note' || !event.isBetweenSteps;
+    const name = moment?.method ?? (hasRun ? this.places.methodAt(event.step) : undefined);
+    return name?.includes('.') ? `${name.slice(name.lastIndexOf('.') + 1)}()` : undefined;
   }
 }
 

@@ -157,7 +157,7 @@ export class Recorder<Message> {
     // The effect `sync` is the end of a sync, which the machine causes, and not the learner's code.
     if (this.failure || this.phase === 'check' || effect[0] === 'sync') return;
     const lines = this.realm.callSites();
-    this.codePlaces.did(effect[0], lines);
+    this.codePlaces.reach(lines);
     this.chronicle.did(effect, lines);
   }
 

@@ -1,7 +1,7 @@
 /** Builds the failure that an exercise's page shows. */
 import { buildFailurePicture } from '../../../../course/grader/account/picture.ts';
 import { listLines } from '../../../../course/grader/account/text.ts';
-import { failsCheck } from '../../../../course/grader/story.ts';
+import { placeOf } from '../../../../course/grader/story.ts';
 import type { Wording } from '../../../../course/grader/languages/wording.ts';
 import type { PastFailure } from '../../../../course/progress/coding-round.ts';
 import type { Failure, Place } from '../../../../shared/contract/failure.ts';
@@ -13,11 +13,11 @@ export function describeFailure({ copy, result, printed }: FailedTest, wording: 
   const { message, expected = null, actual = null, account } = result;
   return {
     ...splitMessage(message),
-    place: failsCheck(result) ? null : (result.location ?? result.stack?.[0] ?? null),
+    place: placeOf(result) ?? null,
     hint: wording(findUnaskedHint(copy, result)) ?? null,
     expected,
     actual,
-    picture: account ? buildFailurePicture(account) : null,
+    picture: account ? buildFailurePicture(account, [message, expected, actual].join('\n')) : null,
     lines: (account ? listLines(account) : []).map(({ number = null, text }) => ({ number, text })),
     printed: printed.slice(-MAX_PRINTED_LINES),
   };

@@ -36,14 +36,17 @@ async function explain(script: string[], moments = [], network = {}) {
     for (const moment of moments) t.note('Look.', { node: 0, remark: 'noted', ...moment });
     return needed.size === 0 ? new Error('No.') : undefined;
   };
-  const sources = { declarationOf: () => ({ line: 1 }), placeOf: ({ line }) => ({ line }) };
+  const sources = { placeOf: ({ line }) => ({ line }) };
   const failing = new FailingRun(runCase, undefined, String, { sources, words: { nodes: { noun: 'server' } } });
   const { events } = failing.account();
   const findings = events.filter(({ finding }) => finding);
   return {
     events,
     findings,
-    marked: findings.map(({ label, finding, place }) => `${label}: ${finding.remark}, line ${place?.line}`),
+    marked: findings.map(
+      ({ label, finding, place, method }) =>
+        `${label}: ${finding.remark}, ${place ? `line ${place.line}` : (method ?? 'nowhere')}`,
+    ),
     shown: events.filter(({ isShown }) => isShown).map(({ label }) => label),
     failure: failing.record(failing.smallest()).failure,
   };
@@ -59,7 +62,7 @@ describe('the account of a simulation', () => {
     assert.deepEqual(marked, [
       'write n = 2: lost in the crash, line 2',
       'count, n 2: noted, line 4',
-      'restarts: noted, line 1',
+      'restarts: noted, onRestart()',
     ]);
     assert.ok(shown.includes('Server 0 crashes before sync 2 ends'));
     const syncs = events.filter(({ kind }) => kind.startsWith('sync')).map(({ label }) => label);
@@ -118,19 +121,26 @@ describe('the account of a simulation', () => {
     assert.deepEqual(await arrows([], { loss: 1 }), ['lost']);
   });
 
-  it('tells a moment once, even if it is noted twice, and gives one between two steps no line', async () => {
+  it('tells a moment once, even if it is noted twice, and gives one between two steps no method', async () => {
     const { marked } = await explain(['write'], [{ at: 1 }, { at: 1.5 }, { at: 1 }]);
-    assert.deepEqual(marked, ['Look.: noted, line 2', 'Look.: noted, line undefined']);
+    assert.deepEqual(marked, ['Look.: noted, onCommand()', 'Look.: noted, nowhere']);
   });
 
-  it('places a state at its handler, or at the sync that it follows, and never at another effect', async () => {
-    const { findings } = await explain(
-      ['write sync'],
-      [1, 3.5].map((at) => ({ at, effect: 'state' })),
-    );
+  it('names the method for a state, and never marks the line of another effect', async () => {
+    const { marked } = await explain(['write sync'], [{ at: 1, effect: 'state', value: 'counts' }]);
+    assert.deepEqual(marked, ['counts: noted, onCommand()']);
+  });
+
+  it('holds an erased write at fault only if the evidence rests on it, and no sync had begun', async () => {
+    const moments = [
+      { at: 1, effect: 'send', role: 'context' },
+      { at: 3, effect: 'input', role: 'failure' },
+    ];
+    const faultsOf = async (command, noted) =>
+      (await explain([command, 'crash', 'restart'], noted)).findings.filter(({ finding }) => finding.isAtFault).length;
     assert.deepEqual(
-      findings.map(({ place }) => place.line),
-      [1, 3],
+      [await faultsOf('write send', moments), await faultsOf('write sync send', moments), await faultsOf('write send')],
+      [1, 0, 0],
     );
   });
 
