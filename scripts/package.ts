@@ -54,8 +54,11 @@ function checkFiles(): readonly string[] {
   return files;
 }
 
+/** The pages that the Marketplace shows as tabs. */
+const LISTING = [MARKETPLACE_PAGE, 'CHANGELOG.md'];
+
 function checkListing(): void {
-  const broken = [MARKETPLACE_PAGE, 'CHANGELOG.md'].flatMap((page) =>
+  const broken = LISTING.flatMap((page) =>
     brokenAddresses(readFileSync(inProject(page), 'utf8'), (file) => existsSync(inProject(file))).map(
       (problem) => `${page}: ${problem}`,
     ),
@@ -82,11 +85,11 @@ function checkSize(name: string, files: readonly string[]): void {
   if (bytes > MAX_MEGABYTES * megabyte) throw new Error(`${name} is over its byte budget.`);
 }
 
-/** @param folder a copy of the files that ship, because its page is rewritten */
+/** @param folder a copy of the files that ship, because its listing is rewritten */
 function pack(folder: string, name: string, target?: 'web'): Promise<void> {
   announce(`Scanning and packing ${name}`);
-  const page = path.join(folder, MARKETPLACE_PAGE);
-  writeFileSync(page, detailsPage(readFileSync(page, 'utf8'), manifest));
+  for (const page of LISTING.map((each) => path.join(folder, each)))
+    writeFileSync(page, detailsPage(readFileSync(page, 'utf8'), manifest));
   return createVSIX({
     cwd: folder,
     packagePath: inProject(name),

@@ -4,11 +4,12 @@ import MarkdownIt from 'markdown-it';
 export const MARKETPLACE_PAGE = 'MARKETPLACE.md';
 
 /**
- * Removes the page's pictures if the manifest names no repository. Pictures are loaded from the repository, so they
- * would be broken while the manifest names none.
+ * Removes the page's pictures and relative links if the manifest names no repository. They lead to the repository, so
+ * they would be broken while the manifest names none.
  */
 export function detailsPage(markdown: string, manifest: object): string {
-  return 'repository' in manifest ? markdown : markdown.replace(/^!\[.*\]\(.*\)(?:\r?\n)*/gm, '');
+  if ('repository' in manifest) return markdown;
+  return markdown.replace(/^!\[.*\]\(.*\)(?:\r?\n)*/gm, '').replace(/\[([^\]]*)\]\((?!https:)[^)]*\)/g, '$1');
 }
 
 /**

@@ -36,8 +36,15 @@ describe('the extension’s Details page', () => {
 
   it('has its text, but no picture, while the repository has no address', () => {
     const paragraphs = page.split('\n\n').filter((paragraph) => !paragraph.includes('media/'));
-    assert.equal(detailsPage(page, {}), paragraphs.join('\n\n'));
+    assert.equal(detailsPage(page, {}), detailsPage(paragraphs.join('\n\n'), {}));
+    assert.equal(detailsPage('Text\n\n![A picture](media/a.png)\n\nMore', {}), 'Text\n\nMore');
   });
+
+  it('has only the links to the web while the repository has no address', () =>
+    assert.equal(
+      detailsPage('[Manual](docs/a.md) [Web](https://example.com)', {}),
+      'Manual [Web](https://example.com)',
+    ));
 
   it('has its pictures once there is an address', () => {
     assert.equal(detailsPage(page, { repository: 'https://example.com/course' }), page);
