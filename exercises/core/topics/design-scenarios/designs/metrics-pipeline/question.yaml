@@ -141,7 +141,7 @@ references: ["Arithmetic: 5 × 10⁵/s × 2 B × 86,400 s × 15 ≈ 1.3 × 10¹�
 checkedOn: "2026-12-20"
 interview:
   opening: We run a lot of servers and can't see what they're doing. Design a metrics system for them.
-  aliases: [Datadog, Prometheus, CloudWatch, monitoring, time series]
+  aliases: [Datadog, Prometheus, CloudWatch, monitoring, time series, device telemetry, IoT sensors]
   facts:
     - { id: scope, about: [scope], question: What does it have to do?, answer: "It collects the servers' metrics, serves dashboards and fires alerts." }
     - { id: servers, essential: true, question: How many servers report?, words: [how many servers, hosts, machines, fleet, instances, sources], answer: "10,000 servers report metrics." }
