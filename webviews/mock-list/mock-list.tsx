@@ -92,8 +92,9 @@ function Scenarios({ rows, open, search }: ScenariosProps) {
               </button>{' '}
               {company && <span class="tag">{company}</span>}
               <p class="small muted">{runs || 'Deep dives only: nothing runs on your drawing'}</p>
+              {mockResult && <p class="small">Last time: {mockResult}.</p>}
             </div>
-            <span class={`small mock-${result}`}>{mockResult ?? RESULTS[result]}</span>
+            <span class={`small mock-${result}`}>{mockResult ? '' : RESULTS[result]}</span>
             <span class="small muted mock-difficulty">{difficulty}</span>
           </li>
         ))}

@@ -62,7 +62,7 @@ function Row({ row, onPractice, onRead }: Actions & { readonly row: ShownRow }) 
       </th>
       <td class="subject muted">{row.subject}</td>
       <td class="difficulty">{row.difficulty}</td>
-      <td class={`result result-${result}`}>
+      <td class={`result result-${result} ${row.mockResult ? 'result-sentence' : ''}`}>
         <span aria-hidden="true">{SIGNS[result]}</span>
         {row.mockResult ?? RESULTS[result]}
         {row.isSelfAssessed && <div class="small muted">self-assessed</div>}
