@@ -8,11 +8,19 @@ import type { Dive, Probe } from '../../pack/deep-dives/dive.ts';
 import { ABOUT_QUOTES, quoted } from '../material.ts';
 import { Words } from '../quotes.ts';
 import { extractJsonObjects } from '../replies.ts';
+import { aboutFollowUps, Anticipations, withAnticipations } from './anticipation.ts';
 import { askOpen, withApproach, withCommonApproach, withoutApproach, type DiveContext } from './conversation.ts';
 import { explanationOf, settleProbe } from './probes.ts';
-import { approachesOf, giveHint, probeOf, appendLine, type DiveState } from './state.ts';
+import { approachesOf, giveHint, probeOf, appendLine, withReply, type DiveState } from './state.ts';
 
 const BE_CONCRETE = 'Be concrete, please. What happens, step by step?';
+
+/** On the open question, the dive's own pushback lets the candidate find a listed flaw without help. */
+const REPLIES = {
+  probe: 'For "wrong", say what goes wrong with their answer. For "vague", ask for what is missing.',
+  approach:
+    'For a weak approach from the list, only restate what they propose, because we ask about its flaw next. For any other "wrong", say what goes wrong. For "vague", ask how the things that they named work, without a hint.',
+};
 
 const optionalText = v.fallback(v.pipe(v.string(), v.trim()), '');
 const Mark = v.object({
@@ -20,6 +28,7 @@ const Mark = v.object({
   approach: v.fallback(v.pipe(v.union([v.number(), v.string()]), v.transform(Number)), 0),
   quote: optionalText,
   reply: optionalText,
+  answered: Anticipations,
 });
 type Mark = v.InferOutput<typeof Mark>;
 
@@ -33,8 +42,11 @@ export function markingPrompt(dive: Dive, state: DiveState): string | undefined 
     `# The conversation\n${transcriptOfLines(state.lines, typedIn(state))}`,
     probe ? aboutProbe(probe) : aboutApproaches(dive, state),
     `- "quote" has the words of the last answer that you go by, at least three, letter by letter.
-- "reply" is what you say to the candidate, in one or two sentences. For "wrong", say what goes wrong with their answer. For "vague", ask for what is missing. Never give away the strong answer.`,
-  ].join('\n\n');
+- "reply" is what you say to the candidate, in one or two sentences. For "right", say what was good and what is still missing, and ask nothing. ${probe ? REPLIES.probe : REPLIES.approach} Never give away a strong answer.`,
+    aboutFollowUps(dive, state) ?? [],
+  ]
+    .flat()
+    .join('\n\n');
 }
 
 /** The state after the model's reply. One that can't be used leaves the answer unread. */
@@ -43,13 +55,17 @@ export function withMark(dive: Dive, before: DiveState, reply: string, context: 
   if (!before.isUnread || !success) return before;
   const probe = probeOf(dive, before);
   const approach = probe || mark.verdict === 'vague' ? undefined : approachesOf(dive, before)[mark.approach - 1];
-  const isQuoted = new Words(typedIn(before).slice(-1)).find(mark.quote) !== undefined;
+  const words = new Words(typedIn(before).slice(-1));
+  const isQuoted = words.find(mark.quote) !== undefined;
   if (!isQuoted && (approach || mark.verdict === 'right')) return before;
-  const state = { ...before, isUnread: false };
+  const isSound = mark.verdict === 'right' && approach?.unfit === undefined;
+  const state = { ...withAnticipations(dive, before, isSound ? mark.answered : [], words), isUnread: false };
   if (probe) return afterProbe(dive, probe, state, mark, context);
   // A model that calls a sound approach wrong has heard a flawed version of it.
   const isFlawedVersion = mark.verdict === 'wrong' && approach?.unfit === undefined;
-  if (approach && !isFlawedVersion) return withApproach(dive, approach, state, 'model', context);
+  // Praise for a weak approach would contradict the pushback that follows.
+  const said = isSound || mark.verdict === 'wrong' ? mark.reply : '';
+  if (approach && !isFlawedVersion) return withApproach(dive, approach, withReply(state, said), 'model', context);
   return afterUnlisted(dive, { ...state, markedBy: state.markedBy ?? 'model' }, mark, context);
 }
 
@@ -98,17 +114,17 @@ Reply with one JSON object and nothing else: {"verdict": "right", "quote": "…"
 /** As with a number, a wrong answer gets one more try. */
 function afterProbe(dive: Dive, probe: Probe, state: DiveState, mark: Mark, { claims }: DiveContext): DiveState {
   const isRight = mark.verdict === 'right';
-  if (isRight || state.isHinted) return settleProbe(dive, probe, state, isRight, claims, 'model');
+  if (isRight || state.isHinted) return settleProbe(dive, probe, state, isRight, claims, mark.reply);
   if (mark.reply === '') return giveHint(state, probe.hint);
   return giveHint(state, mark.reply, mark.verdict === 'wrong' ? `${mark.reply} Try again.` : mark.reply);
 }
 
-/** Our own request to be concrete gives nothing away, so it isn't help. */
+/** A request to be concrete isn't help. */
 function afterUnlisted(dive: Dive, before: DiveState, { verdict, reply }: Mark, { claims }: DiveContext): DiveState {
   const { verdicts = [], rejected } = before;
   const state = { ...before, verdicts: [...verdicts, verdict] };
   if (verdict === 'vague')
-    return verdicts.includes(verdict) ? withoutApproach(dive, state, claims) : askOpen(state, BE_CONCRETE);
+    return verdicts.includes(verdict) ? withoutApproach(dive, state, claims) : askOpen(state, reply || BE_CONCRETE);
   const works = verdict === 'right' ? 'works' : "doesn't work";
   const opinion = `In the language model's opinion, that ${works}. ${reply}`.trim();
   const told = appendLine({ ...state, opinion }, 'interviewer', opinion);

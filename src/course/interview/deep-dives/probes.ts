@@ -13,6 +13,7 @@ import {
   MISSED_IT,
   pointOutContradiction,
   appendLine,
+  withReply,
   type DiveState,
 } from './state.ts';
 
@@ -45,15 +46,19 @@ export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe |
   return (decidesFirst && due.find(({ kind }) => kind !== 'number')) || open[0];
 }
 
-/** After the last follow-up, the dive ends with a strong answer to its open question. */
+/**
+ * Asks the next follow-up, or credits it if the candidate has anticipated it. After the last one, the dive ends with a
+ * strong answer to its open question.
+ */
 export function askNext(dive: Dive, state: DiveState, claims: Claims): DiveState {
   const next = nextProbe(dive, state, claims);
-  if (next && state.answers.length < LEVELS)
-    return appendLine(
-      { ...state, phase: 'probe', probe: next.id, attempts: [], isHinted: false },
-      'interviewer',
-      next.ask,
-    );
+  if (next && state.answers.length < LEVELS) {
+    const atNext: DiveState = { ...state, phase: 'probe', probe: next.id, attempts: [], isHinted: false };
+    const { quote } = state.anticipated?.find(({ probe }) => probe === next.id) ?? {};
+    if (quote === undefined) return appendLine(atNext, 'interviewer', next.ask);
+    const told = appendLine(atNext, 'interviewer', `I'll skip a follow-up, because you've already said “${quote}”`);
+    return askNext(dive, recordProbeAnswer(next, { ...told, attempts: [quote] }, true, 'model'), claims);
+  }
   const { name, says, when = '' } = approachOf(dive, state)!;
   const back = appendLine({ ...state, phase: 'done' as const }, 'interviewer', 'Back to my first question, to sum up.');
   return appendLine(back, 'strong answer', `${name}. ${says} ${when}`.trim());
@@ -80,18 +85,22 @@ export function answerProbe(dive: Dive, probe: Probe, state: DiveState, move: Di
   return giveHint(appendLine(tried, 'interviewer', `${pushback} Try again.`), probe.hint);
 }
 
-/** Records an answer that code or a language model has marked, explains it, and goes on. */
+/**
+ * Records an answer that code or a language model has marked, explains it, and goes on.
+ * @param reply what the language model says to the answer, if one has marked it
+ */
 export function settleProbe(
   dive: Dive,
   probe: Probe,
   state: DiveState,
   isRight: boolean,
   claims: Claims,
-  markedBy?: MarkedBy,
+  reply?: string,
 ): DiveState {
-  const answered = recordProbeAnswer(probe, state, isRight, markedBy);
-  if (!isRight) return askNext(dive, appendLine(answered, 'strong answer', explanationOf(probe)), claims);
-  const agreed = appendLine(answered, 'interviewer', `Right. ${probe.because}`);
+  const answered = recordProbeAnswer(probe, state, isRight, reply === undefined ? undefined : 'model');
+  if (!isRight)
+    return askNext(dive, appendLine(withReply(answered, reply), 'strong answer', explanationOf(probe)), claims);
+  const agreed = appendLine(answered, 'interviewer', `${reply || 'Right.'} ${probe.because}`);
   return askNext(dive, againstEstimates(dive, claims, probe.id).reduce(pointOutContradiction, agreed), claims);
 }
 

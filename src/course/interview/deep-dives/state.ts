@@ -44,6 +44,8 @@ export const DiveState = v.object({
   /** The flaw of the latest rejected approach, which the interviewer holds back while the candidate looks for it. */
   objection: v.optional(v.string()),
   probe: v.optional(v.string()),
+  /** The follow-ups that the candidate answered before they were asked, each with the words that did it. */
+  anticipated: v.optional(v.array(v.object({ probe: v.string(), quote: v.string() }))),
   /** What the candidate has tried at the current probe. */
   attempts: v.array(v.string()),
   /** Whether the current question has had its hint. */
@@ -127,6 +129,11 @@ export function appendLine<State extends Pick<DiveState, 'lines'>>(
   text: string,
 ): State {
   return { ...state, lines: [...state.lines, { by, text }] };
+}
+
+/** Shows what a language model says to an answer, unless it says nothing. */
+export function withReply(state: DiveState, reply = ''): DiveState {
+  return reply === '' ? state : appendLine(state, 'interviewer', reply);
 }
 
 /**

@@ -72,6 +72,43 @@ describe('a deep dive that a language model marks', () => {
     it(`leaves the answer unread after ${name}`, () =>
       assert.equal(stepOf(dive, withMark(dive, play(SAY), reply, context)).kind, 'unread'));
 
+  const REPLY = { reply: 'I hear you.' };
+  for (const [name, turns, isShown] of [
+    ['a sound approach', [{ ...approach('buffer'), ...REPLY }], true],
+    ['a vague approach', [mark('vague', REPLY)], true],
+    ['a weak approach', [{ ...approach('retry', 'wrong'), ...REPLY }], true],
+    ['a weak approach that it praises', [{ ...approach('retry'), ...REPLY }], false],
+    ['a right answer', [approach('buffer'), SUM, mark('right', REPLY)], true],
+    ['a second wrong answer', [approach('buffer'), SUM, mark('wrong'), mark('wrong', REPLY)], true],
+  ] as const)
+    it(`${isShown ? 'shows' : 'hides'} the model's reply to ${name}`, () =>
+      assert.equal(
+        play(...turns).lines.some(({ text }) => text.includes(REPLY.reply)),
+        isShown,
+      ));
+
+  const ahead = (id: string, quote = 'This is what') => ({ id, quote });
+
+  it('skips a follow-up that an earlier answer has covered, and credits it as marked by the model', () => {
+    const state = play({ ...approach('buffer'), answered: [ahead('a')] }, SUM);
+    assert.equal(stepOf(dive, state).question, 'b?');
+    assert.partialDeepStrictEqual(state.answers[1], { said: ['This is what'], result: 'unaided', markedBy: 'model' });
+    assert.equal(play(approach('buffer'), SUM, mark('right', { answered: [ahead('b')] })).phase, 'done');
+  });
+
+  for (const [name, turns, question] of [
+    ['a quote that was never said', [{ ...approach('buffer'), answered: [ahead('a', 'I use a queue')] }], 'a?'],
+    ['an answer that was wrong', [mark('wrong', { answered: [ahead('a')] }), approach('buffer')], 'a?'],
+    ['words that count for another', [{ ...approach('buffer'), answered: [ahead('a'), ahead('b')] }], 'b?'],
+    ['a malformed list, or a sum', [{ ...approach('buffer'), answered: ['a', ahead('backlog')] }], 'a?'],
+  ] as const)
+    it(`skips no follow-up for ${name}`, () => assert.equal(stepOf(dive, play(...turns, SUM)).question, question));
+
+  it('shows the model only the follow-ups in words that are still to come', () => {
+    const listed = (...turns) => markingPrompt(dive, play(...turns, SAY)).match(/^- \w+(?=: \w\?)/gmu);
+    assert.deepEqual([listed()?.toSorted(), listed(approach('buffer'), SUM)], [['- a', '- b'], ['- b']]);
+  });
+
   it('lets the candidate take over the marking', () =>
     assert.equal(stepOf(dive, play(SAY, { kind: 'self' })).kind, 'approach'));
 
