@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { eventually } from './panels.ts';
 import { boardOpener } from './whiteboard/board.ts';
 
 const BOXES = 'flowchart LR\n  fans[Users] --> api[Booking service] --> db[(Postgres)]\n  api --> redis[(Redis)]\n';
@@ -53,6 +54,20 @@ describe('the flow on the whiteboard', () => {
     await page.locator('[data-playing]', { hasText: 'read seat' }).waitFor();
     assert.ok(all > 2, 'the whole counterexample shows before it is played');
     assert.equal(await rows.count(), 2);
+  });
+
+  it("shows a counterexample's last step, however little room it has", async () => {
+    const { page } = await show(withFlow('read seat', 'check seat', 'write seat', 'reply'));
+    await page.setViewportSize({ width: 900, height: 420 });
+    const diagram = page.getByRole('group', { name: 'Counterexample' });
+    await eventually(async () => {
+      const rows = diagram.getByRole('listitem');
+      const [room, first, last] = await Promise.all(
+        [diagram, rows.first(), rows.last()].map((each) => each.boundingBox()),
+      );
+      assert.ok(first.y < room.y, 'The whole counterexample fits, so this shows nothing.');
+      assert.ok(last.y + last.height <= room.y + room.height + 1, 'The last step is out of view.');
+    });
   });
 
   it('completes words, indents, and names the line of a problem', async () => {

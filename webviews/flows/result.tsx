@@ -80,7 +80,7 @@ interface CounterexampleProps extends Pick<ResultProps, 'onMoment' | 'action'> {
   readonly story: Story;
 }
 
-/** A counterexample is shown whole, since it changes with each edit. Play goes through it row by row. */
+/** A counterexample opens at its end, where it fails, since it changes with each edit. Play goes through it row by row. */
 function Counterexample({ probe, story, onMoment, action }: CounterexampleProps) {
   const last = story.rows.length - 1;
   /** The row that is playing. */
@@ -123,7 +123,7 @@ function Counterexample({ probe, story, onMoment, action }: CounterexampleProps)
         <p class="muted">{probe}</p>
         {action}
       </div>
-      <Sequence story={story} at={at.value} />
+      <Sequence story={story} at={at.value} opensAtEnd />
     </>
   );
 }

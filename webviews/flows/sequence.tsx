@@ -10,14 +10,15 @@ interface SequenceProps {
   /** The row that is playing. Later ones are hidden. */
   readonly at: number | null;
   readonly label?: string;
+  readonly opensAtEnd?: boolean;
 }
 
 /** The requests' colors, by the number of the request. */
 const TONES: readonly Tone[] = ['active', 'rival'];
 
-export function Sequence({ story, at, label = 'Counterexample' }: SequenceProps) {
+export function Sequence({ story, at, label = 'Counterexample', opensAtEnd = false }: SequenceProps) {
   const view = useMemo(() => viewOf(story), [story]);
-  return <ScrollingSequence view={view} label={label} current={at} />;
+  return <ScrollingSequence view={view} label={label} current={at} opensAtEnd={opensAtEnd} />;
 }
 
 function viewOf(story: Story): SequenceView {

@@ -1,4 +1,5 @@
 /** What a question asks of a flow, in sentences, with the formal text one click away. */
+import type { ComponentChildren } from 'preact';
 import type { FlowView, TaskView } from '../../src/shared/contract/flow-editor.ts';
 import { groupBy } from '../../src/shared/util/group-by.ts';
 import { WithCode } from '../kit/with-code.tsx';
@@ -25,12 +26,20 @@ export function Invariants({ flow: { task, effect } }: { readonly flow: FlowView
   );
 }
 
-/** @param given stands in for the sentences if the pack has none */
-export function Task({ task, given }: { readonly task: TaskView; readonly given: string }) {
+interface TaskProps {
+  readonly task: TaskView;
+  /** Stands in for the sentences if the pack has none. */
+  readonly given: string;
+  /** Content that comes first. */
+  readonly children?: ComponentChildren;
+}
+
+export function Task({ task, given, children }: TaskProps) {
   const { must, operations, tables, faults, hasItems, otherStore } = task;
   const isPlain = must.length > 0;
   return (
     <div class="flow-task">
+      {children}
       {!isPlain && <Given given={given} />}
       <Operations title="You write" operations={operations.filter(({ isGiven }) => !isGiven)} />
       <Operations title="Runs at the same time" operations={operations.filter(({ isGiven }) => isGiven)} />

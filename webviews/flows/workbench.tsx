@@ -71,14 +71,23 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, above,
     </button>
   );
   const task = hasTabs ? flow?.task : undefined;
+  // A counterexample says which one it breaks, and needs their room, so they move to the task.
+  const invariants = flow && task && <Invariants flow={flow} />;
   const board = <Whiteboard drawing={drawing} apply={canDraw ? apply : undefined} highlight={highlight} />;
   return (
     <>
-      {flow && task && <Invariants flow={flow} />}
+      {!story && invariants}
       {above}
       <div class="flow-workbench">
         {flow && task ? (
-          <TabbedScene task={task} given={flow.given} board={board} result={result} report={report} />
+          <TabbedScene
+            task={task}
+            invariants={story && invariants}
+            given={flow.given}
+            board={board}
+            result={result}
+            report={report}
+          />
         ) : (
           <div class={story || below ? 'flow-scene flow-scene-split' : 'flow-scene'}>
             {board}
@@ -114,13 +123,14 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, above,
 
 interface TabbedProps extends Pick<WorkbenchProps, 'report'> {
   readonly task: TaskView;
+  readonly invariants: ComponentChildren;
   readonly given: string;
   readonly board: ComponentChildren;
   readonly result: ComponentChildren;
 }
 
 /** A new result comes to the front, and starts at its top. */
-function TabbedScene({ task, given, board, result, report }: TabbedProps) {
+function TabbedScene({ task, invariants, given, board, result, report }: TabbedProps) {
   const selected = useSignal('task');
   const version = JSON.stringify(report);
   useLayoutEffect(() => void (report && (selected.value = 'result')), [version]);
@@ -132,7 +142,15 @@ function TabbedScene({ task, given, board, result, report }: TabbedProps) {
     </pre>
   );
   const tabs = [
-    { id: 'task', label: 'Task', content: () => <Task task={task} given={given} /> },
+    {
+      id: 'task',
+      label: 'Task',
+      content: () => (
+        <Task task={task} given={given}>
+          {invariants}
+        </Task>
+      ),
+    },
     ...(task.must.length > 0 ? [{ id: 'rules', label: 'Formal rules', content: rules }] : []),
     { id: 'board', label: 'Your drawing', content: () => board },
     ...(result ? [{ id: 'result', label: isBroken ? 'Counterexample' : 'Result', content: latest }] : []),

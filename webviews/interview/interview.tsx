@@ -30,7 +30,7 @@ import { TimeLeft } from './time-left.tsx';
 const SAME_LAYOUT = { layoutRoom: { width: 540, height: 360 }, loads: [] };
 
 export function Interview({ panel }: { readonly panel: Panel<InterviewContract> }) {
-  const { title, questions, interview, usage, budget, stages, challenge, posing, report, endsAt, current } =
+  const { title, scenario, questions, interview, usage, budget, stages, challenge, posing, report, endsAt, current } =
     panel.state.value;
   const [drafts] = useState(() => new Drafts(panel));
   const moves = useMoves(answeringPart(panel), challenge !== undefined || Boolean(stages?.stage));
@@ -47,7 +47,9 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
   return (
     <main class={`questions ${isWide ? 'questions-wide' : ''} ${talk ? 'questions-talk' : ''}`}>
       <header>
-        <h1 class={stages?.stage || report ? 'visually-hidden' : undefined}>{title}</h1>
+        <h1 class={stages?.stage || report ? 'visually-hidden' : undefined}>
+          {scenario && !posing ? `Mock interview: ${scenario}` : title}
+        </h1>
         {stages?.stage && <StageBar stages={stages} />}
         {endsAt === null || stages === null ? null : <TimeLeft endsAt={endsAt} />}
         {usage && budget && !report && <UsageCount usage={usage} budget={budget} />}

@@ -4,6 +4,7 @@ import type { QuestionView, ReaderState, TryoutsState } from '../../shared/contr
 import { briefOf } from './brief.ts';
 import { buildInterviewAgenda } from './challenges/scenario.ts';
 import { viewOfChallenge } from './challenges/view.ts';
+import { titleOf } from '../practice/interview.ts';
 import { questionView } from '../practice/questions.ts';
 import { estimatesOf } from './answers.ts';
 import type { Interview } from './interview.ts';
@@ -90,7 +91,7 @@ export function viewOfInterview(
     ...(interview.isListening && { conversation: viewOfConversation(interview, speaking, models) }),
     ...(conversation && conversation.usage.requests > 0 && { usage: conversation.usage }),
     ...((conversation || models.length > 0) && { budget: budgetOf(interview) }),
-    ...(interview.canHaveStages && { stages: null }),
+    ...(interview.canHaveStages && { stages: null, scenario: titleOf(scenario.question) }),
     ...(interview.canHaveStages && set.posed && { posing: { ...set.posed, subjects } }),
     ...(stages && {
       stages: {

@@ -34,6 +34,8 @@ export const InterviewState = v.object({
   budget: v.exactOptional(Usage),
   /** The state of the stages. Null until the candidate has chosen a format. Omitted if the interview has no stages. */
   stages: v.exactOptional(v.nullable(StagesState)),
+  /** The scenario's name, while the candidate chooses a format. */
+  scenario: v.exactOptional(v.string()),
   /** The open challenge, which hides the questions. */
   challenge: v.exactOptional(ChallengeView),
   /** The form that comes first if the candidate brings a question of their own. */

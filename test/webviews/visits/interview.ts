@@ -122,7 +122,7 @@ const report = {
     { name: 'Requirements', tone: 'good', facts: ['3 of 5 key questions'] },
     { name: 'Estimates', tone: 'mixed', facts: ['1 of 2 right'] },
     { name: 'Tests', tone: 'failed', facts: ['1 failed', '1 held'] },
-    { name: 'Deep dives', tone: 'unchecked', facts: ['3 of 3 follow-ups without help'], source: 'Marked by you' },
+    { name: 'Deep dives', tone: 'unchecked', facts: ['3 of 3 right without help'], source: 'Marked by you' },
   ],
   tests: [
     {
@@ -257,9 +257,15 @@ export const interview = script(
     'audit',
     ['then a question is posed', { report: undefined, review: undefined, interview: going, posing }],
     'fill Peak load = 5k; click Hot keys; audit; click Start',
-    ['then a model can talk', { posing: undefined, interview: going, ...to(0), stages: null, interviewers: models }],
+    [
+      'then a model can talk',
+      { posing: undefined, interview: going, ...to(0), stages: null, scenario: 'Design a shop', interviewers: models },
+    ],
     'audit; click Talk with Ada',
-    ['then it fills in a load', { stages: undefined, ...load(), ...talk({ awaited: 'form', isAnswering: true }) }],
+    [
+      'then it fills in a load',
+      { stages: undefined, scenario: undefined, ...load(), ...talk({ awaited: 'form', isAnswering: true }) },
+    ],
     ['click Stop', talk({ awaited: 'form', problem: 'No quota.' })],
     [
       'click Try again',

@@ -30,7 +30,7 @@ export function Dive({
         <div class="dive-log" ref={log} role="log" aria-label="The conversation" tabIndex={-1}>
           {dive.lines.map(({ by, text }, index) => (
             <div key={index} class={`said said-${by.replace(' ', '-')}`}>
-              <strong>{SPEAKERS[by]}</strong>
+              <strong class={dive.lines[index - 1]?.by === by ? 'visually-hidden' : undefined}>{SPEAKERS[by]}</strong>
               <p>{text}</p>
             </div>
           ))}

@@ -41,7 +41,7 @@ export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
     >
       <Result trial={trial} />
       <FollowUps trial={trial} />
-      <Verdict {...props} />
+      <Verdict {...props} isUnwritten={drawing.value.flow?.code === ''} />
     </FlowWorkbench>
   );
 }

@@ -116,10 +116,12 @@ interface VerdictProps extends Pick<ChallengeProps, 'view' | 'move'> {
   readonly isOther?: boolean;
   /** Whether they are in the middle of correcting a path. */
   readonly isBusy?: boolean;
+  /** Whether a race has no statements yet. */
+  readonly isUnwritten?: boolean;
 }
 
 /** The interviewer's next question, and the buttons that answer it. */
-export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
+export function Verdict({ view, trial, move, isOther, isBusy, isUnwritten }: VerdictProps) {
   const { kind, setup, result, runs, isRunning, canHint } = trial;
   // A double click must not press the button that takes this one's place.
   const making = (made: ChallengeMove) => (event: MouseEvent) => void (event.detail > 1 || move(made));
@@ -151,15 +153,22 @@ export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
       </Ask>
     );
   const obstacle = isBusy ? 'Finish the path, and press Done.' : obstacleOf(trial);
+  // A button is only blue once there is something new to run.
+  const needsWork = isUnwritten || result?.isOutdated === false;
   const run = (label: string, predicted?: 'held' | 'broke') => (
-    <Button key={label} disabled={obstacle !== undefined} onClick={making({ kind: 'run', predicted })}>
+    <Button
+      key={label}
+      appearance={needsWork ? 'secondary' : 'primary'}
+      disabled={obstacle !== undefined}
+      onClick={making({ kind: 'run', predicted })}
+    >
       {label}
     </Button>
   );
   const hasPredicted = result?.predicted !== undefined && result.report?.verdict === 'invalid';
   const predicts = runs === 0 && kind !== 'boxes' && !hasPredicted;
   return (
-    <Ask text={obstacle ?? view.problem ?? (predicts ? 'Predict, and it runs: does it hold?' : '')}>
+    <Ask text={obstacle ?? view.problem ?? nextStepOf(trial, predicts, isUnwritten)}>
       {predicts
         ? [run('It holds', 'held'), run('It breaks', 'broke')]
         : run(kind === 'boxes' ? 'Check it' : 'Run it again')}
@@ -177,6 +186,16 @@ function tellUnrunnable({ setup: { unmodeled }, result }: TrialView): string {
   return result && result.outcome !== 'unchecked'
     ? `${cause} the last result stands.`
     : `${cause} this challenge stays unchecked. That isn't a failure.`;
+}
+
+function nextStepOf({ kind, result, isSpoken }: TrialView, predicts: boolean, isUnwritten = false): string {
+  if (isUnwritten)
+    return isSpoken ? 'Tell the interviewer your steps, or type the statements.' : 'Write the statements first.';
+  if (kind === 'race' && result?.isOutdated === false)
+    return isSpoken
+      ? 'Tell the interviewer your fix, or edit the statements.'
+      : 'Fix the statements, and run it again.';
+  return predicts ? 'Will it hold? Your prediction starts the run.' : '';
 }
 
 function obstacleOf({ kind, setup, result }: TrialView): string | undefined {

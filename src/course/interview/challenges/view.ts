@@ -79,8 +79,8 @@ function viewOfTrial(agenda: Agenda, round: Round, { trial, state }: OpenTrial):
     kind: trial.kind,
     ...(trial.run?.isDemonstration && { isDemonstration: true }),
     ...shown,
+    isSpoken: agenda.isSpoken,
     ...(binding && {
-      isSpoken: agenda.isSpoken,
       fields: buildTestFields(binding),
       untested: tellUntested(findUntested(binding)),
     }),

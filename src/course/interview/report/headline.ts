@@ -53,8 +53,8 @@ function describeHeld({ challenges }: MockRecord): string | undefined {
   const fixes = outcomes.filter((outcome) => outcome === 'broke, then held').length;
   const held = outcomes.filter((outcome) => outcome === 'held').length + fixes;
   if (held === 0) return undefined;
-  const after = fixes === 0 ? '' : ` after ${fixes === 1 ? 'a fix' : 'fixes'}`;
-  return `Your design held in ${share(held, outcomes.length, 'test')}${after}`;
+  const subject = fixes === 0 ? 'Your design' : `After ${fixes === 1 ? 'a fix' : `${fixes} fixes`}, your design`;
+  return `${subject} held in ${share(held, held, 'test')}${held < outcomes.length ? ' that ran' : ''}`;
 }
 
 function share(count: number, total: number, noun: string): string {

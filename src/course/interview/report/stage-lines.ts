@@ -54,8 +54,10 @@ function describeQuestions({ facts, unasked, forgotten }: Stages): Line {
 function describeEstimates({ answers, state: { review } }: Interview): Line {
   const { estimates, miscalculations } = answers.numbers(review?.estimates);
   const [right = 0, wrong = 0] = [true, false].map((is) => estimates.filter((each) => each.right === is).length);
+  const missing = estimates.length - right - wrong;
   const facts = [
     ...(right + wrong > 0 ? [`${right} of ${estimates.length} right`] : []),
+    ...(right + wrong > 0 && missing > 0 ? [`${missing} missing`] : []),
     ...(miscalculations.length > 0 ? [counted(miscalculations.length, 'wrong formula')] : []),
   ];
   if (facts.length === 0) return { tone: 'unchecked', facts: ['Not checked'] };
@@ -109,8 +111,7 @@ function describeDives({ challenges }: Interview): Line | undefined {
   const markers = dives.map(({ dive }) => dive?.markedBy);
   const isSelfMarked = markers.includes('self');
   const facts = [
-    ...(unsolved > 0 ? [`${unsolved} of ${dives.length} unsolved`] : []),
-    `${unaided} of ${counted(answers.length, 'follow-up')} without help`,
+    unsolved > 0 ? `${unsolved} of ${dives.length} unsolved` : `${unaided} of ${answers.length} right without help`,
   ];
   const source = isSelfMarked ? 'Marked by you' : markers.includes('model') ? 'Marked by the model' : undefined;
   if (unsolved === dives.length || 2 * unaided < answers.length) return { tone: 'failed', facts, source };

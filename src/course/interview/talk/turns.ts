@@ -1,10 +1,12 @@
 /** The transitions of an interview that a language model leads. They add to those of the written one. */
 import type { TrialResult } from '../../../shared/contract/challenge-step.ts';
+import { SOMETHING_ELSE } from '../../../shared/contract/challenge.ts';
 import type { Stage } from '../../../shared/contract/stages.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import { withFlowEdit } from '../../../design/flow/flow-edit.ts';
 import { addMark, isInWords, makeMove } from '../challenges/round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
+import { viewOfChallenge } from '../challenges/view.ts';
 import type { Effect, InterviewEvent } from '../events.ts';
 import type { Interview } from '../interview.ts';
 import { Words } from '../quotes.ts';
@@ -217,7 +219,21 @@ function afterConfirming(interview: Interview, proposal: Proposal | undefined): 
   // An answer can bring up further questions, which the candidate may have answered too.
   const known = openQuestionsIn(interview);
   const hasMore = openQuestionsIn(filled).some((id) => !known.includes(id));
-  return updateConversation(filled, { proposal: undefined, awaited: hasMore ? { kind: 'translation' } : undefined });
+  // If the model has left something out or asked about it, a run of the rest would count against the candidate.
+  const isWhole = proposal?.leftOut.length === 0 && !hasMore && interview.said.at(-1)?.from === 'candidate';
+  const next = isWhole ? runFix(filled) : filled;
+  return updateConversation(next, { proposal: undefined, awaited: hasMore ? { kind: 'translation' } : undefined });
+}
+
+/** Runs a changed design again, if it's ready. A first run waits for the candidate's prediction. */
+function runFix(interview: Interview): Interview {
+  const { state } = interview;
+  const agenda = buildInterviewAgenda(interview);
+  const { task } = viewOfChallenge(agenda, state) ?? {};
+  if (!task || task.kind === 'dive' || task.runs === 0 || !task.result?.isOutdated) return interview;
+  const { obstacle, unmodeled, questions } = task.setup;
+  const isReady = !obstacle && !unmodeled && questions.every(({ answer }) => answer?.value !== SOMETHING_ELSE);
+  return isReady ? interview.with(makeMove(agenda, state, { kind: 'run' }, state.design)) : interview;
 }
 
 function openQuestionsIn(interview: Interview): string[] {

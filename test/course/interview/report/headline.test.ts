@@ -14,7 +14,8 @@ const POOR = { challenges: [FIXED, DIVE], stages: empty('estimates', 'api', 'dat
 describe('the headline of a mock', () => {
   for (const [headline, state] of [
     ['Your design held in both tests', { challenges: [HELD, HELD] }],
-    ['Your design held in the only test after a fix', { challenges: [FIXED] }],
+    ['After a fix, your design held in the only test', { challenges: [FIXED] }],
+    ['Your design held in the only test that ran', { challenges: [HELD, { ...HELD, standing: 'not checked' }] }],
     ['Your design failed 2 of 3 tests', { challenges: [BROKEN, HELD, BROKEN] }],
     ['Your architecture has a flaw', { challenges: [{ ...BROKEN, kind: 'boxes' }] }],
     ['You skipped 1 of 2 tests', { challenges: [HELD, SKIPPED] }],

@@ -167,6 +167,7 @@ describe('an interview with a language model', () => {
     it('keeps the bug, asks about the counterexample, takes a fix in words, and tells the reviewer what broke', async () => {
       mock.reply({ lines: RACY });
       mock.send({ kind: 'confirm', isAccepted: true });
+      assert.ok(!mock.view().challenge.task.isRunning, "The first run didn't wait for a prediction.");
       assert.equal(await run(), 'broke');
       assert.match(mock.request().at(-2), /It broke\..*Both get the seat[^]*\| Ben: select holder/u);
       mock.reply('Why do both get it?');
@@ -177,12 +178,24 @@ describe('an interview with a language model', () => {
       ];
       mock.reply({ lines: [RACY[0], { code: RACY[1].code }, ...fix] });
       mock.send({ kind: 'confirm', isAccepted: true });
+      assert.ok(mock.view().challenge.task.isRunning, 'The fix waits for another click.');
       assert.equal(await run(), 'held');
       mock.move({ kind: 'next' });
       assert.match(
         writtenIn(mock.interview())[0].happened,
         /broke, then held\..*went wrong first: .*Both get the seat/u,
       );
+    });
+
+    it("doesn't run a fix about which the model still has a question", async () => {
+      mock.reply({ lines: RACY });
+      mock.send({ kind: 'confirm', isAccepted: true });
+      await run();
+      mock.say('I only update a free seat.');
+      mock.reply({ lines: [RACY[0], { code: GUARDED, quote: 'only update a free seat' }], question: 'And then?' });
+      mock.send({ kind: 'confirm', isAccepted: true });
+      const { design, task } = mock.view().challenge;
+      assert.deepEqual([design.includes('holder is null'), task.isRunning], [true, false]);
     });
 
     it('sends a reply back once if a line has no true quote, and then leaves that line out', () => {

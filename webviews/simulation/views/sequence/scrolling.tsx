@@ -14,6 +14,8 @@ interface ScrollingSequenceProps {
   readonly label: string;
   /** The index of the row to mark and scroll to. */
   readonly current?: number | null;
+  /** Whether it shows its last rows while no row is current. */
+  readonly opensAtEnd?: boolean;
   /** The space between two rows, in pixels. */
   readonly rowGap?: number;
   /** Renders what lies over a row. The words are for screen readers. */
@@ -27,6 +29,7 @@ export function ScrollingSequence({
   view,
   label,
   current,
+  opensAtEnd = false,
   rowGap = 7,
   overlayOf = (_, words) => words,
 }: ScrollingSequenceProps) {
@@ -41,9 +44,14 @@ export function ScrollingSequence({
     () => diagram.current!.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' }),
     [current, height],
   );
+  const scroller = useRef<HTMLDivElement>(null);
+  const room = useSize(scroller).height;
+  const showsEnd = opensAtEnd && typeof current !== 'number';
+  // Unlike scrollIntoView, this leaves the page around the diagram where it is.
+  useLayoutEffect(() => void (showsEnd && (scroller.current!.scrollTop = height)), [showsEnd, height, room]);
   const lines = describeSequence(view);
   return (
-    <div class="seq-scroller" role="group" aria-label={label} tabIndex={0}>
+    <div ref={scroller} class="seq-scroller" role="group" aria-label={label} tabIndex={0}>
       <div ref={diagram} style={{ height: `${height}px` }}>
         <div class="seq-heads" aria-hidden="true">
           {view.lanes.map(({ name }, lane) => (
