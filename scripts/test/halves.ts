@@ -26,6 +26,7 @@ const LONG_RUNS = [
   'design/flow/engine/reduction',
   'engine/check/{effort,consistency/budget,consistency/definitions,linearizability/exhaustive,transactions/exhaustive}',
   'engine/protocols/{multi-paxos/multi-paxos,paxos/paxos,raft/planted-bugs}',
+  'hosts/vscode/home-learners',
   'simulation/catalog/{contract,known-searches}',
   'simulation/playground/monkey/monkey',
   'simulation/simulators/misclicks',

@@ -23,6 +23,7 @@ const ALL_CONTENT = [
   'design/flow/{headlines,play/schedule,questions}',
   'engine/protocols/{checkpoints,golden-runs}',
   'hosts/language-server/{completion,formatting}',
+  'hosts/vscode/home-learners',
   'course/pack/legacy/guides/{samples,translate}',
   'simulation/catalog/{answers,checkpoints,contract,faults,flaws,impossible-commands,known-searches,labels}',
   'simulation/catalog/{main-views,narration,sweeps,kit/predictions,kit/vocabulary}',

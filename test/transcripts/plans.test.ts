@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { withDailyMinutes } from '../../src/course/progress/preparation.ts';
 import { corePack } from '../course/pack/loaded.ts';
 import { DAY, noon } from '../course/practice/topics.ts';
-import { Learner } from '../hosts/vscode/learner.ts';
+import { Learner, standingInWords } from '../hosts/vscode/learner.ts';
 import { transcripts } from './kit/transcript.ts';
 
 const LOOP = { level: 'senior', rounds: ['design', 'behavioral', 'project'], company: 'Amazon' };
@@ -41,12 +41,10 @@ transcripts('./plans', Object.keys(PLANS), async function* (name) {
       );
   }
   assert.deepEqual(home.daysAhead, [], 'The plan is finished in time.');
-  yield '\nThe path at the end';
-  for (const { title, stops } of home.path)
-    yield `  ${title}: ${stops.map(({ state }) => (state === 'done' ? '✓' : state)).join(' ')}`;
+  yield '\nWhere she stands at the end';
+  yield* standingInWords(home.standing).map((line) => `  ${line}`);
   for (const { label, detail, isMet } of home.targets)
     yield `  ${isMet ? '✓' : '✗'} ${[label, detail].filter(Boolean).join(': ')}`;
-  for (const { round, standing } of home.readiness) yield `  ${round}: ${standing}`;
   if (first.leftOut.length > 0) yield `\nLeft out on the first day: ${first.leftOut.length}, first of all`;
   yield* first.leftOut.slice(0, 8).map(inWords);
   assertGoalsReached(home);
@@ -56,15 +54,13 @@ function inWords({ verb, label, minutes }) {
   return `  ${verb.padEnd(7)}${label}${minutes > 0 ? ` (${minutes})` : ''}`;
 }
 
-function assertGoalsReached({ path, targets, readiness }) {
-  assert.deepEqual(
-    path.flatMap(({ stops }) => stops).filter(({ state }) => state !== 'done'),
-    [],
-  );
+function assertGoalsReached({ standing, targets }) {
   assert.deepEqual(
     targets.filter(({ isMet }) => !isMet),
     [],
   );
-  for (const { round, standing } of readiness)
-    for (const [, done, of] of standing.matchAll(/(\d+) of (\d+)/g)) assert.equal(done, of, `${round}: ${standing}`);
+  // These two count all that the course has, and the other lines only what the plan has.
+  const wholeCourse = ['Design drills', 'Coding exercises'];
+  for (const { title, done, of, count } of standing.groups.flatMap(({ rows }) => rows))
+    if (!wholeCourse.includes(title.label)) assert.equal(done, of, `${title.label}: ${count}`);
 }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { toldReport } from '../course/interview/interviewee.ts';
 import { linesOf } from '../harness/expected.ts';
+import { standingInWords } from '../hosts/vscode/learner.ts';
 import { inEditor, type Editor } from './kit/editor.ts';
 import { REVIEWED, takeMock } from './kit/reviewed.ts';
 import { transcripts } from './kit/transcript.ts';
@@ -33,8 +34,10 @@ async function* reviewed(editor: Editor, candidate): AsyncIterable<string> {
   const { mockResult } = scenarios.find(({ title }) => title === candidate.scenario);
   for (const listed of [report.summary, past[0].detail]) assert.ok(listed.startsWith(mockResult), listed);
   await linesOf(editor.runs('openHome'));
-  const { readiness } = await panels.home.opened[0].content.state();
-  yield* readiness.map(({ round, standing }) => `Home says: ${round}: ${standing}`);
+  const { standing } = await panels.home.opened[0].content.state();
+  yield* standingInWords(standing).flatMap((line, index) =>
+    index === 0 || line.startsWith('System design') ? `Home says: ${line}` : [],
+  );
 }
 
 transcripts('./reviews', Object.keys(REVIEWED), (name) => inEditor((editor) => reviewed(editor, REVIEWED[name])));

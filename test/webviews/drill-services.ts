@@ -13,7 +13,7 @@ export function drillServices(pack) {
     vscode,
     course: { catalog: async () => catalog, onDidChange: new vscode.EventEmitter().event },
     progress: new ProgressService(vscode, createMemento(), () => 1),
-    next: { taskWith: async () => undefined },
+    next: { taskWith: async () => undefined, findPlanned: async () => undefined },
     runService: { create: async () => localPool() },
     openDrill: async ({ drillId }) => void opened.push(drillId),
     openRace: async ({ drillId }) => void opened.push(`race ${drillId}`),

@@ -55,13 +55,11 @@ describe('the Home panel', () => {
     assert.deepEqual(asked, ['open Quorums']);
   });
 
-  it('names the topic of a dot on hover and on focus, is accessible, and fits a narrow panel', async () => {
-    const { panel } = await show(UNDER_WAY);
-    const named = (text: string) => panel.page.locator('.path-name', { hasText: text }).waitFor();
-    await panel.page.getByRole('button', { name: 'Raft' }).hover();
-    await named('Raft missed');
-    await panel.page.getByRole('button', { name: 'Votes' }).press('ArrowLeft');
-    await named('Clocks done');
+  it('opens a topic from the line of its module by keyboard, is accessible, and fits a narrow panel', async () => {
+    const { panel, asked } = await show(UNDER_WAY);
+    await panel.page.getByRole('listitem').filter({ hasText: '1 of 2 topics' }).getByRole('button').press('Enter');
+    await until(() => asked.length > 0, 'the extension is asked');
+    assert.deepEqual(asked, ['open Clocks']);
     await panel.audit();
   });
 });

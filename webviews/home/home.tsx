@@ -4,9 +4,9 @@ import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import { MenuButton } from '../kit/menu-button.tsx';
 import type { Panel } from '../kit/panel.tsx';
 import type { Act } from './link.tsx';
-import { PathRows } from '../path/path.tsx';
 import { DaysAhead, LeftOut, Today } from './plan.tsx';
-import { Interviews, Mistakes, Readiness, Targets } from './sections.tsx';
+import { Interviews, Mistakes, Targets } from './sections.tsx';
+import { Standing } from './standing.tsx';
 import { Welcome } from './welcome.tsx';
 
 export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
@@ -40,14 +40,9 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
       ) : (
         <>
           <Today {...state} act={act} />
-          <div class="tiles">
-            <section class="tile wide" aria-labelledby="path">
-              <h2 id="path">Your path</h2>
-              <PathRows rows={state.path} act={act} />
-              <Targets {...state} act={act} />
-            </section>
-            <Readiness {...state} act={act} />
-          </div>
+          <Standing standing={state.standing} act={act}>
+            <Targets {...state} act={act} />
+          </Standing>
           <div class="tiles">
             <Interviews {...state} act={act} />
             <Mistakes {...state} act={act} />

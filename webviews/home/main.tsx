@@ -1,9 +1,9 @@
-/** Home: today's work, and the learner's place on the path. */
+/** Home: today's work, and where the learner stands. */
 import '../kit/theme.css';
 import '../kit/options.css';
 import '../figure/frame.css';
-import '../path/path.css';
 import './home.css';
+import './standing.css';
 import { homeContract } from '../../src/shared/contract/home.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { Home } from './home.tsx';

@@ -15,7 +15,7 @@ export function Today({ today, act }: Props<'today'>) {
     <section class="tile today" aria-labelledby="today">
       <MotifPicture motif={motif} />
       <div class="today-work">
-        <div class="today-head">
+        <div class="tile-head">
           <div aria-live="polite">
             <h2 id="today">{title}</h2>
             <p class="detail">{detail}</p>

@@ -1,4 +1,4 @@
-/** What stands around the path: the targets behind it, readiness, past interviews and mistakes. */
+/** Home's smaller sections: the course targets, past interviews and mistakes. */
 import type { HomeState } from '../../src/shared/contract/home.ts';
 import { Link, Links, Met, type Act } from './link.tsx';
 
@@ -32,42 +32,12 @@ export function Targets({ targets, solved, act }: Props<'targets' | 'solved'>) {
   );
 }
 
-export function Readiness({ readiness, act }: Props<'readiness'>) {
-  if (readiness.length === 0) return null;
-  return (
-    <section class="tile readiness" aria-labelledby="readiness">
-      <h2 id="readiness">Am I ready?</h2>
-      {readiness.map(({ round, standing, help }) => (
-        <div key={round}>
-          <h3>
-            <button
-              type="button"
-              class="link"
-              title={`Next: ${[help.label, help.detail].filter(Boolean).join(', ')}`}
-              onClick={() => act(help.action)}
-            >
-              {round}
-            </button>
-          </h3>
-          <p class="detail">{standing}</p>
-        </div>
-      ))}
-    </section>
-  );
-}
-
-export function Mistakes({ mistakes, weakest, act }: Props<'mistakes' | 'weakest'>) {
-  if (mistakes.length + weakest.length === 0) return null;
+export function Mistakes({ mistakes, act }: Props<'mistakes'>) {
+  if (mistakes.length === 0) return null;
   return (
     <section class="tile" aria-labelledby="mistakes">
       <h2 id="mistakes">Your mistakes</h2>
       <Links links={mistakes} act={act} />
-      {weakest.length > 0 && (
-        <>
-          <h3>Weakest subjects</h3>
-          <Links links={weakest} act={act} />
-        </>
-      )}
     </section>
   );
 }

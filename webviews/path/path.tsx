@@ -1,4 +1,4 @@
-/** The path as a picture: a row for each module, and a dot for each topic. */
+/** A module as a picture, with a dot for each topic. */
 import { useState } from 'preact/hooks';
 import type { PathRow, PathStop } from '../../src/shared/contract/home.ts';
 import { focusByKey } from '../kit/roving.ts';
@@ -11,14 +11,12 @@ const SIGNS = { new: '', 'in-progress': '', done: '✓', missed: '!', skipped: '
   string
 >;
 
-/** The line below the rows names the topic that has the pointer or the focus. */
-export function PathRows({ rows, act }: { readonly rows: readonly PathRow[]; readonly act: Act }) {
+/** The line below the dots names the topic that has the pointer or the focus. */
+export function ModulePath({ row, act }: { readonly row: PathRow; readonly act: Act }) {
   const [named, setNamed] = useState<PathStop>();
   return (
     <div class="path">
-      {rows.map((row) => (
-        <Row key={row.id} row={row} act={act} onPoint={setNamed} />
-      ))}
+      <Row row={row} act={act} onPoint={setNamed} />
       <p class="path-name" aria-hidden="true">
         {named?.label} <span class="detail">{named?.detail}</span>
       </p>
@@ -33,7 +31,7 @@ interface RowProps {
 }
 
 /** A row is one stop of the Tab key, and the arrow keys move within it. */
-function Row({ row: { title, now, stops }, act, onPoint }: RowProps) {
+function Row({ row: { title, stops }, act, onPoint }: RowProps) {
   const entry = stops.find(({ isCurrent }) => isCurrent) ?? stops[0];
   return (
     <>
@@ -63,7 +61,6 @@ function Row({ row: { title, now, stops }, act, onPoint }: RowProps) {
             {SIGNS[stop.state]}
           </button>
         ))}
-        {now !== '' && <span class="stops-now">{now}</span>}
       </div>
     </>
   );

@@ -6,7 +6,7 @@ import './summary.css';
 import { signal } from '@preact/signals';
 import { nextLabel } from '../../src/shared/contract/next-step.ts';
 import { summaryContract, type SummaryContract } from '../../src/shared/contract/summary.ts';
-import { PathRows } from '../path/path.tsx';
+import { ModulePath } from '../path/path.tsx';
 import { MainPicture, ViewText } from '../simulation/views/main-picture.tsx';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import { Button } from '../kit/button.tsx';
@@ -34,7 +34,7 @@ function Summary({ panel }: { readonly panel: Panel<SummaryContract> }) {
         <Button onClick={() => act(next.action)}>{nextLabel(next.label)}</Button>
       </header>
       <div class="summary-path">
-        <PathRows rows={[path]} act={act} />
+        <ModulePath row={path} act={act} />
       </div>
       {broken && (
         <section class="summary-broken">

@@ -9,8 +9,16 @@ import { drillStanding } from '../progress/design-drills.ts';
 import { hasFailed, itemState, questionKey, type Progress } from '../progress/progress.ts';
 import { suggestDrill } from './rotation.ts';
 
-/** The id of a row is `pack/topic/question`, and for a design drill `pack/topic/question/drill`. */
-export function listDrills(packs: readonly Pack[], progress: Progress, now: number): DrillListState {
+/**
+ * The id of a row is `pack/topic/question`, and for a design drill `pack/topic/question/drill`.
+ * @param planned the plan's next drill, which the list suggests if there is one
+ */
+export function listDrills(
+  packs: readonly Pack[],
+  progress: Progress,
+  now: number,
+  planned?: DesignDrill,
+): DrillListState {
   const drills = designDrillsOf(packs);
   const rowOf = (drill: DesignDrill): DrillRow => ({
     id: nameOfDrill(drill),
@@ -20,7 +28,7 @@ export function listDrills(packs: readonly Pack[], progress: Progress, now: numb
   });
   const races = topicsOf(packs).flatMap((topic) => listRaces(topic, progress));
   const problems = new Set([...drills, ...races].map(({ problem }) => problem));
-  const next = suggestDrill(drills, progress, now);
+  const next = planned ?? suggestDrill(drills, progress, now);
   return {
     next: next ? rowOf(next) : null,
     problems: [...problems].map((name) => ({

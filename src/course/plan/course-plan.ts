@@ -1,18 +1,16 @@
 /** Builds the plan of a learner without an interview date: the modules in order, one a week if their time allows. */
-import { isIncomplete } from '../interview/past.ts';
 import type { CourseModule, Pack } from '../pack/model.ts';
 import { dailyMinutes } from '../progress/preparation.ts';
-import { plannedMocks } from '../practice/planned-mocks.ts';
+import { recommendedMocks } from '../practice/planned-mocks.ts';
 import { recommended } from '../practice/syllabus.ts';
 import { isCompleted } from '../progress/path.ts';
 import { itemsOf, NO_PROGRESS, type Progress } from '../progress/progress.ts';
 import { buildAssessmentTask } from './assessments.ts';
-import { DailyDrills } from './drills.ts';
-import type { Learner } from './learner.ts';
-import { buildMockTask } from './mocks.ts';
+import { addDrills, listDrillTasks } from './drills.ts';
+import { buildMockTask, listCountedMocks } from './mocks.ts';
+import type { Learner, Plan } from './model.ts';
 import { buildLaterReview, buildTodaysReview } from './review.ts';
-import { isSkipped, wasOpenThisMorning, moveDoneWorkToToday, type Plan } from './schedule.ts';
-import { isDone, wereDoneByDayOf, type Task } from './task.ts';
+import { findTasks, isDone, isSkipped, wasDoneBeforeToday, type Task } from './task.ts';
 import { TopicTasks } from './topic-tasks.ts';
 import { divideIntoDays, MIN_MINUTES_PER_DAY, countWeeks, divideIntoWeeks, type Week } from './weeks.ts';
 
@@ -22,7 +20,13 @@ import { divideIntoDays, MIN_MINUTES_PER_DAY, countWeeks, divideIntoWeeks, type 
  */
 const weeksCache = new WeakMap<readonly Pack[], { readonly available: number; readonly weeks: readonly Week[] }>();
 
-export function buildCoursePlan(learner: Learner, packs: readonly Pack[], now: number): Plan {
+/** @param todayIds the IDs of today's tasks, if they have been chosen */
+export function buildCoursePlan(
+  learner: Learner,
+  packs: readonly Pack[],
+  now: number,
+  todayIds?: readonly string[],
+): Plan {
   const { progress } = learner;
   const availableMinutes = dailyMinutes(progress) ?? MIN_MINUTES_PER_DAY;
   if (weeksCache.get(packs)?.available !== availableMinutes)
@@ -33,31 +37,44 @@ export function buildCoursePlan(learner: Learner, packs: readonly Pack[], now: n
     const tasks = week.modules.flatMap((module) => byModule.get(module)!).filter((task) => !isSkipped(progress, task));
     const leftOut = tasks.filter((task) => week.leftOut.includes(task.id) && !isDone(task));
     const path = tasks.filter((task) => !leftOut.includes(task));
-    const open = path.filter((task) => wasOpenThisMorning(task, now));
-    // A left-out exercise that the learner does anyway takes no planned time, so it can't push today's tasks to
-    // tomorrow.
-    const planned = open.filter(({ id }) => !week.leftOut.includes(id));
-    return { ...week, path, leftOut, open, days: divideIntoDays(planned, week.minutesPerDay) };
+    // A left-out exercise that the learner does anyway takes no planned time.
+    const open = path.filter((task) => !wasDoneBeforeToday(task, now) && !week.leftOut.includes(task.id));
+    return { ...week, path, leftOut, open };
   });
-  const current = weeks.find(({ days }) => days.length > 0) ?? weeks.at(-1);
+  const path = weeks.flatMap((week) => week.path);
+  const isCurrent = ({ open }: (typeof weeks)[number]): boolean =>
+    open.some((task) => !todayIds || todayIds.includes(task.id) || !isDone(task));
+  const current = weeks.find(isCurrent) ?? weeks.at(-1);
   const minutesPerDay = current?.minutesPerDay ?? MIN_MINUTES_PER_DAY;
-  const later = weeks
-    .flatMap((week) => week.days.map((tasks) => [buildLaterReview(week.minutesPerDay), ...tasks]))
-    .slice(1);
-  const today = [...buildTodaysReview(learner, packs, now, minutesPerDay), ...(current?.days[0] ?? [])];
+  const review = buildTodaysReview(learner, packs, now, minutesPerDay);
+  const today = todayIds
+    ? findTasks(todayIds, [...review, ...path, ...listDrillTasks(progress, packs, now)])
+    : [...review, ...(divideIntoDays(current?.open ?? [], minutesPerDay)[0] ?? [])];
+  const listDaysLeft = (week: (typeof weeks)[number]): Task[][] =>
+    divideIntoDays(
+      week.open.filter((task) => !isDone(task) && !today.includes(task)),
+      week.minutesPerDay,
+    );
+  const later = weeks.flatMap((week) =>
+    listDaysLeft(week).map((tasks) => [buildLaterReview(week.minutesPerDay), ...tasks]),
+  );
+  // This plan schedules no new design drills. It only brings back those that the learner got wrong.
+  const [first = [], ...rest] = addDrills(
+    [today, ...later],
+    learner,
+    packs,
+    now,
+    (day, { isReturn }) => isReturn && (day > 0 || !todayIds),
+  );
+  const doneAhead = path.filter((task) => isDone(task) && !wasDoneBeforeToday(task, now) && !today.includes(task));
   return {
-    path: weeks.flatMap(({ path }) => path),
-    ...moveDoneWorkToToday(
-      // This plan schedules no new design drills. It only brings back those that the learner got wrong.
-      new DailyDrills(learner, packs, now).addTo([today, ...later], (tasks, _day, { isReturn }) =>
-        isReturn ? tasks : undefined,
-      ),
-      weeks.flatMap(({ open }) => open),
-    ),
+    path,
+    days: [[...first, ...doneAhead], ...rest],
+    doneAhead,
     leftOut: weeks.flatMap(({ leftOut }) => leftOut),
     minutesPerDay,
     position: current
-      ? locateWeek(course, weeks.indexOf(current), current.days.length)
+      ? locateWeek(course, weeks.indexOf(current), 1 + listDaysLeft(current).length)
       : { unit: 'week', current: 1, total: 1 },
   };
 }
@@ -94,28 +111,19 @@ function scheduleCourseWeeks(packs: readonly Pack[], availableMinutes: number): 
 /**
  * Lists each module's tasks. An instructor's modules come before the built-in ones, and a mock interview ends the last.
  */
-function groupTasksByModule({ progress, past }: Learner, packs: readonly Pack[]): Map<CourseModule, Task[]> {
+function groupTasksByModule(learner: Learner, packs: readonly Pack[]): Map<CourseModule, Task[]> {
+  const { progress } = learner;
   const tasks = new TopicTasks(progress, packs);
   const rankHandout = ({ topics }: CourseModule): number => Number(topics.some(({ isForStudents }) => isForStudents));
   const modules = packs.flatMap((pack) => pack.modules).toSorted((one, other) => rankHandout(other) - rankHandout(one));
-  const [next] = plannedMocks(progress, packs, past);
-  // A mock before the last module's lessons is extra work, and doesn't replace the one that ends the course.
-  const lastLessons = (modules.at(-1)?.topics ?? [])
-    .filter(({ optional }) => !optional)
-    .flatMap((topic) => tasks.lesson(topic));
-  const takenMock = past.find(
-    (each) => each.kind === 'design' && !isIncomplete(each) && wereDoneByDayOf(each.at, lastLessons),
-  );
-  const mock = {
-    ...buildMockTask('mock/course', 'design', takenMock?.at),
-    scenario: takenMock ? undefined : next?.scenario,
-  };
+  const hasMock = recommendedMocks(progress, packs).length > 0;
+  const mock = buildMockTask('mock/course', 'design', listCountedMocks(learner, packs, 'design')[0]?.at);
   const tasksOf = (module: CourseModule): Task[] => [
     ...module.topics
       .filter((topic) => !topic.optional || isBegun(progress, topic))
       .flatMap((topic) => tasks.whole(topic)),
     ...buildAssessmentTask(progress, module),
-    ...(next && module === modules.at(-1) ? [mock] : []),
+    ...(hasMock && module === modules.at(-1) ? [mock] : []),
   ];
   return new Map(modules.map((module) => [module, tasksOf(module)]));
 }

@@ -1,154 +1,137 @@
 /** The mock interviews of a plan, and what follows from the last one. */
-import { BEHAVIORAL_MINUTES, DESIGN_MINUTES } from '../experience/round.ts';
+import { BEHAVIORAL_MINUTES, DESIGN_MINUTES, finishedRounds } from '../experience/round.ts';
+import { scenarioOf } from '../interview/past.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { isPracticed } from '../practice/choose.ts';
 import { daysLater, daysUntil, startOfDay } from '../practice/days.ts';
-import type { Preparation } from '../progress/preparation.ts';
 import { designScenarios, INTERVIEW_MINUTES, type InterviewKind } from '../practice/interview.ts';
 import { MINUTES } from '../practice/minutes.ts';
-import { plannedMocks, recommendedMocks, type PlannedMock } from '../practice/planned-mocks.ts';
+import { plannedMocks, recommendedMocks } from '../practice/planned-mocks.ts';
 import { topicsOf } from '../practice/syllabus.ts';
-import { nameOf } from '../practice/topic-question.ts';
+import { nameOf, type TopicQuestion } from '../practice/topic-question.ts';
 import { MAX_WEAK_TOPICS, weakTopics } from '../practice/weak-topics.ts';
+import type { Preparation } from '../progress/preparation.ts';
 import { questionKey, reviewsOf } from '../progress/progress.ts';
-import type { Learner } from './learner.ts';
-import { opensEveryRound } from './own-work.ts';
-import { listTakenMocks, type TakenMock } from './taken-mocks.ts';
-import { wereDoneByDayOf, type MockTask, type Task } from './task.ts';
+import { findWhyNotCounted } from '../progress/readiness.ts';
+import type { Learner } from './model.ts';
+import { opensEveryRound } from './rounds.ts';
+import type { MockTask, Task } from './task.ts';
 import type { TopicTasks } from './topic-tasks.ts';
 
 /** How many days before the interview the dress rehearsal is. */
 export const REHEARSAL_DAY = 2;
 /** Mocks from this many days before the date was set count toward the plan, so moving the date doesn't repeat them. */
 const RECENT_DAYS = 21;
+/** Besides the dress rehearsal, a plan aims at one mock a week, within these limits. */
+const [MIN_MOCKS, MAX_MOCKS, DAYS_PER_MOCK] = [3, 12, 7];
 /** The first mocks give the design all of its 45 minutes. Later ones have the company's format. */
 const PLAIN_MOCKS = 2;
-const FOLLOW_UP_MINUTES = 15;
 const REVISIT_QUESTIONS = 4;
 
-interface Context {
-  readonly now: number;
-  readonly interview: number;
-  /** The lessons that the learner has to read for these topics. */
-  lessonsFor(topics: readonly DistributedSystemsTopic[]): readonly Task[];
-}
-
-/**
- * The mocks of the main round, counted from 0. A mock that the learner has taken ticks one of them only if it's the one
- * that the plan asked for. Any other is extra work, which leaves the plan's mocks and their lessons where they are.
- */
-export class Mocks {
-  private readonly round: InterviewKind;
-  private readonly company: string | undefined;
-  /** The recommendations whose lessons precede the mocks. An extra mock doesn't shift them. */
-  private readonly syllabus: readonly PlannedMock[];
-  private readonly counted: readonly TakenMock[];
-  private readonly rehearsed: TakenMock | undefined;
-  private readonly recommended: readonly PlannedMock[];
-  /** The scenarios that the learner hasn't had, in order. */
-  private readonly unseen: readonly PlannedMock[];
-  private readonly today: number;
+export interface Mocks {
+  /** The mocks of the main round. Those that the learner has taken come first. */
+  readonly regular: readonly MockTask[];
   /** One technical round, if the loop has one besides its design round. */
-  readonly technical: readonly Task[];
+  readonly technical: readonly MockTask[];
+  /** The dress rehearsal. While it's open, its scenario depends on how many regular mocks fit before it. */
+  readonly rehearsal: MockTask;
+  rehearsalAfter(planned: readonly Task[]): MockTask;
+  /** The topics that the packs teach before the mock with this index, whichever scenario the learner has taken for it. */
+  syllabusFor(index: number): readonly DistributedSystemsTopic[];
+  /** The number of days between two mocks that spreads them over the plan. */
+  readonly spacing: number;
+}
 
-  constructor(learner: Learner, { goal, dateSetAt }: Preparation, packs: readonly Pack[], context: Context) {
-    const { progress, past } = learner;
-    const { now, interview } = context;
-    const hasDesigns = goal.rounds.includes('design') && designScenarios(topicsOf(packs)).length > 0;
-    const since = daysLater(dateSetAt ?? now, -RECENT_DAYS);
-    const isRecent = ({ at }: TakenMock): boolean => at >= since;
-    const isOnLastDays = ({ at }: TakenMock): boolean => daysUntil(interview, at) <= REHEARSAL_DAY;
-    this.round = hasDesigns ? 'design' : 'technical';
-    this.company = hasDesigns && opensEveryRound(goal, packs) ? goal.company : undefined;
-    this.today = startOfDay(now);
-    this.recommended = hasDesigns ? recommendedMocks(progress, packs) : [];
-    this.unseen = hasDesigns ? plannedMocks(progress, packs, past) : [];
-    const taken = listTakenMocks(learner, packs, this.round);
-    const recent = taken.filter(isRecent);
-    this.syllabus = withoutTaken(
-      this.recommended,
-      taken.filter((mock) => !isRecent(mock)),
-    );
-    this.counted = this.keepPlanned(
-      recent.filter((mock) => !isOnLastDays(mock)),
-      context,
-    );
-    this.rehearsed = recent.find((mock) => isOnLastDays(mock) && !mock.isIncomplete && this.hasRealFormat(mock));
-    this.technical =
+interface TakenMock {
+  readonly at: number;
+  readonly scenario: TopicQuestion | undefined;
+  /** Whether the mock directly followed a behavioral round, as one interview. */
+  readonly followsStories: boolean;
+}
+
+export function planMocks(
+  learner: Learner,
+  { goal, dateSetAt }: Preparation,
+  packs: readonly Pack[],
+  now: number,
+  interview: number,
+): Mocks {
+  const hasDesigns = goal.rounds.includes('design') && designScenarios(topicsOf(packs)).length > 0;
+  const round = hasDesigns ? 'design' : 'technical';
+  const company = hasDesigns && opensEveryRound(goal, packs) ? goal.company : undefined;
+  const format = company !== undefined && { company, minutes: BEHAVIORAL_MINUTES + DESIGN_MINUTES + MINUTES.review };
+  const listRecent = (kind: InterviewKind): TakenMock[] =>
+    listCountedMocks(learner, packs, kind).filter(({ at }) => at >= daysLater(dateSetAt ?? now, -RECENT_DAYS));
+  const recent = listRecent(round);
+  const rehearsed = recent.find(
+    (mock) => daysUntil(interview, mock.at) <= REHEARSAL_DAY && (!format || mock.followsStories),
+  );
+  const taken = recent.filter((mock) => mock !== rehearsed);
+  const [syllabus, unseen] = hasDesigns
+    ? [recommendedMocks(learner.progress, packs), plannedMocks(learner.progress, packs, learner.past)]
+    : [[], []];
+  const buildTaken = (id: string, { at, scenario, followsStories }: TakenMock): MockTask => ({
+    ...buildMockTask(id, round, at),
+    scenario,
+    ...(followsStories && format),
+  });
+  const buildRehearsal = (unseenIndex: number): MockTask => ({
+    ...(rehearsed
+      ? buildTaken('rehearsal', rehearsed)
+      : { ...buildMockTask('rehearsal', round), ...unseen[unseenIndex], ...format }),
+    isRehearsal: true,
+  });
+  const length = daysUntil(interview, dateSetAt ?? now);
+  const wanted = Math.min(MAX_MOCKS, Math.max(MIN_MOCKS, Math.floor(length / DAYS_PER_MOCK)));
+  const regular = Array.from({ length: Math.max(wanted, taken.length) }, (_, index): MockTask => {
+    const [id, mock] = [`mock/${index}`, taken[index]];
+    if (mock) return buildTaken(id, mock);
+    return { ...buildMockTask(id, round), ...unseen[index - taken.length], ...(index >= PLAIN_MOCKS && format) };
+  });
+  return {
+    regular,
+    technical:
       hasDesigns && goal.rounds.includes('technical')
-        ? [buildMockTask('mock/technical', 'technical', listTakenMocks(learner, packs, 'technical').find(isRecent)?.at)]
-        : [];
-  }
-
-  /** The topics to study before the mock with this index. */
-  needs(index: number): readonly DistributedSystemsTopic[] {
-    return this.syllabus[index]?.needs ?? [];
-  }
-
-  /** The mock, and time on a later day for what it shows. */
-  at(index: number): Task[] {
-    const taken = this.counted[index];
-    const doneAt = taken?.at;
-    const mock = this.buildTask(`mock/${index}`, index, taken, index >= PLAIN_MOCKS);
-    const followUp: Task = {
-      id: `follow-up/${index}`,
-      kind: 'follow-up',
-      minutes: FOLLOW_UP_MINUTES,
-      doneAt: undefined,
-    };
-    return doneAt !== undefined && doneAt < this.today ? [mock] : [mock, followUp];
-  }
-
-  /** The index of the mock that follows the mocks among these tasks, and those of earlier days. */
-  indexAfter(tasks: readonly Task[]): number {
-    const planned = tasks.filter((task) => task.kind === 'mock' && task.round === this.round);
-    return Math.max(planned.length, this.counted.filter(({ at }) => at < this.today).length);
-  }
-
-  rehearsal(index: number): MockTask {
-    const next = Math.max(index, this.counted.length);
-    return { ...this.buildTask('rehearsal', next, this.rehearsed, true), isRehearsal: true };
-  }
-
-  /** The plan asks for its next scenario, after that mock's lessons, in that mock's format, and for one mock a day. */
-  private keepPlanned(taken: readonly TakenMock[], context: Context): TakenMock[] {
-    const counted: TakenMock[] = [];
-    for (const [index, mock] of taken.entries()) {
-      const [named] = withoutTaken(this.syllabus, taken.slice(0, index));
-      const previous = counted.at(-1);
-      const isPlanned =
-        !mock.isIncomplete &&
-        (!named || nameOf(named.scenario) === mock.scenario) &&
-        wereDoneByDayOf(mock.at, context.lessonsFor(this.needs(counted.length))) &&
-        (counted.length < PLAIN_MOCKS || this.hasRealFormat(mock)) &&
-        (!previous || daysUntil(mock.at, previous.at) > 0);
-      if (isPlanned) counted.push(mock);
-    }
-    return counted;
-  }
-
-  private hasRealFormat({ followsStories }: TakenMock): boolean {
-    return this.company === undefined || followsStories;
-  }
-
-  private buildTask(id: string, index: number, taken: TakenMock | undefined, hasRealFormat: boolean): MockTask {
-    const { company } = this;
-    const minutes = BEHAVIORAL_MINUTES + DESIGN_MINUTES + MINUTES.review;
-    const format = hasRealFormat && company !== undefined && { company, minutes };
-    const planned = taken
-      ? this.recommended.find(({ scenario }) => nameOf(scenario) === taken.scenario)
-      : this.unseen[index - this.counted.length];
-    return { ...buildMockTask(id, this.round, taken?.at), scenario: planned?.scenario, ...format };
-  }
+        ? [buildMockTask('mock/technical', 'technical', listRecent('technical')[0]?.at)]
+        : [],
+    rehearsal: buildRehearsal(0),
+    rehearsalAfter: (planned) =>
+      buildRehearsal(regular.slice(taken.length).filter((mock) => planned.includes(mock)).length),
+    syllabusFor: (index) => syllabus[index]?.needs ?? [],
+    // The lessons before the first mock take about two such intervals.
+    spacing: Math.floor(length / (wanted + 2)),
+  };
 }
 
-function withoutTaken(mocks: readonly PlannedMock[], taken: readonly TakenMock[]): PlannedMock[] {
-  return mocks.filter(({ scenario }) => !taken.some((mock) => mock.scenario === nameOf(scenario)));
-}
-
-export function buildMockTask(id: string, round: InterviewKind, doneAt: number | undefined): MockTask {
+export function buildMockTask(id: string, round: InterviewKind, doneAt?: number): MockTask {
   const minutes = INTERVIEW_MINUTES + MINUTES.review;
-  return { id, kind: 'mock', round, isRehearsal: false, scenario: undefined, minutes, doneAt };
+  return { id, kind: 'mock', round, isRehearsal: false, scenario: undefined, needs: [], minutes, doneAt };
+}
+
+/** Lists the mocks that count, the oldest first. Earlier versions stored only the answer to a scenario, which counts too. */
+export function listCountedMocks(
+  { progress, past, written = {} }: Learner,
+  packs: readonly Pack[],
+  round: InterviewKind,
+): TakenMock[] {
+  const ofRound = past.filter(({ kind }) => kind === round);
+  const afterStories = finishedRounds(written)
+    .filter(({ design }) => design === 'begun')
+    .map((stories) => ofRound.find(({ at }) => at >= stories.at && startOfDay(at) <= stories.changedAt));
+  const scenarios = round === 'design' ? designScenarios(topicsOf(packs)) : [];
+  const stored = ofRound.map((mock) => {
+    const ref = scenarioOf(mock);
+    const scenario = ref && scenarios.find((each) => nameOf(each) === `${ref.packId}/${ref.topicId}/${ref.questionId}`);
+    return { mock, at: mock.at, scenario, followsStories: afterStories.includes(mock) };
+  });
+  const answered = scenarios.flatMap((scenario) => {
+    const [first] = reviewsOf(progress, questionKey(scenario.topic, scenario.question));
+    return first && !stored.some((mock) => mock.scenario === scenario)
+      ? { at: first.at, scenario, followsStories: false }
+      : [];
+  });
+  const counted = stored.filter(({ mock }) => findWhyNotCounted(mock, past, progress) === undefined);
+  return [...counted, ...answered].toSorted((one, other) => one.at - other.at);
 }
 
 /**

@@ -3,12 +3,12 @@ import type { Pack } from '../pack/model.ts';
 import { interviewAhead } from '../practice/choose.ts';
 import { buildCoursePlan } from './course-plan.ts';
 import { buildInterviewPlan } from './interview-plan.ts';
-import type { Learner } from './learner.ts';
-import type { Plan } from './schedule.ts';
+import type { Learner, Plan } from './model.ts';
 
-export function buildPlan(learner: Learner, packs: readonly Pack[], now: number): Plan {
+/** @param today the IDs of today's tasks, if they have been chosen. Only the later days are planned then */
+export function buildPlan(learner: Learner, packs: readonly Pack[], now: number, today?: readonly string[]): Plan {
   const interview = interviewAhead(learner.progress, now);
   return interview === undefined
-    ? buildCoursePlan(learner, packs, now)
-    : buildInterviewPlan(learner, packs, now, interview);
+    ? buildCoursePlan(learner, packs, now, today)
+    : buildInterviewPlan(learner, packs, now, interview, today);
 }

@@ -6,7 +6,7 @@ import { startOfDay } from '../practice/days.ts';
 import { MINUTES, minutesToAnswer } from '../practice/minutes.ts';
 import { topicsOf } from '../practice/syllabus.ts';
 import { questionsOf, type TopicQuestion } from '../practice/topic-question.ts';
-import { questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
+import { questionKey, reviewsOf } from '../progress/progress.ts';
 import type { Task } from './task.ts';
 
 /** The review gets at most this share of a day. */
@@ -27,12 +27,6 @@ export function limitToOneDay<Asked extends TopicQuestion>(asked: readonly Asked
 /** Reserves the time for a later day's review, whose questions are only chosen on that day. */
 export function buildLaterReview(minutesPerDay: number): Task {
   return { id: 'review', kind: 'review', minutes: reviewMinutes(minutesPerDay), doneAt: undefined };
-}
-
-/** Whether there is anything to review today or later. */
-export function hasAnswersBefore({ items }: Progress, now: number): boolean {
-  const today = startOfDay(now);
-  return Object.values(items).some((item) => item.kind === 'question' && item.reviews.some(({ at }) => at < today));
 }
 
 export function buildTodaysReview(

@@ -1,10 +1,11 @@
 /** Defines the tasks that a plan consists of. */
 import type { DesignDrill } from '../pack/design-drills/drill.ts';
 import type { CourseModule, DistributedSystemsTopic, HandsOn } from '../pack/model.ts';
-import { daysUntil } from '../practice/days.ts';
+import { startOfDay } from '../practice/days.ts';
 import type { InterviewKind } from '../practice/interview.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
-import type { ItemKey } from '../progress/progress.ts';
+import { skippedAt } from '../progress/path.ts';
+import type { ItemKey, Progress } from '../progress/progress.ts';
 
 interface TaskBase {
   /** The ID is the same in every plan, so a task that two rules ask for is planned only once. */
@@ -37,6 +38,8 @@ export interface MockTask extends TaskBase {
    * recommend.
    */
   readonly scenario: TopicQuestion | undefined;
+  /** The topics to study before the mock. */
+  readonly needs: readonly DistributedSystemsTopic[];
   /** If this is set, the mock opens with behavioral questions, as that company's rounds do. */
   readonly company?: string;
 }
@@ -58,8 +61,6 @@ export type Task =
         | { readonly kind: 'check' | 'review' | 'rest' }
         /** The learner reads the page "Before the Interview". */
         | { readonly kind: 'page' }
-        /** This reserves time for the weak topics of a future mock. After that mock, `revisit` tasks replace it. */
-        | { readonly kind: 'follow-up' }
         /** The learner answers a few questions on a topic that was weak in the last mock. */
         | { readonly kind: 'revisit'; readonly topic: DistributedSystemsTopic }
         | { readonly kind: 'assessment'; readonly packId: string; readonly module: CourseModule }
@@ -76,9 +77,9 @@ export function isOwnWork({ kind }: Task): boolean {
   return OWN_WORK_KINDS.some((each) => each === kind);
 }
 
-/** Whether the learner acts on a running system or on code, as opposed to reading or answering. */
-export function isHandsOn({ kind }: Task): boolean {
-  return kind === 'break' || kind === 'build' || kind === 'coding' || kind === 'mock' || kind === 'drill';
+/** Whether the task rehearses a round of the interview. */
+export function isRound({ kind }: Task): boolean {
+  return kind === 'mock' || kind === 'coding' || kind === 'behavioral';
 }
 
 export function isTopicTask(task: Task): task is TopicTask {
@@ -93,9 +94,17 @@ export function isDone({ doneAt }: Task): boolean {
   return doneAt !== undefined;
 }
 
-/** Whether all tasks were done by the end of the day that contains this moment. */
-export function wereDoneByDayOf(at: number, tasks: readonly Task[]): boolean {
-  return tasks.every(({ doneAt }) => doneAt !== undefined && daysUntil(doneAt, at) <= 0);
+export function wasDoneBeforeToday({ doneAt }: Task, now: number): boolean {
+  return doneAt !== undefined && doneAt < startOfDay(now);
+}
+
+export function isSkipped(progress: Progress, task: Task): boolean {
+  return !isDone(task) && listSkipKeys(task).every((key) => skippedAt(progress, key) !== undefined);
+}
+
+/** Finds the tasks with these IDs, in that order. An ID has none if the learner has skipped its task. */
+export function findTasks(ids: readonly string[], among: readonly Task[]): Task[] {
+  return ids.flatMap((id) => among.find((task) => task.id === id) ?? []);
 }
 
 /** Whether the task teaches a topic, as opposed to rehearsing or reviewing. */

@@ -1,8 +1,10 @@
 /** What a plan can ask of a topic: learn, break, build, quiz and say. A task that the learner has skipped is left out. */
+import { memoized } from '../../shared/util/memoized.ts';
 import { coreOf, deeperOf, isPuzzle } from '../pack/core.ts';
 import { isInterviewQuestion, isOptional, type InterviewQuestion } from '../pack/interview-questions.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { MINUTES, minutesOfLesson, minutesToAnswer } from '../practice/minutes.ts';
+import { topicsOf } from '../practice/syllabus.ts';
 import { experimentKey } from '../progress/experiments.ts';
 import { questionsIn } from '../progress/mastery.ts';
 import { completedAt, isOpen } from '../progress/path.ts';
@@ -84,6 +86,16 @@ export class TopicTasks {
     return step ? this.buildStepTask(topic, step) : [];
   }
 
+  /** The tasks that a pack puts before the first mock, whatever its scenario. */
+  warmUp(pack: Pack): TopicTask[] {
+    return (pack.interview?.warmUp ?? []).flatMap((name) => {
+      const [topicId, itemId] = name.split('/');
+      const topic = topicsOf([pack]).find((each) => each.topicId === topicId);
+      if (!topic) return [];
+      return itemId === undefined ? this.lesson(topic) : this.named(topic, itemId);
+    });
+  }
+
   /** The topic's spoken questions that interviewers ask most often. */
   learnFirst(topic: Topic): TopicTask[] {
     return spokenOf(topic).flatMap((question) => (question.learnFirst ? this.buildSpokenTask(topic, question) : []));
@@ -140,9 +152,4 @@ function minutesOfStep(topic: Topic, step: TopicStep): number {
 }
 
 /** The steps are cached, because a plan is made after every answer and asks for them several times. */
-const knownSteps = new WeakMap<Topic, readonly TopicStep[]>();
-
-function coreSteps(topic: Topic): readonly TopicStep[] {
-  if (!knownSteps.has(topic)) knownSteps.set(topic, stepsOf(coreOf(topic)));
-  return knownSteps.get(topic)!;
-}
+const coreSteps = memoized((topic: Topic): readonly TopicStep[] => stepsOf(coreOf(topic)));

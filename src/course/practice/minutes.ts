@@ -18,7 +18,7 @@ export const MINUTES = {
   review: 10,
 } as const;
 
-const WORDS_PER_MINUTE = 220;
+const WORDS_PER_MINUTE = 200;
 
 /** The lesson's text, and the scenes that play in it. */
 export function minutesOfLesson(topic: DistributedSystemsTopic): number {

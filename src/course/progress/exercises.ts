@@ -1,6 +1,6 @@
 /** Where a learner stands among the coding exercises, and which one comes next. */
 import type { Exercise } from '../pack/model.ts';
-import { itemProgress, itemState, type ItemKey, type Progress } from './progress.ts';
+import { isSameItem, itemProgress, itemState, type ItemKey, type Progress } from './progress.ts';
 
 type ExerciseRef = Pick<Exercise, 'packId' | 'topicId' | 'exerciseId'>;
 
@@ -29,11 +29,22 @@ export function findNextExercise(
   );
 }
 
-/** Suggests the unfinished exercise that the learner worked on last, or else the one after their latest solution. */
-export function suggestExercise(exercises: readonly Exercise[], progress: Progress): Exercise | undefined {
+/**
+ * Suggests the unfinished exercise that the learner worked on last, or else the plan's next one, or else the one after
+ * their latest solution.
+ */
+export function suggestExercise(
+  exercises: readonly Exercise[],
+  progress: Progress,
+  planned?: ItemKey,
+): Exercise | undefined {
   const changedAt = (exercise: Exercise): number => itemProgress(progress, exerciseKey(exercise))?.changedAt ?? 0;
   const latestFirst = exercises.toSorted((one, other) => changedAt(other) - changedAt(one));
   const findLatest = (state: 'in-progress' | 'done'): Exercise | undefined =>
     latestFirst.find((each) => itemState(progress, exerciseKey(each)) === state);
-  return findLatest('in-progress') ?? findNextExercise(exercises, progress, findLatest('done'));
+  return (
+    findLatest('in-progress') ??
+    exercises.find((each) => planned && isSameItem(exerciseKey(each), planned)) ??
+    findNextExercise(exercises, progress, findLatest('done'))
+  );
 }

@@ -12,6 +12,11 @@ export function recordSolutionRead(progress: Progress, key: QuestionKey, now: nu
   return recordNote(progress, key, 'read', now);
 }
 
+/** When the learner last read the solution; undefined if they never did. */
+export function solutionReadAt(progress: Progress, key: QuestionKey): number | undefined {
+  return progress.items[`${idOf(key)}/read`]?.changedAt;
+}
+
 /** Records that an open answer is marked against its rubric. */
 export function recordMarkedAnswer(
   progress: Progress,
@@ -30,7 +35,7 @@ export function lastResult(
 ): { readonly result: 'new' | 'read' | 'missed' | 'known'; readonly by?: Marker | undefined } {
   const notedAt = (note: string): number | undefined => progress.items[`${idOf(key)}/${note}`]?.changedAt;
   const latest = reviewsOf(progress, key).at(-1);
-  if (!latest) return { result: notedAt('read') === undefined ? 'new' : 'read' };
+  if (!latest) return { result: solutionReadAt(progress, key) === undefined ? 'new' : 'read' };
   const by = (['self', 'model'] as const).find((marker) => notedAt(marker) === latest.at);
   return { result: latest.right ? 'known' : 'missed', by };
 }

@@ -109,15 +109,6 @@ export function recordAnswer(
   return withItem(progress, key, { kind: 'question', state: right ? 'done' : 'in-progress', changedAt: now, reviews });
 }
 
-/** The progress without the answers that were given at this time or later. */
-export function withAnswersBefore(progress: Progress, time: number): Progress {
-  const items = Object.entries(progress.items).map(([id, item]): [string, ItemProgress] => [
-    id,
-    item.kind === 'question' ? { ...item, reviews: item.reviews.filter(({ at }) => at < time) } : item,
-  ]);
-  return { ...progress, items: Object.fromEntries(items) };
-}
-
 export interface Review {
   readonly at: number;
   readonly right: boolean;

@@ -1,5 +1,4 @@
 /** What a candidate has done for the design and behavioral rounds, and what is still open. It never declares them ready. */
-import { groupBy } from '../../shared/util/group-by.ts';
 import { isFullyAnswered } from '../experience/round.ts';
 import type { Round } from '../experience/work.ts';
 import {
@@ -9,39 +8,39 @@ import {
   scenarioOf,
   type PastChallenge,
   type PastInterview,
-  type ScenarioRef,
 } from '../interview/past.ts';
 import { isTest, outcomeOf } from '../interview/report/outcome.ts';
-import { isChecked, isRightAtFirst, wasMissed } from '../interview/report/standings.ts';
+import { isChecked, wasMissed } from '../interview/report/standings.ts';
 import { daysUntil } from '../practice/days.ts';
 import type { Tally } from './mastery.ts';
+import { solutionReadAt } from './open-answers.ts';
+import type { Progress } from './progress.ts';
 
 /** This many stories cover four interviewers with two questions each. */
 export const ENOUGH_STORIES = 8;
 /** An earlier repeat shows only that the candidate remembers the answer. */
 export const MIN_DAYS_BETWEEN = 2;
-const MAX_WEAK_SUBJECTS = 3;
 
 interface Attempt extends PastChallenge {
-  readonly scenario: ScenarioRef;
-}
-
-export interface WeakSubject {
-  readonly subject: string;
-  /** How many of its challenges weren't right the first time. */
-  readonly missed: number;
-  /** Where one of them went wrong. */
-  readonly scenario: ScenarioRef;
+  readonly mock: PastInterview;
 }
 
 /**
- * How many design mocks the candidate has taken. A guided or incomplete round doesn't count, and neither does a
- * scenario whose solution they had just read.
+ * Finds why a mock counts toward neither the plan nor the learner's results. Returns undefined if it counts.
  * @param past the finished interviews, the oldest first
  */
-export function countMocks(past: readonly PastInterview[]): number {
-  const designs = past.filter(({ kind }) => kind === 'design');
-  return designs.filter((mock) => !mock.isGuided && !isIncomplete(mock) && !isRepeat(mock, designs)).length;
+export function findWhyNotCounted(
+  mock: PastInterview,
+  past: readonly PastInterview[],
+  progress: Progress,
+): 'guided' | 'mostly skipped' | 'solution just read' | undefined {
+  if (mock.kind !== 'design') return undefined;
+  if (mock.isGuided) return 'guided';
+  if (isIncomplete(mock)) return 'mostly skipped';
+  const ref = scenarioOf(mock);
+  const readAt = ref && solutionReadAt(progress, { ...ref, kind: 'question', itemId: ref.questionId });
+  const hasJustRead = readAt !== undefined && readAt < mock.at && daysUntil(mock.at, readAt) < MIN_DAYS_BETWEEN;
+  return hasJustRead || isRepeat(mock, past) ? 'solution just read' : undefined;
 }
 
 /** A test that still broke a design when a mock ended. */
@@ -81,31 +80,16 @@ function subjectKey(mock: PastInterview): string {
 }
 
 /**
- * The subjects with the most challenges that weren't right the first time.
+ * Lists the challenges that weren't right the first time, and that the candidate hasn't got right in a mock since. A
+ * success doesn't count if it came from memory.
  * @param past the finished interviews, the oldest first
  */
-export function weakestSubjects(past: readonly PastInterview[]): WeakSubject[] {
-  const attempts = countingAttempts(past);
-  const held = (subject: string): number =>
-    attempts.filter((each) => each.subject === subject && isRightAtFirst(each)).length;
-  return [...groupBy(attempts.filter(wasMissed), ({ subject }) => subject)]
-    .toSorted(([one, its], [other, others]) => others.length - its.length || held(one) - held(other))
-    .slice(0, MAX_WEAK_SUBJECTS)
-    .map(([subject, missed]) => ({
-      subject,
-      scenario: missed.at(-1)!.scenario,
-      missed: missed.length,
-    }));
-}
-
-/** Each challenge's latest attempt that counts. A miss always does, and a success unless it came from memory. */
-function countingAttempts(past: readonly PastInterview[]): Attempt[] {
+export function listMissedChallenges(past: readonly PastInterview[]): Attempt[] {
   const counting = new Map<string, Attempt>();
   const seen = new Map<string, number>();
   for (const interview of past) {
     const { at, challenges = [], isGuided } = interview;
-    const scenario = scenarioOf(interview);
-    if (!scenario) {
+    if (!scenarioOf(interview)) {
       for (const { dive } of challenges) if (dive) seen.set(dive, at);
       continue;
     }
@@ -117,14 +101,14 @@ function countingAttempts(past: readonly PastInterview[]): Attempt[] {
         (before) => before === undefined || daysUntil(at, before) >= MIN_DAYS_BETWEEN,
       );
       if (wasMissed(challenge) || (isChecked(challenge) && isFresh && !isGuided))
-        counting.set(key, { ...challenge, scenario });
+        counting.set(key, { ...challenge, mock: interview });
       seen.set(key, at);
     }
     // The review has shown the worked solution, which also answers the challenges that didn't come up.
     seen.set(scenarioKey, at);
     for (const dive of earlierDivesOf(interview)) seen.set(dive, at);
   }
-  return [...counting.values()];
+  return [...counting.values()].filter(wasMissed);
 }
 
 /** Counts the principles whose latest story in a round was fully answered. @param rounds the finished rounds, the oldest first */

@@ -88,7 +88,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       log.error('The packs could not be read.', messageOf(error)),
     ),
   );
-  const { journal, answers, predictions, pictures, drafts, runs, catchUp } = createStorage(vscode, context);
+  const { journal, answers, predictions, pictures, today, drafts, runs, catchUp } = createStorage(vscode, context);
   disposables.add(course.onDidChange(() => inBackground(vscode, catchUp())));
   const progress = disposables.add(
     new ProgressService(vscode, context.globalState, Date.now, journal, predictions, pictures),
@@ -96,7 +96,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
   disposables.add(inheritProgress(vscode, course, progress));
   // Mock interviews are kept among the written answers.
   const written = new WrittenAnswers(answers, context.globalState, () => plan.refresh());
-  const plan: PlanService = disposables.add(new PlanService({ vscode, course, progress, written }));
+  const plan: PlanService = disposables.add(new PlanService({ vscode, course, progress, written }, today));
   const next = new NextStep(vscode, course, progress, plan);
   const tree = disposables.add(new CourseTree(vscode, course, progress, next));
   const closed = new ClosedPanels(context.workspaceState);

@@ -1,5 +1,7 @@
 /** How a past interview went, in a few words. */
 import { headlineOfMock, isSelfAssessed, type PastInterview } from '../../course/interview/past.ts';
+import type { Progress } from '../../course/progress/progress.ts';
+import { findWhyNotCounted } from '../../course/progress/readiness.ts';
 import type { VsCode } from './host.ts';
 
 /** The headline of a mock's review, or the verdict or points of an earlier version. */
@@ -24,6 +26,22 @@ export function resultInWords({ l10n }: VsCode, interview: PastInterview): strin
   return isSelfAssessed(interview)
     ? l10n.t('{0}, self-assessed', points)
     : l10n.t('{0}, judged by a language model', points);
+}
+
+/** Says why a mock doesn't count toward the plan. The list is empty if it does. */
+export function countingInWords(
+  { l10n }: VsCode,
+  mock: PastInterview,
+  past: readonly PastInterview[],
+  progress: Progress,
+): string[] {
+  const why = findWhyNotCounted(mock, past, progress);
+  const reasons = {
+    guided: l10n.t('it was guided'),
+    'mostly skipped': l10n.t('you skipped most of its challenges or tests'),
+    'solution just read': l10n.t('you had seen its solution that day or the day before'),
+  };
+  return why ? [l10n.t("It doesn't count toward your plan, because {0}", reasons[why])] : [];
 }
 
 /** @param title of the unfinished interview's scenario; a technical round has none */

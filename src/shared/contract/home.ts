@@ -20,8 +20,8 @@ export const PathStop = v.object({
 });
 export type PathStop = v.InferOutput<typeof PathStop>;
 
-/** A module. `now` names today's topic, if it has that. */
-export const PathRow = v.object({ id: v.string(), title: v.string(), now: v.string(), stops: v.array(PathStop) });
+/** A module's topics. */
+export const PathRow = v.object({ title: v.string(), stops: v.array(PathStop) });
 export type PathRow = v.InferOutput<typeof PathRow>;
 
 /** A task of the plan. */
@@ -33,6 +33,18 @@ export const PlanRow = v.object({
   action: v.nullable(Action),
 });
 export type PlanRow = v.InferOutput<typeof PlanRow>;
+
+/** A round of the interview, or a module. */
+export const StandingRow = v.object({
+  title: HomeLink,
+  done: v.number(),
+  of: v.number(),
+  /** The two numbers in words, such as "2 of 4 mocks". */
+  count: v.string(),
+  /** The parts of a sentence, some of which are links. */
+  note: v.array(HomeLink),
+});
+export type StandingRow = v.InferOutput<typeof StandingRow>;
 
 /** Something to aim for. The detail says where the learner stands. */
 const Target = v.object({ ...HomeLink.entries, isMet: v.boolean() });
@@ -67,18 +79,23 @@ export const HomeState = v.object({
   daysAhead: v.array(v.object({ label: v.string(), rows: v.array(PlanRow) })),
   /** What the plan has no time for, the most useful first. */
   leftOut: v.array(PlanRow),
-  path: v.array(PathRow),
-  /** The ways to practice that the tree has no row for. */
+  standing: v.object({
+    /** Whether the learner is keeping up. */
+    pace: v.string(),
+    /** Names the biggest gap. If it's empty, `evidence` says why there is none. */
+    gap: v.string(),
+    evidence: v.string(),
+    /** Practices the gap, or provides evidence for one. */
+    practice: v.nullable(HomeLink),
+    groups: v.array(v.object({ title: v.string(), rows: v.array(StandingRow) })),
+  }),
+  /** The ways to practice that a newcomer is offered. */
   shortcuts: v.array(HomeLink),
   /** The solved exercises, flow questions and puzzles, the latest first. */
   solved: v.array(HomeLink),
   targets: v.array(Target),
-  /** Where the learner stands in each round. Without an interview date, it has at most the results of design mocks. */
-  readiness: v.array(v.object({ round: v.string(), standing: v.string(), help: HomeLink })),
   /** The ways back to the learner's mistakes. */
   mistakes: v.array(HomeLink),
-  /** The subjects of the challenges that went worst. Each leads to a scenario that has it. */
-  weakest: v.array(HomeLink),
   /** The finished interviews, the latest first. The detail is the result. */
   interviews: v.array(v.object({ ...HomeLink.entries, date: v.string() })),
 });

@@ -1,17 +1,48 @@
 import assert from 'node:assert/strict';
-import { fillDays } from '../../../src/course/plan/calendar.ts';
+import { Calendar } from '../../../src/course/plan/calendar.ts';
+import { DAY, noon, topic } from '../practice/topics.ts';
 
-describe('the days before a distant interview', () => {
-  const calendar = { days: 20_000, minutesPerDay: 60, overrun: 0, reservedMinutes: () => 0, closing: [] };
-  const dayLongTasks = (length) => Array.from({ length }, (_, id) => ({ id, kind: 'coding', minutes: 60 }));
+const [a, b] = [topic('a', 0), topic('b', 0)];
+const task = (kind: string, id: string, minutes: number, more = {}) => ({ kind, id, minutes, ...more });
+const lesson = (of, minutes) => task('learn', of.topicId, minutes, { topic: of });
+const mock = (id: string, more = {}) => task('mock', id, 10, { round: 'design', ...more });
 
-  it('end after a year', () => assert.equal(fillDays(dayLongTasks(3), calendar).length, 366));
+/** The IDs on each day, after adding these units to days of 60 minutes. */
+function fill(units, { count = 5, spacing = 0, done = [] } = {}) {
+  const calendar = new Calendar({ count, first: 0, spacing, roomOn: () => 60 }, done, noon);
+  for (const unit of units) calendar.add([unit].flat());
+  return Array.from({ length: count }, (_, day) =>
+    calendar
+      .on(day)
+      .map(({ id }) => id)
+      .join(' '),
+  ).join('|');
+}
 
-  it('go on for as long as tasks are waiting', () => {
-    const tasks = dayLongTasks(400);
-    assert.deepEqual(
-      fillDays(tasks, calendar),
-      tasks.map((task) => [task]),
-    );
+describe('the calendar before an interview', () => {
+  it('lets a short task fill the room that a more important one left', () =>
+    assert.equal(fill([lesson(a, 40), task('project', 'p', 40), task('say', 's', 20, { topic: b })]), 'a s|p|||'));
+
+  it('keeps lessons in order, and a question after its lesson', () =>
+    assert.equal(
+      fill([task('project', 'p', 40), lesson(a, 30), lesson(b, 5), task('say', 's', 5, { topic: a })]),
+      'p|a b s|||',
+    ));
+
+  it('gives a task that is longer than a day a day of its own', () =>
+    assert.equal(fill([lesson(a, 5), lesson(b, 90), task('project', 'p', 60)]), 'a|b|p||'));
+
+  it('takes no task of a unit that does not fit whole, and no lesson on the last day', () =>
+    assert.equal(fill([[lesson(a, 40), lesson(b, 40)], task('project', 'p', 40)], { count: 2 }), 'p|'));
+
+  it('spaces two rounds of a kind, by at least two days', () => {
+    assert.equal(fill([mock('x'), mock('y')], { spacing: 3 }), 'x|||y|');
+    assert.equal(fill([mock('x'), mock('y')], { spacing: 9 }), 'x||y||');
+    assert.equal(fill([mock('y')], { done: [mock('x', { doneAt: noon - DAY })] }), '|y|||');
+  });
+
+  it('leaves out a lesson that could only come after its coding round', () => {
+    const round = task('coding', 'c', 60, { items: [{ packId: 'core', topicId: 'a' }] });
+    assert.equal(fill([round, lesson(a, 5), lesson(b, 5)]), 'c|b|||');
   });
 });

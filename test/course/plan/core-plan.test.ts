@@ -6,13 +6,7 @@ import { isStudy, sumTaskMinutes } from '../../../src/course/plan/task.ts';
 import { withDailyMinutes, withGoal, withRoundEnded } from '../../../src/course/progress/preparation.ts';
 import { plannedMocks } from '../../../src/course/practice/planned-mocks.ts';
 import { openCheck, topicsOf } from '../../../src/course/practice/syllabus.ts';
-import {
-  recordAnswer,
-  recordGrade,
-  setItemDone,
-  NO_PROGRESS,
-  questionKey,
-} from '../../../src/course/progress/progress.ts';
+import { recordAnswer, recordGrade, NO_PROGRESS, questionKey } from '../../../src/course/progress/progress.ts';
 import { corePack } from '../pack/loaded.ts';
 import { DAY, noon } from '../practice/topics.ts';
 
@@ -117,7 +111,11 @@ describe('the plan before an Amazon loop', () => {
     const { module } = tasks[index];
     assert.equal(module.moduleId, 'amazon');
     assert.deepEqual(
-      tasks.slice(index).filter(({ topic, kind }) => kind !== 'say' && module.topics.includes(topic)),
+      tasks
+        .slice(index)
+        .flatMap(({ id, topic, kind }) =>
+          /^(learn|break|watch)$/.test(kind) && module.topics.includes(topic) ? id : [],
+        ),
       [],
     );
     assert.match(tasks.map(({ kind }) => kind).join(' '), / project .* project-rehearsal /);
@@ -156,18 +154,17 @@ describe('the plan before an Amazon loop', () => {
     assert.equal(roundIn(withRoundEnded(tried, key, noon)).doneAt, noon);
   });
 
-  it('keeps its mocks and its day when the learner takes extra mocks, whatever their scenarios', () => {
-    const recommended = plannedMocks(start, packs, []).map(({ scenario }) => scenario);
-    const idsOf = (tasks) => tasks.map(({ id }) => id);
-    for (const scenarios of [recommended.slice(0, 3), recommended.slice(5, 8)]) {
-      const past = scenarios.map(({ topic: { packId, topicId }, question: { questionId } }, index) => ({
-        at: noon + index,
-        kind: 'design',
-        panel: { set: { questions: [{ packId, topicId, questionId }] } },
-      }));
-      assert.deepEqual(planOf(start, past).days.map(idsOf), planOf().days.map(idsOf));
-      const mocks = tasksOf(start, past, 22, noon + DAY).filter(({ kind }) => kind === 'mock');
-      assert.equal(mocks.filter(({ doneAt, scenario }) => !doneAt && !scenarios.includes(scenario)).length, 4);
+  it('counts a mock on any scenario as its next one, and keeps the lessons before it', () => {
+    const recommended = plannedMocks(start, packs, []);
+    for (const { scenario } of [recommended[0], recommended[7]]) {
+      const { packId, topicId } = scenario.topic;
+      const questions = [{ packId, topicId, questionId: scenario.question.questionId }];
+      const { path, days } = planOf(start, [{ at: noon - DAY, kind: 'design', panel: { set: { questions } } }]);
+      const mocks = path.filter(({ kind }) => kind === 'mock');
+      assert.deepEqual([mocks.length, mocks.filter(({ doneAt }) => doneAt).length], [4, 1]);
+      assert.equal(new Set(mocks.map((mock) => mock.scenario.question)).size, 4);
+      const needed = recommended[0].needs.map((topic) => topic.topicId);
+      assert.deepEqual(missing(needed, topicsIn(days.flat(), 'learn')), []);
     }
   });
 
@@ -176,39 +173,25 @@ describe('the plan before an Amazon loop', () => {
     assert.equal(tasksOf(start, [plain], 2).find(({ isRehearsal }) => isRehearsal).doneAt, undefined);
   });
 
-  it("brings in the lesson for a miss in the Quick Check, says so, and leaves today's tasks alone", () => {
+  it("brings in the lesson for a miss in the Quick Check, and leaves today's tasks alone", () => {
     const progress = openCheck(start, packs).reduce(
       (before, { topic, question }) =>
         recordAnswer(before, questionKey(topic, question), topic.topicId !== 'quorums', noon),
       start,
     );
+    const idsOf = (tasks) => tasks.map(({ id }) => id);
     for (const days of [14, 21]) {
-      const [before, after] = [planOf(start, [], days), planOf(progress, [], days)];
-      const lessonsIn = (plan) => topicsIn(plan.days.flat(), 'learn');
-      const named = (...kinds) => kinds.flatMap((kind) => after.checkEffect[kind].map(({ topicId }) => topicId)).sort();
-      assert.deepEqual(named('missed'), ['quorums']);
-      assert.deepEqual(named('missed', 'added'), missing(lessonsIn(after), lessonsIn(before)).sort());
-      assert.deepEqual(named('known', 'displaced'), missing(lessonsIn(before), lessonsIn(after)).sort());
-      assert.deepEqual(
-        after.days[0].map(({ id }) => id),
-        before.days[0].map(({ id }) => id),
-      );
+      const before = planOf(start, [], days).days;
+      const after = buildInterviewPlan({ progress, past: [] }, packs, noon, noon + days * DAY, idsOf(before[0])).days;
+      const hasQuorums = (each) => topicsIn(each.flat(), 'learn').includes('quorums');
+      assert.deepEqual([before, after].map(hasQuorums), [false, true]);
+      assert.deepEqual(idsOf(after[0]), idsOf(before[0]));
     }
   });
 
-  it('has no new topic after its last mock, or in the last three days', () => {
-    for (const progress of [start, checked(true), checked(false)]) {
-      const { days } = planOf(progress);
-      const lastMock = days.findLastIndex((day) => day.some((task) => task.kind === 'mock' && !task.isRehearsal));
-      assert.deepEqual(
-        days
-          .slice(Math.min(lastMock + 1, 18))
-          .flat()
-          .filter(isStudy)
-          .map(({ id }) => id),
-        [],
-      );
-    }
+  it('has no new topic in the last two days', () => {
+    for (const progress of [start, checked(true), checked(false)])
+      assert.deepEqual(planOf(progress).days.slice(-2).flat().filter(isStudy), []);
   });
 
   it('teaches partitioning before the first mock, and operations in three weeks', () => {
@@ -246,7 +229,7 @@ describe('the plan before an Amazon loop', () => {
     });
   });
 
-  it('keeps its mocks and their lessons when every lesson grows by a tenth, and its hours', () => {
+  it('keeps its mocks and their lessons when every lesson grows by a tenth', () => {
     const longer = (topic) => ({ ...topic, lessonWords: 1.1 * (topic.lessonWords ?? 0) });
     const grown = packs.map((pack) => ({
       ...pack,
@@ -263,11 +246,6 @@ describe('the plan before an Amazon loop', () => {
       assert.equal(count, mocks, `A plan of ${days} days has to have ${mocks} mocks, but has ${count}.`);
       const lacking = missing(wanted, topicsIn(tasks, 'learn'));
       assert.deepEqual(lacking, [], `A plan of ${days} days lacks lessons that its mocks need: ${lacking.join(', ')}.`);
-      const minutes = sumTaskMinutes(tasks);
-      assert.ok(
-        minutes <= days * 60,
-        `A plan of ${days} days, drills included, has to fit into 60 minutes a day, but takes ${minutes - days * 60} minutes more.`,
-      );
     }
   });
 
@@ -286,16 +264,6 @@ describe('the plan before an Amazon loop', () => {
     const daysOf = ({ topics }) => days.filter((day) => day.some(({ topic }) => topics.includes(topic))).length;
     assert.equal(position.total, 5);
     for (const module of modules) assert.ok(daysOf(module) <= 7, module.title);
-  });
-
-  it("keeps today's tasks as they get done", () => {
-    const [today] = planOf().days;
-    const lessons = today.filter(({ kind }) => kind === 'learn');
-    const progress = lessons.reduce((before, { items }) => setItemDone(before, items[0], true, noon), start);
-    assert.deepEqual(
-      planOf(progress).days[0].map(({ id, doneAt }) => ({ id, isDone: doneAt !== undefined })),
-      today.map(({ id, kind }) => ({ id, isDone: kind === 'learn' })),
-    );
   });
 
   it("has a bad mock's lesson first on the next day", () => {

@@ -6,7 +6,7 @@ import { recordSkips } from '../../../src/course/progress/path.ts';
 import { lessonKey, setItemDone, NO_PROGRESS } from '../../../src/course/progress/progress.ts';
 import { assessed, DAY, noon, topic } from '../practice/topics.ts';
 
-const lesson = (id: string, more = {}) => ({ ...topic(id, 0), lesson: id, lessonWords: 5500, ...more });
+const lesson = (id: string, more = {}) => ({ ...topic(id, 0), lesson: id, lessonWords: 5000, ...more });
 const [a, b, c, extra] = [lesson('a'), lesson('b'), lesson('c'), lesson('extra', { optional: true })];
 const assessment = topic('assessments/first', 2);
 const pack = { modules: [{ topics: [a, extra, b], assessment }, { topics: [c] }] };
@@ -27,7 +27,7 @@ describe('the plan without an interview', () => {
     assert.deepEqual(days(NO_PROGRESS), [['a', 'b', 'assessment'], ['c']]));
 
   it("ticks today's work, also if it was done ahead, and moves on tomorrow", () => {
-    assert.deepEqual(days(read(c, noon, read(a, noon))), [['a ✓', 'b', 'assessment', 'c ✓'], []]);
+    assert.deepEqual(days(read(c, noon, read(a, noon))), [['a ✓', 'b', 'assessment', 'c ✓']]);
     assert.deepEqual(days(read(a, noon - DAY)), [['b', 'assessment', 'c']]);
   });
 

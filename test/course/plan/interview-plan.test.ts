@@ -65,7 +65,7 @@ describe('the plan until an interview', () => {
   });
 
   it('gives its time to the worst assessment, also in a pack that says nothing about interviews', () => {
-    const long = (each) => ({ ...each, lesson: 'lesson.md', lessonWords: 17_600 });
+    const long = (each) => ({ ...each, lesson: 'lesson.md', lessonWords: 16_000 });
     const course = { modules: plain.modules.map((module) => ({ ...module, topics: [long(module.topics[0]!)] })) };
     // One day is left for a lesson.
     const topics = (progress: Progress) => topicsIn(plan(progress, 3, [], course).flat());
@@ -75,7 +75,7 @@ describe('the plan until an interview', () => {
 
   it('asks the questions to learn first before any rarer one, even without their lessons', () => {
     const spoken = (id: string, learnFirst: boolean) => ({ ...topic(id, 1).questions[0], title: id, learnFirst });
-    const lesson = (id: string, ...questions) => ({ ...topic(id, 0), lesson: id, lessonWords: 17_600, questions });
+    const lesson = (id: string, ...questions) => ({ ...topic(id, 0), lesson: id, lessonWords: 16_000, questions });
     const topics = [
       lesson('x', spoken('rare', false)),
       lesson('y', spoken('rarer', false)),

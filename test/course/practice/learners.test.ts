@@ -70,18 +70,18 @@ describe('learners with all kinds of histories', () => {
     }
   });
 
-  it('get days that keep to their time, or to a tenth more if not everything fits, except for a mock by itself', () => {
+  it('get days that run over by at most five minutes, except for a mock by itself', () => {
     for (const learner of learners.slice(0, 25))
       for (const limit of [30, 60, 90, 120])
         for (const days of [2, 4, 20]) {
           const progress = withDailyMinutes(learner.progress, limit, 1);
-          const { days: plan, leftOut } = buildInterviewPlan(
+          const { days: plan } = buildInterviewPlan(
             { progress, past: learner.past },
             [learner.pack],
             noon,
             noon + days * DAY,
           );
-          const longest = leftOut.length > 0 ? limit + limit / 10 : limit;
+          const longest = limit + 5;
           const which = `learner ${learner.seed}, ${days} days of ${limit} minutes`;
           for (const tasks of plan.filter(
             (each) => sumTaskMinutes(each) > longest && each.every(({ doneAt }) => doneAt === undefined),

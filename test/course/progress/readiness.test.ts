@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
+import { recordSolutionRead } from '../../../src/course/progress/open-answers.ts';
+import { NO_PROGRESS } from '../../../src/course/progress/progress.ts';
 import {
   behavioralReadiness,
-  countMocks,
+  findWhyNotCounted,
+  listMissedChallenges,
   listOpenFlaws,
-  weakestSubjects,
 } from '../../../src/course/progress/readiness.ts';
 
 /** An interview with one challenge. */
@@ -24,6 +26,7 @@ const mock = (
 
 describe('what is done and open for a design round', () => {
   const failed = mock(1, 'unsolved');
+  const countMocks = (past) => past.filter((each) => !findWhyNotCounted(each, past, NO_PROGRESS)).length;
 
   for (const [name, past, expected] of [
     ['a design that held', [mock(1, 'held')], { mocks: 1, flaws: 0 }],
@@ -40,49 +43,47 @@ describe('what is done and open for a design round', () => {
   ] as const)
     it(`counts mocks and flaws after ${name}`, () =>
       assert.deepEqual({ mocks: countMocks(past), flaws: listOpenFlaws(past).length }, expected));
+
+  it("doesn't count a mock whose solution was read that day or the day before", () => {
+    const key = { kind: 'question', packId: 'core', topicId: 'scenarios', itemId: 'd0' };
+    const taken = mock(5, 'held');
+    const whyAfter = (day) => findWhyNotCounted(taken, [taken], recordSolutionRead(NO_PROGRESS, key, mock(day, '').at));
+    assert.deepEqual([3, 4, 6].map(whyAfter), [undefined, 'solution just read', undefined]);
+  });
 });
 
-describe('the weakest subjects', () => {
-  const after = (...past) => weakestSubjects(past).map(({ subject, missed }) => `${subject}: ${missed}`);
+describe('the missed challenges', () => {
+  const after = (...past) => listMissedChallenges(past).map(({ subject }) => subject);
 
-  it('begin with the one that went wrong most, across scenarios', () => {
+  it('are those that were not right at first, across scenarios', () => {
     const hotKeys = ['unsolved', 'fixed with a hint', 'held'].map((each) => mock(1, each, { questionId: each }));
-    assert.deepEqual(after(mock(1, 'unsolved', { subject: 'Races' }), ...hotKeys), ['Hot keys: 2', 'Races: 1']);
+    assert.deepEqual(after(mock(1, 'unsolved', { subject: 'Races' }), ...hotKeys), ['Races', 'Hot keys', 'Hot keys']);
   });
 
   it("leave out what wasn't checked", () => assert.deepEqual(after(mock(1, 'not checked')), []));
 
-  it('put the one with fewer successes first in a tie', () => {
-    const past = [
-      mock(1, 'unsolved'),
-      mock(3, 'held', { id: 'b' }),
-      mock(5, 'unsolved', { id: 'c', subject: 'Races' }),
-    ];
-    assert.deepEqual(after(...past), ['Races: 1', 'Hot keys: 1']);
-  });
-
   it('count a miss in a guided round, and right after a success', () => {
-    assert.deepEqual(after(mock(1, 'unsolved', { isGuided: true })), ['Hot keys: 1']);
-    assert.deepEqual(after(mock(1, 'held'), mock(1, 'unsolved')), ['Hot keys: 1']);
+    assert.deepEqual(after(mock(1, 'unsolved', { isGuided: true })), ['Hot keys']);
+    assert.deepEqual(after(mock(1, 'held'), mock(1, 'unsolved')), ['Hot keys']);
   });
 
   it("aren't cleared by an unchecked or a guided attempt", () => {
     for (const later of [mock(3, 'not checked'), mock(3, 'held', { isGuided: true })])
-      assert.deepEqual(after(mock(1, 'unsolved'), later), ['Hot keys: 1']);
+      assert.deepEqual(after(mock(1, 'unsolved'), later), ['Hot keys']);
   });
 
   it('take a deep dive for the same one in every scenario', () => {
     const dive = (day, standing, more) => mock(day, standing, { dive: 'hot', questionId: `d${day}`, ...more });
     assert.deepEqual(after(dive(1, 'unsolved'), dive(3, 'held')), []);
-    assert.deepEqual(after(dive(1, 'unsolved'), dive(2, 'held')), ['Hot keys: 1']);
-    assert.deepEqual(after(dive(1, 'unsolved'), dive(3, 'held', { own: 'A kiosk' }), dive(4, 'held')), ['Hot keys: 1']);
+    assert.deepEqual(after(dive(1, 'unsolved'), dive(2, 'held')), ['Hot keys']);
+    assert.deepEqual(after(dive(1, 'unsolved'), dive(3, 'held', { own: 'A kiosk' }), dive(4, 'held')), ['Hot keys']);
   });
 
   it("aren't cleared right after the review of the same scenario", () =>
-    assert.deepEqual(after(mock(1, 'unsolved'), mock(5, 'held', { id: 'b' }), mock(5, 'held')), ['Hot keys: 1']));
+    assert.deepEqual(after(mock(1, 'unsolved'), mock(5, 'held', { id: 'b' }), mock(5, 'held')), ['Hot keys']));
 
   it('keep a subject until it is solved days later', () => {
-    assert.deepEqual(after(mock(1, 'unsolved'), mock(1, 'held')), ['Hot keys: 1']);
+    assert.deepEqual(after(mock(1, 'unsolved'), mock(1, 'held')), ['Hot keys']);
     assert.deepEqual(after(mock(1, 'unsolved'), mock(3, 'held')), []);
   });
 });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { recordAnswer, questionKey } from '../../../src/course/progress/progress.ts';
+import { NO_PROGRESS, recordAnswer, questionKey } from '../../../src/course/progress/progress.ts';
 import { motifOf, subjectsOf } from '../../../src/hosts/vscode/home/subjects.ts';
 import { corePack } from '../../course/pack/loaded.ts';
 import { ASSESSMENT, load, SAMPLE } from '../../course/pack/packs.ts';
-import { Learner } from './learner.ts';
+import { Learner, standingInWords } from './learner.ts';
 
 describe('Home', () => {
   const newcomer = async () => new Learner(await load({ ...SAMPLE, ...ASSESSMENT }));
@@ -41,18 +41,34 @@ describe('Home', () => {
     assert.equal((await rows())[0], 'Learn Clocks: next');
   });
 
-  it("ticks an extra mock instead of its topic's quiz, and keeps the number of planned mocks", async () => {
+  it("ticks an early mock instead of its topic's quiz, and counts it as the plan's next one", async () => {
     const learner = new Learner({ kind: 'loaded', pack: await corePack(), problems: [] });
     await learner.prepare(21, 60, { level: 'senior', rounds: ['design', 'project'], company: 'Amazon' });
     const cart = { packId: 'core', topicId: 'amazon-designs', questionId: 'shopping-cart' };
     await learner.mockInterview(cart);
     await learner.update((before, now) => recordAnswer(before, questionKey(cart, cart), true, now));
-    const { today, readiness } = await learner.home();
+    const { today, standing } = await learner.home();
     assert.deepEqual(
       today.rows.flatMap(({ verb, label, state }) => (state === 'done' ? `${verb} ${label}` : [])),
       ['Mock Design a shopping cart'],
     );
-    assert.equal(readiness[0].standing, '0 of 4 mocks (plus 1 extra)');
+    assert.match(standingInWords(standing)[1], /^System design: 1 of 4 mocks\. Last: Your design held/);
+    await learner.mockInterview(cart);
+    assert.match(
+      standingInWords((await learner.home()).standing)[1],
+      /1 of 4 mocks.* It doesn't count toward your plan, because you had seen its solution that day or the day before/,
+    );
+  });
+
+  it('plans today again after a reset', async () => {
+    const learner = await newcomer();
+    const labels = async () => (await learner.home()).today.rows.map(({ label }) => label);
+    const first = await labels();
+    await learner.finishDay();
+    learner.sleep();
+    assert.notDeepEqual(await labels(), first);
+    await learner.update(() => ({ ...NO_PROGRESS }));
+    assert.deepEqual(await labels(), first);
   });
 
   it('names the topic that the learner is in first, and not the longest', () => {
@@ -80,39 +96,44 @@ describe('Home', () => {
 
   it('asks a candidate for no exercise that their plan leaves out', async () => {
     const learner = await newcomer();
-    await learner.prepare(3, 30, { level: 'senior', rounds: ['design'], company: '' });
+    await learner.prepare(2, 30, { level: 'senior', rounds: ['design'], company: '' });
     const { targets, leftOut } = await learner.home();
     assert.ok(leftOut.some(({ verb }) => verb === 'Build'));
     assert.doesNotMatch(lines(targets).join(), /exercises/);
   });
 
-  it('calls a topic with a miss completed, and mastered once a later review has cleared it', async () => {
+  it('names a completed topic with a miss, until a later review has cleared it', async () => {
     const learner = await withOneMiss();
-    const stop = async () => {
-      const { state, detail, action } = (await learner.home()).path[0].stops[1];
-      return { state, detail, action };
-    };
-    assert.deepEqual(await stop(), {
-      state: 'missed',
-      detail: 'completed, 1 missed',
-      action: 'openQuestions sample/order/why',
-    });
+    const module = async () => (await learner.home()).standing.groups[0].rows[0];
+    const { count, note } = await module();
+    assert.deepEqual(
+      [count, ...note.map(({ label, action }) => action ?? label)],
+      ['2 of 2 topics', 'Revisit ', 'openQuestions sample/order/why'],
+    );
     assert.deepEqual(lines((await learner.home()).mistakes)[0], 'Practice: 1 mistake comes back');
     learner.knows = () => true;
     learner.sleep();
     await learner.finishDay();
-    assert.equal((await stop()).detail, 'mastered');
+    assert.deepEqual((await module()).note, []);
   });
 
-  it('has the results and weak subjects of a mock, even without a date', async () => {
+  it('names the gap that a mock has shown, and practices it, even without a date', async () => {
     const learner = await newcomer();
     learner.challenges = ['held', 'fixed when asked', 'fixed with a hint'].map((standing, index) => ({
       ...learner.challenges[0],
-      ...{ id: `c${index}`, standing },
+      ...{ id: `c${index}`, standing, topic: 'clocks' },
     }));
     await learner.mockInterview({ packId: 'sample', topicId: 'order', questionId: 'shop' });
-    const { weakest, interviews } = await learner.home();
-    assert.deepEqual([...lines(weakest), interviews.length], ['Hot keys: 2 challenges missed', 1]);
+    const { gap, evidence, practice } = (await learner.home()).standing;
+    assert.deepEqual(
+      [gap, evidence, practice.label, practice.action],
+      [
+        'Your biggest gap: Clocks.',
+        "You missed a mock's challenge on “Hot keys” at the first try.",
+        'Practice Clocks',
+        'openLesson sample/clocks/lesson',
+      ],
+    );
   });
 
   it('names and draws a day after its longest subject, and not after a short visit', () => {

@@ -34,6 +34,17 @@ import { PROJECT, STORY } from '../../course/experience/invented.ts';
 import { DAY, noon } from '../../course/practice/topics.ts';
 import { createFake, createMemento } from './fake.ts';
 
+/** The card "Where you stand" as text. */
+export function standingInWords({ pace, gap, evidence, practice, groups }): string[] {
+  const rows = groups.flatMap((group) => group.rows);
+  return [
+    [pace, gap, evidence, practice && `[${practice.label}]`].filter(Boolean).join(' '),
+    ...rows.map(({ title, count, note }) =>
+      `${title.label}: ${count}. ${note.map(({ label }) => label).join('')}`.trim(),
+    ),
+  ];
+}
+
 export class Learner {
   now = noon;
   /** Whether an answer is right. */
@@ -61,7 +72,7 @@ export class Learner {
     const course = { current: catalog, catalog: async () => catalog, onDidChange: new vscode.EventEmitter().event };
     const progress = new ProgressService(vscode, createMemento(), () => this.now);
     const written = new WrittenAnswers(createMemento(), undefined, () => plan.refresh());
-    const plan = new PlanService({ vscode, course, progress, written });
+    const plan = new PlanService({ vscode, course, progress, written }, createMemento());
     const next = new NextStep(vscode, course, progress, plan);
     const services = { vscode, course, progress, written, plan, next, work: { all: () => [] } };
     Object.assign(this, { ...services, services, catalog, content: homeContent(services) });

@@ -6,6 +6,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { openCheck } from '../../../src/course/practice/syllabus.ts';
 import { setItemDone, lessonKey } from '../../../src/course/progress/progress.ts';
 import { linesOf } from '../../harness/expected.ts';
+import { standingInWords } from '../../hosts/vscode/learner.ts';
 import { challenges } from './candidates.ts';
 import type { Editor } from './editor.ts';
 
@@ -90,7 +91,7 @@ async function designTickets(editor: Editor): Promise<void> {
 /** @param days the number of days to list */
 async function* planOf(editor: Editor, title: string, days = Infinity): AsyncIterable<string> {
   const home = await editor.parts.panels.home.opened[0]!.content.state();
-  const { today, daysAhead, leftOut, readiness } = home;
+  const { today, daysAhead, leftOut, standing } = home;
   yield `\n${title} (${home.title})`;
   for (const { label, rows } of [{ ...today, label: `Today: ${today.detail}` }, ...daysAhead].slice(0, days)) {
     const told = rows.map((row) => `${row.verb}: ${row.label} (${row.state === 'done' ? 'done' : row.minutes})`);
@@ -101,6 +102,5 @@ async function* planOf(editor: Editor, title: string, days = Infinity): AsyncIte
     .slice(0, 4)
     .map(({ label }) => label)
     .join(' | ')}`;
-  for (const { round, standing, help } of readiness)
-    yield [`  ${round}:`, `${standing}.`, 'Next:', help.label, help.detail].filter(Boolean).join(' ');
+  yield* standingInWords(standing).map((line) => `  ${line}`);
 }

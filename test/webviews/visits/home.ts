@@ -3,7 +3,7 @@ import { homeContract } from '../../../src/shared/contract/home.ts';
 import type { Script } from './visit.ts';
 
 const link = (label: string, detail = '') => ({ label, detail, action: `open ${label}` });
-const stop = (label: string, state: string, isCurrent = false) => ({ ...link(label, state), state, isCurrent });
+const text = (label: string) => ({ label, detail: '', action: null });
 const row = (verb: string, label: string, state = 'open') => ({
   verb,
   label,
@@ -23,6 +23,15 @@ const today = {
   skips: [link('Skip')],
 };
 
+const modules = {
+  title: 'The topics of your plan',
+  rows: [
+    { title: text('Basics'), done: 1, of: 2, count: '1 of 2 topics', note: [text('Revisit '), link('Clocks')] },
+    { title: text('Later'), done: 0, of: 3, count: '0 of 3 topics', note: [] },
+  ],
+};
+const standing = { pace: "You're on schedule.", gap: '', evidence: 'No open gap.', practice: null, groups: [modules] };
+
 export const UNDER_WAY = {
   welcome: null,
   title: 'Day 2 of 12',
@@ -31,29 +40,14 @@ export const UNDER_WAY = {
   today,
   daysAhead: [{ label: 'Tomorrow', rows: [{ ...row('Rest', 'An early night'), minutes: 0, action: null }] }],
   leftOut: [...'RSTUVWXYZ'].map((name) => row('Learn', `Topic ${name}`)),
-  path: [
-    {
-      id: 'basics',
-      title: 'Basics',
-      now: 'Votes: today',
-      stops: [stop('Clocks', 'done'), stop('Votes', 'in-progress', true)],
-    },
-    {
-      id: 'later',
-      title: 'Later',
-      now: '',
-      stops: [stop('Raft', 'missed'), stop('Paxos', 'skipped'), stop('Sagas', 'new')],
-    },
-  ],
+  standing,
   shortcuts: [link('Find the Race', 'Make a flow safe')],
   solved: [link('Lamport clocks', 'Exercise')],
   targets: [
     { ...link('Solve most', '1 of 1'), isMet: true },
     { ...link('Pass all', '0 of 2'), isMet: false },
   ],
-  readiness: [],
   mistakes: [],
-  weakest: [],
   interviews: [],
 };
 
@@ -64,24 +58,31 @@ export const home: Script<typeof homeContract> = {
   steps: [
     'click Learn from the start; enter Prepare for an interview; click Find the Race',
     ['then the course has begun', { welcome: null }],
-    'click Continue; click Skip; click Miss a quorum; click Clocks; press ArrowRight; click Course targets',
+    'click Continue; click Skip; click Miss a quorum; click Clocks; click Course targets',
     'click More; click Story bank',
     [
       'then there are mocks',
       {
         interviews,
         mistakes: [link('Before the Interview', 'to print')],
-        weakest: [link('Hot keys', '1 of 3')],
-        readiness: [
-          {
-            round: 'System design',
-            standing: '3 of 4 mocks, 2 flaws to drill',
-            help: link('Cart', 'tomorrow'),
-          },
-        ],
+        standing: {
+          ...standing,
+          gap: 'Your biggest gap: Caching.',
+          evidence: 'You missed the drill “Stale cache”.',
+          practice: link('Practice Caching'),
+          groups: [
+            {
+              title: "The interview's rounds",
+              rows: [
+                { title: link('System design'), done: 3, of: 4, count: '3 of 4 mocks', note: [text('Last: held.')] },
+              ],
+            },
+            modules,
+          ],
+        },
       },
     ],
-    'click 2 earlier; click Design 7; click System design',
+    'click 2 earlier; click Design 7; click System design; click Practice Caching',
     'audit',
     'click Whole plan; click 1 more left out; click Topic Z; audit',
     'click Back to today',

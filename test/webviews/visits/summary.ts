@@ -12,7 +12,7 @@ export const summary: Script<typeof summaryContract> = {
     title: 'Clocks',
     isMastered: true,
     standing: '1 of 2 mastered',
-    path: { id: 'basics', title: 'Basics', now: '', stops: [{ ...link('Clocks'), state: 'done', isCurrent: false }] },
+    path: { title: 'Basics', stops: [{ ...link('Clocks'), state: 'done', isCurrent: false }] },
     broken: null,
     html: '<p>Clocks drift.</p>',
     objectives: ['Order events'],

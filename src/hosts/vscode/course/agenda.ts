@@ -1,21 +1,25 @@
 /** The agenda turns the plan's tasks into lines that a learner can open, and decides which of them comes next. */
 import { pastInterviews } from '../../../course/interview/past.ts';
 import type { DistributedSystemsTopic } from '../../../course/pack/model.ts';
-import { buildPlan } from '../../../course/plan/plan.ts';
-import type { Plan } from '../../../course/plan/schedule.ts';
+import type { Plan } from '../../../course/plan/model.ts';
 import { isDone, isTopicTask, topicOf, type Task } from '../../../course/plan/task.ts';
+import { planAroundToday } from '../../../course/plan/today.ts';
 import { isSameItem, itemState, lessonKey, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
 import { describeTasks, type PlanLine } from './plan-lines.ts';
-import type { PlanServices } from './plan-services.ts';
+import type { PlanServices, TodaysListStore } from './plan-services.ts';
 
 /** Tasks of these kinds belong to their day, so a learner who works ahead skips them. */
-const DAY_BOUND_KINDS: readonly Task['kind'][] = ['review', 'drill', 'follow-up', 'page', 'rest'];
+const DAY_BOUND_KINDS: readonly Task['kind'][] = ['review', 'drill', 'page', 'rest'];
 
-export async function buildAgenda({ vscode, course, progress, written }: PlanServices): Promise<Agenda> {
+export async function buildAgenda(
+  { vscode, course, progress, written }: PlanServices,
+  store: TodaysListStore,
+): Promise<Agenda> {
   const { packs } = await course.catalog();
   const { current, missed } = progress;
   const learner = { progress: current, past: pastInterviews(written.all), written: written.all, missed };
-  const plan = buildPlan(learner, packs, progress.clock());
+  const { plan, list } = planAroundToday(learner, packs, progress.clock(), store.read());
+  if (list) store.write(list);
   return new Agenda(plan, (tasks) => describeTasks(vscode, current, tasks));
 }
 
@@ -98,6 +102,14 @@ export class Agenda {
   hasDone(kinds: readonly Task['kind'][]): boolean {
     const tasks = this.plan.days[0]?.filter(({ kind }) => kinds.includes(kind)) ?? [];
     return tasks.length > 0 && tasks.every(isDone);
+  }
+
+  /** Finds the first open task of a kind, which Home and the list of that kind both suggest. */
+  findOpen(isWanted: (task: Task) => boolean): { readonly line: PlanLine; readonly day: number } | undefined {
+    const isNext = (task: Task): boolean => !isDone(task) && isWanted(task);
+    const day = this.plan.days.findIndex((tasks) => tasks.some(isNext));
+    const line = day === -1 ? undefined : this.linesOn(day).find(({ task }) => isNext(task));
+    return line && { line, day };
   }
 
   /** Finds today's task that contains this item. */

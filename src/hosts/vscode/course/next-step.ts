@@ -106,13 +106,16 @@ export class NextStep {
     return (await this.plan.agenda()).hasLedTo(item, this.progress.current);
   }
 
-  /**
-   * Describes how the Quick Check, a placement quiz, has changed the plan. The list is empty unless it was finished
-   * today.
-   */
+  /** Describes what the Quick Check, a placement quiz, means for the plan. A plan without a date doesn't use it. */
   async checkEffect(): Promise<string[]> {
-    const { checkEffect } = (await this.plan.agenda()).plan;
-    return checkEffect ? (await import('./check-effect.ts')).describeCheckEffect(this.vscode, checkEffect) : [];
+    const { plan, hasDate } = await this.plan.agenda();
+    const { describeCheckEffect } = await import('./check-effect.ts');
+    return hasDate ? describeCheckEffect(this.vscode, plan, this.progress.current, this.course.current.packs) : [];
+  }
+
+  /** Finds the plan's next open task of these kinds, so that a list can suggest what Home does. */
+  async findPlanned(...kinds: readonly Task['kind'][]): Promise<Task | undefined> {
+    return (await this.plan.agenda()).findOpen(({ kind }) => kinds.includes(kind))?.line.task;
   }
 
   async open(from?: TopicRef): Promise<null> {

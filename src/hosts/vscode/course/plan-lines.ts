@@ -87,8 +87,6 @@ function labelTask(vscode: VsCode, progress: Progress, task: Task): TaskLabel {
         ...line(l10n.t('Review'), commandOf('practice', l10n.t('Review'))),
         label: l10n.t('What you missed, and what is due'),
       };
-    case 'follow-up':
-      return { verb: l10n.t('Review'), label: l10n.t('The weak topics of your last mock') };
     case 'revisit': {
       const { title, packId, topicId } = task.topic;
       return line(

@@ -2,23 +2,38 @@
 import type * as vscode from 'vscode';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { Agenda } from './agenda.ts';
-import type { PlanServices } from './plan-services.ts';
+import type { Kept } from './kept-files.ts';
+import type { PlanServices, TodaysListStore } from './plan-services.ts';
+
+const TODAY = 'today';
 
 export class PlanService implements Disposable {
   /** Fires after `refresh`. The course and the progress have events of their own. */
   readonly onDidChange: vscode.Event<void>;
   private readonly services: PlanServices;
+  private readonly store: TodaysListStore;
   private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
   /** The agenda is cached until the next change or day, because a simulation asks for it with each state. */
   private known: { readonly day: string; readonly agenda: Promise<Agenda> } | undefined;
 
-  constructor(services: PlanServices) {
+  constructor(services: PlanServices, kept: Pick<Kept, 'get' | 'update'>) {
     this.services = services;
+    this.store = {
+      read: () => kept.get(TODAY),
+      // If the list can't be stored, the plan still works, and only chooses today's tasks anew after each change.
+      write: (list) => void Promise.resolve(kept.update(TODAY, list)).catch(() => undefined),
+    };
     this.changed = this.disposables.add(new services.vscode.EventEmitter<void>());
     this.onDidChange = this.changed.event;
     for (const source of [services.course, services.progress])
       this.disposables.add(source.onDidChange(() => (this.known = undefined)));
+    // A reset leaves no progress, and has to plan today again even if the goal stays the same.
+    this.disposables.add(
+      services.progress.onDidChange(() => {
+        if (Object.keys(services.progress.current.items).length === 0) this.store.write(undefined);
+      }),
+    );
   }
 
   /** Discards the cached plan after a change in the mock interviews or the stories, on which the plan depends. */
@@ -30,7 +45,10 @@ export class PlanService implements Disposable {
   agenda(): Promise<Agenda> {
     const day = new Date(this.services.progress.clock()).toDateString();
     if (this.known?.day !== day)
-      this.known = { day, agenda: import('./agenda.ts').then(({ buildAgenda }) => buildAgenda(this.services)) };
+      this.known = {
+        day,
+        agenda: import('./agenda.ts').then(({ buildAgenda }) => buildAgenda(this.services, this.store)),
+      };
     return this.known.agenda;
   }
 

@@ -10,3 +10,9 @@ export interface PlanServices {
   readonly progress: ProgressService;
   readonly written: Pick<WrittenAnswers, 'all'>;
 }
+
+/** Keeps today's list on this computer, for all of its windows. */
+export interface TodaysListStore {
+  read(): unknown;
+  write(list: object | undefined): void;
+}

@@ -15,6 +15,7 @@ export const createStorage: typeof inNode.createStorage = (_, { globalState, wor
     answers: keptIn(global, 'kept.answers'),
     predictions: keptIn(global, 'kept.predictions'),
     pictures: keptIn(global, 'kept.pictures'),
+    today: keptIn(global, 'kept.plan'),
     drafts: keptIn(global, 'kept.drafts'),
     runs: keptIn(workspaceState, 'kept.runs'),
     catchUp: async () => undefined,

@@ -12,6 +12,8 @@ export interface Storage {
   readonly predictions: Kept;
   /** The pictures of the runs in which the learner broke something. */
   readonly pictures: Kept;
+  /** Today's list of tasks. It has no backup, because it can be planned again. */
+  readonly today: Kept;
   /** What is typed or drawn, and not handed in yet. */
   readonly drafts: Kept;
   /** Runs that can't be repeated. */
@@ -33,6 +35,7 @@ export function createStorage({ env }: VsCode, { globalState, globalStorageUri, 
     answers,
     predictions,
     pictures: keptFiles(folder, 'pictures'),
+    today: keptFiles(folder, 'plan'),
     drafts,
     // Runs are large, and only this workspace's panels show them.
     runs: env.remoteName === undefined ? runs : new BackedUp(runs, workspaceState, 'runs'),

@@ -14,6 +14,8 @@ export interface Line {
   readonly label: string;
   readonly detail?: string;
   readonly command?: vscode.Command | undefined;
+  /** The name of an offered action, for a line that no command opens. */
+  readonly action?: string;
 }
 
 export class HomeActions {
@@ -45,8 +47,8 @@ export class HomeActions {
     return this.offer(name.join(' '), () => this.next.go(toRun));
   }
 
-  link({ label, detail = '', command }: Line): HomeLink {
-    return { label, detail, action: command ? this.command(command) : null };
+  link({ label, detail = '', command, action }: Line): HomeLink {
+    return { label, detail, action: command ? this.command(command) : (action ?? null) };
   }
 
   /** Runs the action with this name. @throws UserError if no such action was offered */

@@ -1,15 +1,14 @@
-/** Home: today's work, the path, readiness, the whole plan, and past interviews. */
+/** Home: today's work, where the learner stands, the whole plan, and past interviews. */
 import { pastInterviews, type PastInterview } from '../../../course/interview/past.ts';
 import { collectMistakes, returningQuestions } from '../../../course/mistakes/record.ts';
 import { hasOnlyPlayed } from '../../../course/progress/levels.ts';
-import { weakestSubjects, type WeakSubject } from '../../../course/progress/readiness.ts';
 import type { HomeContract, HomeLink, HomeState } from '../../../shared/contract/home.ts';
 import { commandId, commandOf } from '../commands.ts';
 import { setDailyTime } from '../course/interview-date.ts';
 import { describeShortcut } from '../course/shortcuts.ts';
 import { Disposables } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
-import { resultInWords, resumeInWords } from '../interview-results.ts';
+import { countingInWords, resultInWords, resumeInWords } from '../interview-results.ts';
 import type { PanelContent } from '../panels/content.ts';
 import { pastRounds, type PastRound } from '../experience/past-rounds.ts';
 import { listUnfinished, type Unfinished } from '../panels/interview/unfinished.ts';
@@ -17,13 +16,13 @@ import { HomeActions, type Line } from './actions.ts';
 import { buildDaysAhead, buildHeading, buildLeftOutRows, buildToday } from './days.ts';
 import { firstLevelOf, hostLevel } from './first-level.ts';
 import { PathView } from './path.ts';
-import { readinessOf } from './readiness.ts';
 import type { HomeServices } from './services.ts';
 import { solvedLines } from './solved.ts';
+import { buildStanding } from './standing.ts';
 import { targetLines } from './targets.ts';
 
-/** The shortcuts that Home offers. The tree has a row for each of the others. */
-const MORE_PRACTICE = ['findRace', 'drawDesign'] as const;
+/** The shortcuts on a newcomer's Home. */
+const MORE_PRACTICE = ['codingExercises', 'findRace', 'drawDesign'] as const;
 
 export function homeContent(services: HomeServices): PanelContent<HomeContract> {
   const { vscode, course, progress, plan } = services;
@@ -77,7 +76,8 @@ async function homeState(services: HomeServices, actions: HomeActions): Promise<
   const path = new PathView(vscode, agenda, progress, actions);
   const mistakes = collectMistakes({ progress: current, past, missed: progress.missed }, packs);
   const returning = returningQuestions(mistakes, current, now).length;
-  const candidate = { packs, progress: current, past, written: written.all, plan: agenda, now };
+  const reviewOf = (mock: PastInterview): string => offerReview(services, actions, mock);
+  const candidate = { packs, progress: current, past, written: written.all, agenda, now, reviewOf };
   const links = (lines: readonly Line[]): HomeLink[] => lines.map((line) => actions.link(line));
   const changeTime = {
     label: vscode.l10n.t('Change your time in a day…'),
@@ -90,9 +90,7 @@ async function homeState(services: HomeServices, actions: HomeActions): Promise<
     today: await buildToday(services, agenda, past, actions),
     daysAhead: buildDaysAhead(vscode, agenda, now, actions),
     leftOut: buildLeftOutRows(vscode, agenda, current, actions),
-    path: packs
-      .flatMap(({ packId, modules }) => modules.map((module) => path.row(packId, module)))
-      .filter(({ stops }) => stops.length > 0),
+    standing: buildStanding(vscode, candidate, path, actions),
     shortcuts: links(MORE_PRACTICE.map((name) => describeShortcut(vscode, name))),
     solved: links(
       solvedLines(
@@ -105,26 +103,22 @@ async function homeState(services: HomeServices, actions: HomeActions): Promise<
       ...actions.link(line),
       isMet: line.isMet,
     })),
-    readiness: readinessOf(vscode, candidate).map(({ help, ...round }) => ({
-      ...round,
-      help: actions.link(help),
-    })),
     mistakes: links(mistakeLines(vscode, mistakes.length, returning)),
-    weakest: weakestSubjects(past).map((subject) => weakLine(services, actions, subject)),
     interviews: [
       ...listUnfinished(services.work, catalog).map((interview) => unfinishedLine(services, actions, interview)),
       ...[...past, ...pastRounds(vscode, written.all)]
         .toSorted((one, other) => other.at - one.at)
-        .map((interview) => interviewLine(services, actions, interview)),
+        .map((interview) => interviewLine(services, actions, interview, past)),
     ],
   };
 }
 
-/** Lists the commands that have no row in the tree, and no place in a learner's palette. */
+/** Lists the commands of Home's menu. Most have no row in the tree, and no place in a learner's palette. */
 function menuLines({ l10n }: VsCode, hasDate: boolean): Line[] {
   return [
     commandOf('setInterviewDate', hasDate ? l10n.t('Change the date or your time…') : l10n.t('Set an interview date…')),
     commandOf('practice', l10n.t('Practice')),
+    commandOf('codingExercises', l10n.t('Coding Exercises')),
     commandOf('findRace', l10n.t('Find the Race…')),
     commandOf('drawDesign', l10n.t('Draw a Design…')),
     commandOf('takeAssessment', l10n.t('Take an assessment…')),
@@ -152,19 +146,15 @@ function mistakeLines({ l10n }: VsCode, open: number, returning: number): Line[]
   return [...(returning > 0 ? [practice] : []), ...(open > 0 ? [page] : [])];
 }
 
-function weakLine(services: HomeServices, actions: HomeActions, { subject, missed, scenario }: WeakSubject): HomeLink {
-  const { l10n } = services.vscode;
-  return {
-    label: subject,
-    detail: missed === 1 ? l10n.t('1 challenge missed') : l10n.t('{0} challenges missed', missed),
-    action: actions.offer(`subject ${subject}`, () => services.openInterview({ interview: 'design', scenario })),
-  };
+function offerReview(services: HomeServices, actions: HomeActions, { kind, at }: PastInterview): string {
+  return actions.offer(`interview ${at}`, () => services.openInterview({ interview: kind, past: at }));
 }
 
 function interviewLine(
   services: HomeServices,
   actions: HomeActions,
   interview: PastInterview | PastRound,
+  past: readonly PastInterview[],
 ): HomeState['interviews'][number] {
   const { vscode } = services;
   const { title, at } = interview;
@@ -175,12 +165,12 @@ function interviewLine(
       date: dayOf(vscode, at),
       action: actions.command(interview.command),
     };
-  const { kind } = interview;
+  const counting = countingInWords(vscode, interview, past, services.progress.current);
   return {
     label: title,
-    detail: resultInWords(vscode, interview),
+    detail: [resultInWords(vscode, interview), ...counting].join('. '),
     date: dayOf(vscode, at),
-    action: actions.offer(`interview ${at}`, () => services.openInterview({ interview: kind, past: at })),
+    action: offerReview(services, actions, interview),
   };
 }
 

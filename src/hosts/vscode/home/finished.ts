@@ -1,5 +1,5 @@
 /** What the learner has finished today besides the plan's tasks: a part of one, or something that they chose. */
-import { isIncomplete, scenarioOf, type PastInterview } from '../../../course/interview/past.ts';
+import { scenarioOf, type PastInterview } from '../../../course/interview/past.ts';
 import { refOf } from '../../../course/pack/design-drills/drill.ts';
 import { designDrillsOf } from '../../../course/pack/design-drills/offered.ts';
 import type { Pack } from '../../../course/pack/model.ts';
@@ -13,6 +13,7 @@ import type { TopicQuestion } from '../../../course/practice/topic-question.ts';
 import { drillKey } from '../../../course/progress/design-drills.ts';
 import { experimentKey } from '../../../course/progress/experiments.ts';
 import { idOf, questionKey, type Progress } from '../../../course/progress/progress.ts';
+import { findWhyNotCounted } from '../../../course/progress/readiness.ts';
 import { commandOf } from '../commands.ts';
 import { describeTask, type PlanLine } from '../course/plan-lines.ts';
 import type { VsCode } from '../host.ts';
@@ -72,7 +73,7 @@ export function listFinished(vscode: VsCode, { packs, progress, past, planned, n
     });
   const extraMocks = mocks
     .filter(({ at }) => !planned.some(({ kind, doneAt }) => kind === 'mock' && doneAt === at))
-    .filter((mock) => !isIncomplete(mock))
+    .filter((mock) => findWhyNotCounted(mock, past, progress) !== 'mostly skipped')
     .map((mock) => {
       const scenario = findScenario(mock, packs);
       return { verb: l10n.t('Mock'), label: scenario ? titleOf(scenario.question) : mock.title };

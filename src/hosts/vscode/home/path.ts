@@ -1,4 +1,4 @@
-/** The path as a picture: a row for each module, and a dot for each of its topics that the learner's plan has. */
+/** The topics of a module that the learner's plan has, and where the learner stands in each. */
 import type { CourseModule, DistributedSystemsTopic } from '../../../course/pack/model.ts';
 import { standingOn, tasksOn, type Standing } from '../../../course/plan/standing.ts';
 import { isDone, topicOf } from '../../../course/plan/task.ts';
@@ -8,7 +8,7 @@ import type { PathRow, PathStop } from '../../../shared/contract/home.ts';
 import { commandOf } from '../commands.ts';
 import type { Agenda } from '../course/agenda.ts';
 import { commandTo } from '../course/item-commands.ts';
-import { describeTask, shortTitle } from '../course/plan-lines.ts';
+import { describeTask } from '../course/plan-lines.ts';
 import type { ProgressService } from '../course/progress-service.ts';
 import type { VsCode } from '../host.ts';
 import type { HomeActions } from './actions.ts';
@@ -42,15 +42,17 @@ export class PathView {
     return standingOn(this.agenda.plan, topic, this.progress.current, this.progress.missed.heldAgainst);
   }
 
-  row(packId: string, module: CourseModule): PathRow {
-    const topics = this.topicsOf(module);
-    const current = topics.find((topic) => topic === this.current);
-    return {
-      id: `${packId}/${module.moduleId}`,
-      title: module.title,
-      now: current ? this.vscode.l10n.t('{0}: today', shortTitle(current)) : '',
-      stops: topics.map((topic) => this.stop(topic)),
-    };
+  /** The module's dots, for the last page of a topic. */
+  row(module: CourseModule): PathRow {
+    return { title: module.title, stops: this.topicsOf(module).map((topic) => this.stop(topic)) };
+  }
+
+  /** Opens a topic's first missed question, or else its missed predictions. */
+  commandToRevisit(topic: Topic) {
+    const { packId, topicId } = topic;
+    const [question] = missedQuestions(this.progress.current, topic);
+    if (!question) return commandOf('practice', '', { packId, topicId });
+    return commandTo(this.vscode, topic, { kind: 'question', packId, topicId, itemId: question.questionId });
   }
 
   private stop(topic: Topic): PathStop {
@@ -71,12 +73,9 @@ export class PathView {
   /** A topic's link opens where the learner left it, or else its missed questions, or else its start. */
   private commandOf(topic: Topic, { missed }: Standing) {
     const { vscode, progress } = this;
-    const { packId, topicId } = topic;
     const open = tasksOn(this.agenda.plan, topic).find((task) => !isDone(task));
     if (open) return describeTask(vscode, progress.current, open).command;
-    const [question] = missed > 0 ? missedQuestions(progress.current, topic) : [];
-    if (question) return commandTo(vscode, topic, { kind: 'question', packId, topicId, itemId: question.questionId });
-    if (missed > 0) return commandOf('practice', '', { packId, topicId });
+    if (missed > 0) return this.commandToRevisit(topic);
     const [first] = itemsInOrder(topic);
     return first && commandTo(vscode, topic, first);
   }

@@ -7,14 +7,17 @@ import type { PanelContent } from '../content.ts';
 import type { DrillListServices } from './services.ts';
 
 export function drillListContent(services: DrillListServices): PanelContent<DrillListContract> {
-  const { vscode, course, progress, openDrill, openRace } = services;
+  const { vscode, course, progress, next, openDrill, openRace } = services;
   const disposables = new Disposables();
   const changed = disposables.add(new vscode.EventEmitter<void>());
   for (const source of [course, progress]) disposables.add(source.onDidChange(() => changed.fire()));
   return {
     title: vscode.l10n.t('Design Drills'),
     onDidChange: changed.event,
-    state: async () => listDrills((await course.catalog()).packs, progress.current, progress.clock()),
+    async state() {
+      const [{ packs }, task] = await Promise.all([course.catalog(), next.findPlanned('drill')]);
+      return listDrills(packs, progress.current, progress.clock(), task?.kind === 'drill' ? task.drill : undefined);
+    },
     methods: {
       async open({ id }) {
         const [packId = '', topicId = '', questionId = '', drillId] = id.split('/');

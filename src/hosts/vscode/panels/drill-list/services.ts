@@ -1,5 +1,6 @@
 import type { DrillRef } from '../../../../course/pack/design-drills/drill.ts';
 import type { CourseService } from '../../course/course-service.ts';
+import type { NextStep } from '../../course/next-step.ts';
 import type { ProgressService } from '../../course/progress-service.ts';
 import type { QuestionsRef } from '../../course/refs.ts';
 import type { VsCode } from '../../host.ts';
@@ -9,6 +10,7 @@ export interface DrillListServices {
   readonly vscode: VsCode;
   readonly course: CourseService;
   readonly progress: ProgressService;
+  readonly next: Pick<NextStep, 'findPlanned'>;
   openDrill(ref: DrillRef): Promise<void>;
   openRace(ref: QuestionsRef): Promise<void>;
   choose(): Promise<void>;

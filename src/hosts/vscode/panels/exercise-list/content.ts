@@ -8,13 +8,15 @@ import { listExercises } from './list.ts';
 import type { ExerciseListServices } from './services.ts';
 
 export function exerciseListContent(services: ExerciseListServices): PanelContent<ExerciseListContract> {
-  const { vscode, course, progress, openExercise } = services;
+  const { vscode, course, progress, next, openExercise } = services;
   const disposables = new Disposables();
   const changed = disposables.add(new vscode.EventEmitter<void>());
   for (const source of [course, progress]) disposables.add(source.onDidChange(() => changed.fire()));
   disposables.add(vscode.workspace.onDidChangeConfiguration(() => changed.fire()));
-  const state = async (): Promise<ExerciseListState> =>
-    listExercises(vscode, (await course.catalog()).packs, progress.current);
+  const state = async (): Promise<ExerciseListState> => {
+    const [{ packs }, task] = await Promise.all([course.catalog(), next.findPlanned('build', 'coding')]);
+    return listExercises(vscode, packs, progress.current, task && 'items' in task ? task.items[0] : undefined);
+  };
   return {
     title: vscode.l10n.t('Coding Exercises'),
     onDidChange: changed.event,

@@ -2,13 +2,19 @@
 import { currentStep, stepsOf } from '../../../../course/pack/exercise-steps.ts';
 import type { Exercise, Pack } from '../../../../course/pack/model.ts';
 import { exerciseKey, nameOfExercise, suggestExercise } from '../../../../course/progress/exercises.ts';
-import { caseStates, itemState, type Progress } from '../../../../course/progress/progress.ts';
+import { caseStates, itemState, type ItemKey, type Progress } from '../../../../course/progress/progress.ts';
 import { minutesOf } from '../../../../course/progress/steps.ts';
 import type { ExerciseListState, ExerciseRow } from '../../../../shared/contract/exercise-list.ts';
 import { languageChoice, languageOf } from '../../exercises/languages.ts';
 import type { VsCode } from '../../host.ts';
 
-export function listExercises(vscode: VsCode, packs: readonly Pack[], progress: Progress): ExerciseListState {
+/** @param planned the plan's next exercise */
+export function listExercises(
+  vscode: VsCode,
+  packs: readonly Pack[],
+  progress: Progress,
+  planned?: ItemKey,
+): ExerciseListState {
   const modules = packs.flatMap((pack) =>
     pack.modules.map(({ title, topics }) => ({
       title: pack.origin.kind === 'built-in' ? title : `${pack.title}: ${title}`,
@@ -17,7 +23,7 @@ export function listExercises(vscode: VsCode, packs: readonly Pack[], progress: 
   );
   const all = modules.flatMap(({ exercises }) => exercises);
   const languages = languageChoice(vscode, all);
-  const next = suggestExercise(all, progress);
+  const next = suggestExercise(all, progress, planned);
   return {
     languages,
     next: next ? describeNext(vscode, next, progress) : null,

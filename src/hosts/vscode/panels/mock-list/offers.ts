@@ -11,7 +11,7 @@ import type { Catalog } from '../../course/catalog.ts';
 import { experienceChoices } from '../../experience/choices.ts';
 import { pastRounds } from '../../experience/past-rounds.ts';
 import type { VsCode } from '../../host.ts';
-import { resultInWords, resumeInWords } from '../../interview-results.ts';
+import { countingInWords, resultInWords, resumeInWords } from '../../interview-results.ts';
 import { listUnfinished } from '../interview/unfinished.ts';
 import type { InterviewSubject } from '../questions/subject.ts';
 import type { MockListServices } from './services.ts';
@@ -66,11 +66,12 @@ export function otherRounds({ vscode }: MockListServices, { packs, topics }: Cat
 }
 
 /** Lists the past interviews, the latest first. */
-export function pastOffers({ vscode, written }: MockListServices): Opener[] {
+export function pastOffers({ vscode, written, progress }: MockListServices): Opener[] {
+  const past = pastInterviews(written.all);
   return [
-    ...pastInterviews(written.all).map((each) => ({
+    ...past.map((each) => ({
       ...each,
-      result: resultInWords(vscode, each),
+      result: [resultInWords(vscode, each), ...countingInWords(vscode, each, past, progress.current)].join('. '),
       ref: { interview: each.kind, past: each.at },
     })),
     ...pastRounds(vscode, written.all).map((each) => ({ ...each, ref: each.command })),

@@ -53,7 +53,7 @@ export async function summaryContent(services: SummaryServices, ref: TopicRef): 
         title: topic.title,
         isMastered: standing.state === 'mastered',
         standing: standingIn(services, module, standing),
-        path: { ...path.row(pack.packId, module), now: '' },
+        path: path.row(module),
         broken: broken.at(-1) ?? null,
         html,
         objectives: [...topic.objectives],

@@ -150,7 +150,7 @@ describe('the first visit to Home', () => {
   it('has the easiest level, which stays after it’s won and leads to the rest of the course', async () => {
     const services = await learner();
     const written = { all: {} };
-    const plan = new PlanService({ ...services, written });
+    const plan = new PlanService({ ...services, written }, createMemento());
     const next = new NextStep(services.vscode, services.course, services.progress, plan);
     const home = homeContent({ ...services, plan, next, written, work: { all: () => [] } });
     const { target, title } = (await home.state()).welcome.level;

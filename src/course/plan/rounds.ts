@@ -1,4 +1,4 @@
-/** The tasks about the candidate's own work: their stories, and a system that they built. */
+/** The tasks for the rounds besides system design: stories, the project deep dive, and coding. */
 import { isPrepared } from '../experience/project.ts';
 import { BEHAVIORAL_MINUTES, finishedRounds } from '../experience/round.ts';
 import { isTellable, principlesOf } from '../experience/stories.ts';
@@ -6,8 +6,12 @@ import { PROJECTS, STORIES } from '../experience/work.ts';
 import type { Pack } from '../pack/model.ts';
 import type { Goal, Preparation } from '../progress/preparation.ts';
 import { MINUTES } from '../practice/minutes.ts';
+import { topicsOf } from '../practice/syllabus.ts';
+import { completedAt } from '../progress/path.ts';
+import { caseStates, idOf, type Progress } from '../progress/progress.ts';
 import { ENOUGH_STORIES } from '../progress/readiness.ts';
-import type { Learner } from './learner.ts';
+import { exerciseStep } from '../progress/steps.ts';
+import type { Learner } from './model.ts';
 import type { Task } from './task.ts';
 
 /** One task writes this many stories, and one behavioral round asks for as many. */
@@ -15,7 +19,7 @@ export const STORIES_AT_ONCE = 2;
 /** The last mock and the dress rehearsal, which open with stories at some companies. */
 const FULL_ROUNDS = 2;
 
-export interface OwnWork {
+interface OwnWork {
   /** In each of these tasks, the candidate writes two stories. */
   readonly stories: readonly Task[];
   /** In each of these behavioral rounds, the candidate tells two stories. */
@@ -67,14 +71,20 @@ export function buildOwnWork(
   };
 }
 
-/** The first round comes early, because it shows what the later stories should do better. */
-export function orderOwnWork({ stories, rounds, project }: OwnWork): Task[] {
-  const [first, second, third, fourth] = stories;
-  const [firstRound, ...laterRounds] = rounds;
-  const [writeProject, rehearseProject] = project;
-  return [first, second, firstRound, writeProject, third, fourth, ...laterRounds, rehearseProject].filter(
-    (task) => task !== undefined,
+/**
+ * The rounds of the course, in its order. A round is done once all of its tests pass, or once the learner has run its
+ * tests and ended it. An abandoned round stays in the plan.
+ */
+export function listCodingRounds(progress: Progress, { roundsEndedAt }: Preparation, packs: readonly Pack[]): Task[] {
+  const steps = topicsOf(packs).flatMap((topic) =>
+    topic.exercises.filter(({ round }) => round).map((exercise) => exerciseStep(topic, exercise)),
   );
+  return steps.map(({ title, items, minutes = 0 }) => {
+    const [key] = items;
+    const wasTested = Object.keys(caseStates(progress, key)).length > 0;
+    const doneAt = (wasTested ? roundsEndedAt.get(idOf(key)) : undefined) ?? completedAt(progress, key);
+    return { id: idOf(key), kind: 'coding', title, items, minutes: minutes + MINUTES.review, doneAt };
+  });
 }
 
 function listChangeTimes(work: readonly { readonly changedAt: number }[]): number[] {

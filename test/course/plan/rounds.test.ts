@@ -36,7 +36,7 @@ describe("the plan for rounds about the learner's own work", () => {
   it('has eight stories, each written before it is told', () =>
     assert.equal(
       plan(['behavioral', 'project']).flat().join(' '),
-      'stories stories behavioral project stories stories behavioral behavioral behavioral project-rehearsal',
+      'stories project stories behavioral stories stories behavioral behavioral behavioral project-rehearsal',
     ));
 
   it('follows from the company, whose last mock and dress rehearsal take the place of two rounds', () =>

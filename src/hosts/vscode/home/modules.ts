@@ -1,0 +1,35 @@
+/** A line of "Where you stand" for each module: how many of the plan's topics are completed, and what to do next. */
+import { topicOf, type Task } from '../../../course/plan/task.ts';
+import { shortTitle } from '../course/plan-lines.ts';
+import type { VsCode } from '../host.ts';
+import type { PathView } from './path.ts';
+import { noteOn, noteOnNext, type Candidate, type Row } from './standing-row.ts';
+
+export function listModuleRows(vscode: VsCode, { packs, agenda }: Candidate, path: PathView): Row[] {
+  const { l10n } = vscode;
+  return packs
+    .flatMap(({ modules }) => modules)
+    .flatMap((module) => {
+      const topics = path.topicsOf(module).map((topic) => ({ topic, ...path.standingOf(topic) }));
+      const [done, of] = [
+        topics.filter(({ state }) => state === 'completed' || state === 'mastered').length,
+        topics.length,
+      ];
+      if (of === 0) return [];
+      const missed = topics
+        .filter((each) => each.missed > 0)
+        .map(({ topic }) => ({ label: shortTitle(topic), command: path.commandToRevisit(topic) }));
+      const isInModule = (task: Task): boolean =>
+        task.kind !== 'say' && topics.some(({ topic }) => topic === topicOf(task));
+      return {
+        title: { label: module.title },
+        done,
+        of,
+        count: of === 1 ? l10n.t('{0} of 1 topic', done) : l10n.t('{0} of {1} topics', done, of),
+        note:
+          noteOn(vscode, l10n.t('Revisit'), missed) ??
+          noteOnNext(vscode, agenda, isInModule, (task) => shortTitle(topicOf(task)!)) ??
+          [],
+      };
+    });
+}

@@ -1,0 +1,211 @@
+/** A line of "Where you stand" for each round of the interview: how much is done, and how it went or what comes next. */
+import { isPrepared } from '../../../course/experience/project.ts';
+import { finishedRounds } from '../../../course/experience/round.ts';
+import { isTellable, principlesOf } from '../../../course/experience/stories.ts';
+import { PROJECTS, STORIES } from '../../../course/experience/work.ts';
+import type { PastInterview } from '../../../course/interview/past.ts';
+import { refOf, type DesignDrill } from '../../../course/pack/design-drills/drill.ts';
+import { designDrillsOf } from '../../../course/pack/design-drills/offered.ts';
+import { isInterviewQuestion } from '../../../course/pack/interview-questions.ts';
+import { STORIES_AT_ONCE, withCompanyRounds } from '../../../course/plan/rounds.ts';
+import { isDone, type Task } from '../../../course/plan/task.ts';
+import { isPracticed } from '../../../course/practice/choose.ts';
+import { firstTries } from '../../../course/practice/days.ts';
+import { recommended, topicsOf } from '../../../course/practice/syllabus.ts';
+import { questionsOf, type TopicQuestion } from '../../../course/practice/topic-question.ts';
+import { drillStanding } from '../../../course/progress/design-drills.ts';
+import { exerciseKey, suggestExercise } from '../../../course/progress/exercises.ts';
+import { interviewGoal, readPreparation } from '../../../course/progress/preparation.ts';
+import { itemState, questionKey, reviewsOf, type Progress } from '../../../course/progress/progress.ts';
+import { behavioralReadiness, ENOUGH_STORIES } from '../../../course/progress/readiness.ts';
+import { listCountedMocks } from '../../../course/plan/mocks.ts';
+import { commandOf } from '../commands.ts';
+import type { VsCode } from '../host.ts';
+import { countingInWords, resultInWords } from '../interview-results.ts';
+import type { Line } from './actions.ts';
+import { noteOn, noteOnNext, suggestedDrill, type Candidate, type Note, type Row } from './standing-row.ts';
+
+export function listRoundRows(vscode: VsCode, candidate: Candidate): Row[] {
+  const { packs, progress, past, agenda } = candidate;
+  const hasPlayed = designDrillsOf(packs).some((drill) => drillStanding(progress, drill) !== 'new');
+  const { rounds } = withCompanyRounds(interviewGoal(progress), packs);
+  const rows = agenda.hasDate
+    ? [
+        rounds.includes('design') && design,
+        rounds.includes('design') && drills,
+        // Every round has some technical questions.
+        technical,
+        rounds.includes('troubleshooting') && troubleshooting,
+        coding,
+        rounds.includes('behavioral') && stories,
+        rounds.includes('project') && project,
+      ]
+    : [exercises, hasPlayed && drills, past.some(({ kind }) => kind === 'design') && design];
+  return rows.flatMap((build) => (build && build(vscode, candidate)) || []);
+}
+
+function design(vscode: VsCode, candidate: Candidate): Row | undefined {
+  const { l10n } = vscode;
+  const { agenda, past, packs } = candidate;
+  const isMock = (task: Task): boolean => task.kind === 'mock' && task.round === 'design';
+  const planned = agenda.plan.path.filter(isMock);
+  const done = (agenda.hasDate ? planned.filter(isDone) : listCountedMocks(candidate, packs, 'design')).length;
+  const of = done + planned.filter((task) => !isDone(task)).length;
+  const last = past.findLast(({ kind }) => kind === 'design');
+  if (of === 0 && !last) return undefined;
+  return {
+    title: { label: l10n.t('System design'), command: commandOf('mockInterview', '') },
+    done,
+    of,
+    count: of === 1 ? l10n.t('{0} of 1 mock', done) : l10n.t('{0} of {1} mocks', done, of),
+    note: last ? noteOnMock(vscode, candidate, last) : (noteOnNext(vscode, agenda, isMock) ?? []),
+  };
+}
+
+function noteOnMock(vscode: VsCode, { past, progress, reviewOf }: Candidate, mock: PastInterview): Note {
+  const { l10n } = vscode;
+  const sentences = [
+    l10n.t('Last: {0}', resultInWords(vscode, mock)),
+    ...countingInWords(vscode, mock, past, progress),
+  ];
+  return [`${sentences.join('. ')}. `, { label: l10n.t('Review'), action: reviewOf(mock) }];
+}
+
+function drills(vscode: VsCode, candidate: Candidate): Row | undefined {
+  const { l10n } = vscode;
+  const { packs, progress, agenda } = candidate;
+  const all = designDrillsOf(packs);
+  if (all.length === 0) return undefined;
+  const link = (drill: DesignDrill): Line => ({
+    label: drill.problem,
+    command: commandOf('designDrills', '', refOf(drill)),
+  });
+  const done = all.filter((drill) => drillStanding(progress, drill) === 'solved').length;
+  const missed = all.filter((drill) => drillStanding(progress, drill) === 'missed');
+  const next = suggestedDrill(candidate);
+  return {
+    title: { label: l10n.t('Design drills'), command: commandOf('designDrills', '') },
+    done,
+    of: all.length,
+    count: l10n.t('{0} of {1} solved', done, all.length),
+    note:
+      noteOn(vscode, l10n.t('Missed:'), missed.map(link)) ??
+      noteOnNext(vscode, agenda, ({ kind }) => kind === 'drill') ??
+      noteOn(vscode, l10n.t('Next:'), next ? [link(next)] : []) ??
+      [],
+  };
+}
+
+function exercises(vscode: VsCode, { packs, progress, agenda }: Candidate): Row | undefined {
+  const { l10n } = vscode;
+  const all = topicsOf(packs).flatMap((topic) => topic.exercises);
+  if (all.length === 0) return undefined;
+  const done = all.filter((exercise) => itemState(progress, exerciseKey(exercise)) === 'done').length;
+  const planned = agenda.findOpen(({ kind }) => kind === 'build')?.line.item;
+  const next = [suggestExercise(all, progress, planned) ?? []].flat().map(({ title, packId, topicId, exerciseId }) => ({
+    label: title,
+    command: commandOf('openExercise', title, { packId, topicId, itemId: exerciseId }),
+  }));
+  return {
+    title: { label: l10n.t('Coding exercises'), command: commandOf('codingExercises', '') },
+    done,
+    of: all.length,
+    count: l10n.t('{0} of {1} solved', done, all.length),
+    note: noteOn(vscode, l10n.t('Next:'), next) ?? [],
+  };
+}
+
+function coding(vscode: VsCode, { agenda }: Candidate): Row | undefined {
+  const { l10n } = vscode;
+  const isCoding = ({ kind }: Task): boolean => kind === 'coding';
+  const rounds = agenda.plan.path.filter(isCoding);
+  const [done, of] = [rounds.filter(isDone).length, rounds.length];
+  if (of === 0) return undefined;
+  return {
+    title: { label: l10n.t('Coding'), command: commandOf('codingExercises', '') },
+    done,
+    of,
+    count: of === 1 ? l10n.t('{0} of 1 round', done) : l10n.t('{0} of {1} rounds', done, of),
+    note: noteOnNext(vscode, agenda, isCoding) ?? [],
+  };
+}
+
+function stories(vscode: VsCode, { packs, written, agenda }: Candidate): Row | undefined {
+  const { l10n } = vscode;
+  const told = behavioralReadiness(finishedRounds(written), principlesOf(packs).length);
+  if (!told) return undefined;
+  const done = STORIES.among(written).filter(isTellable).length;
+  const planned = agenda.plan.path.filter(({ kind }) => kind === 'stories').length * STORIES_AT_ONCE;
+  const of = Math.max(done, planned) || ENOUGH_STORIES;
+  const next = noteOnNext(vscode, agenda, ({ kind }) => kind === 'stories' || kind === 'behavioral') ?? [];
+  return {
+    title: { label: l10n.t('Stories'), command: commandOf('openStoryBank', '') },
+    done,
+    of,
+    count: l10n.t('{0} of {1} written', done, of),
+    note: told.done === 0 ? next : [`${l10n.t('{0} told aloud.', told.done)} `, ...next],
+  };
+}
+
+function project(vscode: VsCode, { written, progress, agenda }: Candidate): Row {
+  const { l10n } = vscode;
+  const isWritten = PROJECTS.among(written).some(isPrepared);
+  const done = isWritten ? 1 + Number(readPreparation(progress).projectRehearsedAt !== undefined) : 0;
+  return {
+    title: { label: l10n.t('Project deep dive'), command: commandOf('openProject', '') },
+    done,
+    of: done === 2 || agenda.plan.path.some(({ kind }) => kind === 'project-rehearsal') ? 2 : 1,
+    count: [l10n.t('Not written yet'), l10n.t('Written'), l10n.t('Rehearsed')][done]!,
+    note: noteOnNext(vscode, agenda, ({ kind }) => kind === 'project' || kind === 'project-rehearsal') ?? [],
+  };
+}
+
+function technical(vscode: VsCode, { packs, progress, agenda }: Candidate): Row | undefined {
+  const { l10n } = vscode;
+  const all = questionsOf(topicsOf(packs)).filter(({ question }) => isInterviewQuestion(question));
+  const unanswered = agenda.plan.path.filter((task) => task.kind === 'say' && !isDone(task)).length;
+  const title = {
+    label: l10n.t('Technical questions'),
+    command: commandOf('interviewQuestions', '', { learnFirst: true }),
+  };
+  const missed = commandOf('interviewQuestions', '', { kind: 'question', result: 'missed' });
+  return describeAnswers(vscode, title, listLatestResults(progress, all), unanswered, missed);
+}
+
+function troubleshooting(vscode: VsCode, { packs, progress }: Candidate): Row | undefined {
+  const { topic } = recommended(packs).find(({ rounds }) => rounds?.includes('troubleshooting')) ?? {};
+  if (!topic) return undefined;
+  const all = questionsOf([topic]).filter(({ question }) => isPracticed(question));
+  const results = listLatestResults(progress, all);
+  const command = commandOf('practice', '', { packId: topic.packId, topicId: topic.topicId });
+  return describeAnswers(
+    vscode,
+    { label: vscode.l10n.t('Troubleshooting'), command },
+    results,
+    all.length - results.length,
+    command,
+  );
+}
+
+/** For each question that was answered, whether the latest try was right. A repeat right after the solution is no try. */
+function listLatestResults(progress: Progress, questions: readonly TopicQuestion[]): boolean[] {
+  return questions.flatMap(
+    ({ topic, question }) => firstTries(reviewsOf(progress, questionKey(topic, question))).at(-1)?.right ?? [],
+  );
+}
+
+/** @param command opens the missed questions */
+function describeAnswers(
+  vscode: VsCode,
+  title: Line,
+  results: readonly boolean[],
+  unanswered: number,
+  command: Line['command'],
+): Row | undefined {
+  const { l10n } = vscode;
+  const [done, of] = [results.filter(Boolean).length, results.length + unanswered];
+  const missed = results.length - done;
+  const label = missed === 1 ? l10n.t('1 question') : l10n.t('{0} questions', missed);
+  const note = noteOn(vscode, l10n.t('Missed:'), missed > 0 ? [{ label, command }] : []) ?? [];
+  return of === 0 ? undefined : { title, done, of, count: l10n.t('{0} of {1} known', done, of), note };
+}
