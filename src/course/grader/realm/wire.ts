@@ -99,8 +99,9 @@ export class ErrorValue {
 export function encode(value: unknown): string {
   switch (typeof value) {
     case 'string':
+      return quote(value);
     case 'boolean':
-      return JSON.stringify(value);
+      return String(value);
     case 'number':
       return Number.isFinite(value) && !Object.is(value, -0)
         ? String(value)
@@ -140,9 +141,18 @@ function encodeItems(items: readonly unknown[]): string {
 }
 
 function encodeFields(value: object): string {
-  const fields = Object.keys(value).map((key) => `${JSON.stringify(key)}:${encode(Reflect.get(value, key))}`);
-  const text = `{${fields.join(',')}}`;
-  return Object.hasOwn(value, '$') ? tag('object', text) : text;
+  const keys = Object.keys(value);
+  let text = '';
+  for (let i = 0; i < keys.length; i++)
+    text += `${i === 0 ? '' : ','}${quote(keys[i]!)}:${encode((value as Record<string, unknown>)[keys[i]!])}`;
+  return Object.hasOwn(value, '$') ? tag('object', `{${text}}`) : `{${text}}`;
+}
+
+const NEEDS_NO_ESCAPES = /^[ !#-[\]-~]*$/;
+
+/** Most strings are short and plain, and for those, `JSON.stringify` takes several times as long. */
+function quote(text: string): string {
+  return NEEDS_NO_ESCAPES.test(text) ? `"${text}"` : JSON.stringify(text);
 }
 
 function tag(name: string, content: string): string {
@@ -150,7 +160,8 @@ function tag(name: string, content: string): string {
 }
 
 export function decode(text: string): unknown {
-  return revive(JSON.parse(text));
+  // Most values have no tag, and then nothing has to walk through them.
+  return text.includes('"$"') ? revive(JSON.parse(text)) : JSON.parse(text);
 }
 
 function revive(value: unknown): unknown {

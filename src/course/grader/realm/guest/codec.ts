@@ -33,7 +33,7 @@ export function createCodec(
     setForEach,
     getTime,
   } = intrinsics;
-  const { mapSet, setAdd, slice } = intrinsics;
+  const { mapSet, setAdd, slice, includes } = intrinsics;
   const DEEPEST = 64;
   const LARGEST = 200_000;
 
@@ -65,6 +65,12 @@ export function createCodec(
     } catch {
       return false;
     }
+  };
+
+  /** Whether one call of `stringify` can write an array, which is much faster than one for each item. */
+  const isListOfStrings = (items: readonly unknown[]): items is string[] => {
+    for (let i = 0; i < items.length; i++) if (typeof items[i] !== 'string') return false;
+    return items.length > 1 && !('toJSON' in items);
   };
 
   const nameOf = (value: object): string => {
@@ -103,6 +109,10 @@ export function createCodec(
       if (depth > DEEPEST) return refuse('[…]', `it is nested more than ${DEEPEST} levels deep`);
       const path: Path = { value, parent, depth };
       if (isArray(value)) {
+        if (size + value.length <= LARGEST && isListOfStrings(value)) {
+          size += value.length;
+          return stringify(value);
+        }
         let text = '';
         for (let i = 0; i < value.length; i++) text += (i === 0 ? '' : ',') + encodeValue(value[i], path);
         return `[${text}]`;
@@ -237,6 +247,9 @@ export function createCodec(
     return decodeFields(value as Record<string, unknown>);
   };
 
+  /** Most values have no tag, and then nothing has to walk through them. */
+  const decode = (text: string): unknown => (includes(text, '"$"') ? decodeNode(parse(text)) : parse(text));
+
   const textOf = (value: unknown, property: string): string => {
     try {
       const text: unknown = (value as Record<string, unknown>)[property];
@@ -276,14 +289,14 @@ export function createCodec(
     encode,
     describe,
     shown,
-    decode: (text: string): unknown => decodeNode(parse(text)),
+    decode,
     /** The arguments of a call. */
-    decodeList: (text: string): unknown[] => decodeNode(parse(text)) as unknown[],
+    decodeList: (text: string): unknown[] => decode(text) as unknown[],
     /** How a call ended, see `WireOutcome`. */
     threw: (thrown: unknown): string => `t${describe(thrown)}`,
     returned: (value: unknown): string => (value === undefined ? 'v' : `v${encode(value, true)}`),
     /** The value of the host's outcome, or the error if `isThrown`. */
-    held: (outcome: string): unknown => (outcome.length === 1 ? undefined : decodeNode(parse(slice(outcome, 1)))),
+    held: (outcome: string): unknown => (outcome.length === 1 ? undefined : decode(slice(outcome, 1))),
     isThrown: (outcome: string): boolean => outcome[0] === 't',
   };
 }
