@@ -3,12 +3,13 @@
  * 0.3.0 with its own tests. The two take turns. Java's shared build is in the user's cache, as after any earlier run.
  */
 import { execFileSync } from 'node:child_process';
-import { existsSync, globSync, mkdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import path from 'node:path';
 import type { LeaveOut } from '../../scripts/bench.ts';
-import { cacheFolder, inProject, root } from '../../scripts/lib/project.ts';
+import { root } from '../../scripts/lib/project.ts';
 import { java, python, type Language } from '../../src/course/grader/languages/language.ts';
 import { findToolchainProblem } from '../../src/course/grader/languages/toolchain.ts';
+import { checkOut } from './lib/release.ts';
 import { build, costRow, median, secondsOf, type Row } from './lib/rows.ts';
 
 /** The git commit of 0.3.0, which the benchmark builds to compare with. */
@@ -40,14 +41,9 @@ export default async function* bench(leaveOut: LeaveOut): AsyncIterable<Row> {
 
 /** Builds the release from git's history, with today's libraries. @returns its folder */
 function buildRelease(): string {
-  const folder = path.join(cacheFolder, `release-${RELEASE}`);
-  if (existsSync(path.join(folder, 'dist', 'lab-child.cjs'))) return folder;
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  const input = execFileSync('git', ['archive', RELEASE], { cwd: root, maxBuffer: Infinity });
-  execFileSync('tar', ['-x'], { cwd: folder, input });
-  symlinkSync(realpathSync(inProject('node_modules')), path.join(folder, 'node_modules'), 'junction');
-  execFileSync(process.execPath, ['scripts/build.ts', 'host', 'lab'], { cwd: folder });
+  const folder = checkOut(RELEASE);
+  if (!existsSync(path.join(folder, 'dist', 'lab-child.cjs')))
+    execFileSync(process.execPath, ['scripts/build.ts', 'host', 'lab'], { cwd: folder });
   return folder;
 }
 

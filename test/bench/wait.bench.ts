@@ -1,98 +1,154 @@
 /**
  * Seconds from Run Tests after an edit to the result of the learner's current step, with the grader set up as in the
- * editor. The floor compiles and starts an empty program with the language's own tools. `--only` takes the ids of
- * exercises and languages.
+ * editor. The floor is version 0.6.0 with its own tests, and the two take turns. `--only` takes the ids of exercises,
+ * languages and situations, as in `--only python,saga-orchestrator,last`.
  */
-import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 import type { LeaveOut } from '../../scripts/bench.ts';
+import { inProject, root } from '../../scripts/lib/project.ts';
 import { readSources } from '../../src/course/grader/exercise-files.ts';
-import { languages, python, type Language } from '../../src/course/grader/languages/language.ts';
-import { findInstallation } from '../../src/course/grader/languages/toolchain.ts';
+import { languages } from '../../src/course/grader/languages/language.ts';
+import { findToolchainProblem } from '../../src/course/grader/languages/toolchain.ts';
 import type { CaseResult, Grader, GradeRequest, SourceFile } from '../../src/course/grader/verdict.ts';
 import { stepsOf } from '../../src/course/pack/exercise-steps.ts';
 import { nodeFiles } from '../../src/course/pack/node-files.ts';
-import { StepResult } from '../../src/hosts/vscode/testing/step-result.ts';
-import { packExercises, type PackExercise } from '../course/grader/pack-exercises.ts';
-import { sourceGrader } from '../course/grader/support.ts';
-import { Disk } from '../transcripts/kit/disk.ts';
-import { costRow, median, secondsOf, stopwatch, type Row } from './lib/rows.ts';
+import type { PackExercise } from '../course/grader/pack-exercises.ts';
+import { checkOut } from './lib/release.ts';
+import { costRow, median, stopwatch, type Row } from './lib/rows.ts';
 
+/** The git commit of 0.6.0. */
+const RELEASE = 'a64284f5';
+const LANGUAGES = ['typescript', 'python', 'java', 'go'];
 const EXERCISES = ['circuit-breaker', 'saga-orchestrator', 'event-store', 'projection', 'raft-election'];
 const REPETITIONS = Number(process.env['DSM_REPETITIONS'] ?? 3);
 /** The time allowed for the next processes to get ready, as they do while a learner types, in milliseconds. */
 const PAUSE = 500;
 
-/** A program that does nothing, and the commands that compile and start it. */
-const EMPTY = {
-  typescript: { file: 'empty.ts', text: '', commands: [[process.execPath, 'empty.ts']] },
-  python: { file: 'empty.py', text: '', commands: [['python3', 'empty.py']] },
-  java: {
-    file: 'Empty.java',
-    text: 'class Empty { public static void main(String[] args) {} }',
-    commands: [
-      ['javac', 'Empty.java'],
-      ['java', 'Empty'],
-    ],
-  },
-  go: { file: 'empty.go', text: 'package main\nfunc main() {}', commands: [['go', 'run', 'empty.go']] },
+/** Edits that make a Raft server compare only the lengths of logs, which only the last step notices. */
+const LATE_BUGS = {
+  typescript: ['lastLogTerm > own', 'logLength >= this.#log.length'],
+  python: ['(request.last_log_term, request.log_length) >=', '(self._last_log_term, request.log_length) >='],
+  java: ['request.lastLogTerm() > own', 'request.logLength() >= log.size()'],
+  go: ['request.LastLogTerm > s.lastLogTerm()', 'request.LogLength >= len(s.log)'],
 };
+
+interface Situation {
+  readonly title: string;
+  readonly part: 'starter' | 'solution';
+  readonly passes: boolean;
+  /** The only exercise that has this situation. */
+  readonly exercise?: string;
+  /** Returns a file's text in this situation, or undefined if the language doesn't have it. */
+  readonly rewrite?: (file: SourceFile, language: string) => string | undefined;
+}
+
+const SITUATIONS: Record<string, Situation> = {
+  first: { title: 'the first step fails', part: 'starter', passes: false },
+  last: { title: 'the last step passes', part: 'solution', passes: true },
+  failing: {
+    title: 'the last step fails',
+    part: 'solution',
+    passes: false,
+    exercise: 'raft-election',
+    rewrite: ({ text }, language) => text.replace(LATE_BUGS[language][0], LATE_BUGS[language][1]),
+  },
+  ordinary: {
+    title: 'the last step passes, in an ordinary style',
+    part: 'solution',
+    passes: true,
+    exercise: 'saga-orchestrator',
+    rewrite(file) {
+      const other = inProject(`test/bench/ordinary/${file.path}`);
+      return existsSync(other) ? readFileSync(other, 'utf8') : undefined;
+    },
+  },
+};
+
+/** A version's grader, with its own exercises and languages. */
+interface Version {
+  readonly grader: Grader;
+  readonly exercises: readonly PackExercise[];
+  readonly languages: typeof languages;
+}
 
 export default async function* bench(leaveOut: LeaveOut, only: readonly string[] = []): AsyncIterable<Row> {
   const choose = (ids: string[]) => (ids.some((id) => only.includes(id)) ? ids.filter((id) => only.includes(id)) : ids);
-  for (const languageId of choose(Object.keys(EMPTY))) {
+  for (const languageId of choose(LANGUAGES)) {
     const language = languages.find(({ id }) => id === languageId);
-    const { problem, programs } = language ? await findInstallation(language) : {};
+    const title = language?.title ?? 'TypeScript';
+    const problem = language && (await findToolchainProblem(language));
     if (problem !== undefined) {
-      leaveOut(`the wait in ${language.title}`, problem);
+      leaveOut(`the wait in ${title}`, problem);
       continue;
     }
-    const floor = measureFloor(language, programs);
-    const grader = sourceGrader({ warm: true, cores: availableParallelism() });
+    const versions = [await open(checkOut(RELEASE)), await open(root)];
     try {
-      for (const exercise of packExercises.filter(({ id }) => choose(EXERCISES).includes(id)))
-        yield* measureExercise(grader, exercise, language, floor);
+      // The first build also builds what all solutions share.
+      for (const version of versions) await measure(version, EXERCISES[0], languageId, SITUATIONS['first']);
+      for (const exercise of choose(EXERCISES))
+        for (const situation of choose(Object.keys(SITUATIONS)).map((id) => SITUATIONS[id])) {
+          const times: (number | undefined)[][] = [[], []];
+          for (let repetition = 0; repetition < REPETITIONS; repetition++)
+            for (const [index, version] of versions.entries())
+              times[index].push(await measure(version, exercise, languageId, situation));
+          if (times.flat().includes(undefined)) continue;
+          const [theirs, ours] = times as number[][];
+          yield costRow(`${exercise} in ${title}: ${situation.title}, against 0.6.0`, ours, median(theirs), 's');
+        }
     } finally {
-      grader.dispose();
+      for (const { grader } of versions) grader.dispose();
     }
   }
 }
 
-async function* measureExercise(grader: Grader, exercise: PackExercise, language: Language | undefined, floor: number) {
-  const { id, folder, entry, exports, limits, cases } = exercise;
-  const home = language ? `languages/${language.id}/` : '';
-  if (!existsSync(path.join(folder, home))) return;
-  const tests = await exercise.tests();
-  const request = { exerciseId: id, entry, exports, limits, language, tests, cases: cases.map((each) => each.id) };
-  const steps = stepsOf(cases);
-  for (const [part, step, what, warmUps] of [
-    ['starter', steps[0], 'the first step fails', 1],
-    ['solution', steps.at(-1), 'the last step passes', 0],
-  ] as const) {
-    const sources = await readSources(nodeFiles(folder), home + part, '', language?.extension);
-    const times: number[] = [];
-    while (times.length < warmUps + REPETITIONS) {
-      await setTimeout(PAUSE);
-      const edited = sources.map((file) => edit(file, language));
-      times.push(await waitForStep(grader, { ...request, sources: edited }, step.caseIds));
-    }
-    yield costRow(`${id} in ${language?.title ?? 'TypeScript'}: ${what}`, times.slice(warmUps), floor, 's');
+async function open(checkout: string): Promise<Version> {
+  const load = (file: string) => import(pathToFileURL(path.join(checkout, file)).href);
+  const { sourceGrader } = await load('test/course/grader/support.ts');
+  return {
+    grader: sourceGrader({ warm: true, cores: availableParallelism() }),
+    exercises: (await load('test/course/grader/pack-exercises.ts')).packExercises,
+    languages: (await load('src/course/grader/languages/language.ts')).languages,
+  };
+}
+
+/** @returns the seconds, or undefined if the exercise doesn't have this situation in this language */
+async function measure(version: Version, id: string, languageId: string, situation: Situation) {
+  const { part, passes, exercise: only = id, rewrite = ({ text }) => text } = situation;
+  const exercise = version.exercises.find((each) => each.id === id)!;
+  const { folder, entry, exports, limits, cases } = exercise;
+  const language = version.languages.find((each) => each.id === languageId);
+  const home = language ? `languages/${languageId}/` : '';
+  if (only !== id || !existsSync(path.join(folder, home))) return undefined;
+  const sources: SourceFile[] = [];
+  for (const file of await readSources(nodeFiles(folder), home + part, '', language?.extension)) {
+    const text = rewrite(file, languageId);
+    if (text === undefined) return undefined;
+    // No cache may have the edited file.
+    sources.push({ ...file, text: `${text}\n${languageId === 'python' ? '#' : '//'} ${crypto.randomUUID()}\n` });
   }
+  const tests = await exercise.tests();
+  const request = { exerciseId: id, entry, exports, limits, language, tests, sources, cases: cases.map((c) => c.id) };
+  await setTimeout(PAUSE);
+  return waitForStep(version.grader, request, stepsOf(cases).at(part === 'starter' ? 0 : -1)!.caseIds, passes);
 }
 
 /** Asks for all cases, as the editor does, and cancels the rest once the step has its result. @returns the seconds */
-async function waitForStep(grader: Grader, request: GradeRequest, stepIds: readonly string[]): Promise<number> {
-  const step = new StepResult(request.cases, stepIds);
+async function waitForStep(grader: Grader, request: GradeRequest, stepIds: readonly string[], passes: boolean) {
+  const states = new Map<string, CaseResult['state']>();
   const stop = new AbortController();
   const elapsed = stopwatch();
   let seconds: number | undefined;
-  const onResult = (result: CaseResult): void => {
-    step.add(result);
-    if (!step.states) return;
-    seconds ??= elapsed();
+  const findUnpassed = () => stepIds.find((id) => states.get(id) !== 'passed');
+  const onResult = ({ id, state }: CaseResult): void => {
+    if (seconds !== undefined) return;
+    states.set(id, state);
+    const unpassed = findUnpassed();
+    if (unpassed !== undefined && !states.has(unpassed)) return;
+    seconds = elapsed();
     stop.abort();
   };
   const { outcome } = await grader.grade(request, {
@@ -101,24 +157,7 @@ async function waitForStep(grader: Grader, request: GradeRequest, stepIds: reado
     onEvent: (event) => event.kind === 'case-ended' && onResult(event.result),
   });
   if (seconds === undefined || 'message' in outcome) throw new Error(`The grading ended ${JSON.stringify(outcome)}.`);
+  if (passes !== (findUnpassed() === undefined))
+    throw new Error(`The step of ${request.exerciseId} should ${passes ? 'pass' : 'fail'}: ${[...states].join(' ')}`);
   return seconds;
-}
-
-/** Changes a file, so that no cache has it. */
-function edit(file: SourceFile, language: Language | undefined): SourceFile {
-  return { ...file, text: `${file.text}\n${language === python ? '#' : '//'} ${crypto.randomUUID()}\n` };
-}
-
-/** @param programs the toolchain's own, without a shim such as pyenv's */
-function measureFloor(language: Language | undefined, programs: Readonly<Record<string, string>> = {}): number {
-  const { file, text, commands } = EMPTY[language?.id ?? 'typescript'];
-  const disk = new Disk();
-  const times = Array.from({ length: REPETITIONS }, () => {
-    disk.write({ [file]: edit({ path: file, text }, language).text });
-    return secondsOf(() => {
-      for (const [program, ...args] of commands) execFileSync(programs[program] ?? program, args, { cwd: disk.folder });
-    });
-  });
-  disk.remove();
-  return median(times);
 }
