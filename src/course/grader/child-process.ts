@@ -186,9 +186,9 @@ export class LabChild<Order = Job, Message = ChildMessage> {
     setTimeout(() => this.endPrograms(), WAKE_MS);
   }
 
-  /** Remembers a program that the child has started. */
+  /** Remembers the program that the child has started. It has ended any earlier one. */
   runs(program: number): void {
-    this.programs.push(program);
+    this.programs = [program];
   }
 
   /** Ends the process and everything that it started. */
@@ -251,8 +251,9 @@ function buildNodeFlags({ readable, memory, startsPrograms, inspect }: LabChildO
   return [
     ...(isRestricted ? [permission, ...readable.map((folder) => `--allow-fs-read=${realpathSync(folder)}`)] : []),
     ...(isRestricted && startsPrograms ? ['--allow-child-process', '--allow-worker'] : []),
-    // If an object of the main realm ever leaks into learner code, it can't be used to run code here.
-    '--frozen-intrinsics',
+    // If an object of the main realm ever leaks into learner code, it can't be used to run code here. Freezing makes the
+    // tests slower by half, and nothing can leak into a program that has a process of its own.
+    ...(startsPrograms ? [] : ['--frozen-intrinsics']),
     '--disallow-code-generation-from-strings',
     '--no-warnings',
     ...(memory === null ? [] : [`--max-old-space-size=${memory}`]),

@@ -104,6 +104,7 @@ class ProcessGrader implements Grader {
     this.programBuilder = new ProgramBuilder(join(dirname(options.childScript), 'languages'), {
       cache: cacheFolder('builds'),
       chosen: options.chosenToolchains,
+      warm: options.warm ?? true,
     });
   }
 

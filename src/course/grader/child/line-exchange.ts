@@ -4,7 +4,7 @@
  */
 import { readSync, writeSync } from 'node:fs';
 import type { ProgramCommand } from '../messages.ts';
-import { ProgramEnded } from '../realm/program-runtime.ts';
+import { ProgramEnded } from '../realm/program-ended.ts';
 import { waitForExit, LONGEST_LINE, start, type AnswerLimit, type LineExchange } from './program-process.ts';
 import { openThread } from './thread-exchange.ts';
 
@@ -45,8 +45,8 @@ function openPipes(command: ProgramCommand): LineExchange {
       if (count === 0) throw ended();
       // The program answers each line with a single one, so a newline can only be at the end.
       if (chunk[count - 1] === NEWLINE) {
-        const last = chunk.subarray(0, count - 1);
-        return (parts.length === 0 ? last : Buffer.concat([...parts, last])).toString();
+        if (parts.length === 0) return chunk.toString('utf8', 0, count - 1);
+        return Buffer.concat([...parts, chunk.subarray(0, count - 1)]).toString();
       }
       parts.push(Buffer.from(chunk.subarray(0, count)));
       size += count;

@@ -1,10 +1,11 @@
 /** The child process that grades exercises. It reports what it can do without permission, and runs jobs. */
 import { isMainThread } from 'node:worker_threads';
 import { runJob } from '../job/run.ts';
-import type { Sandbox } from '../job/sandbox.ts';
 import type { ChildMessage, Job } from '../messages.ts';
+import type { GradeEvent } from '../verdict.ts';
 import { probe } from './probes.ts';
-import { openSandbox } from './sandbox.ts';
+import { openSandbox, type ChildSandbox } from './sandbox.ts';
+import { runWithShortcuts, type RunAttempt } from './shortcuts.ts';
 import { createBreakpointHook } from './stop.ts';
 import { serveThread } from './thread-exchange.ts';
 
@@ -21,11 +22,15 @@ function serveJobs(): void {
   process.on('unhandledRejection', () => undefined);
   const ready: ChildMessage = { kind: 'ready', openings: probe() };
   process.on('message', (job: Job) => {
-    const open = (): Sandbox => ({
-      ...openSandbox(job, (pid, debugPort) => tell({ kind: 'program', pid, debugPort })),
-      ...createBreakpointHook(job),
-    });
-    void runJob(job, open, (event) => tell({ kind: 'event', event })).then((outcome) => {
+    const onProgram = (pid: number, debugPort: number | undefined): void => tell({ kind: 'program', pid, debugPort });
+    const emit = (event: GradeEvent): void => tell({ kind: 'event', event });
+    const attempt: RunAttempt = (part, emitInAttempt, takesShortcuts) => {
+      let sandbox: ChildSandbox | undefined;
+      const open = (): ChildSandbox =>
+        (sandbox = { ...openSandbox(part, onProgram, takesShortcuts), ...createBreakpointHook(part) });
+      return { outcome: runJob(part, open, emitInAttempt), hasDiverged: () => sandbox?.hasDiverged() ?? false };
+    };
+    void runWithShortcuts(job, attempt, emit).then((outcome) => {
       tell({ kind: 'ended', outcome });
       // The grader may have another job.
       tell(ready);

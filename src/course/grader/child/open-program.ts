@@ -6,7 +6,9 @@ import type { Sandbox } from '../job/sandbox.ts';
 import { DRIVER_PACKAGE, restoreJdkNames } from '../languages/java-source.ts';
 import type { Job } from '../messages.ts';
 import { compileProgram } from '../realm/context-runtime.ts';
-import { processProgram, ProgramEnded, type Exchange } from '../realm/program-runtime.ts';
+import type { Exchange } from '../realm/conversation.ts';
+import { ProgramEnded } from '../realm/program-ended.ts';
+import { processProgram, type ProcessProgram } from '../realm/program-runtime.ts';
 import type { Program } from '../realm/runtime.ts';
 import { openLineExchange } from './line-exchange.ts';
 import type { AnswerLimit } from './program-process.ts';
@@ -21,6 +23,8 @@ export interface OpenProgram {
   readonly debugPort?: number | undefined;
   /** Checks that the program behaves the same in every run. Only nondeterministic runtimes need this. */
   readonly repeated?: Repeated;
+  /** The protocol's shortcuts, unless the program is being debugged. */
+  readonly shortcuts?: Pick<ProcessProgram, 'startWithShortcuts' | 'hasDiverged'>;
   /** Makes a call in which that process is to stop its debugger. */
   readonly stopIn?: Sandbox['stopIn'];
   close(): void;
@@ -43,7 +47,7 @@ export function openProgram(
       const answer = exchangeLines(line);
       return answer.includes(DRIVER_PACKAGE) ? restoreJdkNames(answer) : answer;
     };
-    const programBehind = (lines: Exchange): Program => ({
+    const programBehind = (lines: Exchange): ProcessProgram => ({
       ...processProgram(lines, entry, new Map(sources.map(({ path }) => [path, path]))),
       respell: spellingIn(command.folder),
     });
@@ -53,7 +57,8 @@ export function openProgram(
       return { program: programBehind(marking), pid, debugPort: parsePort(read()), stopIn, close };
     }
     const repeated = new Repeated();
-    return { program: programBehind(repeated.watch(exchange)), pid, repeated, close };
+    const program = programBehind(repeated.watch(exchange));
+    return { program, pid, repeated, shortcuts: program, close };
   }
   const nameOf = root === null ? (path: string) => path : (path: string) => pathToFileURL(join(root, path)).href;
   return { program: compileProgram(modules, entry, nameOf), close: () => undefined };

@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import type { ProgramCommand } from '../messages.ts';
-import { ProgramNotStarted } from '../realm/program-runtime.ts';
+import { ProgramNotStarted } from '../realm/program-ended.ts';
 
 export interface LineExchange {
   readonly pid: number | undefined;

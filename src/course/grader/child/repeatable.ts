@@ -3,7 +3,7 @@
  * does, because its context has only virtual time and seeded randomness. Other languages can reach the real clock and
  * real randomness.
  */
-import type { Exchange } from '../realm/program-runtime.ts';
+import type { Exchange } from '../realm/conversation.ts';
 import type { CaseResult, Frame } from '../verdict.ts';
 
 /** The first answer that differed the second time. */

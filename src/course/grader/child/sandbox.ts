@@ -11,17 +11,37 @@ import { withDeadline } from './deadline.ts';
 import { openProgram } from './open-program.ts';
 import { checkRepeats } from './repeat-check.ts';
 
+/** The share of the child's memory that cached replies may take. */
+const CACHE_SHARE = 1 / 16;
+
+export interface ChildSandbox extends Sandbox {
+  /** Whether the protocol's shortcuts have misled the tests. */
+  readonly hasDiverged: () => boolean;
+}
+
 /**
  * Opens the sandbox in which the child process runs a job's code.
  * @param onProgram called with the process that runs code in another language than TypeScript
  * @throws CodeError
  */
-export function openSandbox(job: Job, onProgram: (pid: number, debugPort: number | undefined) => void): Sandbox {
+export function openSandbox(
+  job: Job,
+  onProgram: (pid: number, debugPort: number | undefined) => void,
+  takesShortcuts = false,
+): ChildSandbox {
   const { seconds, allowance = 1 } = job;
   let isOver = false;
   const interrupt = (): void => void (isOver = true);
   const answerLimit = seconds === null ? undefined : { seconds, onOver: interrupt };
-  const { program: opened, pid, debugPort, repeated, stopIn, close } = openProgram(job, undefined, answerLimit);
+  const {
+    program: opened,
+    pid,
+    debugPort,
+    repeated,
+    shortcuts,
+    stopIn,
+    close,
+  } = openProgram(job, undefined, answerLimit);
   // The grader interrupts the child at the limit. If it can't, or is gone, the child ends the run itself.
   const end =
     seconds === null
@@ -31,12 +51,15 @@ export function openSandbox(job: Job, onProgram: (pid: number, debugPort: number
     job.program || job.memory === null
       ? opened
       : withBuffersCounted(opened, job.memory, () => process.exit(OUT_OF_MEMORY));
+  const cacheSize = (job.memory ?? 0) * 2 ** 20 * CACHE_SHARE;
+  const bulk = shortcuts && takesShortcuts ? { ...program, start: shortcuts.startWithShortcuts(cacheSize) } : program;
   // Without this, an interruption between two cases would end the process.
   process.on('SIGINT', interrupt);
   if (pid !== undefined) onProgram(pid, debugPort);
   return {
     slowdown: slowdownOf(job),
-    newRealm: async (output) => new Realm(program, output),
+    newRealm: async (output, purpose) => new Realm(purpose === 'case' ? bulk : program, output),
+    hasDiverged: () => shortcuts?.hasDiverged() ?? false,
     evaluate: (module, name): unknown => compileModule(module, name).runInThisContext(),
     inTime(work) {
       try {

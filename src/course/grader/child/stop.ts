@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Sandbox } from '../job/sandbox.ts';
 import type { Job } from '../messages.ts';
-import type { Exchange } from '../realm/program-runtime.ts';
+import type { Exchange } from '../realm/conversation.ts';
 
 /**
  * Lets a call stop the debugger of a program in another language. Only the program can reach its debugger, so the event

@@ -4,7 +4,7 @@
  */
 import { MessageChannel, receiveMessageOnPort, Worker, workerData, type MessagePort } from 'node:worker_threads';
 import type { ProgramCommand } from '../messages.ts';
-import { ProgramEnded, ProgramNotStarted } from '../realm/program-runtime.ts';
+import { ProgramEnded, ProgramNotStarted } from '../realm/program-ended.ts';
 import { describeExit, LONGEST_LINE, start, type AnswerLimit, type LineExchange } from './program-process.ts';
 
 interface ThreadData {

@@ -25,7 +25,7 @@ import {
 } from './case-result.ts';
 import { explainFailure } from './explain.ts';
 import { Output, SILENT } from './output.ts';
-import { ProgramEnded, ProgramNotStarted } from '../realm/program-runtime.ts';
+import { ProgramEnded, ProgramNotStarted } from '../realm/program-ended.ts';
 import { recordCase } from './record.ts';
 import type { RunContext, Sandbox } from './sandbox.ts';
 import { Sources } from './sources.ts';
@@ -195,7 +195,7 @@ async function runCase(
   }
   const start = performance.now();
   const output = new Output(emit, (frame) => sources.refine(frame));
-  const realm = await sandbox.newRealm(output);
+  const realm = await sandbox.newRealm(output, 'case');
   const tester = new Tester(realm, 1, buildRunMode(job, emit));
   realm.passOver = isTopLevelError;
   let callCount = 0;

@@ -18,8 +18,11 @@ export interface RunContext {
 export interface Sandbox {
   /** All cases together get this many times the exercise's time limit. */
   readonly slowdown: number;
-  /** Starts the learner's code with fresh built-ins. */
-  newRealm(output: RealmOutput): Promise<Realm>;
+  /**
+   * Starts the learner's code with fresh built-ins.
+   * @param purpose the runs of a `case` have no `callSites` unless they are traced
+   */
+  newRealm(output: RealmOutput, purpose?: 'case'): Promise<Realm>;
   /** Evaluates a module of the tests in the main realm. @param name in stack traces @returns its wrapper */
   evaluate(module: CompiledModule, name: string): unknown;
   /** Runs work in the time that is left for all cases. @throws TimeUp */

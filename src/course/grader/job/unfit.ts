@@ -6,7 +6,7 @@ import type { Job } from '../messages.ts';
 import type { Realm } from '../realm/realm.ts';
 import { TimeUp } from '../realm/time-up.ts';
 import type { GradingOutcome } from '../verdict.ts';
-import { ProgramEnded } from '../realm/program-runtime.ts';
+import { ProgramEnded } from '../realm/program-ended.ts';
 import type { RunContext } from './sandbox.ts';
 
 /** The error for learner code that can't be judged, or not any further. */

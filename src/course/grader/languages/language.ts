@@ -43,6 +43,8 @@ export interface Language {
    * `{package}` its folder.
    */
   readonly build?: readonly string[];
+  /** Starts a compiler that runs the arguments of `build` again and again, as `resident-compiler.ts` describes. */
+  readonly compiler?: readonly string[];
   /**
    * The command that starts the program. `{memory}` stands for the limit in megabytes, for runtimes that can keep to
    * one.
@@ -157,13 +159,19 @@ const JAVA_ENV = { LC_ALL: 'C.UTF-8' };
 /** Passes an option through javac to its JVM. */
 const toJvm = (option: string): string => `-J${option}`;
 
-/** The command that runs javac. A program this small compiles faster if the JVM doesn't optimize the compiler first. */
+/** Options for the compiler's JVM. A program this small compiles faster if the JVM doesn't optimize the compiler first. */
+const COMPILER_JVM = [
+  ...SAME_EVERYWHERE,
+  ...WITHOUT_WARNINGS,
+  '-Xshare:auto',
+  '-XX:+UseSerialGC',
+  '-XX:TieredStopAtLevel=1',
+];
+
+/** The command that runs javac. */
 const JAVAC = [
   'javac',
-  ...[...SAME_EVERYWHERE, ...WITHOUT_WARNINGS].map(toJvm),
-  '-J-Xshare:auto',
-  '-J-XX:+UseSerialGC',
-  '-J-XX:TieredStopAtLevel=1',
+  ...COMPILER_JVM.map(toJvm),
   '-encoding',
   'UTF-8',
   '-g',
@@ -224,6 +232,17 @@ export const java: Language = {
     'classes',
     `@${SOURCE_LIST}`,
   ],
+  compiler: [
+    'java',
+    ...COMPILER_JVM,
+    `-XX:SharedArchiveFile=${COMPILER}`,
+    '-XX:-UsePerfData',
+    '-Xms32m',
+    '-Xmx256m',
+    '-cp',
+    '{shared}',
+    'dsimdriver.DsimCompiler',
+  ],
   run: ['java', '-Xmx{memory}m', ...JAVA],
   debug: {
     run: ['java', '-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:0', ...JAVA],
@@ -267,7 +286,15 @@ const GO_CONSTANT = String.raw`_\s|[eE]rr[A-Z]\w*\s+(?:error\s+)?=\s*&?[\w.]+\{|
  */
 const GO_PROGRAM = '{solution}/program.exe';
 
-const GO_FILES = ['dsim.go', 'dsim_capitals.go', 'dsim_driver.go', 'dsim_life.go', 'dsim_tasks.go', 'dsim_values.go'];
+const GO_FILES = [
+  'dsim.go',
+  'dsim_capitals.go',
+  'dsim_driver.go',
+  'dsim_json.go',
+  'dsim_life.go',
+  'dsim_tasks.go',
+  'dsim_values.go',
+];
 
 export const go: Language = {
   id: 'go',
@@ -322,7 +349,15 @@ export const go: Language = {
     build: ['go', 'build', '-gcflags=-N -l', '-o', GO_PROGRAM, './{package}'],
     run: ['{tool}', 'exec', '--headless', '--listen=127.0.0.1:0', '--api-version=2', GO_PROGRAM],
   },
-  env: { GO111MODULE: 'off', GOPATH: '{language}/gopath', GOFLAGS: '', GOMAXPROCS: '2', GOMEMLIMIT: '{memory}MiB' },
+  env: {
+    GO111MODULE: 'off',
+    GOPATH: '{language}/gopath',
+    GOFLAGS: '',
+    GOMAXPROCS: '2',
+    GOMEMLIMIT: '{memory}MiB',
+    // Heaps this small would be collected all the time, in the compiler as in the solution.
+    GOGC: '400',
+  },
   surprises: 'the order of a map, math/rand, and goroutines that were started without Go()',
   toolchain: {
     commands: [['go']],

@@ -26,6 +26,7 @@ import { explainImport, type Language } from './language.ts';
 import type { Project } from './projects/layout.ts';
 import { findProject } from './projects/project.ts';
 import { describeLeftOut, explainPrunedFailure } from './pruning.ts';
+import { ResidentCompiler } from './resident-compiler.ts';
 import type { Variables } from './toolchain-places.ts';
 import { findInstallation, type Installation } from './toolchain.ts';
 
@@ -45,6 +46,8 @@ export interface BuilderOptions {
   readonly cache?: string;
   /** The user's present choice of toolchains, as in `findCandidates`. */
   readonly chosen?: (() => Variables) | undefined;
+  /** Whether to keep a compiler running for the next build, where the language has one. */
+  readonly warm?: boolean;
 }
 
 export class ProgramBuilder {
@@ -58,11 +61,15 @@ export class ProgramBuilder {
   private readonly uses = new Map<string, number>();
   private readonly prepared = new Map<string, Promise<Ending>>();
   private readonly installations = new Map<string, Promise<Installation>>();
+  private readonly warm: boolean;
+  /** The resident compiler of the installation that was used last. */
+  private resident: { readonly key: string; readonly compiler: ResidentCompiler } | undefined;
   /** Ends the compilers that are running. */
   private readonly disposal = new AbortController();
   private place: Promise<string> | undefined;
 
-  constructor(languages: string, { parent = tmpdir(), cache, chosen = () => ({}) }: BuilderOptions = {}) {
+  constructor(languages: string, { parent = tmpdir(), cache, chosen = () => ({}), warm = false }: BuilderOptions = {}) {
+    this.warm = warm;
     this.cache = cache;
     this.chosen = chosen;
     this.languages = languages;
@@ -139,6 +146,7 @@ export class ProgramBuilder {
 
   async dispose(): Promise<void> {
     this.disposal.abort();
+    this.resident?.compiler.dispose();
     await this.remove('.');
   }
 
@@ -153,7 +161,7 @@ export class ProgramBuilder {
     const shared = await this.prepare(tools, solution);
     const ending =
       shared?.failure === undefined
-        ? await (language.build && this.run(fillCommand(tools, language.build, solution, project)))
+        ? await (language.build && this.compile(tools, fillCommand(tools, language.build, solution, project), project))
         : shared;
     if (ending?.failure !== undefined) {
       // Neither a failed shared build nor a timeout says anything about the code, so the next run tries again.
@@ -165,6 +173,19 @@ export class ProgramBuilder {
       );
     }
     return { kind: 'built', command: fillCommand(tools, language.run, solution, project, start), entry, sources };
+  }
+
+  private async compile(tools: Tools, build: ProgramCommand, project: Project): Promise<Ending> {
+    const { compiler } = tools.language;
+    if (!compiler || !this.warm || this.disposal.signal.aborted) return this.run(build);
+    const folder = path.join(build.folder, `${sharedFolderOf(tools)}-compiler`);
+    const command = fillCommand(tools, compiler, folder, project);
+    const key = JSON.stringify(command);
+    if (this.resident?.key !== key) {
+      this.resident?.compiler.dispose();
+      this.resident = { key, compiler: new ResidentCompiler(command) };
+    }
+    return (await this.resident.compiler.run(build)) ?? this.run(build);
   }
 
   /**

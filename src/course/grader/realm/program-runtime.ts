@@ -3,24 +3,12 @@
  * all of the event's effects. docs/reference/grader-protocol.md describes the protocol.
  */
 import type { GuestBridge, HostBridge, WireError, WireOutcome } from './bridge.ts';
+import { Connection, Conversation, type Exchange } from './conversation.ts';
+import { createOwnNumbering, createSharedNumbering, type Numbering } from './numbering.ts';
+import { ProgramEnded } from './program-ended.ts';
+import { ReplyCache } from './reply-cache.ts';
 import type { Program, Runtime } from './runtime.ts';
-
-/** Sends a line to the program, and returns the line that it answers. */
-export type Exchange = (line: string) => string;
-
-/** The error for a program from which nothing more can come. Its message says why, if that is known. */
-export class ProgramEnded extends Error {
-  /** Finds out how the process ended, such as "exit code 3"; undefined if it is still running. */
-  readonly exit: (() => Promise<string | undefined>) | undefined;
-
-  constructor(message?: string, exit?: ProgramEnded['exit']) {
-    super(message);
-    this.exit = exit;
-  }
-}
-
-/** The error for a program that the system refuses to start. */
-export class ProgramNotStarted extends ProgramEnded {}
+import { ShowPrefetch } from './show-prefetch.ts';
 
 /** The frames of a stack as a program reports them, the innermost first. */
 type Places = readonly (readonly [name: string, file: string, line: number])[];
@@ -57,6 +45,7 @@ interface Reply {
   readonly id?: number;
   readonly values?: unknown;
   readonly frames?: Places;
+  readonly shortcuts?: boolean;
 }
 
 /** How much of an unreadable answer the learner sees. */
@@ -65,45 +54,68 @@ const MAX_SHOWN = 100;
 /** Seeds are whole numbers below this. */
 const SEEDS = 2 ** 32;
 
-/** Numbers for lives, unique among all runs of a process. */
-interface Lives {
-  last: number;
-  /** Ended lives that the process hasn't been told about. */
-  ended: number[];
+/** The commonest replies, which needn't be parsed. */
+const NOTHING: Reply = {};
+const WAITS: Reply = { waits: true };
+
+interface RemoteLife {
+  readonly id: number;
+  readonly numbering: Numbering;
+  /** Begins with the life's first event. */
+  conversation: Conversation | undefined;
+  /** The object that was called last, if the life is a node of a network. */
+  called: number | undefined;
+  isNode: boolean;
+}
+
+/** What a run with shortcuts uses. */
+interface Shortcuts {
+  readonly cache: ReplyCache;
+  readonly prefetch: ShowPrefetch;
+}
+
+export interface ProcessProgram extends Program {
+  /**
+   * Returns a `start` that takes the protocol's shortcuts, if the program knows them. It is for the many runs of a case,
+   * in which nobody looks at the places behind effects.
+   * @param cacheSize in bytes
+   */
+  startWithShortcuts(cacheSize: number): Program['start'];
+  /** Whether the shortcuts have misled the tests. Nothing can run after that. */
+  readonly hasDiverged: () => boolean;
 }
 
 /**
  * A program that runs in another process, behind an exchange.
  * @param files the learner's files by the names that the program gives them
  */
-export function processProgram(exchange: Exchange, entry: string, files: ReadonlyMap<string, string>): Program {
-  const all: Lives = { last: 0, ended: [] };
+export function processProgram(exchange: Exchange, entry: string, files: ReadonlyMap<string, string>): ProcessProgram {
+  const connection = new Connection(exchange);
   return {
     entry,
     files,
     nullEqualsUndefined: true,
     isRemote: true,
-    start: (host, isTracing) => startProgram(exchange, host, all, isTracing),
+    start: (host, isTracing) => startProgram(connection, host, isTracing),
+    startWithShortcuts(cacheSize) {
+      const shortcuts = { cache: new ReplyCache(cacheSize), prefetch: new ShowPrefetch() };
+      return (host, isTracing) =>
+        startProgram(connection, host, isTracing, connection.hasShortcuts ? shortcuts : undefined);
+    },
+    hasDiverged: () => connection.hasDiverged,
   };
 }
 
-function startProgram(exchange: Exchange, host: HostBridge, all: Lives, isTracing?: () => boolean): Runtime {
-  /** Each life's number in the process; 0 until something happens in it. */
-  const lives = new Map<number, number>();
-  let lastId = 0;
+function startProgram(
+  connection: Connection,
+  host: HostBridge,
+  isTracing?: () => boolean,
+  shortcuts?: Shortcuts,
+): Runtime {
+  const lives = new Map<number, RemoteLife>();
+  const sharedNumbering = createSharedNumbering();
   let places: Places = [];
   let types: readonly string[] | undefined;
-
-  const tell = (text: string): Reply => {
-    const answer = exchange(text);
-    try {
-      return JSON.parse(answer) as Reply;
-    } catch {
-      throw new ProgramEnded(
-        `Your program sent a line that isn't JSON: ${answer.slice(0, MAX_SHOWN)}. Does it print to standard output itself?`,
-      );
-    }
-  };
 
   const carryOut = (life: number, effect: Effect): void => {
     places = [];
@@ -152,74 +164,111 @@ function startProgram(exchange: Exchange, host: HostBridge, all: Lives, isTracin
     if (complaint !== '') throw new Error(complaint);
   };
 
-  const answer = ({ id = 0, values, frames = [] }: Reply): string => {
+  const answer = ({ numbering }: RemoteLife, { id = 0, values, frames = [] }: Reply): string => {
     places = frames;
-    const outcome = host.callback(id, JSON.stringify(values));
-    const text = outcome.slice(1) || 'null';
+    const outcome = host.callback(numbering.callbackOf(id), JSON.stringify(values));
+    const text = numbering.translate(outcome.slice(1)) || 'null';
     return outcome.startsWith('t') ? `{"error":${text}}` : `{"value":${text}}`;
   };
 
-  /** Sends an event to a life, and carries out its effects. @param rest the event's other fields, as JSON */
-  const send = (life: number, what: string, rest = ''): Reply => {
-    const begin = lives.get(life) === 0 ? beginning(life) : '';
-    const end = all.ended.length > 0 ? `,"ended":[${all.ended.join()}]` : '';
-    all.ended = [];
-    const trace = isTracing?.() ? ',"trace":true' : '';
-    let reply = tell(`{"do":"${what}","life":${lives.get(life)},"now":${host.now()}${rest}${begin}${end}${trace}}`);
-    for (;;) {
-      for (const effect of reply.did ?? []) carryOut(life, effect);
+  /** Carries out the effects of an event, and answers its callbacks. @returns its last reply */
+  const follow = (life: RemoteLife, first: string): Reply => {
+    for (let reply = parseReply(first); ; reply = parseReply(life.conversation!.tell(answer(life, reply)))) {
+      if (reply.did) for (const effect of reply.did) carryOut(life.id, effect);
       if (reply.ask === undefined) return reply;
-      reply = tell(answer(reply));
     }
   };
 
-  /** Returns the extra fields of a life's first event. The life gets its number in the process here. */
-  const beginning = (life: number): string => {
-    lives.set(life, ++all.last);
-    const node = host.nodeId();
-    const network = node < 0 ? '' : `"node":${node},"nodes":${host.nodeCount()},`;
-    return `,"begin":{"seed":${Math.floor(host.random() * SEEDS)},${network}"store":${host.storeAll()}}`;
+  /** Sends an event to a life, and carries out its effects. @param rest the event's other fields, as JSON */
+  const send = (life: RemoteLife, what: string, rest: string): Reply => {
+    const isNew = !life.conversation;
+    const begin = isNew ? beginning(life) : '';
+    const trace = isTracing?.() ? ',"trace":true' : '';
+    const { conversation, numbering, called } = life;
+    const now = host.now();
+    const event = `{"do":"${what}","now":${now}${numbering.translate(rest)}${begin}${trace}}`;
+    const expectsShow = what !== 'create' && what !== 'show' && shortcuts?.prefetch.begin(life.id);
+    // A callback's result has to be the next message.
+    if (!expectsShow || called === undefined || numbering.hasCallbacks() || trace !== '')
+      return follow(life, conversation!.tell(event));
+    const id = numbering.next();
+    const [reply = '', shown = ''] = conversation!.tellAll([
+      event,
+      `{"do":"show","now":${now},"id":${id},"on":${called}}`,
+    ]);
+    shortcuts?.prefetch.keep({ handle: called, now, id, reply: shown });
+    return follow(life, reply);
   };
 
-  const outcomeOf = ({ error, waits, value }: Reply, call: number): WireOutcome =>
-    error ? threw(error) : waits ? `p${call}` : returned(value);
+  /** Begins a life's conversation. @returns the extra field of its first event */
+  const beginning = (life: RemoteLife): string => {
+    const node = host.nodeId();
+    life.isNode = node >= 0;
+    // Nodes run side by side, and share things such as Python's `random`, so their histories don't decide everything.
+    life.conversation = new Conversation(connection, life.isNode ? undefined : shortcuts?.cache);
+    const network = life.isNode ? `"node":${node},"nodes":${host.nodeCount()},` : '';
+    const brief = shortcuts ? ',"brief":true' : '';
+    return `,"begin":{"seed":${Math.floor(host.random() * SEEDS)},${network}"store":${host.storeAll()}${brief}}`;
+  };
 
-  const ask = (life: number, what: string, rest: string): WireOutcome => {
-    const id = ++lastId;
+  const lifeOf = (id: number): RemoteLife => lives.get(id)!;
+
+  const ask = (life: RemoteLife, what: string, rest: string): WireOutcome => {
+    const id = life.numbering.next();
     return outcomeOf(send(life, what, `,"id":${id}${rest}`), id);
   };
 
   const guest: GuestBridge = {
-    begin: (life) => void lives.set(life, 0),
-    end(life) {
-      const number = lives.get(life);
-      lives.delete(life);
-      if (number) all.ended.push(number);
+    begin(id) {
+      const numbering = shortcuts ? createOwnNumbering() : sharedNumbering;
+      lives.set(id, { id, numbering, conversation: undefined, called: undefined, isNode: false });
     },
-    load: (life) => ask(life, 'load', ''),
+    end(id) {
+      lives.get(id)?.conversation?.end();
+      lives.delete(id);
+    },
+    load(life) {
+      const id = lifeOf(life).numbering.next();
+      const reply = send(lifeOf(life), 'load', `,"id":${id}`);
+      connection.hasShortcuts ||= reply.shortcuts === true;
+      return outcomeOf(reply, id);
+    },
     construct(life, name, values) {
-      const handle = ++lastId;
-      const { error } = send(life, 'create', `,"name":"${name}","values":${values},"keep":${handle}`);
+      const handle = lifeOf(life).numbering.next();
+      const { error } = send(lifeOf(life), 'create', `,"name":"${name}","values":${values},"keep":${handle}`);
       return error ? threw(error) : `o${handle}`;
     },
-    call: (life, name, values) => ask(life, 'call', `,"name":"${name}","values":${values}`),
-    invoke: (life, handle, method, values, optional) =>
-      ask(life, 'call', `,"on":${handle},"name":"${method}","values":${values}${optional ? ',"optional":true' : ''}`),
-    invokeAndHold: (life, handle, method, values) =>
-      ask(life, 'call', `,"on":${handle},"name":"${method}","values":${values},"keep":${++lastId}`),
-    get: (life, handle, property) => ask(life, 'get', `,"on":${handle},"name":"${property}"`),
+    call: (life, name, values) => ask(lifeOf(life), 'call', `,"name":"${name}","values":${values}`),
+    invoke(id, handle, method, values, optional) {
+      const life = lifeOf(id);
+      if (life.isNode) life.called = handle;
+      const rest = `,"on":${handle},"name":"${method}","values":${values}${optional ? ',"optional":true' : ''}`;
+      return ask(life, 'call', rest);
+    },
+    invokeAndHold(id, handle, method, values) {
+      const life = lifeOf(id);
+      return ask(life, 'call', `,"on":${handle},"name":"${method}","values":${values},"keep":${life.numbering.next()}`);
+    },
+    get: (life, handle, property) => ask(lifeOf(life), 'get', `,"on":${handle},"name":"${property}"`),
     hold(life, value) {
-      const handle = ++lastId;
-      send(life, 'keep', `,"keep":${handle},"value":${value}`);
+      const handle = lifeOf(life).numbering.next();
+      send(lifeOf(life), 'keep', `,"keep":${handle},"value":${value}`);
       return `v${handle}`;
     },
-    held: (life, handle) => ask(life, 'look', `,"on":${handle}`),
-    show: (life, handle) => ask(life, 'show', `,"on":${handle}`),
+    held: (life, handle) => ask(lifeOf(life), 'look', `,"on":${handle}`),
+    show(lifeId, handle) {
+      const life = lifeOf(lifeId);
+      const prefetched = shortcuts?.prefetch.take(lifeId, handle, host.now());
+      const id = prefetched?.id ?? life.numbering.next();
+      const reply = prefetched ? follow(life, prefetched.reply) : send(life, 'show', `,"id":${id},"on":${handle}`);
+      shortcuts?.prefetch.shown(!reply.did && !reply.error && !reply.waits);
+      return outcomeOf(reply, id);
+    },
     describe: (reason) => JSON.stringify(wireError({ name: 'Error', message: String(reason) })),
-    fire: (life, timer) => void send(life, 'timer', `,"id":${timer}`),
+    fire: (life, timer) => void send(lifeOf(life), 'timer', `,"id":${timer}`),
     settle(life, promise, outcome) {
       const text = outcome.slice(1) || 'null';
-      send(life, 'settle', `,"promise":${promise},"${outcome.startsWith('t') ? 'error' : 'value'}":${text}`);
+      send(lifeOf(life), 'settle', `,"promise":${promise},"${outcome.startsWith('t') ? 'error' : 'value'}":${text}`);
     },
   };
   return {
@@ -229,6 +278,22 @@ function startProgram(exchange: Exchange, host: HostBridge, all: Lives, isTracin
     stackAt: () => stackOf(places),
     writtenTypes: () => types,
   };
+}
+
+function parseReply(text: string): Reply {
+  if (text === '{}') return NOTHING;
+  if (text === '{"waits":true}') return WAITS;
+  try {
+    return JSON.parse(text) as Reply;
+  } catch {
+    throw new ProgramEnded(
+      `Your program sent a line that isn't JSON: ${text.slice(0, MAX_SHOWN)}. Does it print to standard output itself?`,
+    );
+  }
+}
+
+function outcomeOf({ error, waits, value }: Reply, call: number): WireOutcome {
+  return error ? threw(error) : waits ? `p${call}` : returned(value);
 }
 
 function returned(value: unknown): WireOutcome {

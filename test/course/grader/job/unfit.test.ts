@@ -3,7 +3,7 @@ import { mock } from 'node:test';
 import { SeededFailure } from '../../../../src/course/grader/grading/failures.ts';
 import type { RunContext } from '../../../../src/course/grader/job/sandbox.ts';
 import { unfitAfter } from '../../../../src/course/grader/job/unfit.ts';
-import { ProgramEnded } from '../../../../src/course/grader/realm/program-runtime.ts';
+import { ProgramEnded } from '../../../../src/course/grader/realm/program-ended.ts';
 import type { Realm } from '../../../../src/course/grader/realm/realm.ts';
 
 function contextOf({ isInterrupted }: { isInterrupted: boolean }): RunContext {

@@ -117,7 +117,7 @@ describe('the builder of programs', () => {
     const own = { ...text, run: ['{tool}', '-m{memory}'], env: { ...go.env, ...python.env } };
     const built = await builder.build(own, [], { memory: 7, tool: 'x' }).finally(() => (process.env = env));
     assert.ok(built.kind === 'built');
-    const inGo = { GO111MODULE: 'off', GOFLAGS: '', GOMAXPROCS: '2', GOMEMLIMIT: '7MiB' };
+    const inGo = { GO111MODULE: 'off', GOFLAGS: '', GOMAXPROCS: '2', GOMEMLIMIT: '7MiB', GOGC: '400' };
     const inPython = { PYTHONHASHSEED: '0', PYTHONDONTWRITEBYTECODE: '1', PYTHONUTF8: '1', TZ: 'UTC' };
     assert.deepEqual(built.command.env, {
       ...passed,

@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import type { HostBridge } from '../../../../src/course/grader/realm/bridge.ts';
-import { processProgram, ProgramEnded } from '../../../../src/course/grader/realm/program-runtime.ts';
+import { ProgramEnded } from '../../../../src/course/grader/realm/program-ended.ts';
+import { processProgram } from '../../../../src/course/grader/realm/program-runtime.ts';
+import { PROBATION } from '../../../../src/course/grader/realm/reply-cache.ts';
+import { PLAIN_SHOWS } from '../../../../src/course/grader/realm/show-prefetch.ts';
 
 /** Fakes a program that gives these answers. Logs the lines sent to it, and what the host is told to do. */
 function talking(answers: string[], results: object = {}) {
@@ -109,5 +112,81 @@ describe('a program in another language', () => {
     const { guest, log } = talking(answers, { callback: 'v' });
     assert.deepEqual([guest.call(5, 'f', '[]')[0], log.at(-1)], ['t', '{"value":null}']);
     assert.equal(processProgram(String, 'a.py', new Map()).nullEqualsUndefined, true);
+  });
+});
+
+describe("the protocol's shortcuts", () => {
+  /** Loads a program, and then starts it with shortcuts. `show` gets `shown.reply`, and everything else `{}`. */
+  function withShortcuts(loaded: string, nodeId = 0) {
+    const lines: string[] = [];
+    const shown = { reply: '{"value":1}' };
+    const facts = { now: 7, random: 0, nodeId, nodeCount: 1, storeAll: '{}' };
+    const host = new Proxy({} as HostBridge, { get: (_, name: string) => () => facts[name] ?? '' });
+    const reply = (message: string) => ({ load: loaded, show: shown.reply })[JSON.parse(message).do] ?? '{}';
+    const program = processProgram((line) => (lines.push(line), line.split('\t').map(reply).join('\t')), '', new Map());
+    const probe = program.start(host);
+    probe.begin(1);
+    probe.load(1);
+    lines.length = 0;
+    const guest = program.startWithShortcuts(1_000_000)(host);
+    guest.begin(1);
+    /** Calls a node and shows it, this many times. @returns the events of each line in the last round */
+    const step = (times: number, values = '[]'): string[] => {
+      for (let time = 0; time < times; time++) {
+        lines.length = 0;
+        guest.invoke(1, 1, 'onTimer', values, true);
+        assert.equal(guest.show(1, 1), 'v1');
+      }
+      return lines.map((line) => line.match(/(?<="do":")\w+/g)!.join('+'));
+    };
+    return { guest, lines, shown, facts, step };
+  }
+  const OFFER = '{"value":[],"shortcuts":true}';
+  const CALLBACK = '[{"$":"callback","v":9}]';
+
+  it("are not taken with a program that doesn't offer them", () => {
+    const { guest, lines, step } = withShortcuts('{"value":[]}', -1);
+    for (let life = 2; life < 2 * PROBATION; life++) {
+      guest.begin(life);
+      guest.call(life, 'f', CALLBACK);
+      const fields = `"id":${life - 1},"name":"f","values":${CALLBACK},"begin":{"seed":0,"store":{}}`;
+      assert.equal(lines.pop(), `{"do":"call","life":${life},"now":7,${fields}}`);
+    }
+    assert.deepEqual(step(1), ['call', 'show']);
+    assert.deepEqual(withShortcuts('{"value":[]}').step(2 * PLAIN_SHOWS), ['call', 'show']);
+  });
+
+  it('number calls and callbacks from the start in each life, and ask for no places', () => {
+    const { guest, lines } = withShortcuts(OFFER, -1);
+    guest.call(1, 'f', '[{"$":"callback","v":4}]');
+    guest.begin(2);
+    guest.call(2, 'f', CALLBACK);
+    const fields = '"id":1,"name":"f","values":[{"$":"callback","v":0}],"begin":{"seed":0,"store":{},"brief":true}';
+    assert.equal(lines[1], `{"do":"call","life":3,"now":7,${fields}}`);
+  });
+
+  it("send a node's show with its event, once enough shows have had no effect", () => {
+    const { step } = withShortcuts(OFFER);
+    assert.deepEqual(step(PLAIN_SHOWS), ['call', 'show']);
+    assert.deepEqual(step(1), ['call+show']);
+  });
+
+  it('send no show ahead after one with an effect, or to a life with callbacks', () => {
+    const { step, shown } = withShortcuts(OFFER);
+    shown.reply = '{"value":1,"did":[["print","hi"]]}';
+    step(1);
+    shown.reply = '{"value":1}';
+    assert.deepEqual(step(2 * PLAIN_SHOWS), ['call', 'show']);
+    assert.deepEqual(withShortcuts(OFFER).step(2 * PLAIN_SHOWS, CALLBACK), ['call', 'show']);
+  });
+
+  it('ask again for a show at a later time, and stop sending it ahead when nobody looks', () => {
+    const { guest, lines, shown, facts, step } = withShortcuts(OFFER);
+    step(PLAIN_SHOWS);
+    guest.fire(1, 1);
+    [facts.now, shown.reply] = [8, '{"value":2}'];
+    assert.equal(guest.show(1, 1), 'v2');
+    for (const timer of [2, 3]) guest.fire(1, timer);
+    assert.equal(lines.at(-1), '{"do":"timer","life":2,"now":8,"id":3}');
   });
 });

@@ -5,7 +5,6 @@ package main
 
 import (
 	"bufio"
-	"encoding/json"
 	"fmt"
 	"io"
 	"os"
@@ -27,6 +26,10 @@ var (
 	dsimPrintedTo int64
 	// dsimIsTracing is set while the tests replay a failure, and want to know the lines behind each effect.
 	dsimIsTracing bool
+	// dsimBatch has the messages of the last line that haven't been read, and dsimReplies the replies to the others.
+	dsimBatch   string
+	dsimReplies []byte
+	dsimMethods = map[dsimMethodName]int{}
 )
 
 type dsimEvent struct {
@@ -53,6 +56,68 @@ type dsimBeginning struct {
 	Store map[string]string
 	Node  *int
 	Nodes int
+	Brief bool
+}
+
+// dsimRead returns the next message, or nil if the tests have ended. A line is a batch of them, separated by tabs.
+func dsimRead() map[string]any {
+	if dsimBatch == "" {
+		line, err := dsimInput.ReadString('\n')
+		if err != nil {
+			return nil
+		}
+		dsimBatch = line
+	}
+	var message string
+	message, dsimBatch, _ = strings.Cut(dsimBatch, "\t")
+	return dsimParse(message).(map[string]any)
+}
+
+func dsimEventOf(message map[string]any) dsimEvent {
+	each := dsimEvent{
+		Life:     dsimInt(message["life"]),
+		ID:       dsimInt(message["id"]),
+		On:       dsimOptionalInt(message["on"]),
+		Keep:     dsimOptionalInt(message["keep"]),
+		Optional: message["optional"] == true,
+		Trace:    message["trace"] == true,
+		Promise:  dsimInt(message["promise"]),
+		Value:    message["value"],
+		Error:    message["error"],
+	}
+	each.Do, _ = message["do"].(string)
+	each.Now, _ = message["now"].(float64)
+	each.Name, _ = message["name"].(string)
+	each.Values, _ = message["values"].([]any)
+	for _, life := range dsimListOf(message["ended"]) {
+		each.Ended = append(each.Ended, dsimInt(life))
+	}
+	if begin, ok := message["begin"].(map[string]any); ok {
+		each.Begin = &dsimBeginning{
+			Seed:  int64(begin["seed"].(float64)),
+			Store: map[string]string{},
+			Node:  dsimOptionalInt(begin["node"]),
+			Nodes: dsimInt(begin["nodes"]),
+			Brief: begin["brief"] == true,
+		}
+		for key, text := range begin["store"].(map[string]any) {
+			each.Begin.Store[key] = text.(string)
+		}
+	}
+	return each
+}
+
+func dsimInt(value any) int {
+	number, _ := value.(float64)
+	return int(number)
+}
+
+func dsimOptionalInt(value any) *int {
+	if value == nil {
+		return nil
+	}
+	number := dsimInt(value)
+	return &number
 }
 
 func dsimServe(exports []any) {
@@ -71,15 +136,8 @@ func dsimServe(exports []any) {
 		}
 	}
 	os.Stdout = dsimPrinted()
-	for {
-		line, err := dsimInput.ReadBytes('\n')
-		if err != nil {
-			return
-		}
-		var each dsimEvent
-		if err := json.Unmarshal(line, &each); err != nil {
-			panic(err)
-		}
+	for message := dsimRead(); message != nil; message = dsimRead() {
+		each := dsimEventOf(message)
 		dsimIsTracing = each.Trace
 		dsimWrite(dsimAnswer(each))
 	}
@@ -115,29 +173,27 @@ func dsimWrite(reply map[string]any) {
 	if len(dsimEffects) > 0 {
 		reply["did"] = dsimEffects
 	}
-	text, err := json.Marshal(reply)
-	if err != nil {
-		panic(err)
-	}
+	dsimReplies = dsimAppend(dsimReplies, reply)
 	dsimEffects = nil
-	_, _ = dsimOutput.Write(append(text, '\n'))
+	if dsimBatch != "" {
+		dsimReplies = append(dsimReplies, '\t')
+		return
+	}
+	_, _ = dsimOutput.Write(append(dsimReplies, '\n'))
+	dsimReplies = dsimReplies[:0]
 }
 
 // dsimAsk asks the tests something in the middle of an event.
 func dsimAsk(question map[string]any) (any, error) {
 	dsimWrite(question)
-	line, err := dsimInput.ReadBytes('\n')
-	var answer struct{ Value, Error any }
-	if err == nil {
-		err = json.Unmarshal(line, &answer)
+	answer := dsimRead()
+	if answer == nil {
+		os.Exit(0)
 	}
-	if err != nil {
-		panic(err)
+	if answer["error"] != nil {
+		return nil, dsimRevive(answer["error"]).(error)
 	}
-	if answer.Error != nil {
-		return nil, dsimRevive(answer.Error).(error)
-	}
-	return dsimRevive(answer.Value), nil
+	return dsimRevive(answer["value"]), nil
 }
 
 func dsimAnswer(each dsimEvent) map[string]any {
@@ -172,6 +228,7 @@ func dsimHandle(each dsimEvent, reply map[string]any) {
 			names = append(names, each.Name())
 		}
 		reply["value"] = names
+		reply["shortcuts"] = true
 	case "timer":
 		if due := dsimPresent.timers[each.ID]; due != nil {
 			delete(dsimPresent.timers, each.ID)
@@ -192,7 +249,7 @@ func dsimHandle(each dsimEvent, reply map[string]any) {
 	case "call":
 		function := dsimFunctions[dsimUpper(each.Name)]
 		if each.On != nil {
-			function = reflect.ValueOf(objects[*each.On]).MethodByName(dsimUpper(each.Name))
+			function = dsimMethod(reflect.ValueOf(objects[*each.On]), dsimUpper(each.Name))
 		}
 		if function.IsValid() || !each.Optional {
 			dsimPerform(each, reply, function)
@@ -204,12 +261,34 @@ func dsimHandle(each dsimEvent, reply map[string]any) {
 	}
 }
 
+type dsimMethodName struct {
+	owner reflect.Type
+	name  string
+}
+
+// dsimMethod is like MethodByName, which builds the method's type anew each time.
+func dsimMethod(object reflect.Value, name string) reflect.Value {
+	key := dsimMethodName{object.Type(), name}
+	index, isKnown := dsimMethods[key]
+	if !isKnown {
+		index = -1
+		if method, ok := key.owner.MethodByName(name); ok {
+			index = method.Index
+		}
+		dsimMethods[key] = index
+	}
+	if index < 0 {
+		return reflect.Value{}
+	}
+	return object.Method(index)
+}
+
 func dsimShow(each dsimEvent, reply map[string]any, object reflect.Value) {
 	name := dsimUpper(each.Name)
 	if each.Do == "show" {
 		name = "Inspect"
 	}
-	method := object.MethodByName(name)
+	method := dsimMethod(object, name)
 	fields := reflect.Indirect(object)
 	if !method.IsValid() && each.Do == "show" {
 		if message, places := dsimMissing(name); places != nil {
@@ -423,7 +502,7 @@ func dsimIsOwn(name string) bool {
 
 func dsimIsDriver(file string) bool {
 	switch filepath.Base(file) {
-	case "dsim.go", "dsim_capitals.go", "dsim_driver.go", "dsim_life.go", "dsim_tasks.go", "dsim_values.go":
+	case "dsim.go", "dsim_capitals.go", "dsim_driver.go", "dsim_json.go", "dsim_life.go", "dsim_tasks.go", "dsim_values.go":
 		return true
 	}
 	return false

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"fmt"
 	"math"
 	"math/rand"
@@ -26,6 +25,27 @@ type dsimLife struct {
 	context   *Context
 	cells     map[string]string
 	isOver    bool
+	// Whether the tests can do without the places of writes and messages, which take long to find.
+	isBrief bool
+}
+
+// dsimLazySource seeds a generator when it is first used. Seeding takes longer than most events, and few lives need it.
+type dsimLazySource struct {
+	seed   int64
+	source rand.Source64
+}
+
+func (s *dsimLazySource) Seed(seed int64) { *s = dsimLazySource{seed: seed} }
+
+func (s *dsimLazySource) Int63() int64 { return s.seeded().Int63() }
+
+func (s *dsimLazySource) Uint64() uint64 { return s.seeded().Uint64() }
+
+func (s *dsimLazySource) seeded() rand.Source64 {
+	if s.source == nil {
+		s.source = rand.NewSource(s.seed).(rand.Source64)
+	}
+	return s.source
 }
 
 // dsimPromise is something that the tests settle.
@@ -41,12 +61,13 @@ func dsimNewLife(begin *dsimBeginning) *dsimLife {
 		node = *begin.Node
 	}
 	made := &dsimLife{
-		random:   rand.New(rand.NewSource(begin.Seed)),
+		random:   rand.New(&dsimLazySource{seed: begin.Seed}),
 		tasks:    dsimNewTasks(),
 		objects:  map[int]any{},
 		promises: map[int]*dsimPromise{},
 		timers:   map[int]func(){},
 		cells:    begin.Store,
+		isBrief:  begin.Brief,
 	}
 	made.context = &Context{ID: node, Store: &Store{life: made}, life: made}
 	for peer := 0; peer < begin.Nodes; peer++ {
@@ -66,6 +87,14 @@ func (l *dsimLife) did(effect ...any) {
 	if !l.isOver {
 		dsimEffects = append(dsimEffects, effect)
 	}
+}
+
+// places are the lines behind a write or a message, if the tests want them.
+func (l *dsimLife) places() []any {
+	if l.isBrief && !dsimIsTracing {
+		return nil
+	}
+	return dsimPlaces()
 }
 
 func (l *dsimLife) promise(number int) *dsimPromise {
@@ -158,7 +187,7 @@ func (c *Context) send(to int, message any) {
 		// All nodes run in this program, so whoever gets the message finds its type.
 		dsimTypes[kind] = owner
 	}
-	c.life.did("send", to, data, dsimPlaces())
+	c.life.did("send", to, data, c.life.places())
 }
 
 func (s *Store) read(key string, into any) bool {
@@ -173,10 +202,7 @@ func (s *Store) read(key string, into any) bool {
 			s.life.did("get", key, dsimPlaces())
 		}
 		if text, ok := s.life.cells[key]; ok {
-			if err := json.Unmarshal([]byte(text), &value); err != nil {
-				panic(err)
-			}
-			value = dsimRevive(value)
+			value = dsimRevive(dsimParse(text))
 		}
 	}
 	if value == nil {
@@ -192,12 +218,9 @@ func (s *Store) write(key string, value any) {
 		return
 	}
 	// As text, so that nobody can change it from outside.
-	text, err := json.Marshal(value)
-	if err != nil {
-		panic(err)
-	}
-	s.life.cells[key] = string(text)
-	s.life.did("set", key, string(text), dsimPlaces())
+	text := string(dsimAppend(nil, value))
+	s.life.cells[key] = text
+	s.life.did("set", key, text, s.life.places())
 }
 
 func (s *Store) sync() {

@@ -1,9 +1,4 @@
-import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +10,6 @@ import java.util.Map;
 
 /** Runs a solution for the tests. docs/reference/grader-protocol.md describes how they talk to each other. */
 final class DsimDriver {
-  private static final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-  private static final OutputStream out = new FileOutputStream(FileDescriptor.out);
   private static final Map<Integer, DsimLife> lives = new HashMap<>();
   private static DsimLife present;
   /** Whether the tests are replaying a failure, and want to know the lines behind each effect. */
@@ -42,7 +35,7 @@ final class DsimDriver {
   /** Called when everything waits. */
   static void next() {
     present.reportUncaught();
-    write("{" + answer);
+    write(answer);
     receive();
   }
 
@@ -109,6 +102,7 @@ final class DsimDriver {
     if (begun == event) {
       String field = hasThrown ? "\"error\":" : "\"value\":";
       answer = result == DsimCalls.NOTHING ? "" : field + DsimWriter.result(result);
+      if (cause.get("do").equals("load")) answer += ",\"shortcuts\":true";
     } else if (result == DsimCalls.NOTHING) life.did("returned", number(cause.get("id")));
     else life.did(hasThrown ? "threw" : "returned", number(cause.get("id")), result);
   }
@@ -121,33 +115,19 @@ final class DsimDriver {
   /** Calls a function of the tests in the middle of an event. */
   static Object callBack(int number, Object[] values) {
     String frames = isTracing ? ",\"frames\":" + DsimWriter.kept(DsimModules.callers()) : "";
-    write("{\"ask\":\"callback\",\"id\":" + number + ",\"values\":" + DsimWriter.kept(values) + frames);
+    write("\"ask\":\"callback\",\"id\":" + number + ",\"values\":" + DsimWriter.kept(values) + frames);
     Map<String, Object> answer = read();
     if (revive(answer.get("error")) instanceof RuntimeException error) throw error;
     return revive(answer.get("value"));
   }
 
-  private static void write(String reply) {
-    if (effects.isEmpty()) effects.append(reply);
-    else effects.insert(0, reply + (reply.length() == 1 ? "" : ",") + "\"did\":[").append(']');
-    String line = effects.append("}\n").toString();
+  private static void write(String fields) {
+    DsimWire.write(fields, effects);
     effects.setLength(0);
-    try {
-      out.write(line.getBytes(StandardCharsets.UTF_8));
-    } catch (IOException error) {
-      Runtime.getRuntime().halt(1);
-    }
   }
 
   private static Map<String, Object> read() {
-    try {
-      String line = in.readLine();
-      if (line != null) return object(DsimJson.parse(line));
-    } catch (IOException error) {
-      // The tests have ended.
-    }
-    Runtime.getRuntime().halt(0);
-    return null;
+    return object(DsimJson.parse(DsimWire.read()));
   }
 
   private static Object[] values(Map<String, Object> event) {

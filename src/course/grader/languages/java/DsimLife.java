@@ -25,6 +25,9 @@ final class DsimLife implements Dsim.Driver {
   boolean isOver;
 
   private final DsimNode node;
+  /** Whether the tests can do without the places of writes and messages, which take long to find. */
+  private final boolean isBrief;
+
   private final Map<Integer, Promise> promises = new HashMap<>();
   private final Map<Integer, Runnable> timers = new HashMap<>();
   private final List<Started<?>> failed = new ArrayList<>();
@@ -39,6 +42,7 @@ final class DsimLife implements Dsim.Driver {
   /** @param begin its seed and disk, and its place in the network */
   DsimLife(Map<String, Object> begin) {
     random = new Random((Long) begin.get("seed"));
+    isBrief = begin.containsKey("brief");
     int id = begin.containsKey("node") ? DsimDriver.number(begin.get("node")) : -1;
     Dsim.Store store = new DsimStore.OfNode(this, DsimDriver.object(begin.get("store")));
     node = DsimNode.of(this, id, DsimDriver.number(begin.get("nodes")), store);
@@ -107,6 +111,11 @@ final class DsimLife implements Dsim.Driver {
 
   void did(Object... effect) {
     if (!isOver) DsimDriver.did(DsimWriter.result(effect));
+  }
+
+  /** The lines behind a write or a message, if the tests want them. */
+  List<Object> places() {
+    return isBrief && !DsimDriver.isTracing ? List.of() : DsimModules.callers();
   }
 
   void fire(int timer) {

@@ -1,11 +1,12 @@
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** The operations of a process on its node, and on the network. */
 record DsimNode(DsimLife life, int id, List<Integer> peers, Dsim.Store store) implements Dsim.Context {
   static DsimNode of(DsimLife life, int id, int nodes, Dsim.Store store) {
-    List<Integer> peers = IntStream.range(0, nodes).filter(node -> node != id).boxed().toList();
-    return new DsimNode(life, id, peers, store);
+    List<Integer> peers = new ArrayList<>();
+    for (int node = 0; node < nodes; node++) if (node != id) peers.add(node);
+    return new DsimNode(life, id, List.copyOf(peers), store);
   }
 
   @Override
@@ -16,7 +17,7 @@ record DsimNode(DsimLife life, int id, List<Integer> peers, Dsim.Store store) im
   @Override
   public void send(int to, Object message) {
     if (to != id && !peers.contains(to)) throw new IllegalArgumentException("There is no node " + to + ".");
-    life.did("send", to, new DsimWriter.Written(DsimWriter.message(message)), DsimModules.callers());
+    life.did("send", to, new DsimWriter.Written(DsimWriter.message(message)), life.places());
   }
 
   @Override

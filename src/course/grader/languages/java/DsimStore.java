@@ -66,7 +66,7 @@ abstract class DsimStore implements Dsim.Store {
 
     private void write(String key, String text) {
       cells.put(key, text);
-      life.did("set", key, text, DsimModules.callers());
+      life.did("set", key, text, life.places());
     }
 
     @Override

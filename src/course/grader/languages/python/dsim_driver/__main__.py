@@ -25,11 +25,12 @@ from .shapes import camel, snake
 from .values import dumps_result, read_fields, revived, revivers
 
 _EVENTS_BETWEEN_COLLECTIONS = 10_000
+_PLAIN = frozenset((type(None), bool, int, float, str, list, tuple, dict))
 _WAITS = {"waits": True}
 
 program = Program(sys.argv[1], sys.argv[2])
 lives: dict[int, Life] = {}
-present: Life
+present: Life = None  # There is one from the first event on.
 
 
 class Callback:
@@ -47,7 +48,7 @@ class Callback:
         scheduler.require_turn()
         if self._life.is_over:
             raise GeneratorExit  # Ends a coroutine that still runs its `finally`.
-        result = wire.call_back(self._number, values)
+        result = wire.call_back(self._number, values, present.promise)
         return awaits.later(result, self._fit) if isinstance(result, asyncio.Future) else self._fit(result)
 
 
@@ -92,6 +93,10 @@ def _returns_nothing(function: Any) -> bool:
     return getattr(function, "__annotations__", {}).get("return", function) in (None, "None")
 
 
+def is_awaitable(value: Any) -> bool:
+    return type(value) not in _PLAIN and inspect.isawaitable(value)
+
+
 def outcome(result: Any, event: dict[str, Any], returns_nothing: bool = False) -> dict[str, Any]:
     """The value of a call. For a coroutine, says that the value will follow."""
     life, number, keep = present, event["id"], event.get("keep")
@@ -105,16 +110,18 @@ def outcome(result: Any, event: dict[str, Any], returns_nothing: bool = False) -
     async def finish() -> None:
         try:
             value = await result
-            if inspect.isawaitable(value):
+            if is_awaitable(value):
                 wire.did("threw", number, awaits.returned(snake(event["name"]), value))
+            elif results := told(value):
+                wire.did_json(f'["returned",{number},{dumps_result(results[0])}]')
             else:
-                wire.did("returned", number, *told(value))
+                wire.did_json(f'["returned",{number}]')
         except (Exception, SystemExit) as error:
             wire.did("threw", number, wire.describe(error))
         del life.objects[-number]
 
-    if not inspect.isawaitable(result):
-        return dict(zip(("value",), told(result)))
+    if not is_awaitable(result):
+        return {"value": results[0]} if (results := told(result)) else {}
     # Python may collect a task to which nothing refers.
     life.objects[-number] = Task(finish(), life.loop)
     return _WAITS
@@ -144,7 +151,7 @@ def handle(event: dict[str, Any]) -> dict[str, Any]:
     match event["do"]:
         case "load":
             names = [name for name, value in vars(present.module).items() if callable(value)]
-            return {"value": [camel(name) for name in names if snake(camel(name)) == name]}
+            return {"value": [camel(name) for name in names if snake(camel(name)) == name], "shortcuts": True}
         case "create":
             objects[event["keep"]] = invoke(getattr(present.module, event["name"]), event["values"])
         case "call":
@@ -173,13 +180,16 @@ def answer(line: str) -> str:
     if "begin" in event:
         lives[event["life"]] = Life(program, **event["begin"])
         random.seed(event["begin"]["seed"])
-    present = lives[event["life"]]
-    present.now = event["now"]
-    present.restore_modules()
+    life = lives[event["life"]]
+    if life is not present:
+        present = life
+        life.restore_modules()
+        asyncio._set_running_loop(life.loop)
+    life.now = event["now"]
     wire.is_tracing = "trace" in event
+    wire.is_brief = present.is_brief and not wire.is_tracing
     wire.forget()
     awaits.begin_event()
-    asyncio._set_running_loop(present.loop)
     try:
         # Values that JSON can't express belong to the present life.
         result = handle(revived(event) if '"$"' in line else event)
@@ -219,6 +229,11 @@ def revive_error(error: dict[str, str]) -> BaseException:
     return dsim.RemoteError(error["message"])
 
 
+def read_life() -> Life:
+    program.has_read_life = True
+    return present
+
+
 def main() -> None:
     wire.folder = program.folder
     is_debugged = len(sys.argv) > 3
@@ -228,7 +243,7 @@ def main() -> None:
         debugger.wait(sys.argv[3])
     sys.stdout = Output()
     os.linesep = "\n"  # What a solution prints or returns is the same on Windows.
-    virtual.install(lambda: present.now, lambda: present.seed)
+    virtual.install(lambda: read_life().now, lambda: read_life().seed)
     threads.install(is_debugged)
     warnings._warn_unawaited_coroutine = awaits.never_awaited
     sys.set_coroutine_origin_tracking_depth(2)

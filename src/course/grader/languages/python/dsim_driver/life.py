@@ -7,20 +7,24 @@ import functools
 import random
 import sys
 import types
+from json.encoder import encode_basestring_ascii as quote
 from typing import Any, Callable
 
 from dsim import RemoteError
 
 from . import awaits, wire
 from .fitting import fitter
-from .loop import Loop
+from .loop import Future, Loop
 from .modules import Program
 from .shapes import find_types
-from .values import dumps, dumps_message, loads
+from .values import dumps, dumps_message, dumps_result, loads
 
 
 class Life:
-    def __init__(self, program: Program, seed: int, store: dict[str, str], node: int | None = None, nodes: int = 0):
+    def __init__(
+        self, program: Program, seed: int, store: dict[str, str], node: int | None = None, nodes: int = 0, brief: bool = False
+    ):
+        self.is_brief = brief
         self.now = 0.0
         self.seed = seed
         self.node = node
@@ -56,7 +60,7 @@ class Life:
         """A promise that the tests settle under this number."""
         promise = self.promises.get(number)
         if promise is None:
-            promise = self.promises[number] = self.loop.create_future()
+            promise = self.promises[number] = Future(self.loop)
         return promise
 
     def _failed(self, error: BaseException) -> None:
@@ -76,7 +80,7 @@ class Store:
 
     def get(self, key: str, type: type | None = None) -> Any:
         if wire.is_tracing:
-            wire.did_here("get", dumps(key))
+            wire.did_here(f'"get",{dumps(key)}')
         text = self._life.cells.get(key)
         return None if text is None else fitter(type)(loads(text))
 
@@ -92,13 +96,16 @@ class Store:
     def sync(self) -> asyncio.Future[None]:
         life = self._life
         number = 1 + len(life.promises)  # The tests number theirs downwards.
-        (wire.did_here if wire.is_tracing else wire.did)("sync", number)
+        if wire.is_tracing:
+            wire.did_here(f'"sync",{number}')
+        else:
+            wire.did_json(f'["sync",{number}]')
         awaits.check_sync()
         return life.promise(number)
 
     def _write(self, key: str, text: str) -> None:
         self._life.cells[key] = text
-        wire.did_here("set", dumps(key), dumps(text))
+        wire.did_here(f'"set",{quote(key) if type(key) is str else dumps(key)},{quote(text)}')
 
 
 class Context:
@@ -116,12 +123,13 @@ class Context:
     def send(self, to: int, message: Any) -> None:
         if to != self.id and to not in self.peers:
             raise ValueError(f"There is no node {to!r}.")
-        wire.did_here("send", to, dumps_message(message))
+        wire.did_here(f'"send",{to},{dumps_message(message)}')
 
     def set_timer(self, milliseconds: float, tag: str) -> None:
         if not 0 <= milliseconds < float("inf"):
             raise ValueError(f"The timer {tag} is set to a number of milliseconds from 0 on, not {milliseconds}.")
-        wire.did("alarm", str(tag), milliseconds)
+        delay = milliseconds if type(milliseconds) in (int, float) else dumps_result(milliseconds)
+        wire.did_json(f'["alarm",{quote(str(tag))},{delay}]')
 
     def cancel_timer(self, tag: str) -> None:
-        wire.did("disarm", str(tag))
+        wire.did_json(f'["disarm",{quote(str(tag))}]')

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import collections
 import contextvars
+import itertools
 import math
 import weakref
 from typing import Any, Callable, Iterable
@@ -65,7 +66,7 @@ class Loop(asyncio.AbstractEventLoop):
         self._timers: dict[int, asyncio.TimerHandle] = {}
         self._numbers: dict[int, int] = {}  # by the id of the handle
         self._last = 0
-        self._awaitables = 0
+        self.number = itertools.count(1).__next__
         self._failures: list[Task] = []
         self.executor: Any = None
         self.tasks: list[weakref.ref[Task]] = []
@@ -75,10 +76,6 @@ class Loop(asyncio.AbstractEventLoop):
         for reference in self.tasks:
             if task := reference():
                 asyncio._unregister_task(task)
-
-    def number(self) -> int:
-        self._awaitables += 1
-        return self._awaitables
 
     def run(self) -> None:
         while self._ready:
@@ -153,8 +150,7 @@ class Loop(asyncio.AbstractEventLoop):
         if "exception" in context:
             self._failed(context["exception"])
 
-    def get_debug(self):
-        return False
+    get_debug = staticmethod(bool)  # Every future asks, and this says False without running any Python code.
 
     def is_running(self):
         return True

@@ -3,20 +3,29 @@
 from __future__ import annotations
 
 import ast
-import enum
+import dataclasses
+import functools
 import importlib
 import os
+import random
 import sys
 import types
 from importlib.machinery import ModuleSpec
 
 import dsim
 
+from . import wire
 from .imports import Imports
+from .state import Uses, is_stateless
 
-_CONSTANTS = (int, float, str, bytes, type(None), enum.Enum)
-_FIXED = (type, types.FunctionType, types.BuiltinFunctionType, types.ModuleType)
-_DEFINITIONS = (ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)
+
+@functools.cache
+def _compile(source: str) -> types.CodeType:
+    return compile(source, "<string>", "exec", dont_inherit=True)
+
+
+# A dataclass writes and compiles its methods, which takes most of the time when a module is loaded again.
+dataclasses.exec = lambda source, *scopes: exec(_compile(source), *scopes)
 
 
 class Program:
@@ -26,7 +35,10 @@ class Program:
         self.codes: dict[str, types.CodeType] = {}
         self.specs: dict[str, ModuleSpec] = {}
         self.shared: types.ModuleType | None = None
-        self.is_plain = True
+        self.uses = Uses()
+        self.may_share = True
+        self.has_read_life = False
+        """Whether code has read the time or the seed of its life."""
         sys.meta_path.insert(0, self)
 
     def load(self) -> types.ModuleType:
@@ -34,9 +46,15 @@ class Program:
             return self.shared
         for name in self.specs:
             sys.modules.pop(name, None)
+        if not self.may_share:
+            return importlib.import_module(self.imports.entry)
+        self.has_read_life = False
+        before = (random.getstate(), wire.count_effects())
         module = importlib.import_module(self.imports.entry)
-        if self.is_plain and all(name in sys.modules and _is_stateless(sys.modules[name]) for name in self.codes):
-            self.shared = module
+        depends_on_life = self.has_read_life or before != (random.getstate(), wire.count_effects())
+        modules = [sys.modules.get(name) for name in self.codes]
+        self.may_share = None not in modules and is_stateless(modules, self.uses, only_simple=depends_on_life)
+        self.shared = module if self.may_share else None
         return module
 
     # Python's import system calls these.
@@ -65,44 +83,8 @@ class Program:
         if name not in self.codes:
             with open(file, "rb") as source:
                 tree = ast.parse(source.read(), file)
-            self.is_plain = self.is_plain and _is_plain(tree)
+            self.uses.add(tree)
+            if self.shared:  # A function imports this module, which may hold state.
+                self.shared, self.may_share = None, False
             self.codes[name] = compile(tree, file, "exec", dont_inherit=True)
         exec(self.codes[name], module.__dict__)
-
-
-def _is_plain(tree: ast.AST) -> bool:
-    """Whether no function changes what outlives its call: globals, defaults, attributes of classes, functions or imports."""
-    defined = {node.name for node in ast.walk(tree) if isinstance(node, _DEFINITIONS)} | {"cls"}
-    defined |= {node.asname or node.name.partition(".")[0] for node in ast.walk(tree) if isinstance(node, ast.alias)}
-    for node in ast.walk(tree):
-        if isinstance(node, ast.Global) or (isinstance(node, ast.Name) and node.id in ("setattr", "globals", "vars")):
-            return False
-        if isinstance(node, ast.Attribute) and node.attr in ("__class__", "__dict__"):
-            return False
-        if isinstance(node, ast.Attribute) and not isinstance(node.ctx, ast.Load):
-            owner = node.value
-            while isinstance(owner, ast.Attribute):
-                owner = owner.value
-            if isinstance(node.value, ast.Call) or (isinstance(owner, ast.Name) and owner.id in defined):
-                return False
-        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
-            defaults = [value for value in (*node.args.defaults, *node.args.kw_defaults) if value]
-            if any(isinstance(value, (ast.List, ast.Dict, ast.Set, ast.Call)) for value in defaults):
-                return False
-            if any("cache" in ast.dump(decorator) for decorator in node.decorator_list):
-                return False
-    return True
-
-
-def _is_stateless(module: types.ModuleType) -> bool:
-    def is_constant(value: object) -> bool:
-        if isinstance(value, (tuple, frozenset)):
-            return all(map(is_constant, value))
-        if isinstance(value, type) and value.__module__ == module.__name__:
-            if issubclass(value, (enum.Enum, tuple)):
-                return True
-            own = (item for name, item in vars(value).items() if not name.startswith("__"))
-            return not any(isinstance(item, (list, dict, set)) for item in own)
-        return isinstance(value, (*_CONSTANTS, *_FIXED)) or type(value).__module__ in ("typing", "types", "__future__")
-
-    return all(is_constant(value) for name, value in vars(module).items() if not name.startswith("__"))

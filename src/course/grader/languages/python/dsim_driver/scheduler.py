@@ -8,6 +8,9 @@ import collections
 import threading
 from typing import Any, Callable
 
+_identify_thread = _thread.get_ident
+_MAIN_THREAD = _identify_thread()
+
 _running: Worker | None = None
 """The thread whose turn it is; None for the event loop."""
 _ready: dict[Worker, None] = {}
@@ -148,7 +151,7 @@ def sleep(seconds: float) -> None:
 
 def require_turn() -> None:
     """Only the thread whose turn it is can talk to the tests."""
-    if _running is None and threading.current_thread() is not threading.main_thread():
+    if _running is None and _identify_thread() != _MAIN_THREAD:
         raise RuntimeError(
             "This thread can't call the tests, because threads run in real time under a debugger."
             " Run the test without the debugger, or use asyncio.create_task()."

@@ -7,14 +7,19 @@ import os
 import re
 import sys
 from types import FrameType, ModuleType
-from typing import Any
+from typing import Any, Callable
 
 from .paths import spelled_in
 from .values import dumps, dumps_result, loads, read_fields
 
+_PROMISE = '{"value":{"$":"promise","v":'
+
 _input = sys.stdin.buffer
 _output = os.dup(1)
 _effects: list[str] = []
+_batch: list[str] = []
+"""The messages of the last line that haven't been read, the last one first. Tabs separate them, and their replies."""
+_replies: list[str] = []
 
 folder = ""
 """Where the solution's files are."""
@@ -22,10 +27,18 @@ exports: ModuleType | None = None
 """The solution's main module, once it is loaded."""
 is_tracing = False
 """Whether the tests are replaying a failure, and want to know the lines behind each effect."""
+is_brief = False
+"""Whether the tests can do without the places of writes and messages, which take long to find."""
 
 
 def read() -> str:
-    return _input.readline().decode()
+    """The next message, which is empty when the tests have ended."""
+    if not _batch:
+        line = _input.readline().decode()
+        if "\t" not in line:
+            return line
+        _batch.extend(reversed(line.split("\t")))
+    return _batch.pop()
 
 
 def did(*effect: Any) -> None:
@@ -33,14 +46,22 @@ def did(*effect: Any) -> None:
     _effects.append(dumps_result(effect))
 
 
-def did_here(kind: str, *parts: object) -> None:
+did_json = _effects.append
+"""Notes an effect that is JSON already. The commonest ones are much faster that way."""
+
+
+def did_here(parts: str) -> None:
     """Notes an effect whose parts are JSON already, followed by the lines that have caused it."""
-    _effects.append(f'["{kind}",{",".join(map(str, parts))},[{",".join(_callers())}]]')
+    _effects.append(f"[{parts}]" if is_brief else f'[{parts},[{",".join(_callers())}]]')
 
 
 def note(name: str, message: str) -> None:
     """Notes a possible reason for a failure, in the line that is running."""
     did("mistake", {"name": name, "message": message, "frames": callers()})
+
+
+def count_effects() -> int:
+    return len(_effects)
 
 
 def forget() -> None:
@@ -53,14 +74,23 @@ def write(reply: str) -> None:
     if _effects:
         reply = f'{reply[:-1]}{"" if reply == "{}" else ","}"did":[{",".join(_effects)}]}}'
         _effects.clear()
+    if _batch:
+        _replies.append(reply)
+        return
+    if _replies:
+        reply = "\t".join((*_replies, reply))
+        _replies.clear()
     os.write(_output, f"{reply}\n".encode())
 
 
-def call_back(number: int, values: tuple[Any, ...]) -> Any:
-    """Calls a function of the tests in the middle of an event."""
+def call_back(number: int, values: tuple[Any, ...], promise: Callable[[int], Any]) -> Any:
+    """Calls a function of the tests in the middle of an event. Most return a promise, which `promise` makes."""
     frames = f',"frames":[{",".join(_callers())}]' if is_tracing else ""
     write(f'{{"ask":"callback","id":{number},"values":{dumps_result(values)}{frames}}}')
-    answer = loads(read(), read_fields)
+    line = read()
+    if line.startswith(_PROMISE):
+        return promise(int(line[len(_PROMISE) : line.index("}")]))
+    answer = loads(line, read_fields)
     if "error" in answer:
         raise answer["error"]
     return answer.get("value")

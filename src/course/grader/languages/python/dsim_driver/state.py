@@ -1,0 +1,132 @@
+"""Decides whether modules hold state. If they don't, all lives can share them, and loading them once is enough."""
+
+from __future__ import annotations
+
+import ast
+import dataclasses
+import datetime
+import decimal
+import enum
+import logging
+import math
+import random
+import re
+import types
+from typing import Any, Iterable
+
+_SIMPLE = (int, float, str, bytes, type(None), enum.Enum, types.BuiltinFunctionType, types.ModuleType)
+_DESCRIPTORS = (property, types.MemberDescriptorType, types.GetSetDescriptorType)
+# A logger belongs to the process anyway.
+_OTHER_CONSTANTS = (logging.Logger, re.Pattern, range, decimal.Decimal, datetime.timedelta, datetime.timezone)
+_DEFINITIONS = (ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)
+_READING_FUNCTIONS = {"len", "enumerate", "reversed", "sorted", "zip", "list", "tuple", "set", "frozenset", "dict"}
+_READING_METHODS = {"keys", "values", "items", "index", "count", "copy"}
+
+
+class Uses:
+    """What the solution's code does with its names."""
+
+    def __init__(self) -> None:
+        self.changes_globals = False
+        self.nonlocals: set[str] = set()
+        self.read_depths: dict[str, float] = {}
+        """For each name, how many levels of nested containers are only read. Anything deeper may be changed."""
+
+    def add(self, tree: ast.AST) -> None:
+        nodes = list(ast.walk(tree))
+        parents = {child: node for node in nodes for child in ast.iter_child_nodes(node)}
+        defined = {node.name for node in nodes if isinstance(node, _DEFINITIONS)} | {"cls"}
+        defined |= {node.asname or node.name.partition(".")[0] for node in nodes if isinstance(node, ast.alias)}
+        for node in nodes:
+            self.changes_globals = self.changes_globals or _outlives_call(node, defined)
+            if isinstance(node, (ast.Name, ast.Attribute)):
+                self._note(node.id if isinstance(node, ast.Name) else node.attr, _read_depth(node, parents, defined))
+            elif isinstance(node, ast.alias) and node.asname:
+                self._note(node.name, 0)
+            elif isinstance(node, ast.Constant) and isinstance(node.value, str):  # It may be for getattr().
+                self._note(node.value, 0)
+            elif isinstance(node, ast.Nonlocal):
+                self.nonlocals.update(node.names)
+
+    def _note(self, name: str, depth: float) -> None:
+        self.read_depths[name] = min(depth, self.read_depths.get(name, depth))
+
+
+def _outlives_call(node: ast.AST, defined: set[str]) -> bool:
+    """Whether code may change globals, defaults, or attributes of classes, functions or imports."""
+    if isinstance(node, ast.Name):
+        return node.id in ("setattr", "globals", "vars")
+    if isinstance(node, ast.Attribute):
+        if isinstance(node.ctx, ast.Load):
+            return node.attr in ("__class__", "__dict__")
+        owner = node.value
+        while isinstance(owner, ast.Attribute):
+            owner = owner.value
+        is_shared = isinstance(node.value, ast.Call) or (isinstance(owner, ast.Name) and owner.id in defined)
+        return is_shared or node.attr in ("__class__", "__dict__")
+    if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
+        defaults = (*node.args.defaults, *node.args.kw_defaults)
+        has_cache = any("cache" in ast.dump(decorator) for decorator in node.decorator_list)
+        return has_cache or any(isinstance(value, (ast.List, ast.Dict, ast.Set, ast.Call)) for value in defaults)
+    return isinstance(node, ast.Global)
+
+
+def _read_depth(node: Any, parents: dict[ast.AST, Any], defined: set[str]) -> float:
+    """How many levels of a container an expression's surroundings only read: 2 for `TABLE` in `x = TABLE[a][b]`."""
+    parent = parents[node]
+    if not isinstance(getattr(node, "ctx", ast.Load()), ast.Load):
+        return 0 if isinstance(parent, ast.AugAssign) else math.inf
+    if isinstance(parent, ast.Subscript) and parent.value is node and isinstance(parent.ctx, ast.Load):
+        return 1 if isinstance(parent.slice, ast.Slice) else 1 + _read_depth(parent, parents, defined)
+    if isinstance(parent, ast.Attribute) and isinstance(call := parents[parent], ast.Call) and call.func is parent:
+        return 1 + _read_depth(call, parents, defined) if parent.attr == "get" else parent.attr in _READING_METHODS
+    if isinstance(parent, ast.Call) and isinstance(parent.func, ast.Name):
+        return parent.func.id in _READING_FUNCTIONS - defined
+    if isinstance(parent, (ast.For, ast.comprehension)):
+        return parent.iter is node
+    return math.inf if isinstance(parent, ast.Compare) else isinstance(parent, (ast.Starred, ast.BinOp))
+
+
+def is_stateless(modules: Iterable[types.ModuleType], uses: Uses, only_simple: bool) -> bool:
+    """`only_simple` rules out loggers, tables and other objects, so that such a module is loaded in each life."""
+    own = {module.__name__: module for module in modules}
+    seen: set[Any] = set()
+
+    def has_only_constants(owner: Any) -> bool:
+        names = (name for name in vars(owner) if not (name[:2] == name[-2:] == "__" or name == "_abc_impl"))
+        return all(is_constant(vars(owner)[name], uses.read_depths.get(name, 0)) for name in names)
+
+    def is_constant(value: Any, read_depth: float = 0) -> bool:
+        if isinstance(value, _SIMPLE + _DESCRIPTORS):
+            return True
+        if isinstance(value, (tuple, frozenset)):
+            return all(is_constant(item, read_depth - 1) for item in value)
+        if isinstance(value, (staticmethod, classmethod)):
+            return is_constant(value.__func__)
+        if type(value).__module__ in ("typing", "types", "__future__"):
+            return not isinstance(value, types.SimpleNamespace)
+        if isinstance(value, (type, types.FunctionType)):
+            if value.__module__ not in own or value in seen:
+                return True
+            seen.add(value)
+            if isinstance(value, type):
+                return issubclass(value, (enum.Enum, tuple)) or has_only_constants(value)
+            is_rebound = not uses.nonlocals.isdisjoint(value.__code__.co_freevars)
+            return not is_rebound and all(is_constant(cell.cell_contents) for cell in value.__closure__ or ())
+        return not only_simple and is_unchanged_object(value, read_depth)
+
+    def is_unchanged_object(value: Any, read_depth: float) -> bool:
+        if type(value) in (list, set, dict, types.MappingProxyType):
+            items = (*value, *value.values()) if hasattr(value, "values") else value
+            return read_depth > 0 and all(is_constant(item, read_depth - 1) for item in items)
+        if dataclasses.is_dataclass(value):
+            is_frozen = value.__dataclass_params__.frozen and "__setattr__" not in uses.read_depths
+            return is_frozen and all(is_constant(getattr(value, each.name, None)) for each in dataclasses.fields(value))
+        if isinstance(value, types.MethodType):  # Such as `from random import uniform`.
+            return value.__self__ is random.random.__self__
+        return isinstance(value, _OTHER_CONSTANTS) or type(value) is object
+
+    try:
+        return not uses.changes_globals and all(map(has_only_constants, own.values()))
+    except (RecursionError, ValueError):  # A table contains itself, or a closure's variable has no value yet.
+        return False

@@ -1,0 +1,115 @@
+/** Our drivers take the protocol's shortcuts, which mustn't change what the tests see. */
+import assert from 'node:assert/strict';
+import { go, java, python } from '../../../../src/course/grader/languages/language.ts';
+import { file, request, resultOf, sourceGrader } from '../support.ts';
+import { needs } from './needs.ts';
+
+/** `add` asks the tests for a number, and `calls` counts the calls of `add` in the whole process. */
+const SOLUTIONS = new Map([
+  [
+    python,
+    `import builtins
+builtins.calls = getattr(builtins, "calls", None) or [0]
+class Sum:
+    def __init__(self, *_): self.total = 0
+    def add(self, ask):
+        calls[0] += 1
+        self.total += ask("é\\t")
+        print("total", self.total)
+        return self.total
+    def calls(self): return calls[0]
+    def on_command(self, command): self.total += 1
+    def inspect(self): return self.total
+`,
+  ],
+  [
+    java,
+    `class Sum {
+  int total;
+  Sum(Object context) {}
+  int add(java.util.function.Function<String, Integer> ask) {
+    System.setProperty("calls", String.valueOf(calls() + 1));
+    total += ask.apply("é\\t");
+    System.out.println("total " + total);
+    return total;
+  }
+  int calls() { return Integer.getInteger("calls", 0); }
+  void onCommand(String command) { total++; }
+  int inspect() { return total; }
+}`,
+  ],
+  [
+    go,
+    `package main
+import "fmt"
+var calls = []int{0}
+type Sum struct{ total int }
+func NewSum() *Sum { return &Sum{} }
+func (s *Sum) Add(ask func(string) int) int {
+	calls[0]++
+	s.total += ask("é\\t")
+	fmt.Println("total", s.total)
+	return s.total
+}
+func (s *Sum) Calls() int { return calls[0] }
+func (s *Sum) OnCommand(command string) { s.total++ }
+func (s *Sum) Inspect() int { return s.total }
+func main() { Run(NewSum) }`,
+  ],
+]);
+
+const CASES = `
+  first: (t) => {},
+  cached: (t) => {
+    // Lives have the same history only with the same seed.
+    for (let life = 0; life < 200; life++)
+      t.seeds(1, (t) => {
+        const sum = t.learner.create('Sum');
+        const add = (value: number) => sum.call('add', t.callback((text: string) => (text === 'é\\t' ? value : 0)));
+        const second = life % 100 === 99 ? life : 2;
+        t.expect.equal([add(1), add(second)], [1, 1 + second], 'It adds.');
+      });
+    t.expect.ok(t.learner.create('Sum').call<number>('calls') < 200, 'Most lives are answered from the cache.');
+  },
+  diverges: (t) => {
+    for (let life = 0; life < 200; life++)
+      t.seeds(1, (t) => {
+        const sum = t.learner.create('Sum');
+        const calls = sum.call('calls');
+        if (life >= 198) sum.call('add', t.callback(() => life));
+        t.expect.equal(calls, life === 199 ? 1 : 0, 'The last life sees what the process keeps.');
+      });
+  },
+  shown: (t) => {
+    const faults = Array.from({ length: 300 }, (_, at) => ({ kind: 'command', at: at + 1, node: 0, command: 'add' }));
+    t.simulate({ nodes: 1, process: 'Sum', until: 300.5, faults,
+      check: (view) => t.expect.equal(view.inspect(0), Math.floor(view.now), 'It shows its latest state.') });
+  },`;
+
+for (const [language, text] of SOLUTIONS)
+  describe(`the shortcuts in ${language.title}`, () => {
+    const grader = sourceGrader({ reuse: true });
+    after(() => grader.dispose());
+    before(needs(language));
+
+    async function expectToPass(id: string): Promise<string[]> {
+      const printed: string[] = [];
+      const verdict = await grader.grade(
+        { ...request('', CASES), cases: [id], language, sources: [file(language.entry, text)] },
+        { onEvent: (event) => event.kind === 'output' && printed.push(event.text) },
+      );
+      assert.deepEqual([verdict.outcome, resultOf(verdict, id).message], [{ kind: 'completed' }, '']);
+      return printed.filter((line) => line !== 'seed 1:');
+    }
+
+    it('answer known lives from the cache, with their callbacks and output', async () => {
+      const printed = await expectToPass('cached');
+      assert.equal(printed.length, 400);
+      assert.deepEqual(printed.slice(-4), ['total 1', 'total 3', 'total 1', 'total 200']);
+    });
+
+    it('are given up for a program whose replies change late in a case', async () =>
+      assert.deepEqual(await expectToPass('diverges'), ['total 198', 'total 199']));
+
+    it('show the state after each event', () => expectToPass('shown'));
+  });
