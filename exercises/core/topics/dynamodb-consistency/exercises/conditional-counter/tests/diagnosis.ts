@@ -1,9 +1,11 @@
 /** Explains a wrong answer or a wrong count by the requests that a call has made. */
+import type { Found } from '../../../../../shared-tests/patterns/evidence.ts';
 
 /** What becomes of a request: `unanswered` is carried out, `lost` is not. */
 export type Fate = 'answered' | 'unanswered' | 'lost' | 'throttled';
 
 export interface Request {
+  readonly event: Found;
   readonly server: number;
   readonly command: 'Get' | 'Update';
   readonly condition: string | undefined;
@@ -40,7 +42,7 @@ export function findCommonCause(requests: readonly Request[]): Cause | undefined
     };
   if (requests.findLast(({ command }) => command === 'Get')?.outcome === 'stale')
     return {
-      observed: 'Its last read had no ConsistentRead, and returned an old state.',
+      observed: 'Its last read was eventually consistent, and returned stale data.',
       hint: 'A read that decides an answer has to be strongly consistent, on every attempt.',
     };
   return undefined;
@@ -58,7 +60,7 @@ function explainGivingUp(requests: readonly Request[], last: Request): Cause {
     observed: `It stopped after ${failure}.`,
     hint:
       last.fate === 'throttled'
-        ? 'Throttling is neither a yes nor a no, unlike a failed condition. Is this request retried after that error?'
+        ? 'Throttling is a transient error, unlike a failed condition. Is this request retried after that error?'
         : 'After a timeout, the request may or may not have been carried out. Is this request retried after that error?',
   };
 }
@@ -90,15 +92,15 @@ export function explainDenial(requests: readonly Request[], seats: number): Caus
     : '';
   if (last.outcome === 'refused')
     return {
-      observed: `${own}It answered right after its condition failed.`,
-      hint: 'A condition also fails when the order is already counted, by an earlier attempt or another click. Does sell() read the item after the failure to find out?',
+      observed: `${own}It returned right after its condition failed.`,
+      hint: 'A condition also fails when the order is already counted, by an earlier attempt or a duplicate request. Does sell() read the item after the failure to find out?',
     };
   return {
     observed: `${own}Its last request found ${last.seats} seats left.`,
     hint:
       last.seats < seats
         ? 'Does sell() check for too few seats before it checks whether this order already has them? The order may have taken the last ones itself.'
-        : 'Does sell() look for the order where its update has recorded it, and say yes when it finds it?',
+        : 'Does sell() look for the order where its update has recorded it, and confirm the sale when it finds it?',
   };
 }
 
@@ -109,17 +111,21 @@ export function explainMiscount(requests: readonly Request[], hint: string): Cau
   if (changes.length > 1 && changes[0]!.fate === 'unanswered')
     return {
       observed: `It repeated an update that was carried out, but whose response was lost. ${observed}`,
-      hint: 'Make the retry safe: the update that changes the seats also has to change the order’s record, and check that record in its condition.',
+      hint: 'Make the update idempotent: the update that changes the seats also has to change the order’s record, and check that record in its condition.',
     };
   const isStale = requests.findLast(({ command }) => command === 'Get')?.outcome === 'stale';
-  return { observed: isStale ? `A read without ConsistentRead returned an old state. ${observed}` : observed, hint };
+  return { observed: isStale ? `An eventually consistent read returned stale data. ${observed}` : observed, hint };
 }
 
 export const ONE_UPDATE =
   'Are the seat count and the order’s record changed by separate updates? Change both in one, so that no crash, retry or other call can come between them.';
 
+/** The hint for a wrong count whose requests show no particular cause. */
+export const ATOMIC_UPDATE =
+  'One conditional update has to check the order’s record, change that record and change the seat count.';
+
 export const CONTENTION =
-  'Another call changed the item meanwhile. A failed condition alone doesn’t settle the answer: does the method look again, and retry without a limit on the attempts?';
+  'Other calls were changing the item at the same time. A sale may be refused only if too few seats are left, however many attempts it takes.';
 
 export function conditionOf(request: Request | undefined): string {
   return request?.condition ? `the condition “${request.condition}”` : 'no condition';

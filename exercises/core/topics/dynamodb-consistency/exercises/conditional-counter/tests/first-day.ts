@@ -1,6 +1,7 @@
-/** Sales, second clicks, cancellations and counts overlap on two servers, while the table fails now and then. */
+/** Sales, duplicate requests, cancellations and counts overlap on two servers, while the table fails now and then. */
 import type { Call, Draw, Grading, History, LearnerObject } from 'dsim/grading';
 import { findCommonCause, CONTENTION, explainDenial } from './diagnosis.ts';
+import { citeRequests, citeResult } from './evidence.ts';
 import { expectBalance, fail } from './sales.ts';
 import { Table } from './table.ts';
 
@@ -43,7 +44,6 @@ class Day {
   }));
   private servers: readonly LearnerObject[];
   private pending: Pending[] = [];
-  private crashes = 0;
 
   constructor(t: Grading) {
     this.t = t;
@@ -72,10 +72,9 @@ class Day {
     });
     for (const { call } of this.pending) call.wait();
     const sold = this.orders.reduce((sum, { seats, isSold }) => sum + (isSold ? seats : 0), 0);
-    const { seats } = table;
+
     expectBalance(t, table, SEATS - sold);
-    for (const server of this.servers)
-      t.expect.equal(server.call('left'), seats, 'left() says how many seats are left now.', { at: 'BoxOffice.left' });
+    for (const server of [0, 1]) this.count(server).wait();
   }
 
   private ask(kind: Kind, random: Draw): Call {
@@ -88,7 +87,7 @@ class Day {
     const opposite = this.pending.find((each) => each.order === order && each.kind !== kind);
     if (opposite) return opposite.call;
     const [from, wasSold] = [t.now, order.isSold];
-    const [id, firstRequestIndex] = [2 * this.crashes + server, table.requests.length];
+    const firstRequestIndex = table.requests.length;
     const call = this.servers[server]!.start<unknown>(kind, order.name, order.seats);
     const pending: Pending = { kind, order, server, call };
     this.pending.push(pending);
@@ -96,14 +95,16 @@ class Day {
       this.pending = this.pending.filter((each) => each !== pending);
       const fewest = Math.min(...table.seatsSince(from));
       if (kind === 'sell' && answer !== true && (wasSold || (!order.isOver && fewest >= order.seats))) {
-        const requests = table.requestsOf(id, firstRequestIndex);
-        const refusal = `sell('${order.name}', ${order.seats}) says no`;
-        if (wasSold) fail(t, kind, `${refusal}, though the order has its seats.`, explainDenial(requests, order.seats));
+        const requests = table.requestsOf(server, firstRequestIndex);
+        const refusal = `sell('${order.name}', ${order.seats}) refuses the sale`;
+        const evidence = [...citeRequests(requests), ...citeResult(call, 'refused the sale')];
+        if (wasSold)
+          fail(t, `${refusal}, although the order has its seats.`, explainDenial(requests, order.seats), evidence);
         fail(
           t,
-          kind,
-          `${refusal}, though ${fewest} seats were left.`,
-          findCommonCause(requests) ?? { observed: 'The table had answered.', hint: CONTENTION },
+          `${refusal}, although ${fewest} seats were left.`,
+          findCommonCause(requests) ?? { observed: 'The table had responded.', hint: CONTENTION },
+          evidence,
         );
       }
       order.isSold = kind === 'sell' && (order.isSold || answer === true);
@@ -118,11 +119,11 @@ class Day {
     const call = this.servers[server]!.start<number>('left');
     call.whenReturned((left) => {
       const possible = table.seatsSince(from);
-      t.expect.ok(possible.includes(left), 'left() counts every sale and cancellation from before it was called.', {
+      t.expect.ok(possible.includes(left), 'left() returns a seat count that the item never had during the call.', {
         expected: [...new Set(possible)].join(' or '),
         actual: left,
         hint: 'Does each call of left() make a strongly consistent read of its own?',
-        at: 'BoxOffice.left',
+        evidence: () => [...citeRequests(table.requests), ...citeResult(call, 'returned this count')],
       });
     });
     return call;
@@ -132,13 +133,13 @@ class Day {
   private crash(): readonly Call[] {
     const { pending } = this;
     this.pending = [];
-    this.crashes++;
+
     this.t.crash();
     this.servers = this.open();
     return pending.map(({ kind, order, server }) => this.call(kind, order, server));
   }
 
   private open(): readonly LearnerObject[] {
-    return [this.table.open(), this.table.open()];
+    return [this.table.open(0), this.table.open(1)];
   }
 }

@@ -1,9 +1,9 @@
 /** Two disturbances at once, while one order is sold and another one is cancelled. */
 import type { Call, Disturb, Grading } from 'dsim/grading';
+import { citeRequests, citeResult } from './evidence.ts';
 import { expectBalance } from './sales.ts';
 import { Table } from './table.ts';
 
-const at = 'BoxOffice.sell';
 /** The seats of each order. All orders are the same size, so a sale and a cancellation leave the count unchanged. */
 const SEATS = 2;
 
@@ -23,7 +23,7 @@ export function disturbInPairs(t: Grading): void {
 function sell(t: Grading, disturb: Disturb, seats: 'plenty' | 'the last'): void {
   const capacity = (seats === 'plenty' ? 5 : 2) * SEATS;
   const table = new Table(t, capacity);
-  let servers = [table.open(), table.open()];
+  let servers = [table.open(0), table.open(1)];
   servers[0]!.call('sell', 'bob', SEATS);
   table.fateOf = () => disturb.pick('throttled', 'lost', 'unanswered') ?? 'answered';
   const requests: Request[] = [];
@@ -33,7 +33,7 @@ function sell(t: Grading, disturb: Disturb, seats: 'plenty' | 'the last'): void 
   };
   const crash = (): void => {
     t.crash();
-    servers = [table.open(), table.open()];
+    servers = [table.open(0), table.open(1)];
     for (const request of requests) if (request.call.state === 'pending') request.call = send(request);
   };
   ask('sell', 'ann', 0);
@@ -48,10 +48,14 @@ function sell(t: Grading, disturb: Disturb, seats: 'plenty' | 'the last'): void 
   for (const { call } of requests) call.wait();
   const sales = requests.filter(({ method }) => method === 'sell');
   const sold = new Set(sales.filter(({ call }) => call.value === true).map(({ order }) => order));
-  for (const { order, call } of sales)
+  for (const { order, server, call } of sales)
     if (seats === 'plenty' || sold.size === 0 || sold.has(order))
-      t.expect.equal(call.value, true, `No other order has the seats that ${order} wants, so each answer is yes.`, {
-        at,
+      t.expect.equal(call.value, true, `sell() refuses the order '${order}', although no other order has its seats.`, {
+        hint: 'A condition fails both if too few seats are left and if the order already has its seats. Only the first is a reason to refuse.',
+        evidence: () => [
+          ...citeRequests(table.requestsOf(server).filter(({ event }) => event!.index < call.event!.end!.index)),
+          ...citeResult(call, 'refused the sale'),
+        ],
       });
   const left = capacity - SEATS * (sold.size + (seats === 'plenty' ? 0 : 1));
   expectBalance(t, table, left);

@@ -1,33 +1,57 @@
 /** Short examples in which calls overlap, or a crash interrupts one. */
 import type { Grading } from 'dsim/grading';
-import { conditionOf, CONTENTION, ONE_UPDATE, explainDenial, explainMiscount, explainUnchanged } from './diagnosis.ts';
-import { fail, Sales } from './sales.ts';
+import {
+  ATOMIC_UPDATE,
+  conditionOf,
+  CONTENTION,
+  ONE_UPDATE,
+  explainDenial,
+  explainMiscount,
+  explainUnchanged,
+  type Request,
+} from './diagnosis.ts';
+import { citeRequests, citeResult } from './evidence.ts';
+import { citeCount, fail, Sales } from './sales.ts';
 import { Table } from './table.ts';
 
 const LOST_UPDATE =
   'Does an update write a value that was computed from an earlier read? Change the value in place, or make the condition fail if the item has changed.';
 
+/** A lost update takes a read, so without one, the hint is the general one. */
+function hintForMiscount(requests: readonly Request[]): string {
+  return requests.some(({ command }) => command === 'Get') ? LOST_UPDATE : ATOMIC_UPDATE;
+}
+
 /** Customers with different orders, for one seat each, come at the same moment. */
 export function rush(t: Grading, customers: number, seats: number, servers: number): void {
   const table = new Table(t, seats);
-  const offices = Array.from({ length: servers }, () => table.open());
+  const offices = Array.from({ length: servers }, (_, server) => table.open(server));
   const calls = Array.from({ length: customers }, (_, index) =>
     offices[index % servers]!.start('sell', `customer-${101 + index}`, 1),
   );
   for (const call of calls) call.wait();
   const sold = calls.filter(({ value }) => value === true).length;
-  const outcome = `${customers} customers ask for one of ${seats} seats at the same moment. ${sold} get a yes, and ${table.seats} seats are left.`;
+  const outcome = `${customers} customers ask for one of ${seats} seats at the same moment. ${sold} sales are confirmed, and ${table.seats} seats are left.`;
   if (sold + table.seats !== seats)
-    fail(t, 'sell', outcome, {
-      observed: `The last update had ${conditionOf(table.requests.findLast(({ outcome }) => outcome === 'applied'))}.`,
-      hint:
-        table.requests.filter(({ outcome }) => outcome === 'applied').length >= sold
-          ? LOST_UPDATE
-          : 'Some got a yes without a successful update. Does sell() take a failed condition, or another call’s result, for a sale?',
-    });
+    fail(
+      t,
+      outcome,
+      {
+        observed: `The last update had ${conditionOf(table.requests.findLast(({ outcome }) => outcome === 'applied'))}.`,
+        hint:
+          table.requests.filter(({ outcome }) => outcome === 'applied').length >= sold
+            ? hintForMiscount(table.requests)
+            : 'Some sales were confirmed without a successful update. Does sell() take a failed condition, or another call’s result, for a sale?',
+      },
+      citeCount(t, table),
+    );
   if (sold < Math.min(customers, seats)) {
-    const server = calls.findIndex(({ value }) => value !== true) % servers;
-    fail(t, 'sell', outcome, explainUnchanged(table.requestsOf(server), CONTENTION));
+    const refused = calls.findIndex(({ value }) => value !== true);
+    const requests = table.requestsOf(refused % servers);
+    fail(t, outcome, explainUnchanged(requests, CONTENTION), [
+      ...citeRequests(requests),
+      ...citeResult(calls[refused]!, 'refused the sale'),
+    ]);
   }
 }
 
@@ -42,25 +66,25 @@ export function clickTwice(t: Grading, method: 'sell' | 'cancel'): void {
     if (table.seats !== before + changeOf(method))
       fail(
         t,
-        method,
         `${situation}, and the seats go from ${before} to ${table.seats}.`,
         explainMiscount(
           table.requests.slice(from),
           'Both calls can pass a check that is made before the update. Does the condition of the update that changes the seats check the order?',
         ),
+        citeCount(t, table, from),
       );
     const denied = clicks.find(({ call }) => method === 'sell' && call.value !== true);
     if (denied)
       fail(
         t,
-        method,
-        `${situation}. One call says no, though the order gets its seats.`,
+        `${situation}. One call refuses the sale, although the order gets its seats.`,
         second
           ? explainDenial(table.requestsOf(denied.server, from), 2)
           : {
-              observed: 'On two servers, both say yes.',
+              observed: 'On two servers, both calls confirm it.',
               hint: 'What does a server do with an order that it is still working on?',
             },
+        [...citeRequests(table.requests.slice(from)), ...citeResult(denied.call, 'refused the sale')],
       );
   }
 }
@@ -78,16 +102,23 @@ export function overlapWithSale(t: Grading, method: 'sell' | 'cancel'): void {
     if (table.seats !== expected)
       fail(
         t,
-        method,
         `${situation}, which leaves ${table.seats} seats instead of ${expected}.`,
-        own.some(({ change }) => change !== 0) ? explainMiscount(own, LOST_UPDATE) : explainUnchanged(own, CONTENTION),
+        own.some(({ change }) => change !== 0)
+          ? explainMiscount(own, hintForMiscount(own))
+          : explainUnchanged(own, CONTENTION),
+        citeCount(t, table, from),
       );
     for (const start of starts) start().wait();
     if (table.seats !== expected)
-      fail(t, method, `${situation}. When both are repeated, one counts again.`, {
-        observed: 'So the item had lost what one of them recorded about its order.',
-        hint: LOST_UPDATE,
-      });
+      fail(
+        t,
+        `${situation}. When both are repeated, one counts again.`,
+        {
+          observed: `The seat count goes from ${expected} to ${table.seats}.`,
+          hint: hintForMiscount(table.requests.slice(from)),
+        },
+        citeCount(t, table, from),
+      );
   }
 }
 
@@ -100,16 +131,17 @@ export function crashMidway(t: Grading, method: 'sell' | 'cancel'): void {
     t.advance(time);
     t.crash();
     const update = table.requests.slice(from).findLast(({ outcome }) => outcome === 'applied');
-    table.open().call(method, 'ann', 2);
+    table.open(0).call(method, 'ann', 2);
+    const updates = table.requests.slice(from).filter(({ outcome }) => outcome === 'applied');
     if (table.seats !== before + changeOf(method))
       fail(
         t,
-        method,
         `The server crashes during ${method}('ann', 2), and the call is repeated. That leaves ${table.seats} seats instead of ${before + changeOf(method)}.`,
         {
           observed: `The crash came ${update?.change ? 'after' : 'before'} the update that changes \`seats\`.`,
-          hint: ONE_UPDATE,
+          hint: updates.some(({ change }) => change === 0) ? ONE_UPDATE : ATOMIC_UPDATE,
         },
+        [...citeRequests(update ? [update] : []), ...citeCount(t, table, from)],
       );
   }
 }
@@ -130,12 +162,12 @@ export function restoreTheCount(t: Grading): void {
       if (table.seats !== 4)
         fail(
           t,
-          'sell',
-          `Ann clicks twice for 1 seat, while Bob cancels his. That leaves ${table.seats} of 5 seats instead of 4.`,
+          `Ann’s order for 1 seat arrives twice, while Bob cancels his. That leaves ${table.seats} of 5 seats instead of 4.`,
           explainMiscount(
             table.requests,
             'After a sale and a cancellation, the count is the same again (the ABA problem). Does the condition check the order or a version, and not only the count?',
           ),
+          citeCount(t, table),
         );
     }
 }

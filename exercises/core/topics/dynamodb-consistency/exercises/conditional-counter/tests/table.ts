@@ -1,7 +1,9 @@
 /** The DynamoDB table that the learner's box office sells from. */
 import type { Grading, LearnerObject, Ref } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { parseCondition } from './conditions.ts';
 import { findCommonCause, conditionOf, type Fate, type Request } from './diagnosis.ts';
+import { citeRequest, citeRequests } from './evidence.ts';
 import { ExpressionError, type Item, type Placeholders } from './expressions.ts';
 import { applyUpdate, InvalidUpdate, parseUpdate } from './updates.ts';
 
@@ -13,8 +15,6 @@ const FATES = {
   lost: 'The request is lost on its way to the table.',
   throttled: 'The table throttles the request.',
 };
-
-const EVENT = 'open-air';
 
 /** A server that gets the same answer to the same request this often is stuck in a loop. */
 const MAX_REPEATS = 300;
@@ -44,26 +44,27 @@ export class Table {
   /** When the only running call began. Equal requests of different calls aren't a loop. */
   soleCallSince = Infinity;
   readonly requests: Request[] = [];
-  private servers = 0;
+  private readonly event: string;
   /** When each request was answered since the item last changed or a request failed. */
   private readonly repeats = new Map<string, number[]>();
   private readonly t: Grading;
   private readonly capacity: number;
   private readonly states: { readonly at: number; readonly item: Item }[];
 
-  constructor(t: Grading, seats: number) {
+  constructor(t: Grading, seats: number, event = 'open-air') {
     this.t = t;
+    this.event = event;
     this.capacity = seats;
-    this.states = [{ at: -Infinity, item: { event: EVENT, seats } }];
+    this.states = [{ at: -Infinity, item: { event, seats } }];
   }
 
-  /** Creates the learner's box office on a new server. */
-  open(): LearnerObject {
-    const server = this.servers++;
+  /** Creates the learner's box office on a server. Servers are numbered from 0. */
+  open(server: number): LearnerObject {
     const send = (command: Command, input: Input) => {
       const { t } = this;
       const fate = this.fateOf(command);
       const request: Request = {
+        event: findLast(t, 'request'),
         server,
         command,
         condition: input.ConditionExpression,
@@ -83,7 +84,8 @@ export class Table {
       const response = command === 'Get' ? this.get(input, request) : this.update(input, request);
       return fate === 'unanswered' ? t.failAfter(this.timeout, 'TimeoutError: no response.') : response;
     };
-    return this.t.learner.create('BoxOffice', this.t.callback(send), EVENT);
+    const callback = this.t.callback(send, { service: 'Table', label: labelOf });
+    return this.t.learner.create('BoxOffice', callback, this.event).named(`Server ${server + 1}`);
   }
 
   /** The number of seats that the item has now. */
@@ -91,7 +93,7 @@ export class Table {
     return this.states.at(-1)!.item['seats'] as number;
   }
 
-  /** The requests of a server, from an index in `requests` on. Servers are numbered as they were opened. */
+  /** The requests of a server, from an index in `requests` on. */
   requestsOf(server: number, from = 0): readonly Request[] {
     return this.requests.slice(from).filter((request) => request.server === server);
   }
@@ -107,7 +109,7 @@ export class Table {
     const { t, lag } = this;
     const state = ConsistentRead ? this.states.at(-1)! : this.states.findLast(({ at }) => at <= t.now - lag)!;
     request.outcome = state === this.states.at(-1) ? 'fresh' : 'stale';
-    if (request.outcome === 'stale') t.note('The read has no ConsistentRead, and a replica answers with an old state.');
+    if (request.outcome === 'stale') t.note('The read is eventually consistent, and a replica returns stale data.');
     return t.after(this.readTakes, { Item: state.item });
   }
 
@@ -141,17 +143,19 @@ export class Table {
     const { t, capacity } = this;
     const seats = next['seats'] as number;
     const deed = `An update with ${conditionOf(request)} changes the seats from ${request.seats} to ${seats}`;
+    request.outcome = 'applied';
+    request.change = seats - request.seats;
+    const evidence = () => citeRequests(this.requests);
     if (seats < 0)
       t.expect.fail(`${deed}, which oversells.`, {
-        hint: 'Does the update’s own condition always require at least as many seats as the order takes? A read before it can be outdated.',
-        at: 'BoxOffice.sell',
+        hint: 'Does the update’s own condition always require at least as many seats as the order takes? An earlier read can be stale by then.',
+        evidence,
       });
     if (seats > capacity)
       t.expect.fail(`${deed}, though there are only ${capacity}.`, {
         hint: 'A sale has to subtract seats. A cancellation may add them only on the condition that its order has them.',
+        evidence,
       });
-    request.outcome = 'applied';
-    request.change = seats - request.seats;
     this.states.push({ at: t.now, item: next });
     this.repeats.clear();
   }
@@ -161,7 +165,10 @@ export class Table {
       return parser(text, input);
     } catch (error) {
       if (!(error instanceof ExpressionError)) throw error;
-      return this.t.expect.fail(`The simulated table can’t parse “${text}”: ${error.message}`, { hint: '' });
+      return this.t.expect.fail(`The simulated table can’t parse “${text}”: ${error.message}`, {
+        hint: '',
+        evidence: [cite.failure(findLast(this.t, 'request'), 'sent this expression')],
+      });
     }
   }
 
@@ -179,10 +186,21 @@ export class Table {
       observed: refused ? `Its condition “${refused.condition}” fails each time.` : 'The item hasn’t changed.',
       hint: 'Only throttling and timeouts go away with a retry. Does the loop end when the seats are gone, or the order is already counted or canceled?',
     };
-    this.t.expect.fail(`The box office is stuck: it has sent the same request ${repeats} times. ${observed}`, { hint });
+    this.t.expect.fail(`The box office is stuck: it has sent the same request ${repeats} times. ${observed}`, {
+      hint,
+      evidence: [...recent.map(citeRequest), cite.failure(this.requests.at(-1)!.event, `sent ${repeats} times`)],
+    });
   }
 
   private expectKey(key: Input['Key'] | undefined): void {
-    this.t.expect.equal(key, { event: EVENT }, 'The key is the event that the box office was made for.', { hint: '' });
+    this.t.expect.equal(key, { event: this.event }, 'A request has the key of another item.', {
+      hint: 'The key is the event that the constructor got.',
+      evidence: () => [cite.failure(findLast(this.t, 'request'), 'sent this key')],
+    });
   }
+}
+
+function labelOf(command: Command, { UpdateExpression, ConditionExpression, ConsistentRead }: Input): string {
+  if (command === 'Get') return `${ConsistentRead ? 'strongly' : 'eventually'} consistent read`;
+  return ConditionExpression ? `${UpdateExpression} if ${ConditionExpression}` : UpdateExpression;
 }

@@ -75,6 +75,7 @@ export class Cluster {
       const isAlive = (): boolean => !this.crashed.has(worker);
       const run = (id: string): Ref => (isAlive() ? this.start(id, worker) : t.deferred().promise);
       const scheduler = t.learner.create('Scheduler', t.callback(run, { service: 'Jobs' }), concurrency);
+      if (this.hasTable) scheduler.named(this.nameOf(worker));
       const isSlow = (): boolean => this.slow.has(worker);
       if (this.hasTable) scheduler.call('useTable', this.table.connect(worker, isAlive, isSlow));
       return scheduler;
@@ -88,6 +89,10 @@ export class Cluster {
     if (this.hasTable && delay > this.tolerance)
       this.t.expect.ok(this.table.has(id), 'schedule() has returned, but the table doesn’t have the job.', {
         hint: 'A job that is only in memory is lost when its worker crashes.',
+        evidence: () => [
+          this.table.citeLastWrite(id),
+          cite.failure(findLast(this.t, 'return', 'schedule'), 'no row yet'),
+        ],
       });
     return this;
   }
@@ -109,7 +114,7 @@ export class Cluster {
   crash(worker: number): this {
     this.crashed.add(worker);
     this.catchUp();
-    this.lastCrash = addNote(this.t, `The worker of ${this.nameOf(worker)} crashes.`);
+    this.lastCrash = addNote(this.t, `${this.nameOf(worker)} crashes.`);
     for (const job of this.jobs.values())
       if (job.attempt?.worker === worker)
         Object.assign(job, { attempt: undefined, isOrphan: true, dueAt: this.t.now + TAKEOVER - this.tolerance });
@@ -157,7 +162,7 @@ export class Cluster {
   private check(): void {
     this.catchUp();
     this.checkDeadlines();
-    if (this.violation) this.t.expect.fail(this.violation.message, { ...this.violation, at: 'Scheduler' });
+    if (this.violation) this.t.expect.fail(this.violation.message, this.violation);
   }
 
   private start(id: string, worker: number): Ref {
@@ -166,8 +171,8 @@ export class Cluster {
     const request = t.events.at(-1)!;
     const job = this.jobs.get(id);
     if (!job) {
-      this.breach('again', 'run() was called with an id that was never scheduled.', [
-        cite.failure(request, 'unknown id'),
+      this.breach('again', 'run() was called with an ID that was never scheduled.', [
+        cite.failure(request, 'passed this ID'),
       ]);
       return t.after(1);
     }
@@ -190,7 +195,8 @@ export class Cluster {
         'starts it again',
         [...this.citePast(job), this.table.citeLastWrite(id, worker)],
       );
-    if (isCanceled) return breach('canceled', `"${id}" was started after it had been canceled.`, 'starts it anyway');
+    if (isCanceled)
+      return breach('canceled', `"${id}" was started after it had been canceled.`, 'starts it after the cancellation');
     if (dueAt === undefined)
       return breach(
         'again',
@@ -201,7 +207,7 @@ export class Cluster {
       return breach(
         'early',
         `${attemptOf(id, failures)} was started ${Math.round(dueAt - this.t.now)} ms early.`,
-        `not due until ${secondsOf(dueAt)}`,
+        `starts it before ${secondsOf(dueAt)}`,
       );
     if (this.loadOf(worker) >= this.concurrency) {
       const running = [...this.jobs.values()].filter((other) => other.attempt?.worker === worker);
@@ -212,7 +218,7 @@ export class Cluster {
       return breach(
         'crowded',
         `"${id}" was started without a free slot. The concurrency is ${this.concurrency}.`,
-        'one too many',
+        `starts job ${running.length + 1} on this worker`,
         evidence,
       );
     }
@@ -223,7 +229,7 @@ export class Cluster {
       breach(
         'order',
         `"${id}" was started before "${earlier.id}", which was due earlier.`,
-        'out of order',
+        `starts it before "${earlier.id}"`,
         [job, earlier].flatMap((each) => this.citePast(each)),
       );
   }
@@ -302,7 +308,7 @@ export class Cluster {
 
   /** The name of a worker's lane in the picture of a failure. */
   private nameOf(worker: number): string {
-    return this.hasTable ? `scheduler${worker + 1}` : 'the scheduler';
+    return this.hasTable ? `Worker ${worker + 1}` : 'the scheduler';
   }
 }
 

@@ -159,6 +159,13 @@ export default cases({
         .schedule('report', 0)
         .wait(4_000),
     );
+    const crowded =
+      'This worker’s updates are slow, so a claim was in flight for a while. Does a claim count against the free slots before its update() has returned?';
+    playWithThreeWorkers(t, 1, { ...hints, crowded }, (cluster) => {
+      cluster.crash(1).crash(2).slowDown(0);
+      for (const id of ['backup', 'report']) cluster.schedule(id, 1_000, { takes: 3_000 });
+      cluster.wait(8_000);
+    });
   },
 
   crash: (t) => {
@@ -193,7 +200,7 @@ export default cases({
   'long-job': (t) => {
     const hints = {
       twice:
-        'The lease ran out while the job was running. Do you keep renewing it, each time with the row’s latest version?',
+        'The lease expired while the job was running. Do you keep renewing it, each time with the row’s latest version?',
       late: 'The last renewal has to expire within 30 seconds, too.',
     };
     playWithThreeWorkers(t, 1, hints, (cluster) => {
@@ -201,7 +208,7 @@ export default cases({
       cluster.wait(65_000).crash(worker).wait(31_000);
     });
     const twice =
-      'A renewal was delayed, and the lease ran out first. Renew well before it expires, such as after a third.';
+      'A renewal was delayed, and the lease expired first. Renew well before it expires, such as after a third.';
     playWithThreeWorkers(t, 1, { twice }, (cluster) => {
       const worker = cluster.schedule('backup', 0, { takes: 120_000 }).untilRunning('backup');
       cluster.slowDown(worker).wait(32_000);

@@ -1,7 +1,7 @@
 /** Ten limiters, and the store that they share. */
 import type { Call, Evidence, Grading, LearnerObject, Ref } from 'dsim/grading';
 import { addNote, cite, findEvents } from '../../../../../shared-tests/patterns/evidence.ts';
-import { at, decisionOf } from './server.ts';
+import { decisionOf } from './server.ts';
 
 export const SERVERS = 10;
 export const WINDOW = 10_000;
@@ -28,6 +28,7 @@ export class Fleet {
     private readonly t: Grading,
     limit: number,
     size = SERVERS,
+    private readonly windowMs = WINDOW,
   ) {
     const increment = (key: string): Ref =>
       this.answer('increment', () => {
@@ -42,19 +43,20 @@ export class Fleet {
       });
     const get = (key: string): Ref => this.answer('get', () => this.entryOf(key)?.count ?? 0);
     const lane = { service: 'Store' };
-    const store = {
-      increment: t.callback(increment, lane),
-      expire: t.callback(expire, lane),
-      get: t.callback(get, lane),
-    };
-    const start = (): LearnerObject => {
-      const server = t.learner.create('RateLimiter', limit, WINDOW);
+    const start = (_: unknown, index: number): LearnerObject => {
+      // Each server has its own callbacks, so that an account knows which server made a request.
+      const store = {
+        increment: t.callback(increment, lane),
+        expire: t.callback(expire, lane),
+        get: t.callback(get, lane),
+      };
+      const server = t.learner.create('RateLimiter', limit, windowMs).named(`Server ${index + 1}`);
       server.call('useStore', store, size);
       return server;
     };
     this.servers = t.untold(() => Array.from({ length: size }, start));
     t.note(
-      `${size === 1 ? 'One server starts' : `${size} servers start`} with a store, and a limit of ${limit} in ${WINDOW} ms.`,
+      `${size === 1 ? 'One server starts' : `${size} servers start`} with a store, and a limit of ${limit} in ${windowMs} ms.`,
     );
     // Bursts stay clear of the boundaries of windows.
     t.advance(200);
@@ -76,8 +78,7 @@ export class Fleet {
     for (let waited = 0; waited < DEADLINE && isOpen(); waited += 10) t.advance(10);
     // A timeout of exactly 100 ms is in time.
     if (isOpen()) t.advance(1);
-    t.expect.ok(!isOpen(), `allow() hasn’t answered after ${DEADLINE} ms.`, {
-      at,
+    t.expect.ok(!isOpen(), `allow() hasn’t returned after ${DEADLINE} ms.`, {
       hint: this.lateHint,
       evidence: () => this.citeLate(calls),
     });
@@ -92,13 +93,12 @@ export class Fleet {
 
   /** Lets every expiry pass. @param cause what may have kept a key from getting one */
   expectNoKeys(cause: string, hint: string): void {
-    this.t.advance(5 * WINDOW);
+    this.t.advance(5 * this.windowMs);
     this.t.expect.equal(
       this.keys,
       [],
       `Five windows after the last request, the store still has keys. ${cause}`.trim(),
       {
-        at,
         hint,
         evidence: () => {
           const uses = findEvents(this.t, 'request').filter(({ values }) => values[0] === this.keys[0]);
@@ -132,7 +132,7 @@ export class Fleet {
       cite.context(calls.find(({ state }) => state === 'pending')?.event, 'the request begins'),
       cite.context(
         requests.findLast(({ end }) => !end),
-        'no answer yet',
+        'no response yet',
       ),
       cite.failure(addNote(t, 'allow() is still waiting.'), 'past the deadline'),
     ];
@@ -164,7 +164,10 @@ export function citeDecision(t: Grading, calls: readonly Call[], expected: numbe
     cite.plain(findEvents(t, 'response', undefined, call).findLast(({ error }) => error)),
     cite.plain(findEvents(t, 'note', undefined, call).at(-1)),
     cite.plain(call),
-    cite.context(reply ?? first, reply ? (reply.error ? 'the store fails' : 'the store’s answer') : 'no answer yet'),
+    cite.context(
+      reply ?? first,
+      reply ? (reply.error ? 'the store fails' : 'the store’s response') : 'no response yet',
+    ),
     cite.failure(answer, first ? outcome : `${outcome}, store not asked`),
   ];
 }

@@ -1,9 +1,10 @@
 import { cases, type Call, type Grading, type ResultShapes } from 'dsim/grading';
 import { citeDecision, Fleet, HEALTHY, spread, sticky, WINDOW } from './fleet.ts';
-import { at, citeSize, Server } from './server.ts';
+import { citeSize, Server } from './server.ts';
 
 /** No sum of these pauses is exactly a window, so it doesn't matter which end of a window is open. */
 const GRAIN = 70;
+const LONG_WINDOW = 120_000;
 const CLIENTS = ['ann', 'bob', 'cy'] as const;
 const SHARE = 'A server’s share is the limit divided by the number of servers, rounded up.';
 
@@ -155,6 +156,22 @@ export default cases({
       );
     });
     playExample(t, (t) => {
+      const upgraded = new Fleet(t, 3, 2);
+      upgraded.addPlan('pro', 10);
+      upgraded.inTurn(sticky(4), 'ann');
+      t.note('The client has been rejected, and changes to a plan of 10.');
+      expectAllowed(
+        t,
+        upgraded.inTurn(sticky(2), 'ann', 'pro'),
+        2,
+        '2 requests on a plan of 10, after 4 without a plan',
+        {
+          fewer:
+            'This server has rejected the client before, under a lower limit. Each request is checked against the limit of its own plan.',
+        },
+      );
+    });
+    playExample(t, (t) => {
       const patient = new Fleet(t, 12);
       patient.fateOf = () => ({ takes: 10 });
       expectAllowed(t, patient.inTurn(sticky(13), 'ann'), 12, '13 requests, while each call to the store took 10 ms', {
@@ -165,19 +182,9 @@ export default cases({
 
   windows: (t) => {
     const fleet = new Fleet(t, 3);
-    fleet.inTurn(spread(3), 'ann');
-    t.advance(WINDOW / 2);
-    const early = fleet.inTurn([3], 'ann');
-    t.expect.ok(!early[0]!.value, 'Half a window after a client had used up its limit, it was allowed again.', {
-      at,
-      hint: 'Does the key change or expire too early? expire() takes milliseconds.',
-      evidence: () => citeDecision(t, early, 0),
-    });
-    t.advance(WINDOW / 2 + 500);
-    expectAllowed(t, fleet.inTurn(spread(4), 'ann'), 3, '4 requests in the next window', {
-      fewer: 'The old count is still in use. Does it never expire, or does each request push its expiry back?',
-    });
+    expectRollover(t, fleet, WINDOW, WINDOW / 2);
     fleet.expectNoKeys('', 'Each key needs an expiry.');
+    playExample(t, (t) => expectRollover(t, new Fleet(t, 3, 2, LONG_WINDOW), LONG_WINDOW, 0.75 * LONG_WINDOW));
     playExample(t, (t) => {
       const unlucky = new Fleet(t, 3);
       unlucky.fateOf = (command) => ({ ...HEALTHY, fails: command === 'expire' });
@@ -263,7 +270,6 @@ export default cases({
       alone.inTurn([0], 'dan');
       const size = alone.held();
       t.expect.ok(size <= 1, `With the store down, size() is ${size}, but only 1 client isn’t idle.`, {
-        at,
         hint: 'The fallback keeps clients in memory. Does your eviction still run once there is a store?',
         evidence: () => citeSize(t),
       });
@@ -274,7 +280,6 @@ export default cases({
       alone.inTurn([0], 'fay');
       const left = alone.held();
       t.expect.ok(left <= 1, `Two windows after the store was back, size() is ${left}, but only 1 client isn’t idle.`, {
-        at,
         hint: 'The clients of the outage are still in memory. Does your eviction only run in the fallback?',
         evidence: () => citeSize(t),
       });
@@ -354,6 +359,26 @@ function requestAtRandom(t: Grading, plans: readonly [undefined, ...string[]]): 
   });
 }
 
+/** Uses up a limit of 3, which has to hold after `pause`, and has to be available again in the next window. */
+function expectRollover(t: Grading, fleet: Fleet, windowMs: number, pause: number): void {
+  fleet.inTurn(spread(3), 'ann');
+  t.advance(pause);
+  const early = fleet.inTurn([3], 'ann');
+  t.expect.ok(
+    !early[0]!.value,
+    `A client that had used up its limit was allowed again after ${pause} ms, within a window of ${windowMs} ms.`,
+    {
+      hint: 'A count has to last for the whole window that the constructor got. Do both the key and its expiry depend on that window? expire() takes milliseconds.',
+      evidence: () => citeDecision(t, early, 0),
+    },
+  );
+  t.advance(windowMs - pause + 500);
+  // The server that has rejected the client comes first, in case it remembers that.
+  expectAllowed(t, fleet.inTurn([3, 0, 1, 2], 'ann'), 3, '4 requests in the next window', {
+    fewer: 'Each window has to begin with a count of 0. Which count or decision of the last window is still in use?',
+  });
+}
+
 /** Ends the store's trouble. A second later, one server may use more than its share again. */
 function expectRecovery(t: Grading, fleet: Fleet, client: string, trouble: string, pause = 1_100): void {
   fleet.fateOf = () => HEALTHY;
@@ -382,7 +407,6 @@ function expectAllowed(
     allowed === expected,
     `Your code allowed ${allowed} ${allowed === 1 ? 'request' : 'requests'} instead of ${expected}. The test sent ${requests}.`,
     {
-      at,
       hint: allowed > expected ? more : fewer,
       evidence: () => citeDecision(t, calls, expected),
     },

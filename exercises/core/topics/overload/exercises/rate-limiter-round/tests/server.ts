@@ -2,7 +2,6 @@
 import type { Evidence, Grading, LearnerObject } from 'dsim/grading';
 import { cite, findEvents, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 
-export const at = 'RateLimiter.allow';
 /** How many of the last calls a failure shows. */
 const MAX_SHOWN = 6;
 
@@ -41,7 +40,7 @@ export class Server {
       if (answer !== isDue)
         t.expect.fail(
           `allow() ${answer ? 'allowed' : 'rejected'} a request ${answer ? 'over' : 'within'} the limit of "${client}". That limit is ${limit}, and the client had ${recent.length} allowed in the last ${windowMs} ms.`,
-          { at, hint: answer ? lenient : strict, evidence: this.citeRequests(client, answer) },
+          { hint: answer ? lenient : strict, evidence: this.citeRequests(client, answer) },
         );
       this.allowed.set(client, isDue ? [...recent, t.now] : recent);
     }
@@ -52,14 +51,13 @@ export class Server {
     const size = this.limiter.call<number>('size');
     const evidence = () => citeSize(this.t);
     this.t.expect.ok(size >= least, `size() is ${size}, but the requests of ${least} still count.`, {
-      at: 'RateLimiter.size',
       hint: 'Does size() count every client whose history you hold?',
       evidence,
     });
     this.t.expect.ok(
       size <= most,
       `size() is ${size}, but only ${most} of the clients made a request in the last two windows.`,
-      { at, hint, evidence },
+      { hint, evidence },
     );
     return this;
   }
@@ -105,5 +103,9 @@ export function citeSize(t: Grading): readonly Evidence[] {
 
 export function decisionOf(t: Grading, answer: unknown): boolean {
   if (typeof answer === 'boolean') return answer;
-  return t.expect.fail('allow() didn’t return a boolean.', { at, actual: answer, hint: '' });
+  return t.expect.fail('allow() didn’t return a boolean.', {
+    actual: answer,
+    hint: '',
+    evidence: [cite.failure(findLast(t, 'return', 'allow'), 'not a boolean')],
+  });
 }
