@@ -3,7 +3,6 @@ import { cite, findEvents, findLast } from '../../../../../shared-tests/patterns
 import { checkHits, checkLru, checkTtl } from './local.ts';
 import { Shop, TTL } from './shop.ts';
 
-const at = 'Cache.getOrLoad';
 const WRITES = ['invalidate', 'put'] as const;
 
 export default cases({
@@ -23,6 +22,11 @@ export default cases({
       const load = () => t.after(1, 'tea v1');
       t.expect.equal(shop.cache.call('getOrLoad', 'tea', t.callback(load)), '', 'getOrLoad() ignored a cached value.', {
         hint: shop.hints.wasted,
+        evidence: () => [
+          cite.context(findLast(t, 'call', 'put'), 'caches an empty string'),
+          cite.context(findLast(t, 'request'), 'loads the key'),
+          cite.failure(findLast(t, 'return', 'getOrLoad'), 'not the cached value'),
+        ],
       });
     });
     example(t, { stale: 'A loaded value expires like any other. Do you keep the finished load around?' }, (shop, t) => {
@@ -44,9 +48,13 @@ export default cases({
       }
       const held = ['tea', 'jam', 'egg'].filter((key) => (shop.cache.call('get', key) ?? null) !== null);
       t.expect.equal(held, ['tea', 'egg'], 'A cache with a capacity of 2 holds the wrong keys.', {
-        at,
         hint: 'A loaded value takes room like any other, and a hit in getOrLoad() is a use.',
-        evidence: () => findEvents(t, 'call').map(cite.plain),
+        evidence: () =>
+          findEvents(t, 'call').map((call) =>
+            call.name === 'get'
+              ? cite.failure(call, (call.end?.value ?? null) === null ? 'a miss' : 'a hit')
+              : cite.context(call, `uses "${String(call.values[0])}"`),
+          ),
       });
     });
   },
@@ -78,6 +86,10 @@ export default cases({
         'get() returned a value while the key’s first load was in flight.',
         {
           hint: '',
+          evidence: () => [
+            cite.context(shop.open[0]?.request, 'still in flight'),
+            cite.failure(miss.event, 'not a miss'),
+          ],
         },
       );
       shop.hints.stale = 'Another key is being loaded. Do all keys share one lock, or one load?';
@@ -105,7 +117,6 @@ export default cases({
         calls.map(() => 'got the error'),
         'A load failed, but not all three of its callers got the error.',
         {
-          at,
           hint: 'Do you pass the error on to those who only waited?',
           evidence: () => {
             const missed = calls.find(({ state }) => state !== 'threw')?.event;
@@ -128,8 +139,11 @@ export default cases({
         const call = shop.cache.start('getOrLoad', 'tea', t.callback(load));
         t.advance(50);
         t.expect.ok(call.state === 'threw', 'The load failed at once, but its caller didn’t get the error.', {
-          at,
           hint: shop.hints.stale,
+          evidence: () => [
+            cite.context(findLast(t, 'response'), 'the load fails'),
+            cite.failure(call.event?.end ?? call.event, 'doesn’t get the error'),
+          ],
         });
         const next = shop.expectFailures().read();
         shop.finish().expectDone(next, 'The caller after the failure');

@@ -49,7 +49,6 @@ class Local {
     const limits =
       age > 0 ? `The TTL is ${TTL} ms, and the capacity ${this.capacity}.` : `The capacity is ${this.capacity}.`;
     return t.expect.fail(`get("${key}") ${wrong}. ${limits}`, {
-      at: 'Cache.get',
       hint,
       expected: quote(expected),
       actual: quote(actual),

@@ -9,7 +9,6 @@ import {
 } from '../../../../../shared-tests/patterns/evidence.ts';
 
 export const TTL = 60_000;
-const at = 'Cache.getOrLoad';
 /** Enough time for callers to notice that a load has ended. */
 const MOMENT = 50;
 const MAX_SHOWN = 5;
@@ -113,9 +112,8 @@ export class Shop {
   drain(): this {
     for (let left = 100; left > 0 && this.open.length > 0; left--) this.finish();
     this.t.expect.ok(this.reads.length === 0, 'No load is in flight, but a getOrLoad() is still waiting.', {
-      at,
       hint: 'However a load ends, and whatever happened in the meantime, all of its callers need its result or its error.',
-      evidence: () => [...this.latestEvents(), cite.failure(this.reads[0]?.call.event, 'never answered')],
+      evidence: () => [...this.latestEvents(), cite.failure(this.reads[0]?.call.event, 'never returned')],
     });
     return this;
   }
@@ -158,7 +156,6 @@ export class Shop {
     return (
       load ??
       this.t.expect.fail('getOrLoad() didn’t call load(). The cache has no usable value or load for the key.', {
-        at,
         hint: this.hints.stale,
         evidence: [...this.latestEvents(), cite.failure(findLast(this.t, 'call', 'getOrLoad'), 'starts no load')],
       })
@@ -172,13 +169,13 @@ export class Shop {
   private settle(milliseconds = MOMENT): this {
     const { t } = this;
     t.advance(milliseconds);
-    if (this.waste) t.expect.fail(this.waste.message, { ...this.waste, at, hint: this.hints.wasted });
+    if (this.waste) t.expect.fail(this.waste.message, { ...this.waste, hint: this.hints.wasted });
     for (const { key, version, call } of this.reads) {
       if (call.state === 'pending' || (call.state === 'threw' && this.hasFailed)) continue;
       const { value } = call;
       const known = Array.from({ length: this.versionOf(key) }, (_, index) => valueOf(key, index + 1));
       const knownIndex = known.findIndex((each) => each === value);
-      const details = { at, actual: value, expected: known.at(-1) };
+      const details = { actual: value, expected: known.at(-1) };
       if (knownIndex < 0)
         t.expect.fail(`getOrLoad() returned something that the database never had for "${key}".`, {
           ...details,
@@ -196,11 +193,11 @@ export class Shop {
           evidence: [
             cite.context(
               t.events.findLast((event) => event.kind === 'response' && event.value === value),
-              'brings the old value',
+              'loaded the stale value',
             ),
             cite.context(this.writes.get(valueOf(key, version)), 'the key has changed'),
             cite.plain(call.event),
-            cite.failure(call.event?.end, 'returns the old value'),
+            cite.failure(call.event?.end, 'returns the stale value'),
           ],
         });
     }

@@ -1,7 +1,9 @@
 /** Callers who don't wait for each other, and the oldest value that each of them may get. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import { Database } from './database.ts';
-import { GET, PUT, traceValue } from './diagnosis.ts';
+import { traceValue } from './diagnosis.ts';
+import { citeCall, citeRead, citeWrite } from './evidence.ts';
 
 const ROWS = { apple: 'apple 0', Apple: 'Apple 0', 'apple pie': 'apple pie 0' };
 /** How long a call may wait while the database is idle, such as before a retry. */
@@ -81,7 +83,7 @@ export class Callers {
         database.hasFailedSince(key, from),
         `get("${key}") failed with "${call.error.message}", but no read of that key failed during the call.`,
         {
-          at: GET,
+          evidence: () => [...database.citeKey(key), ...citeCall(call, 'failed with this error')],
           hint: log.reads.some(({ fate }) => fate !== 'answered')
             ? 'An earlier read failed, and is probably still cached. Do you remove a failed read? An error handler only runs if you wait for the read inside the block that it guards.'
             : 'A write, failed or not, must not make a get() fail. Does put() cancel or remove something that this caller still needs, or pass its own error on?',
@@ -89,14 +91,19 @@ export class Callers {
       );
     } else if (!database.isAsNew(key, call.value, oldest)) {
       const newer = log.writes.find(({ value }) => value === oldest);
-      const { fact, hint, at } = traceValue(log, call.value, from, newer);
+      const { fact, hint } = traceValue(log, call.value, from, newer);
       const since = newer ? `, although it began after the write of "${oldest}" had ended` : '';
       const result = typeof call.value === 'string' ? `"${call.value}"` : 'no string';
       t.expect.fail(`get("${key}") returned ${result}${since}. ${fact}`, {
         expected: oldest,
         actual: call.value,
-        at,
         hint,
+        evidence: [
+          ...citeRead(log.reads.findLast(({ value, fate }) => value === call.value && fate === 'answered')),
+          ...[log.writes.find(({ value }) => value === call.value), newer].flatMap(citeWrite),
+          ...citeCall(call, `returned ${result}`),
+          cite.context(newer && call.event, 'began after that write'),
+        ],
       });
     }
   }
@@ -108,7 +115,10 @@ export class Callers {
       const write = database.logOf(key).writes.findLast((each) => each.value === value);
       const isConfirmed = database.hasConfirmed(key, value);
       const fail = (what: string, hint: string): never =>
-        t.expect.fail(`put("${key}", "${value}") ${what}.`, { at: PUT, hint });
+        t.expect.fail(`put("${key}", "${value}") ${what}.`, {
+          hint,
+          evidence: [...citeWrite(write), ...citeCall(call, call.error ? 'failed' : 'reported success')],
+        });
       if (call.error) {
         if (isConfirmed || !write)
           fail(
@@ -127,10 +137,11 @@ export class Callers {
 
   private failStalled(call: Call): never {
     const isPut = this.writes.some((write) => write.call === call);
+    const key = String(call.event?.values[0]);
     return this.t.expect.fail(
       `${isPut ? 'put' : 'get'}() is still waiting, although the database has no read or write in flight.`,
       {
-        at: isPut ? PUT : GET,
+        evidence: [...this.database.citeKey(key), ...citeCall(call, 'never returned')],
         hint: this.database.hasFailed
           ? 'A read or write failed before. Does your error path wake everyone who waits for it, and remove its entry or release its lock?'
           : 'Does a read wake everyone who waits for it, even if a write has invalidated it in the meantime?',

@@ -1,6 +1,8 @@
 /** The database behind the learner's cache. It knows which reads were necessary, and which values are too old. */
-import type { Grading, LearnerObject, Ref } from 'dsim/grading';
-import { GET, hintForNeedlessRead, type Fate, type Log, type Span } from './diagnosis.ts';
+import type { Evidence, Grading, LearnerObject, Ref } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
+import { hintForNeedlessRead, type Fate, type Log, type Span } from './diagnosis.ts';
+import { citeRead, citeWrite } from './evidence.ts';
 
 export interface Treatment {
   readonly fate: Fate;
@@ -34,7 +36,14 @@ export class Database {
     const { t } = this;
     const read = (key: string) => this.read(key);
     const write = (key: string, value: string) => this.write(key, value);
-    return t.learner.create('Cache', t.callback(read), t.callback(write));
+    const lane = { service: 'Database' };
+    return t.learner.create('Cache', t.callback(read, lane), t.callback(write, lane));
+  }
+
+  /** Cites a key's last read and its last write. */
+  citeKey(key: string): Evidence[] {
+    const { reads, writes } = this.logOf(key);
+    return [...citeRead(reads.at(-1)), ...citeWrite(writes.at(-1))];
   }
 
   logOf(key: string): Log {
@@ -85,15 +94,24 @@ export class Database {
     const { fate, takes } = this.treat();
     const log = this.logOf(key);
     const last = log.reads.at(-1);
+    const event = findLast(t, 'request');
     if (last && !this.isNecessary(key, last)) {
       const others = [...this.logs.values()].filter((other) => other !== log);
       const state = last.to > t.now ? 'is still in flight' : `returned ${t.now - last.to} ms ago`;
       t.expect.fail(
         `The cache read "${key}" from the database again, although its last read ${state} and the key hasn’t been written since.`,
-        { at: GET, hint: hintForNeedlessRead(log, others, t.now) },
+        {
+          hint: hintForNeedlessRead(log, others, t.now),
+          evidence: [
+            ...citeRead(log.reads.slice(0, -1).findLast(({ to }) => to > last.from && to <= t.now)),
+            ...citeWrite(others.flatMap(({ writes }) => writes).findLast(({ to }) => to >= last.from && to <= t.now)),
+            ...citeRead(last),
+            cite.failure(event, 'read the key again'),
+          ],
+        },
       );
     }
-    log.reads.push({ from: t.now, to: t.now + takes, fate, value: this.valueOf(key) });
+    log.reads.push({ event, from: t.now, to: t.now + takes, fate, value: this.valueOf(key) });
     return fate === 'answered' ? t.after(takes, this.valueOf(key)) : t.failAfter(takes, ERROR);
   }
 
@@ -109,7 +127,7 @@ export class Database {
   private write(key: string, value: string): Ref {
     const { t } = this;
     const { fate, takes, isLate } = this.treat();
-    this.logOf(key).writes.push({ from: t.now, to: t.now + takes, fate, value });
+    this.logOf(key).writes.push({ event: findLast(t, 'request'), from: t.now, to: t.now + takes, fate, value });
     if (fate !== 'failed') {
       const at = isLate ? t.now + takes : t.now;
       const commits = this.commitsOf(key);

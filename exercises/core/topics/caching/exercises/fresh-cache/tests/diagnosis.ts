@@ -1,10 +1,12 @@
 /** Explains a stale value or a needless read by the order of the database's reads and writes. */
+import type { RecordedEvent } from 'dsim/grading';
 
 /** What becomes of a read or write. `unanswered` is carried out, and reported as an error. */
 export type Fate = 'answered' | 'failed' | 'unanswered';
 
 /** A read or a write, with the value that it read or wrote. */
 export interface Span {
+  readonly event: RecordedEvent | undefined;
   readonly from: number;
   readonly to: number;
   readonly fate: Fate;
@@ -20,11 +22,7 @@ export interface Log {
 interface Cause {
   readonly fact: string;
   readonly hint: string;
-  readonly at: string;
 }
-
-export const GET = 'Cache.get';
-export const PUT = 'Cache.put';
 
 /**
  * Traces a wrong result back to the read or write that it came from.
@@ -38,13 +36,11 @@ export function traceValue({ reads, writes }: Log, value: unknown, from: number,
     return {
       fact: 'The value comes from a write that fails.',
       hint: 'Does put() cache its value before the database has confirmed it, or despite an error? After a failed write, the next get() has to read.',
-      at: PUT,
     };
   if (write && newer && write.to > newer.from && !read)
     return {
       fact: 'The two writes overlapped, and no read returned this value.',
-      hint: 'Does put() cache the value that it wrote? Neither the order of the calls nor that of the answers says which write won, so invalidate the key instead.',
-      at: PUT,
+      hint: 'Does put() cache the value that it wrote? Neither the order of the calls nor that of the responses says which write won, so invalidate the key instead.',
     };
   if (!newer || !(read ?? write))
     return {
@@ -52,20 +48,17 @@ export function traceValue({ reads, writes }: Log, value: unknown, from: number,
       hint: reads.some(({ fate }) => fate !== 'answered')
         ? 'A read has failed. Do all callers who waited for it get its error or try again, and does it leave nothing in the cache?'
         : 'Does each caller get the result of the read that it waited for, under exactly its own key, even if a write has cleared the cache since?',
-      at: GET,
     };
   const cause = traceRead(read, from, newer);
   if (newer.fate !== 'answered')
     return {
       fact: `${cause.fact} The write reported an error, but took effect.`,
       hint: 'Does put() invalidate after an error exactly as after a success: the cached value, and any read in flight?',
-      at: PUT,
     };
   if (writes.some((other) => other !== newer && other.from < newer.to && other.to > newer.from))
     return {
       ...cause,
       hint: 'Another write of the key overlapped. Does every write invalidate the value and the read in flight when it ends, even if it isn’t the only or the latest one?',
-      at: PUT,
     };
   if (
     read &&
@@ -83,17 +76,15 @@ export function traceValue({ reads, writes }: Log, value: unknown, from: number,
 function traceRead(read: Span | undefined, from: number, write: Span): Cause {
   if (!read || read.to <= write.from)
     return {
-      fact: 'The cache had the old value from before that write.',
+      fact: 'The cache had the stale value from before that write.',
       hint: 'Does put() remove the cached value when its write ends, whatever the old and the new value are?',
-      at: PUT,
     };
-  const source = `The old value comes from a read that began ${read.from < write.from ? 'before' : 'during'} the write`;
+  const source = `The stale value comes from a read that began ${read.from < write.from ? 'before' : 'during'} the write`;
   const tooEarly = 'only before the write? That has to happen when the write ends.';
   if (read.to <= write.to)
     return {
       fact: `${source} and ended before the write did.`,
       hint: `Does put() remove the cached value ${tooEarly}`,
-      at: PUT,
     };
   if (read.to > from)
     return {
@@ -102,19 +93,16 @@ function traceRead(read: Span | undefined, from: number, write: Span): Cause {
         read.from < write.from
           ? 'When a write ends, does put() also drop the read in flight, so that later callers start a new one?'
           : `Does put() drop the read in flight ${tooEarly}`,
-      at: PUT,
     };
   const fact = `${source} and ended after it.`;
   return read.from < write.from
     ? {
         fact,
-        hint: 'That read was cached although it was out of date. Before you keep its result, do you check that no write of the key has ended since the read began?',
-        at: GET,
+        hint: 'That read was cached although it was stale. Before you keep its result, do you check that no write of the key has ended since the read began?',
       }
     : {
         fact,
-        hint: `That read was cached although it was out of date. Does put() mark reads as outdated ${tooEarly}`,
-        at: PUT,
+        hint: `That read was cached although it was stale. Does put() mark reads as stale ${tooEarly}`,
       };
 }
 
@@ -124,7 +112,7 @@ export function hintForNeedlessRead({ reads, writes }: Log, others: readonly Log
   const hasEndedSince = ({ to }: Span): boolean => to >= last.from && to <= now;
   const older = reads.slice(0, -1).findLast((read) => read.to > last.from && read.to <= now);
   if (older)
-    return `An older read, which a write had made obsolete, has ${older.fate === 'answered' ? 'returned' : 'failed'} in the meantime. Does its cleanup remove the newer entry? It may only remove its own.`;
+    return `An older read, which a write had made stale, has ${older.fate === 'answered' ? 'returned' : 'failed'} in the meantime. Does its cleanup remove the newer entry? It may only remove its own.`;
   if (others.some((other) => other.writes.some(hasEndedSince)))
     return 'Another key was written in the meantime. Do you invalidate per key, or is there one version or one reset for all keys?';
   if (last.to > now)

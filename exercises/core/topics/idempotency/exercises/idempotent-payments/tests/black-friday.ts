@@ -3,7 +3,6 @@ import type { Call, Grading, History } from 'dsim/grading';
 import { HOUR, isFinal, isSame, MINUTE, type Answer, type Payment } from './ledger.ts';
 import { CardNetwork, type Fate } from './network.ts';
 
-const at = 'Payments.pay';
 /** Twenty minutes, and time for the calls about other payments. */
 const LONGEST_SILENCE = 22 * MINUTE;
 
@@ -73,9 +72,15 @@ class Day {
     click.call.whenReturned((answer) => {
       const others = this.clicks.filter((other) => other.key === key && other !== click);
       if (answer?.status === 422 && others.every((other) => isSame(other.payment, payment)))
-        t.expect.fail('A 422 says that the key was used for another payment. This key never was.', { at });
+        t.expect.fail(`${key} got a 422, although it was never used for another payment.`, {
+          hint: 'A 422 is only for a request whose amount or card differs from those that are stored for its own key.',
+          evidence: this.network.citeCall(click.call),
+        });
       if (answer?.status === 409 && others.length === 0)
-        t.expect.fail('A 409 says that another request with this key is being worked on. There is none.', { at });
+        t.expect.fail(`The first request with ${key} got a 409.`, {
+          hint: 'A 409 is only for a request whose own key has an earlier request in progress.',
+          evidence: this.network.citeCall(click.call),
+        });
       if (earlier && isSame(earlier.payment, payment)) this.network.expectAnswer(click.call, earlier.call.value);
       if (isFinal(answer) && !this.decided.has(key)) this.decided.set(key, click);
     });
@@ -123,12 +128,17 @@ class Day {
       network.insist(key, payment, told && isSame(told.payment, payment) ? told.call.value : undefined),
     );
     const final = answers.filter(isFinal);
-    t.expect.ok(final.length === 1, 'A key belongs to one payment. Every other payment with that key gets a 422.', {
-      expected: 'one 200 or 402',
-      actual: answers,
-      hint: 'Can a request with another payment replace the record of a key, for example while that has no answer yet?',
-      at,
-    });
+    const evidence = () => payments.flatMap(({ card }) => network.citeCard(card));
+    t.expect.ok(
+      final.length === 1,
+      `${final.length} payments with the key ${key} got a final response. A key belongs to one payment, and every other one gets a 422.`,
+      {
+        expected: 'one 200 or 402',
+        actual: answers,
+        hint: 'Can a request with another payment replace the record of a key, for example while that has no response yet?',
+        evidence,
+      },
+    );
     for (const { payment, call } of clicks)
       if (call.state === 'returned' && isFinal(call.value))
         network.expectAnswer(call, answers[payments.findIndex((other) => isSame(other, payment))]!);
@@ -137,8 +147,8 @@ class Day {
     t.expect.equal(
       [...new Set(payments.map(({ card }) => card))].flatMap((card) => network.chargesOf(card)),
       final.flatMap(({ status, charge }) => (status === 200 ? [charge] : [])),
-      'The card network has charged what clients were told, and nothing else.',
-      { at },
+      `The charges for ${key} aren’t those that its clients were told.`,
+      { evidence },
     );
   }
 }

@@ -1,4 +1,5 @@
 /** What clients have asked the service, and what the service has asked the card network. */
+import type { RecordedEvent } from 'dsim/grading';
 export interface Payment {
   readonly amount: number;
   readonly card: string;
@@ -19,10 +20,12 @@ export interface Request extends Payment {
   readonly isReordered: boolean;
   endsAt: number;
   answer?: Answer;
+  event?: RecordedEvent | undefined;
 }
 
 /** One call of `charge`. */
 export interface Attempt extends Payment {
+  readonly event: RecordedEvent | undefined;
   readonly key: string;
   readonly life: number;
   readonly at: number;

@@ -1,5 +1,7 @@
 /** The card network that the learner's service talks to, and whom it has charged. */
-import type { Call, Details, Grading, LearnerObject, Ref } from 'dsim/grading';
+import type { Call, Details, Evidence, Grading, LearnerObject, Ref } from 'dsim/grading';
+import { addNote, cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
+import { citeAttempt, citeKey, citeResponse } from './evidence.ts';
 import { HOUR, isSame, Ledger, type Answer, type Finding, type Payment, type Request } from './ledger.ts';
 import { explainAnswer } from './wrong-answers.ts';
 import { explainExtraCharge, explainSharedKey, explainSilence } from './wrong-charges.ts';
@@ -10,7 +12,6 @@ import { explainExtraCharge, explainSharedKey, explainSilence } from './wrong-ch
  */
 export type Fate = 'charged' | 'declined' | 'no-answer' | 'lost' | 'down';
 
-const PAY = 'Payments.pay';
 const ANSWER_AFTER = 5;
 const TIMEOUT = 30;
 /** The timeout during an outage. It is long, so a service that asks every second doesn't fill a day with calls. */
@@ -68,13 +69,15 @@ export class CardNetwork {
     const { t } = this;
     const request = this.ledger.addRequest(key, payment, t.now);
     const call = this.service.start<Answer>('pay', key, payment);
+    request.event = call.event;
     this.requests.set(call, request);
     call.whenReturned((answer) => {
-      request.answer = t.expect.shape<Answer>(
-        answer,
-        { status: 'number' } as never,
-        'pay() didn’t return an answer with a status.',
-      );
+      t.expect.ok(typeof answer?.status === 'number', 'pay() didn’t return a response with a status.', {
+        actual: answer,
+        hint: '',
+        evidence: () => [cite.failure(call.event?.end, 'has no status')],
+      });
+      request.answer = answer;
       request.endsAt = t.now;
     });
     return call;
@@ -106,7 +109,19 @@ export class CardNetwork {
     const answer = typeof expected === 'number' ? { ...call.value, status: expected } : expected;
     if (call.value.status === answer.status && call.value.charge === answer.charge) return;
     const finding = explainAnswer(this.ledger, this.requests.get(call)!, answer);
-    this.fail(finding, { expected, actual: call.value });
+    this.fail(finding, { expected, actual: call.value, evidence: this.citeCall(call) });
+  }
+
+  /** Cites a call's response, with what has happened to its key. */
+  citeCall(call: Call<Answer>): readonly Evidence[] {
+    const request = this.requests.get(call)!;
+    return [...citeKey(this.t, this.ledger, request), ...citeResponse(request)];
+  }
+
+  /** Cites the last request with a card, and what has happened to its key. */
+  citeCard(card: string): readonly Evidence[] {
+    const request = this.ledger.requests.findLast((each) => each.card === card)!;
+    return [...citeKey(this.t, this.ledger, request), ...citeResponse(request)];
   }
 
   /** The ids of a card's charges. */
@@ -118,13 +133,13 @@ export class CardNetwork {
     const { ledger } = this;
     const actual = this.chargesOf(card).length;
     if (actual === times) return;
-    const details = { expected: sayTimes(times), actual: sayTimes(actual) };
+    const details = { expected: sayTimes(times), actual: sayTimes(actual), evidence: this.citeCard(card) };
     const charge = ledger.attempts.findLast((each) => each.card === card && each.isCharge);
     if (charge && actual > times) this.fail(explainExtraCharge(ledger, this.requestFor(charge)!), details);
     this.fail(
       {
         message: `A payment with ${card} was answered without a charge of its own.`,
-        hint: 'Answer 200 only with the id that the card network has returned for this payment.',
+        hint: 'Return 200 only with the id that the card network has returned for this payment.',
       },
       details,
     );
@@ -134,15 +149,27 @@ export class CardNetwork {
   failForSilence(card: string): never {
     const last = this.ledger.attempts.findLast((each) => each.card === card);
     if (!last)
-      this.fail({
-        message: `The card network was never asked about ${card}.`,
-        hint: 'Payments with different keys don’t wait for each other.',
-      });
-    this.fail(explainSilence(this.ledger, this.requestFor(last)!, last, this.t.now), { at: 'Payments' });
+      this.fail(
+        {
+          message: `The card network was never asked about ${card}.`,
+          hint: 'Payments with different keys don’t wait for each other.',
+        },
+        { evidence: this.citeCard(card) },
+      );
+    this.fail(explainSilence(this.ledger, this.requestFor(last)!, last, this.t.now), {
+      evidence: [
+        citeAttempt(last),
+        ...this.ledger.attempts
+          .slice(this.ledger.attempts.indexOf(last) + 1)
+          .slice(-1)
+          .map(citeAttempt),
+        cite.failure(addNote(this.t, `The payment with ${card} is still unresolved.`), 'not reconciled in time'),
+      ],
+    });
   }
 
-  private fail({ message, hint }: Finding, details: Details = {}): never {
-    return this.t.expect.fail(message, { at: PAY, hint, ...details });
+  private fail({ message, hint }: Finding, details: Details): never {
+    return this.t.expect.fail(message, { hint, ...details });
   }
 
   private requestFor(payment: Payment): Request | undefined {
@@ -156,30 +183,42 @@ export class CardNetwork {
   private charge(): Ref {
     const { t } = this;
     const charge = (key: string, amount: number, card: string): Ref => {
+      const evidence = () => [cite.failure(findLast(t, 'request'), 'sent these arguments')];
       t.expect.ok(
         typeof key === 'string' && typeof amount === 'number' && typeof card === 'string',
-        'The card network is told a key, an amount and a card.',
-        { expected: "charge('key', 2000, 'card')", actual: [key, amount, card], hint: '' },
+        'charge() didn’t get a key, an amount and a card.',
+        { expected: "charge('key', 2000, 'card')", actual: [key, amount, card], hint: '', evidence },
       );
       const request = this.requestFor({ amount, card });
       if (!request)
-        this.fail({
-          message: `charge() got the amount ${amount} and the card "${card}", which no client has sent.`,
-          hint: '',
-        });
+        this.fail(
+          {
+            message: `charge() got the amount ${amount} and the card "${card}", which no client has sent.`,
+            hint: '',
+          },
+          { evidence },
+        );
       return this.receive(key, request);
     };
-    return t.callback(charge);
+    return t.callback(charge, { service: 'Card network' });
   }
 
   private receive(key: string, request: Request): Ref {
     const { t, ledger } = this;
     const { amount, card } = request;
+    const event = findLast(t, 'request');
     const earlier = this.remembered.get(key);
     const known = earlier && t.now - earlier.at < HOUR ? earlier : undefined;
     // Two payments within the 24 hours of one client key are a missed 422, which the answer shows.
     if (known && !isSame(known.request, request) && !ledger.before(request).includes(known.request))
-      this.fail(explainSharedKey(key, known.request, request));
+      this.fail(explainSharedKey(key, known.request, request), {
+        evidence: [
+          cite.plain(known.request.event),
+          citeAttempt(ledger.attempts.findLast((each) => each.key === key && each.isCharge)!),
+          cite.plain(request.event),
+          cite.failure(event, 'sent the same key for another payment'),
+        ],
+      });
     const attempt = (this.attempts.get(card) ?? 0) + 1;
     this.attempts.set(card, attempt);
     const drawn = this.fateOf(attempt, card);
@@ -188,14 +227,16 @@ export class CardNetwork {
     const timeout = fate === 'down' ? this.timeout : TIMEOUT;
     const isCharge = !known && (fate === 'charged' || fate === 'no-answer');
     const endsAt = t.now + (answer ? ANSWER_AFTER : timeout);
-    ledger.attempts.push({ key, amount, card, life: ledger.life, at: t.now, endsAt, answer, isCharge });
+    ledger.attempts.push({ event, key, amount, card, life: ledger.life, at: t.now, endsAt, answer, isCharge });
     const id = known?.id ?? `charge-${this.charges.length + 1}`;
     if (isCharge) {
       this.charges.push({ id, card });
       this.remembered.set(key, { id, at: t.now, request });
       t.note(`The card network charges ${card}: ${id}.`);
     }
-    return answer ? t.after(ANSWER_AFTER, answer === 'charged' ? id : null) : t.failAfter(timeout, 'no answer');
+    return answer
+      ? t.after(ANSWER_AFTER, answer === 'charged' ? id : null)
+      : t.failAfter(timeout, 'The call timed out.');
   }
 }
 

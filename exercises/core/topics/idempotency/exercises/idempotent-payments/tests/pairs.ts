@@ -3,8 +3,6 @@ import type { Call, Disturb, Grading } from 'dsim/grading';
 import { HOUR, isFinal, MINUTE, type Answer } from './ledger.ts';
 import { CardNetwork, payment, type Fate } from './network.ts';
 
-const at = 'Payments.pay';
-
 export function disturbInPairs(t: Grading): void {
   for (const first of ['charged', 'declined', 'no-answer'] as const)
     t.pairs({ runs: 400, run: (t, disturb) => pay(t, disturb, first) });
@@ -37,14 +35,14 @@ function pay(t: Grading, disturb: Disturb, first: Fate): void {
     t.expect.equal(
       network.chargesOf(card),
       last.status === 200 ? [last.charge] : [],
-      `The final answer for ${card} is ${last.status}. The card network has charged what that says, and nothing else.`,
-      { at, hint: '' },
+      `The final response for ${card} is a ${last.status}, which doesn’t match the card’s charges.`,
+      { hint: '', evidence: () => network.citeCard(card) },
     );
   }
   const charges = [...network.chargesOf('alice'), ...network.chargesOf('bob')];
-  t.expect.ok(charges.length <= 1, 'A key is charged once, even if it comes with two cards.', {
+  t.expect.ok(charges.length <= 1, 'One key was charged twice, with two different cards.', {
     actual: charges,
-    at,
+    evidence: () => ['alice', 'bob'].flatMap((card) => network.citeCard(card)),
     hint: 'Check the key and claim it for one payment with no wait in between.',
   });
 }

@@ -28,13 +28,13 @@ function explainUnusedKey(ledger: Ledger, request: Request): Finding {
   if (!old)
     return {
       message: `The first request with the key ${key} got a ${answer?.status}, and the card network wasn’t asked.`,
-      hint: 'Each key is a payment of its own. Keep both the stored record and the busy mark under the client’s exact key.',
+      hint: 'Each key is a payment of its own. Keep both the stored record and the in-progress marker under the client’s exact key.',
     };
-  const message = `${key} was first used ${hours(at - old.since)} ago, so it is free. But a new payment with it got a ${answer?.status}, and the card network wasn’t asked.`;
+  const message = `${key} was first used ${hours(at - old.since)} ago, so it has expired. But a new payment with it got a ${answer?.status}, and the card network wasn’t asked.`;
   if (at - old.at < DAY)
     return {
       message,
-      hint: 'Its last retry was less than 24 hours ago. Does a retry, or saving the answer, renew the timestamp? The 24 hours count from the first request.',
+      hint: 'Its last retry was less than 24 hours ago. Does a retry, or saving the response, renew the timestamp? The 24 hours count from the first request.',
     };
   if (old.life < request.life)
     return {
@@ -45,7 +45,7 @@ function explainUnusedKey(ledger: Ledger, request: Request): Finding {
     return { message, hint: 'Check whether the stored record has expired before you compare the payments.' };
   return {
     message,
-    hint: `Does pay() check the age of the record before it repeats a stored ${answer?.status}, and is the limit exactly 24 hours?`,
+    hint: `Does pay() check the age of the record before it replays a stored ${answer?.status}, and is the limit exactly 24 hours?`,
   };
 }
 
@@ -62,7 +62,7 @@ function explainMissedMismatch(ledger: Ledger, request: Request, owner: Request)
       message: `${message} A crash had interrupted the first payment.`,
       hint:
         explainUnsaved(ledger, owner) ??
-        'Is the key synced with its amount and card before the charge, and compared after a restart, even if it has no answer yet?',
+        'Is the key synced with its amount and card before the charge, and compared after a restart, even if it has no response yet?',
     };
   if (owner.answer?.status !== 200)
     return {
@@ -74,7 +74,7 @@ function explainMissedMismatch(ledger: Ledger, request: Request, owner: Request)
     hint:
       fields.length > 1
         ? 'Joined without a separator, amount and card give the same text in both payments. Compare the fields one by one.'
-        : `Do you compare the ${fields[0]} with the stored one before you repeat an answer? One differing field is enough for a 422.`,
+        : `Do you compare the ${fields[0]} with the stored one before you replay a response? One differing field is enough for a 422.`,
   };
 }
 
@@ -92,20 +92,23 @@ function explainFalseMismatch(request: Request, earlier: readonly Request[]): Fi
 
 function explainMissedConflict(request: Request, earlier: readonly Request[]): Finding {
   const waited = Math.round(request.at - request.since);
-  const message = `A second request with ${request.key} came after ${waited} ms, while the first was being worked on. It got a ${request.answer?.status} instead of a 409.`;
+  const message = `A second request with ${request.key} came after ${waited} ms, while the first was in progress. It got a ${request.answer?.status} instead of a 409.`;
   if (waited === 0)
     return {
       message,
-      hint: 'Check the key and mark it as busy before the first wait, even a sync. A request that finds the mark answers 409 at once.',
+      hint: 'Check the key and mark it as in progress before the first wait, even a sync. A request that finds the marker returns 409 at once.',
     };
   if (waited > 1_000)
-    return { message, hint: 'Does the busy mark expire? It has to last until the call of the card network ends.' };
+    return {
+      message,
+      hint: 'Does the in-progress marker expire? It has to last until the call of the card network ends.',
+    };
   return {
     message,
     hint:
       earlier.length > 1
-        ? 'Another request was rejected in between. Has it cleared the busy mark? Only the request that set the mark may clear it.'
-        : 'Keep the key marked as busy until its answer is synced.',
+        ? 'Another request was rejected in between. Has it cleared the in-progress marker? Only the request that set the marker may clear it.'
+        : 'Keep the key marked as in progress until its response is synced.',
   };
 }
 
@@ -116,51 +119,51 @@ function explainStillBusy(ledger: Ledger, request: Request, earlier: readonly Re
   if (attempt?.life === request.life && ledger.isBackground(attempt))
     return {
       message,
-      hint: 'The service has asked about it in the background. Does that retry clear the busy mark after each attempt, however it ends?',
+      hint: 'The service has asked about it in the background. Does that retry clear the in-progress marker after each attempt, however it ends?',
     };
   if (last && last.life < request.life)
     return {
       message: `${message} The process has crashed since it was claimed.`,
-      hint: 'Does a stored record count as being worked on? Keep the busy mark in memory, and let a retry resume a payment that has no answer.',
+      hint: 'Does a stored record count as in progress? Keep the in-progress marker in memory, and let a retry resume a payment that has no response.',
     };
   return {
     message,
-    hint: `An earlier request ended with a ${last?.answer?.status}. Is the busy mark cleared on that path? A key is busy only while an attempt is running.`,
+    hint: `An earlier request ended with a ${last?.answer?.status}. Is the in-progress marker cleared on that path? A key is in progress only while an attempt is running.`,
   };
 }
 
 function explainChangedAnswer(ledger: Ledger, request: Request, told: Request): Finding {
   const again = request.answer?.status === told.answer?.status ? 'another charge id' : `a ${request.answer?.status}`;
   return {
-    message: `${request.key} was answered with ${told.answer?.status}, but ${told.life < request.life ? 'after a crash ' : ''}a retry got ${again}. A final answer stays.`,
+    message: `${request.key} was answered with ${told.answer?.status}, but ${told.life < request.life ? 'after a crash ' : ''}a retry got ${again}. A final response has to be replayed.`,
     hint: explainReopening(ledger, told),
   };
 }
 
 /** Explains why the first answer for a payment isn't what the card network has said. */
 function explainMisreport(ledger: Ledger, request: Request): Finding {
-  const got = `pay() answered ${request.answer?.status}`;
+  const got = `pay() returned ${request.answer?.status}`;
   const last = ledger.attemptsFor(request).at(-1);
   if (!last || (last.at < request.at && !last.answer))
     return {
-      message: `The payment of ${request.key} is still open, but ${got} without asking the card network again.`,
-      hint: 'Is a timeout stored like a final answer? Only 200 and 402 are final, and a retry of an open payment asks again.',
+      message: `The payment of ${request.key} is still unresolved, but ${got} without asking the card network again.`,
+      hint: 'Is a timeout stored like a final response? Only 200 and 402 are final, and a retry of an unresolved payment asks again.',
     };
   if (!last.answer)
     return {
-      message: `The card network didn’t answer, and ${got}.`,
-      hint: 'After a timeout, the card may have been charged or not. Answer 503, and keep the payment open.',
+      message: `The card network timed out, and ${got}.`,
+      hint: 'After a timeout, the card may have been charged or not. Return 503, and keep the payment unresolved.',
     };
   if (ledger.attemptsFor(request).some(({ at, answer }) => at >= request.at && !answer))
     return {
-      message: `The card network didn’t answer, but pay() kept trying instead of answering 503.`,
+      message: `The card network timed out, but pay() kept trying instead of returning 503.`,
       hint: 'Answer the client after the first timeout, and retry in the background.',
     };
   return {
     message: `The card network has ${last.answer} the card, and ${got}${request.answer?.status === 200 ? ` with ${JSON.stringify(request.answer.charge)}` : ''}.`,
     hint:
       last.endsAt > request.endsAt + SYNC
-        ? 'Wait for the card network’s answer.'
+        ? 'Wait for the card network’s response.'
         : 'charge() returns the id of the charge, which goes into the 200. No id means that the card was declined: 402.',
   };
 }

@@ -17,7 +17,7 @@ export function explainExtraCharge(ledger: Ledger, request: Request): Finding {
           'A key belongs to one payment. Check it, claim it and sync that before you charge.'),
     };
   }
-  const twice = `${request.card} was charged twice for one payment`;
+  const twice = `${request.card} was charged ${charges.length > 2 ? `${charges.length} times` : 'twice'} for one payment`;
   if (told && told.endsAt <= second.at)
     return {
       message: `${twice}, the second time after its client had got a ${told.answer?.status}.`,
@@ -31,15 +31,15 @@ export function explainExtraCharge(ledger: Ledger, request: Request): Finding {
   const inTime = attempts.filter(({ at }) => at >= first.at && at < first.at + HOUR);
   if (inTime.some((each) => each.answer && !ledger.isCutOff(each)))
     return {
-      message: `${twice}. The service had got the card network’s answer, but asked again after the network had forgotten it.`,
-      hint: 'Does a background retry save and sync its answer, and close the payment, just as pay() does?',
+      message: `${twice}. The service had got the card network’s response, but asked again after the network had forgotten it.`,
+      hint: 'Does a background retry save and sync its response, and close the payment, just as pay() does?',
     };
   const { message, hint } = explainSilence(ledger, request, inTime.at(-1)!, first.at + HOUR);
   return { message: `${twice}, because the card network had forgotten the first charge. ${message}`, hint };
 }
 
 export function explainSharedKey(key: string, first: Request, second: Request): Finding {
-  const message = `The card network got the key "${key}" for two payments, ${first.card}’s and ${second.card}’s. It repeats its first answer, so the second isn’t charged.`;
+  const message = `The card network got the key "${key}" for two payments, ${first.card}’s and ${second.card}’s. It replays its first response, so the second isn’t charged.`;
   if (first.key === second.key)
     return {
       message,
@@ -81,44 +81,44 @@ export function explainReopening(ledger: Ledger, told: Request): string {
   const overlaps = (one: Attempt, next: Attempt | undefined): boolean =>
     next?.life === one.life && (next.at < one.endsAt || (one.answer !== undefined && next.at < told.endsAt));
   if (attempts.some((each, index) => overlaps(each, attempts[index + 1])))
-    return 'Two attempts at this payment overlapped, so they could get different answers. Background retries and pay() both have to check and set the same busy mark, and hold it until the answer is saved.';
+    return 'Two attempts at this payment overlapped, so they could get different responses. Background retries and pay() both have to check and set the same in-progress marker, and hold it until the response is saved.';
   const source = attempts.findLast(({ answer, endsAt }) => answer && endsAt <= told.endsAt);
   const again = attempts.find(({ at }) => at >= told.endsAt);
-  if (!source) return 'The card network hadn’t answered at that point. Only its answer makes a payment final.';
+  if (!source) return 'The card network hadn’t answered at that point. Only its response makes a payment final.';
   if ((again?.life ?? ledger.life) > told.life && told.endsAt - source.endsAt < SYNC)
     return told.at > source.at
-      ? `A retry got that ${status} while it was still being synced, and the crash undid it. Keep answering 409 until the sync has finished: check the busy mark before the stored answer.`
-      : `The ${status} was returned before any sync could finish. Save it in the store, and wait for the sync before you answer.`;
+      ? `A retry got that ${status} while it was still being synced, and the crash undid it. Keep returning 409 until the sync has finished: check the in-progress marker before the stored response.`
+      : `The ${status} was returned before any sync could finish. Save it in the store, and wait for the sync before you respond.`;
   if (!again && ledger.life > told.life)
-    return 'After a restart, a stored answer has to be repeated. Is it synced, and does a busy mark survive in the store? Keep that mark in memory.';
+    return 'After a restart, a stored response has to be replayed. Is it synced, and does an in-progress marker survive in the store? Keep that marker in memory.';
   if (!again)
-    return 'The card network wasn’t asked again. Is the whole answer stored under this key, and can a later write replace it?';
+    return 'The card network wasn’t asked again. Is the whole response stored under this key, and can a later write replace it?';
   if (ledger.isBackground(again))
-    return 'A background retry asked about the payment after it was decided. Read its record again right before each attempt, and skip it if it has an answer.';
+    return 'A background retry asked about the payment after it was decided. Read its record again right before each attempt, and skip it if it has a response.';
   if (again.at - told.since > HOUR)
     return ledger.expiredUse(told)
       ? 'The key had been used on an earlier day, too. Does the new payment get 24 hours of its own, which no cleanup of the old one cuts short?'
-      : `The key was only ${Math.floor((again.at - told.since) / HOUR)} hours old. Is its answer stored, and kept for the full 24 hours?`;
+      : `The key was only ${Math.floor((again.at - told.since) / HOUR)} hours old. Is its response stored, and kept for the full 24 hours?`;
   if (again.life > told.life)
     return `The card network was asked again. Is a ${status} synced to the store, and read from there after a restart?`;
-  return `The card network was asked again. Store a ${status} as the final answer for its key, and repeat it from there.`;
+  return `The card network was asked again. Store a ${status} as the final response for its key, and replay it from there.`;
 }
 
 /** Explains why the service hasn't asked about an open payment between its `last` attempt and `until`. */
 export function explainSilence(ledger: Ledger, request: Request, last: Attempt, until: number): Finding {
   const count = ledger.attemptsFor(request).indexOf(last) + 1;
   const restarts = ledger.crashes.filter((at) => at >= last.at && at < until).length;
-  const message = `After attempt ${count}${restarts > 0 ? ' and a crash' : ''}, the service didn’t ask about the open payment for ${Math.floor((until - last.at) / MINUTE)} minutes. It has to ask at least every 20.`;
+  const message = `After attempt ${count}${restarts > 0 ? ' and a crash' : ''}, the service didn’t ask about the unresolved payment for ${Math.floor((until - last.at) / MINUTE)} minutes. It has to ask at least every 20.`;
   const others = ledger.attempts.filter(({ card, at }) => card !== last.card && at > last.at + MINUTE && at < until);
   if (restarts > 1 && ledger.crashes.at(-1)! - last.at > 20 * MINUTE)
     return {
       message,
-      hint: `The process restarted ${restarts} times, and a timer starts over each time. Ask about open payments right at the start, before the first sleep.`,
+      hint: `The process restarted ${restarts} times, and a timer starts over each time. Ask about unresolved payments right at the start, before the first sleep.`,
     };
   if (others.some(({ answer }) => !answer))
     return {
       message,
-      hint: 'Meanwhile, it asked about other payments and got no answer. Does a timeout end or hold up the round, or does a round cover only some of the open payments?',
+      hint: 'Meanwhile, it asked about other payments and got no response. Does a timeout end or hold up the round, or does a round cover only some of the unresolved payments?',
     };
   if (restarts > 0)
     return { message, hint: explainUnsaved(ledger, request) ?? explainNotResumed(ledger, request, last) };
@@ -130,12 +130,12 @@ export function explainSilence(ledger: Ledger, request: Request, last: Attempt, 
   if (count > 1)
     return {
       message,
-      hint: 'That retry got no answer either. Does the payment stay open after a failed retry, and is the next one scheduled in time?',
+      hint: 'That retry got no response either. Does the payment stay unresolved after a failed retry, and is the next one scheduled in time?',
     };
   if (ledger.attempts.some((each) => each.card !== last.card && ledger.isBackground(each)))
     return {
       message,
-      hint: 'It did retry other payments. Does the background loop end when it runs out of work, or can this key drop out of the list of open payments?',
+      hint: 'It did retry other payments. Does the background loop end when it runs out of work, or can this key drop out of the list of unresolved payments?',
     };
   return {
     message,
@@ -145,12 +145,12 @@ export function explainSilence(ledger: Ledger, request: Request, last: Attempt, 
 
 function explainNotResumed(ledger: Ledger, request: Request, last: Attempt): string {
   if (ledger.expiredUse(request))
-    return 'Its key had been used on an earlier day. Is a reused key saved and listed as open again?';
+    return 'Its key had been used on an earlier day. Is a reused key saved and listed as unresolved again?';
   if (last.at - request.since > HOUR)
     return 'The payment was more than an hour old. Does the recovery skip old payments?';
   if (ledger.requests.some(({ key, at }) => key !== request.key && Math.abs(at - request.since) < MINUTE))
-    return 'Other payments were under way, too. Can an outdated copy overwrite the stored list of open payments, or does the recovery cover only part of it?';
+    return 'Other payments were under way, too. Can an outdated copy overwrite the stored list of unresolved payments, or does the recovery cover only part of it?';
   if (ledger.isCutOff(last))
-    return 'The crash came during the call. Add the key to the stored list of open payments in the sync before the charge, not only after a timeout.';
-  return 'Keep a list of the open payments in the store, and resume them in the constructor.';
+    return 'The crash came during the call. Add the key to the stored list of unresolved payments in the sync before the charge, not only after a timeout.';
+  return 'Keep a list of the unresolved payments in the store, and resume them in the constructor.';
 }

@@ -1,5 +1,5 @@
 /** What transactions have read and written, and whether they could have run one after the other. */
-import type { Details } from 'dsim/grading';
+import type { Details, RecordedEvent } from 'dsim/grading';
 
 export type Level = 'snapshot' | 'serializable';
 
@@ -23,10 +23,13 @@ export interface Transaction {
   readonly writes: Map<string, number>;
   state: 'open' | 'committed' | 'refused';
   commit: number | undefined;
+  /** The transaction's calls, in order. */
+  readonly calls: RecordedEvent[];
 }
 
 export interface Arrow {
   readonly to: Transaction;
+  readonly key: string;
   readonly why: string;
 }
 
@@ -44,6 +47,7 @@ export class History {
       writes: new Map(),
       state: 'open',
       commit: undefined,
+      calls: [],
     });
     return this.transactions.at(-1)!;
   }
@@ -91,16 +95,16 @@ export class History {
     const missed = [...reads].flatMap(([key, seen]) => {
       const next = this.versions.get(key)?.find((version) => version.commit > (seen?.commit ?? 0));
       return next && next.writer !== transaction
-        ? [{ to: next.writer, why: `${name} read “${key}” without the write of ${next.writer.name}` }]
+        ? [{ to: next.writer, key, why: `${name} read “${key}” without the write of ${next.writer.name}` }]
         : [];
     });
     const later = this.committed.filter((other) => other !== transaction && other.commit! > commit!);
     const followed = [...writes.keys()].flatMap((key) =>
       later.flatMap((to) =>
         to.writes.has(key)
-          ? [{ to, why: `${to.name} wrote “${key}” after ${name}` }]
+          ? [{ to, key, why: `${to.name} wrote “${key}” after ${name}` }]
           : to.reads.get(key)?.writer === transaction
-            ? [{ to, why: `${to.name} read what ${name} had written to “${key}”` }]
+            ? [{ to, key, why: `${to.name} read what ${name} had written to “${key}”` }]
             : [],
       ),
     );

@@ -1,7 +1,9 @@
 /** The learner's store beside a model of it. Every answer is checked at once. */
 import type { Grading, LearnerObject } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
+import { citeBegin } from './evidence.ts';
 import { explainConflict, explainCycle, explainRefusal } from './wrong-commit.ts';
-import { explainRead } from './wrong-read.ts';
+import { citeRead, explainRead } from './wrong-read.ts';
 import { History, type Finding, type Level, type Transaction } from './history.ts';
 
 export type Values = Readonly<Record<string, number>>;
@@ -20,28 +22,36 @@ export class Transactions {
   }
 
   begin(): Transaction {
-    const id = this.store.call('begin');
-    if ([...this.ids.values()].includes(id))
+    const { value: id, event } = this.store.attempt('begin');
+    const holder = [...this.ids.keys()].find((each) => this.ids.get(each) === id);
+    if (holder)
       this.fail({
-        message: `begin() returned ${String(id)}, the number of a transaction that is still open.`,
-        hint: 'Take transaction numbers from a counter that grows with every begin().',
+        message: `begin() returned ${String(id)}, the ID of a transaction that is still open.`,
+        hint: 'Take transaction IDs from a counter that grows with every begin().',
+        evidence: [citeBegin(holder), cite.failure(event, 'returns the same ID')],
       });
     const transaction = this.history.begin(`T${String(id)}`);
+    transaction.calls.push(event!);
     this.ids.set(transaction, id);
     return transaction;
   }
 
   /** @param ifTooNew the hint for a value that was committed after the transaction began */
   read(transaction: Transaction, key: string, ifTooNew?: string): void {
-    const actual = this.store.call('read', this.ids.get(transaction), key);
+    const actual = this.call(transaction, 'read', key);
     const expected = this.history.read(transaction, key);
     if (actual !== expected)
-      this.fail({ expected, actual, ...explainRead(this.history, transaction, key, actual, ifTooNew) });
+      this.fail({
+        expected,
+        actual,
+        evidence: citeRead(this.history, transaction, key, actual),
+        ...explainRead(this.history, transaction, key, actual, ifTooNew),
+      });
   }
 
   write(transaction: Transaction, values: Values): void {
     for (const [key, value] of Object.entries(values)) {
-      this.store.call('write', this.ids.get(transaction), key, value);
+      this.call(transaction, 'write', key, value);
       transaction.writes.set(key, value);
     }
   }
@@ -50,9 +60,15 @@ export class Transactions {
   commit(transaction: Transaction, ifAccepted?: string): void {
     const { history, level } = this;
     const { reads, writes } = transaction;
-    const actual = this.store.call('commit', this.ids.get(transaction));
+    const actual = this.call(transaction, 'commit');
     this.ids.delete(transaction);
-    if (typeof actual !== 'boolean') this.fail({ message: 'commit() has to return a boolean.', hint: '', actual });
+    if (typeof actual !== 'boolean')
+      this.fail({
+        message: 'commit() didn’t return a boolean.',
+        hint: '',
+        actual,
+        evidence: [cite.failure(findLast(this.t, 'call'), 'not a boolean')],
+      });
     const conflict = history.changeOf(transaction, writes.keys());
     if (!actual) {
       const isStale = level === 'serializable' && writes.size > 0 && history.changeOf(transaction, reads.keys());
@@ -79,6 +95,12 @@ export class Transactions {
     for (const key of reads) this.read(transaction, key);
     this.write(transaction, values);
     return transaction;
+  }
+
+  private call(transaction: Transaction, method: string, ...values: readonly unknown[]): unknown {
+    const { value, event } = this.store.attempt(method, this.ids.get(transaction), ...values);
+    transaction.calls.push(event!);
+    return value;
   }
 
   private fail({ message, ...details }: Finding): never {

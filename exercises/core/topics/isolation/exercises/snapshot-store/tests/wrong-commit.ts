@@ -1,12 +1,20 @@
 /** Explains a wrong answer of commit() by what other transactions did meanwhile. */
+import { citeAccess, citeBegin, citeCommit, citeWriter } from './evidence.ts';
 import type { Arrow, Finding, History, Level, Transaction, Version } from './history.ts';
 
-export function explainConflict({ name }: Transaction, { key, writer }: Version, level: Level, hint?: string): Finding {
+export function explainConflict(
+  transaction: Transaction,
+  { key, writer }: Version,
+  level: Level,
+  hint?: string,
+): Finding {
+  const { name } = transaction;
   return {
-    message: `At “${level}”, commit() accepted ${name}, which writes “${key}”, although ${writer.name} committed a write to that key after ${name} began. The first to commit wins.`,
+    message: `At “${level}”, commit() accepted ${name}, which writes “${key}”, although ${writer.name} committed a write to that key after ${name} began. That is a write-write conflict, and the first committer wins.`,
     hint:
       hint ??
-      'Does the conflict check still know of that commit? Its record has to stay as long as any transaction from before it is open.',
+      'commit() has to check each written key against all commits since begin(). So keep the record of a commit as long as any older transaction is open.',
+    evidence: [citeBegin(transaction), ...citeWriter(writer, key), ...citeWriter(transaction, key)],
   };
 }
 
@@ -20,21 +28,41 @@ export function explainCycle(history: History, cycle: readonly Arrow[], hint?: s
     hint:
       hint ??
       'Does commit() check every key that a writing transaction has read against all commits since it began, whatever those have read themselves?',
-    expected: 'an order',
+    expected: 'a serial order',
     actual: `a cycle: ${cycle.map(({ why }) => why).join(', ')}`,
+    evidence: cycle.flatMap(({ to, key }, index) => {
+      const from = cycle.at(index - 1)!.to;
+      return [
+        citeAccess(from, from.reads.has(key) ? 'read' : 'write', key),
+        citeAccess(to, to.writes.has(key) ? 'write' : 'read', key),
+        citeCommit(to),
+      ];
+    }),
   };
 }
 
 export function explainRefusal(history: History, transaction: Transaction, level: Level): Finding {
   const refused = `At “${level}”, commit() refused ${transaction.name}`;
-  if (transaction.writes.size === 0)
+  const { reads, writes, snapshot } = transaction;
+  const stale = history.changeOf(transaction, reads.keys());
+  const overlapping = history.transactions.findLast(({ commit = 0 }) => commit > snapshot);
+  const evidence = [
+    citeBegin(transaction),
+    ...[...writes.keys()].slice(0, 2).map((key) => citeAccess(transaction, 'write', key)),
+    ...(stale ? [citeAccess(transaction, 'read', stale.key), ...citeWriter(stale.writer, stale.key)] : []),
+    ...(overlapping && !stale ? [citeCommit(overlapping)] : []),
+    citeCommit(transaction),
+  ];
+  if (writes.size === 0)
     return {
+      evidence,
       message: `${refused}, which hasn’t written anything. A read-only transaction always commits.`,
       hint: 'It could have run at the moment of its snapshot. Skip the checks if a transaction has no writes.',
     };
   return {
     message: `${refused}, although no key that it ${level === 'snapshot' ? 'writes' : 'reads or writes'} has had a commit since it began.`,
     hint: findFalseConflicts(history, transaction).slice(0, 2).join(' '),
+    evidence,
   };
 }
 
@@ -50,7 +78,7 @@ function findFalseConflicts(history: History, transaction: Transaction): readonl
     ];
   const suspects = [
     writers.some(({ state }) => state === 'refused') &&
-      'A refused transaction wrote one of its keys. Does commit() record a key as changed before all checks have passed?',
+      'An aborted transaction wrote one of its keys. Does commit() record a key as changed before all checks have passed?',
     writers.some(({ state }) => state === 'open') &&
       'An open transaction has written one of its keys. Does that count as a conflict before it’s committed?',
     overlapping.some((other) => [...writes.keys()].some((key) => other.reads.has(key))) &&

@@ -20,7 +20,7 @@ export function explainWorkAfterRevoke({ offset, attempts }: Work): Finding {
   return attempts.length > 0
     ? {
         message: `Offset ${offset} was retried after revoke() was called. From then on, handle() isn’t called, not even for a retry.`,
-        hint: 'Check for the revocation right before each attempt, after the pause: it can come while you wait to retry.',
+        hint: 'Check whether the partition was revoked right before each attempt, after the backoff, because a rebalance can come while you wait to retry.',
       }
     : {
         message: `Offset ${offset} was waiting when revoke() was called, and was started anyway. Waiting records are left to the next consumer.`,
@@ -64,16 +64,17 @@ export function explainOvertaking(progress: Progress, record: Work, earlier: Wor
   };
 }
 
-/** Explains why a record that may run hasn't been started or retried in time. */
-export function explainDelay(progress: Progress, record: Work): Finding {
+/** Explains why a record that may run hasn't been started or retried in time. With `isStarting`, it starts now. */
+export function explainDelay(progress: Progress, record: Work, isStarting: boolean): Finding {
   const { offset, attempts, receivedAt } = record;
   if (attempts.length > 0)
     return {
       message: `Attempt ${attempts.length} at offset ${offset} failed, and no retry followed for ${Math.round(progress.now - endOf(record))} ms. A failed record is retried within a second, however often it takes.`,
-      hint:
-        attempts.length > 1
-          ? 'Does the pause grow beyond a second, or do the retries have a limit?'
-          : 'What happens to a record when handle() fails, and how long is the pause before its retry?',
+      hint: hintForMissedRetry(
+        attempts,
+        isStarting,
+        'A record whose handle() call fails is still unfinished, so retry it within a second.',
+      ),
     };
   const message = `Offset ${offset} wasn’t started right away, although no earlier record with its key was unfinished.`;
   const ahead = progress.ahead(record);
@@ -110,7 +111,7 @@ export function explainEarlyCommit(progress: Progress, offset: number, open: Wor
   if (progress.revokedAt !== undefined)
     return {
       message,
-      hint: 'This came after revoke() was called. A record that is dropped or not retried because of the revocation is still unfinished, and has to hold back the commit.',
+      hint: 'This came after revoke() was called. A record that is dropped or not retried because of the rebalance is still unfinished, and has to hold back the commit.',
     };
   if (state === 'failed')
     return {
@@ -143,26 +144,36 @@ export function explainEarlyCommit(progress: Progress, offset: number, open: Wor
   };
 }
 
-/** @param next the first finished record that the committed offset doesn't cover */
-export function explainMissingCommit(progress: Progress, next: Work): Finding {
+/**
+ * Tells a retry that is late from retries that have stopped, and from those that never began.
+ * @param failures the failed calls with the same offset
+ */
+function hintForMissedRetry(failures: readonly Attempt[], isLate: boolean, rule: string): string {
+  if (isLate)
+    return failures.length > 1
+      ? 'The earlier retries were in time, so the backoff has grown. Cap it at one second.'
+      : 'The retry came, but too late. How long is the backoff before it?';
+  return failures.length > 1
+    ? `The retries stopped after ${failures.length} attempts. Do they have a limit? All failures here are transient.`
+    : rule;
+}
+
+/**
+ * @param next the first finished record that the committed offset doesn't cover
+ * @param late the offset that the consumer is committing now, if any
+ */
+export function explainMissingCommit(progress: Progress, next: Work, late?: number): Finding {
   const { commits, records, revokedAt } = progress;
   const last = commits.at(-1);
   const open = progress.firstUnfinished;
   if (last?.fails) {
-    const failures = commits.length - 1 - commits.findLastIndex(({ fails }) => !fails);
-    const message = `commit(${last.offset}) failed (failure ${failures} in a row), and wasn’t retried in time.`;
-    if (revokedAt !== undefined)
-      return {
-        message,
-        hint: 'A revocation ends the retries of handle(), but not those of commit(). revoke() has to wait until the last commit has succeeded.',
-      };
-    return {
-      message,
-      hint:
-        failures > 1
-          ? 'Does the pause between commits grow beyond a second, or do their retries have a limit?'
-          : 'Retry a failed commit within a second, even if no other record finishes. Does an offset count as committed before commit() has succeeded?',
-    };
+    const failures = commits.filter(({ fails, offset }) => fails && offset === last.offset);
+    const message = `commit(${last.offset}) failed${failures.length > 1 ? ` ${failures.length} times` : ''}, and wasn’t retried in time.`;
+    const rule =
+      'An offset counts as committed only once commit() has succeeded. Until then, retry within a second, even if no other record finishes';
+    if (revokedAt !== undefined && late === undefined)
+      return { message, hint: `${rule}, and even during a rebalance. revoke() has to wait for that commit.` };
+    return { message, hint: hintForMissedRetry(failures, late === last.offset, `${rule}.`) };
   }
   const message = last ? `The last call was commit(${last.offset}).` : 'commit() hadn’t been called.';
   const before = records[records.indexOf(next) - 1];
@@ -200,7 +211,7 @@ export function explainMissingCommit(progress: Progress, next: Work): Finding {
   if (open || records.some((record) => endOf(record) > endOf(next)))
     return {
       message,
-      hint: 'Later records were still being worked on. Commit whenever the lowest unfinished offset moves, without waiting for a whole batch or a quiet moment.',
+      hint: 'Later records were still being worked on. Commit whenever the lowest unfinished offset moves, without waiting for a whole batch or for the consumer to be idle.',
     };
   return {
     message,
@@ -211,14 +222,14 @@ export function explainMissingCommit(progress: Progress, next: Work): Finding {
 export function explainRegression(progress: Progress, higher: Attempt, lower: Attempt): Finding {
   if (progress.commits.indexOf(lower) < progress.commits.indexOf(higher))
     return {
-      message: `commit(${higher.offset}) was called while commit(${lower.offset}) was in flight. The older one arrives last, so the committed offset goes back.`,
+      message: `commit(${higher.offset}) was called while commit(${lower.offset}) was in flight. The older one arrives last, so the committed offset decreases.`,
       hint:
         progress.revokedAt === undefined
           ? 'Keep only one commit in flight, retries included, however long it takes.'
           : 'The final commit of revoke() also has to wait for the commit that is in flight.',
     };
   return {
-    message: `commit(${lower.offset}) was called after commit(${higher.offset}), so the committed offset goes back.`,
+    message: `commit(${lower.offset}) was called after commit(${higher.offset}), so the committed offset decreases.`,
     hint: progress.commits.some((each) => each !== lower && each.fails && each.offset === lower.offset)
       ? 'This retries a failed commit with its old offset. Let one loop make all commits, and compute the offset again for each attempt.'
       : 'Commit the lowest unfinished offset, or the end of what you have received if none is left. The record that finished last may not be the highest.',

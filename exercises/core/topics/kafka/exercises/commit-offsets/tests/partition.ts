@@ -1,5 +1,6 @@
 /** One partition around the learner's consumer. It plays the handler and the coordinator, and checks every call. */
-import type { Grading, LearnerObject, Ref } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject, Ref } from 'dsim/grading';
+import { addNote, cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import {
   explainDelay,
   explainEarlyCommit,
@@ -11,6 +12,7 @@ import {
   explainWorkAfterRevoke,
   type Finding,
 } from './diagnosis.ts';
+import { citeCommit, citeRecord } from './evidence.ts';
 import { endOf, Progress, type Attempt, type LogRecord, type Work } from './progress.ts';
 
 /** What becomes of a call. A commit that is `unanswered` fails, although the offset is stored. */
@@ -35,14 +37,13 @@ export const PATIENCE = 5_000;
 /** The time that the rules allow for a retry or a commit, plus a little for the steps of a loop. */
 const A_SECOND = 1_050;
 const RIGHT_AWAY = 100;
-const RECEIVE = 'Consumer.receive';
-const REVOKE = 'Consumer.revoke';
 
 export class Partition {
   private readonly t: Grading;
   private readonly options: Options;
   private readonly consumer: LearnerObject;
   private readonly progress: Progress;
+  private revocation: Call | undefined;
   private isHandedOver = false;
 
   constructor(t: Grading, options: Options = {}) {
@@ -51,7 +52,11 @@ export class Partition {
     this.progress = new Progress(t, options.first ?? 40);
     const handle = (record: LogRecord) => this.handle(record);
     const commit = (offset: number) => this.commit(offset);
-    this.consumer = t.learner.create('Consumer', t.callback(handle), t.callback(commit));
+    this.consumer = t.learner.create(
+      'Consumer',
+      t.callback(handle, { service: 'Handler', label: ({ offset }: LogRecord) => `handle(offset ${offset})` }),
+      t.callback(commit, { service: 'Coordinator' }),
+    );
   }
 
   /** Delivers one record for each letter or list item, which is its key. A hyphen leaves a gap. */
@@ -60,8 +65,11 @@ export class Partition {
     const first = this.progress.end;
     const batch = Array.from(keys).flatMap((key, index) => (key === '-' ? [] : [{ offset: first + index, key }]));
     if (batch.length === 0) return;
-    this.progress.records.push(...batch.map((record) => ({ ...record, receivedAt: this.t.now, attempts: [] })));
-    this.consumer.start('receive', batch).whenReturned(() => {});
+    const records = batch.map((record): Work => ({ ...record, receivedAt: this.t.now, attempts: [] }));
+    this.progress.records.push(...records);
+    const call = this.consumer.start('receive', batch);
+    for (const record of records) record.delivery = call.event;
+    call.whenReturned(() => {});
   }
 
   revoke(): void {
@@ -69,23 +77,29 @@ export class Partition {
     // What the consumer has already decided to start isn't held against it.
     this.t.advance(0);
     this.progress.revokedAt = this.t.now;
-    this.consumer.start('revoke').whenReturned(() => this.handOver());
+    this.revocation = this.consumer.start('revoke');
+    this.revocation.whenReturned(() => this.handOver());
   }
 
   /** Checks that the first record of each key has started. */
   expectStarted(): void {
     const { progress } = this;
     const late = progress.records.find((record) => record.attempts.length === 0 && !progress.ahead(record));
-    if (late) this.fail(explainDelay(progress, late));
+    if (late) this.failDelayed(late);
   }
 
   /** Checks that every record is finished and committed, or that the partition is handed over. */
   expectSettled(): void {
     const { progress } = this;
     if (this.isHandedOver) return;
-    if (this.isRevoked) this.fail(explainStuckRevoke(progress), REVOKE);
     const open = progress.firstUnfinished;
-    if (open) this.fail(explainDelay(progress, open));
+    if (this.isRevoked)
+      this.fail(explainStuckRevoke(progress), [
+        ...citeRecord(open),
+        ...citeCommit(progress.commits.at(-1)),
+        this.citeSilence('revoke() is still waiting.'),
+      ]);
+    if (open) this.failDelayed(open);
     this.expectCommitted();
   }
 
@@ -101,7 +115,11 @@ export class Partition {
         message: `Everything through offset ${next.offset} was finished, but the committed offset wasn’t past it ${when}. ${message}`,
         hint,
       },
-      this.isHandedOver ? REVOKE : RECEIVE,
+      [
+        ...citeRecord(next),
+        ...progress.commits.slice(-2).flatMap(citeCommit),
+        ...(this.isHandedOver ? [] : [this.citeSilence('No further commit has begun.')]),
+      ],
     );
   }
 
@@ -111,18 +129,20 @@ export class Partition {
 
   private handle(value: LogRecord): Ref {
     const { progress } = this;
-    const { offset } = this.t.expect.shape<LogRecord>(
-      value,
-      { offset: 'number', key: 'string' },
-      'handle() got something that isn’t a record with an offset and a key.',
-    );
+    const offset = value?.offset;
+    if (typeof offset !== 'number' || typeof value.key !== 'string')
+      this.fail({ message: 'handle() got something that isn’t a record with an offset and a key.', hint: '' }, [
+        this.citeRequest('passed this value'),
+      ]);
+    const failStart = (finding: Finding, earlier?: Work): never =>
+      this.fail(finding, [...citeRecord(earlier), this.citeRequest(`started offset ${offset}`)]);
     const record = progress.records.find((each) => each.offset === offset);
-    if (!record) this.fail({ message: `handle() got offset ${offset}, which was never received.`, hint: '' });
-    if (this.isRevoked) this.fail(explainWorkAfterRevoke(record), REVOKE);
-    if (['running', 'finished'].includes(progress.stateOf(record))) this.fail(explainRepeat(progress, record));
+    if (!record) return failStart({ message: `handle() got offset ${offset}, which was never received.`, hint: '' });
+    if (this.isRevoked) failStart(explainWorkAfterRevoke(record), record);
+    if (['running', 'finished'].includes(progress.stateOf(record))) failStart(explainRepeat(progress, record), record);
     const earlier = progress.records.find((each) => each.key === record.key && !progress.isFinished(each))!;
-    if (earlier !== record) this.fail(explainOvertaking(progress, record, earlier));
-    if (this.t.now > this.deadlineOf(record)) this.fail(explainDelay(progress, record));
+    if (earlier !== record) failStart(explainOvertaking(progress, record, earlier), earlier);
+    if (this.t.now > this.deadlineOf(record)) this.failDelayed(record, true);
     const attempt = this.attemptOf(offset, this.options.handle?.(record) ?? 'succeeds', QUICK);
     record.attempts.push(attempt);
     return this.answer(attempt, 'the work failed');
@@ -131,50 +151,52 @@ export class Partition {
   private commit(offset: number): Ref {
     const { progress } = this;
     this.expectCommittable(offset);
-    this.expectPromptCommit();
+    this.expectPromptCommit(offset);
     const attempt = this.attemptOf(offset, this.options.commit?.(offset) ?? 'succeeds', QUICK_COMMIT);
     progress.commits.push(attempt);
     const { stored } = progress;
     const back = stored.findIndex((each, index) => each.offset < (stored[index - 1] ?? each).offset);
-    if (back > 0) this.fail(explainRegression(progress, stored[back - 1]!, stored[back]!));
+    if (back > 0)
+      this.fail(
+        explainRegression(progress, stored[back - 1]!, stored[back]!),
+        stored.slice(back - 1, back + 1).flatMap(citeCommit),
+      );
     return this.answer(attempt, 'no answer');
   }
 
   private expectCommittable(offset: number): void {
     const { first, end, records, firstUnfinished: open } = this.progress;
     const called = `commit(${String(offset)}) was called`;
+    const fail = (message: string, hint: string, record?: Work): never =>
+      this.fail({ message, hint }, [...citeRecord(record), this.citeRequest(`sent offset ${String(offset)}`)]);
     if (this.isHandedOver)
-      this.fail(
-        {
-          message: `${called} after revoke() had returned. The partition belongs to another consumer by then.`,
-          hint: 'Is a commit timer or a retry still pending when revoke() returns? Stop it, or wait for it.',
-        },
-        REVOKE,
+      fail(
+        `${called} after revoke() had returned. The partition belongs to another consumer by then.`,
+        'Is a commit timer or a retry still pending when revoke() returns? Stop it, or wait for it.',
       );
     if (records.length === 0 && offset !== first)
-      this.fail(
-        {
-          message: `${called} before any record was received.`,
-          hint: 'Without a record, there is no progress, so skip the commit.',
-        },
-        this.isRevoked ? REVOKE : RECEIVE,
-      );
+      fail(`${called} before any record was received.`, 'Without a record, there is no progress, so skip the commit.');
     if (!Number.isInteger(offset))
-      this.fail({
-        message: `${called}, but an offset is a whole number.`,
-        hint: `Which offset do you commit when ${open ? 'no record is finished yet' : 'no unfinished record is left'}?`,
-      });
-    if (open && offset > open.offset) this.fail(explainEarlyCommit(this.progress, offset, open));
+      fail(
+        `${called}, but an offset is a whole number.`,
+        `Which offset do you commit when ${open ? 'no record is finished yet' : 'no unfinished record is left'}?`,
+      );
+    if (open && offset > open.offset) {
+      const { message, hint } = explainEarlyCommit(this.progress, offset, open);
+      fail(message, hint, open);
+    }
     if (offset < first)
-      this.fail({
-        message: `${called}, but the previous consumer had already committed ${first}. The committed offset never goes back.`,
-        hint: 'Offsets don’t start at 0, and can exceed 32 bits. Take the position from the offsets that you receive, and commit nothing before there is progress.',
-      });
+      fail(
+        `${called}, but the previous consumer had already committed ${first}. The committed offset must never decrease.`,
+        'Offsets don’t start at 0, and can exceed 32 bits. Take the position from the offsets that you receive, and commit nothing before there is progress.',
+        records[0],
+      );
     if (offset > end)
-      this.fail({
-        message: `${called}, but the last record has offset ${end - 1}.`,
-        hint: 'Commit the last finished offset plus 1. Is the 1 added twice?',
-      });
+      fail(
+        `${called}, but the last record has offset ${end - 1}.`,
+        `Commit the last finished offset plus 1.${offset === end + 1 ? ' Is the 1 added twice?' : ''}`,
+        records.at(-1),
+      );
   }
 
   /** When the next attempt at a record is due. */
@@ -185,19 +207,22 @@ export class Partition {
   }
 
   /** Checks that a commit begins within a second of having progress to commit and no earlier commit to wait for. */
-  private expectPromptCommit(): void {
+  private expectPromptCommit(offset: number): void {
     const { progress } = this;
     const next = this.firstUncommitted(progress.stored.at(-1));
     if (!next) return;
     const last = progress.commits.at(-1);
     const waited = this.t.now - Math.max(endOf(next), last?.endsAt ?? 0);
     if (waited <= A_SECOND) return;
-    const { message, hint } = explainMissingCommit(progress, next);
+    const { message, hint } = explainMissingCommit(progress, next, offset);
     const isTimer = !last?.fails && !this.isRevoked && progress.records.every((each) => endOf(each) !== this.t.now);
-    this.fail({
-      message: `Offset ${next.offset} was finished, and waited ${Math.round(waited)} ms for a commit, which is due within a second. ${message}`,
-      hint: isTimer ? 'How long is the pause before a commit, and does new progress restart it?' : hint,
-    });
+    this.fail(
+      {
+        message: `Offset ${next.offset} was finished, and waited ${Math.round(waited)} ms for a commit, which is due within a second. ${message}`,
+        hint: isTimer ? 'How long is the pause before a commit, and does new progress restart it?' : hint,
+      },
+      [...citeRecord(next), ...citeCommit(last), this.citeRequest(`sent ${Math.round(waited)} ms later`)],
+    );
   }
 
   /** The first record that a commit doesn't cover, if it is finished. */
@@ -216,7 +241,7 @@ export class Partition {
           message: `revoke() returned while offset ${running.offset} was still being handled.`,
           hint: 'Wait for every running call of handle(), retries included, however long it takes. Then commit.',
         },
-        REVOKE,
+        citeRecord(running),
       );
     const commit = progress.commits.find(({ endsAt }) => endsAt > this.t.now);
     if (commit)
@@ -225,7 +250,7 @@ export class Partition {
           message: `revoke() returned while commit(${commit.offset}) was still in flight.`,
           hint: 'After the running work has ended, wait until the last commit has succeeded, even if revoke() didn’t start that commit itself.',
         },
-        REVOKE,
+        citeCommit(commit),
       );
     this.expectCommitted();
   }
@@ -239,14 +264,49 @@ export class Partition {
     }[fate];
     const { now } = this.t;
     const fails = fate === 'fails' || fate === 'unanswered';
-    return { offset, at: now, endsAt: now + duration, fails, takesEffect: fate !== 'fails' };
+    return {
+      event: findLast(this.t, 'request'),
+      offset,
+      at: now,
+      endsAt: now + duration,
+      fails,
+      takesEffect: fate !== 'fails',
+    };
   }
 
   private answer({ at, endsAt, fails }: Attempt, error: string): Ref {
     return fails ? this.t.failAfter(endsAt - at, error) : this.t.after(endsAt - at);
   }
 
-  private fail({ message, hint }: Finding, at = RECEIVE): never {
-    return this.t.expect.fail(message, { at, hint });
+  /** @param isStarting whether the late attempt begins now */
+  private failDelayed(record: Work, isStarting = false): never {
+    const { progress } = this;
+    const { offset, attempts } = record;
+    const blocker = progress.ahead(record) ?? progress.records.find((each) => progress.stateOf(each) === 'running');
+    return this.fail(explainDelay(progress, record, isStarting), [
+      ...citeRecord(attempts.length === 0 ? blocker : undefined),
+      ...citeRecord(record),
+      isStarting
+        ? this.citeRequest(`started offset ${offset} only now`)
+        : this.citeSilence(`Offset ${offset} is still waiting.`),
+    ]);
+  }
+
+  /** Cites the call of handle() or commit() that is being checked. */
+  private citeRequest(remark: string): Evidence {
+    return cite.failure(findLast(this.t, 'request'), remark);
+  }
+
+  private citeSilence(sentence: string): Evidence {
+    return cite.failure(addNote(this.t, sentence), 'overdue');
+  }
+
+  /** Fails the case. A rebalance changes the rules, so it is part of any evidence. */
+  private fail({ message, hint }: Finding, evidence: readonly Evidence[]): never {
+    const revoke = this.isRevoked ? (this.revocation?.event ?? findLast(this.t, 'call', 'revoke')) : undefined;
+    return this.t.expect.fail(message, {
+      hint,
+      evidence: [cite.context(revoke, 'the rebalance begins'), cite.context(revoke?.end, 'handed off'), ...evidence],
+    });
   }
 }

@@ -1,5 +1,5 @@
 /** What the consumer has received, handled and committed so far. */
-import type { Grading } from 'dsim/grading';
+import type { Grading, RecordedEvent } from 'dsim/grading';
 
 export interface LogRecord {
   readonly offset: number;
@@ -8,6 +8,7 @@ export interface LogRecord {
 
 /** One call of `handle` or `commit`. */
 export interface Attempt {
+  readonly event: RecordedEvent | undefined;
   readonly offset: number;
   readonly at: number;
   readonly endsAt: number;
@@ -18,6 +19,8 @@ export interface Attempt {
 export interface Work extends LogRecord {
   readonly receivedAt: number;
   readonly attempts: Attempt[];
+  /** The call of receive() that delivered the record. */
+  delivery?: RecordedEvent | undefined;
 }
 
 export class Progress {

@@ -1,5 +1,6 @@
 /** A stream, its lease table and the workers' application, with the limits and errors that they have in AWS. */
-import type { Call, Deferred, Grading, Ref } from 'dsim/grading';
+import type { Call, Deferred, Evidence, Grading, RecordedEvent, Ref } from 'dsim/grading';
+import { addNote, cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { explainRepeat, explainEarlyTakeover, explainMissingLease } from './diagnosis.ts';
 import {
   CONFLICT,
@@ -11,15 +12,15 @@ import {
   Refusal,
   THROTTLED,
   type Diagnosis,
-  type Evidence,
+  type Run,
   type Lease,
   type Request,
   type Shard,
-} from './evidence.ts';
-import { History } from './history.ts';
+} from './model.ts';
+import { citeRequest, citeShard } from './evidence.ts';
 import { expectDone, expectNearCheckpoint, expectParentsDone, expectTrueCheckpoint } from './progress.ts';
 import { Renewals } from './renewals.ts';
-import { recoveryFrom, explainUnread, explainUnrenewed } from './stalls.ts';
+import { recoveryFrom, explainUnread, explainUnrenewed, findBlockingShard } from './stalls.ts';
 
 /** The fields of all requests. Each action has only its own. */
 interface Input {
@@ -33,6 +34,7 @@ interface Input {
 }
 
 interface Handled {
+  readonly event: RecordedEvent;
   readonly worker: string;
   readonly data: string;
   /** When the application is done with the record. */
@@ -54,6 +56,11 @@ const PATIENCE = 150_000;
 const ANSWER_AFTER = 5;
 const ITERATOR_LASTS = 300_000;
 const ITERATOR_TYPES: readonly string[] = ['TRIM_HORIZON', 'AFTER_SEQUENCE_NUMBER', 'LATEST'];
+const SERVICES: Readonly<Record<string, string>> = {
+  handle: 'Application',
+  Scan: 'Lease table',
+  PutItem: 'Lease table',
+};
 /** The customers whose orders are in the stream, sorted by their hash keys. */
 export const KEYS = ['ann', 'bob', 'cem', 'dee'] as const;
 
@@ -72,7 +79,10 @@ export class Cloud {
   requiresLeases = false;
   isThrottled: (action: string) => boolean;
   private readonly t: Grading;
-  private readonly history: History;
+  /** The notes about pauses and resharding. */
+  private readonly disturbances: RecordedEvent[] = [];
+  /** The request that is being checked, and what it does. */
+  private current: { readonly event: RecordedEvent; readonly input: Input } | undefined;
   private readonly shards: Shard[] = [];
   private readonly leases = new Map<string, Lease>();
   private readonly requests: Request[] = [];
@@ -92,7 +102,7 @@ export class Cloud {
   constructor(t: Grading, shards = 2, isThrottled: (action: string) => boolean = () => false) {
     this.t = t;
     this.isThrottled = isThrottled;
-    this.history = new History(t);
+
     // The crash stops the workers of an earlier stream, which would otherwise run forever.
     t.crash();
     const size = KEYS.length / shards;
@@ -100,10 +110,9 @@ export class Cloud {
   }
 
   start(...names: readonly string[]): void {
-    this.history.add(`${names.join(' and ')} ${names.length > 1 ? 'start' : 'starts'}`);
     for (const name of names)
       this.workers.set(name, {
-        run: this.t.learner.create('Worker', name, this.callsOf(name)).start('run'),
+        run: this.t.learner.create('Worker', name, this.callsOf(name)).named(name).start('run'),
         held: undefined,
       });
   }
@@ -112,14 +121,14 @@ export class Cloud {
   pause(name: string): void {
     this.expectRenewed();
     this.renewals.excuse(name);
-    this.history.add(`${name} is paused`);
+    this.note(`${name} is paused.`);
     this.workers.get(name)!.held ??= [];
   }
 
   resume(name: string): void {
     const worker = this.workers.get(name)!;
     const { held = [] } = worker;
-    if (worker.held) this.history.add(`${name} wakes up`);
+    if (worker.held) this.note(`${name} resumes.`);
     worker.held = undefined;
     for (const { deferred, work } of held) {
       const result = work();
@@ -147,7 +156,7 @@ export class Cloud {
   split(): void {
     const shard = this.shards.find(({ isClosed, keys }) => !isClosed && keys.length > 1);
     if (!shard) return;
-    this.history.add(`${shard.id} is split into shard-${this.shards.length + 1} and shard-${this.shards.length + 2}`);
+    this.note(`${shard.id} is split into shard-${this.shards.length + 1} and shard-${this.shards.length + 2}.`);
     shard.isClosed = true;
     const middle = shard.keys.length / 2;
     this.open([shard], shard.keys.slice(0, middle));
@@ -160,7 +169,7 @@ export class Cloud {
       .filter(({ isClosed }) => !isClosed)
       .sort((one, other) => (one.keys[0]! < other.keys[0]! ? -1 : 1));
     if (!first || !second) return;
-    this.history.add(`${first.id} and ${second.id} are merged into shard-${this.shards.length + 1}`);
+    this.note(`${first.id} and ${second.id} are merged into shard-${this.shards.length + 1}.`);
     first.isClosed = true;
     second.isClosed = true;
     this.open([first, second], [...first.keys, ...second.keys]);
@@ -178,7 +187,6 @@ export class Cloud {
     }
     this.crashedAt = now;
     this.crashes.push(this.handled.length);
-    this.history.add('the machine crashes');
   }
 
   /** The records that nobody has handled yet. */
@@ -201,12 +209,18 @@ export class Cloud {
     const { missing } = this;
     const [first] = missing;
     if (first === undefined) return this.expectRenewed();
-    const { message, hint } = explainUnread(this.evidence, this.shardOf(first)!);
+    const shard = findBlockingShard(this.shardOf(first)!);
+    const diagnosis = explainUnread(this.run, shard);
+    const scan = this.requests.findLast(({ action, worker }) => action === 'Scan' && this.run.awake.includes(worker));
     this.fail(
-      { message: `${first} isn’t handled. ${message}`, hint },
+      { ...diagnosis, message: `${first} isn’t handled. ${diagnosis.message}` },
       `every record is handled, ${when}`,
       `${missing.slice(0, 5).join(', ')} ${missing.length > 5 ? `and ${missing.length - 5} more ` : ''}not handled`,
-      { data: first },
+      [
+        ...citeShard(shard),
+        ...(scan ? [citeRequest(scan)] : []),
+        cite.failure(addNote(this.t, `${first} is still waiting in the stream.`), 'never handled'),
+      ],
     );
   }
 
@@ -215,7 +229,10 @@ export class Cloud {
     if (!shard || !this.areLeasesRequired) return;
     this.expectRunning();
     const { worker } = shard.requests.findLast(isWrite)!;
-    this.fail(explainUnrenewed(this.evidence, shard), `${worker} renews the lease within ten seconds`, 'it expires');
+    this.fail(explainUnrenewed(this.run, shard), `${worker} renews the lease within ten seconds`, 'it expires', [
+      ...citeShard(shard),
+      cite.failure(addNote(this.t, `The lease of ${shard.id} has expired.`), 'not renewed'),
+    ]);
   }
 
   expectRepeated(most: number, rule: string): void {
@@ -235,25 +252,50 @@ export class Cloud {
     }
   }
 
-  /** @param record limits the story to this record's shard, and ends it when the record is handled */
+  /** Fails the case. The last two pauses, splits or merges before the failure are shown with the evidence. */
   fail(
-    { message, hint }: Diagnosis,
+    { message, hint, requests = [] }: Diagnosis,
     expected: string,
     actual: string,
-    record?: Pick<Handled, 'data'> & Partial<Handled>,
+    evidence: readonly Evidence[],
   ): never {
-    const shard = record && this.shardOf(record.data);
-    this.history.tell(record?.until ?? this.t.now, shard && [shard, ...shard.parents].map(({ id }) => id));
-    return this.t.expect.fail(message, { expected, actual, hint, at: 'Worker.run' });
+    const end = Math.max(...evidence.map(({ event }) => event?.index ?? 0));
+    const disturbances = this.disturbances.filter(({ index }) => index < end).slice(-2);
+    return this.t.expect.fail(message, {
+      expected,
+      actual,
+      hint,
+      evidence: [...disturbances.map(cite.plain), ...requests.map((request) => citeRequest(request)), ...evidence],
+    });
   }
 
-  get evidence(): Evidence {
+  /** Cites the call of `handle` or the write of a lease that is being checked. */
+  citeCurrent(): Evidence {
+    const { event, input } = this.current!;
+    const shard = this.shards.find(({ id }) => id === input.lease?.leaseKey);
+    if (!input.lease || !shard) return cite.failure(event, `handled ${input.Data ?? 'this value'}`);
+    const { leaseCounter, checkpoint } = input.lease;
+    return cite.failure(event, `wrote counter ${leaseCounter}, checkpoint ${describeCheckpoint(shard, checkpoint)}`);
+  }
+
+  /** Cites the first call of `handle` for a record, if there was one. */
+  citeHandled(data: string): readonly Evidence[] {
+    const first = this.handled.find((each) => each.data === data);
+    if (!first) return [];
+    return [cite.context(first.event, first.until > this.t.now ? `still handling ${data}` : `handled ${data}`)];
+  }
+
+  get run(): Run {
     const awake = [...this.workers].filter(([, { held }]) => !held).map(([name]) => name);
     return { now: this.t.now, requests: this.requests, awake, crashedAt: this.crashedAt };
   }
 
   private get areLeasesRequired(): boolean {
     return this.requiresLeases || this.workers.size > 1;
+  }
+
+  private note(sentence: string): void {
+    this.disturbances.push(addNote(this.t, sentence));
   }
 
   private expectFew(repeated: readonly Handled[], most: number, rule: string): void {
@@ -264,7 +306,11 @@ export class Cloud {
       { message: `${message} ${rule}`, hint },
       most === 0 ? 'each record once' : `at most ${most} records again`,
       `${repeated.length} records again`,
-      excess,
+      [
+        ...this.citeHandled(excess.data),
+        ...citeShard(this.shardOf(excess.data)!, excess.event.index),
+        cite.failure(excess.event, `handled ${excess.data} again`),
+      ],
     );
   }
 
@@ -287,6 +333,7 @@ export class Cloud {
             },
         `${name} keeps running`,
         run.error ? `it ended with ${run.error.message}` : 'run() has returned',
+        [...(cause ? [citeRequest(cause)] : []), cite.failure(run.event?.end, 'the worker stops')],
       );
     }
   }
@@ -308,18 +355,21 @@ export class Cloud {
 
   private callsOf(worker: string): Ref {
     const { t } = this;
-    return t.callback((action: string, input?: Input | null) => {
+    const send = (action: string, input?: Input | null): Ref => {
+      const event = findLast(t, 'request')!;
       const { held } = this.workers.get(worker) ?? {};
       const sentAt = t.now;
       const data = input?.Data ?? '';
       const takes = action === 'handle' ? this.handling(data) : (this.delay() ?? ANSWER_AFTER);
-      const work = (): unknown =>
-        action === 'handle'
+      const work = (): unknown => {
+        this.current = { event, input: input ?? {} };
+        return action === 'handle'
           ? this.handle(worker, data, sentAt, held ? 0 : takes)
           : this.serve(
-              { worker, action, at: t.now, takes: held ? 0 : takes, wasHeld: held !== undefined },
+              { event, worker, action, at: t.now, takes: held ? 0 : takes, wasHeld: held !== undefined },
               input ?? {},
             );
+      };
       if (held) {
         const deferred = t.deferred();
         held.push({ deferred, work });
@@ -327,10 +377,11 @@ export class Cloud {
       }
       const result = work();
       return result instanceof Refusal ? t.failAfter(takes, result.message) : t.after(takes, result);
-    });
+    };
+    return t.callback(send, { service: (action: string) => SERVICES[action] ?? 'Kinesis', label: labelOf });
   }
 
-  /** Answers a request, and records it as evidence. */
+  /** Answers a request, and records it. */
   private serve(request: Request, input: Input): unknown {
     this.expectRenewed();
     const id = input.ShardId ?? input.lease?.leaseKey ?? String(input.ShardIterator).split('/')[0];
@@ -338,10 +389,7 @@ export class Cloud {
     const result = this.answer(request, input, shard);
     if (input.lease) request.lease = input.lease;
     if (input.ShardIteratorType) request.iteratorType = input.ShardIteratorType;
-    if (result instanceof Refusal) {
-      request.refusal = result;
-      this.history.add(`${request.action} of ${request.worker} fails: ${result.message}`);
-    }
+    if (result instanceof Refusal) request.refusal = result;
     this.requests.push(request);
     shard?.requests.push(request);
     return result;
@@ -435,9 +483,9 @@ export class Cloud {
         },
         `more than ${before.leaseCounter}`,
         String(leaseCounter),
+        [...(shard ? citeShard(shard) : []), this.citeCurrent()],
       );
     if (shard) {
-      this.tellWrite(worker, shard, lease);
       if (isTakeover) this.expectFree(worker, shard, lease);
       if (lease.checkpoint !== before?.checkpoint) expectTrueCheckpoint(this, worker, shard, lease);
       this.renewals.written(shard, worker, lease, t.now);
@@ -458,9 +506,10 @@ export class Cloud {
     if (!lease!.leaseOwner.includes(holder) || lease!.checkpoint === 'SHARD_END') return;
     if (age < LEASE_LASTS)
       this.fail(
-        explainEarlyTakeover(this.evidence, shard, worker),
+        explainEarlyTakeover(this.run, shard, worker),
         `${worker} leaves ${shard.id} to ${holder}`,
         'it takes the lease',
+        [...citeShard(shard), this.citeCurrent()],
       );
     if (next.leaseOwner === holder)
       this.fail(
@@ -470,6 +519,7 @@ export class Cloud {
         },
         worker,
         holder,
+        [...citeShard(shard), this.citeCurrent()],
       );
   }
 
@@ -479,9 +529,10 @@ export class Cloud {
     const isLost = sentAt > (this.lostAt.get(own) ?? Infinity);
     const isRequired = this.areLeasesRequired || shard.requests[0]?.action === 'PutItem';
     if (isLost || (isRequired && !this.written.has(own)))
-      this.fail(explainMissingLease(shard, worker, data), `${worker} leaves ${shard.id} alone`, `it handles ${data}`, {
-        data,
-      });
+      this.fail(explainMissingLease(shard, worker, data), `${worker} leaves ${shard.id} alone`, `it handles ${data}`, [
+        ...citeShard(shard),
+        this.citeCurrent(),
+      ]);
   }
 
   private handle(worker: string, data: string, sentAt: number, takes: number): void {
@@ -489,8 +540,9 @@ export class Cloud {
       this.shardOf(data) ??
       this.t.expect.fail(`${worker} passes something to \`handle\` that isn’t a record of the stream.`, {
         hint: 'Pass each record as `getRecords` has returned it.',
+        evidence: [this.citeCurrent()],
       });
-    this.history.add(`${worker} handles`, shard.id, data);
+
     const position = shard.records.findIndex(({ Data }) => Data === data);
     const key = shard.records[position]!.PartitionKey;
     const earlier = shard.records.slice(0, position).filter(({ PartitionKey }) => PartitionKey === key);
@@ -500,16 +552,10 @@ export class Cloud {
     expectNearCheckpoint(this, worker, shard, position);
     const repeat = this.handled.some((each) => each.data === data) ? explainRepeat(shard, worker, position) : undefined;
     // The clock counts whole microseconds, so a rounding error must not put the end after the answer.
-    this.handled.push({ worker, data, until: this.t.now + takes - 1e-6, repeat });
+    this.handled.push({ event: this.current!.event, worker, data, until: this.t.now + takes - 1e-6, repeat });
   }
+}
 
-  /** Adds a write of a lease to the history. Renewals are left out, because they would crowd out everything else. */
-  private tellWrite(worker: string, shard: Shard, { checkpoint }: Lease): void {
-    const before = shard.requests.findLast(isWrite);
-    const where = describeCheckpoint(shard, checkpoint);
-    if (before?.worker !== worker)
-      this.history.add(`${worker} takes the lease of ${shard.id}, with the checkpoint ${where}`, shard.id);
-    else if (before.lease!.checkpoint !== checkpoint)
-      this.history.add(`${worker} saves the checkpoint ${where} for ${shard.id}`, shard.id);
-  }
+function labelOf(action: string, input?: Input | null): string {
+  return `${action}(${input?.Data ?? input?.ShardId ?? input?.lease?.leaseKey ?? input?.ShardIterator?.split('/')[0] ?? ''})`;
 }

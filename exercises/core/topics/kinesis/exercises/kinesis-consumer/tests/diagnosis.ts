@@ -9,21 +9,21 @@ import {
   describeCheckpoint,
   positionOf,
   type Diagnosis,
-  type Evidence,
+  type Run,
   type Request,
   type Shard,
-} from './evidence.ts';
+} from './model.ts';
 import { explainReadFromLatest, detectOwnConflict } from './stalls.ts';
 
-export function explainEarlyTakeover(evidence: Evidence, shard: Shard, worker: string): Diagnosis {
+export function explainEarlyTakeover(run: Run, shard: Shard, worker: string): Diagnosis {
   const write = shard.requests.findLast(isWrite)!;
   return {
-    message: `${worker} takes the lease of ${shard.id} only ${Math.round(evidence.now - write.at)} ms after ${write.worker} changed its counter. A lease is free after ten seconds without a change.`,
-    hint: takeoverHint(evidence, shard, worker),
+    message: `${worker} takes the lease of ${shard.id} only ${Math.round(run.now - write.at)} ms after ${write.worker} changed its counter. A lease expires after ten seconds without a change.`,
+    hint: takeoverHint(run, shard, worker),
   };
 }
 
-function takeoverHint({ now, requests }: Evidence, shard: Shard, worker: string): string {
+function takeoverHint({ now, requests }: Run, shard: Shard, worker: string): string {
   const own = requests.filter((each) => each.worker === worker);
   const put = findLastRequest(shard, worker, 'PutItem');
   const age = now - shard.requests.findLast(isWrite)!.at;
@@ -98,7 +98,7 @@ function iteratorHint(shard: Shard, worker: string): string {
     return 'It still uses an iterator from before another worker had the shard. Drop the iterator with the lease, and get a new one from the checkpoint.';
   const starts = since.flatMap(({ page }) => (page && page.to > page.from ? [page.from] : []));
   if (new Set(starts).size < starts.length)
-    return 'It has read the same page twice. Does it go on with the next iterator, and does only one loop read each shard?';
+    return 'It has read the same batch twice. Does it go on with the next iterator, and does only one loop read each shard?';
   const error = shard.requests
     .slice(0, iteratorIndex)
     .findLast((each) => each.worker === worker && !each.lease)?.refusal;
@@ -167,14 +167,14 @@ export function explainSkip(shard: Shard, worker: string, position: number): Dia
   return {
     message,
     hint: read!.page!.isEnd
-      ? 'The last page of a closed shard can have records, too. Does the worker handle them before it saves SHARD_END?'
+      ? 'The last batch of a closed shard can have records, too. Does the worker handle them before it saves SHARD_END?'
       : 'Does the worker handle every record of a batch, in order, before it saves the checkpoint?',
   };
 }
 
 /** @param parent a parent shard that still has unhandled records */
-export function parentHint(evidence: Evidence, worker: string, child: Shard, parent: Shard): string {
-  const scannedAt = findLastRequest(evidence, worker, 'Scan')?.at ?? Infinity;
+export function parentHint(run: Run, worker: string, child: Shard, parent: Shard): string {
+  const scannedAt = findLastRequest(run, worker, 'Scan')?.at ?? Infinity;
   if (!parent.requests.some((each) => isWrite(each) && each.at <= scannedAt))
     return `${parent.id} had no lease at the last scan. Does the worker take a parent without a lease for a finished one?`;
   if (child.parents.some((each) => checkpointOf(each) === 'SHARD_END'))

@@ -1,97 +1,40 @@
-/** The stream and the workers' requests, as the checks and their explanations see them. */
-export const LEASE_LASTS = 10_000;
-export const PER_CALL = 10;
-export const THROTTLED = 'ProvisionedThroughputExceededException';
-export const CONFLICT = 'ConditionalCheckFailedException';
-export const EXPIRED = 'ExpiredIteratorException';
+/** Cites the few requests that a failure rests on. Workers poll all the time, so most of theirs say nothing. */
+import type { Evidence } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
+import { describeCheckpoint, isWrite, type Request, type Shard } from './model.ts';
 
-export interface Shard {
-  readonly id: string;
-  readonly parents: readonly Shard[];
-  readonly keys: readonly string[];
-  readonly records: { readonly SequenceNumber: string; readonly PartitionKey: string; readonly Data: string }[];
-  isClosed: boolean;
-  /** The requests for the shard's records and its lease, oldest first. */
-  readonly requests: Request[];
+/**
+ * Cites the last write of a shard's lease and that of the owner before, its last batch, its last failed request since
+ * that write, and an iterator that ignores the checkpoint.
+ * @param before the index of the event at which to stop
+ */
+export function citeShard(shard: Shard, before = Infinity): Evidence[] {
+  const requests = shard.requests.filter(({ event }) => event.index < before);
+  const write = requests.findLast(isWrite);
+  const iterator = requests.findLast(({ iteratorType, refusal }) => iteratorType && !refusal);
+  const saved = requests.slice(0, requests.indexOf(iterator!) + 1).findLast(isWrite)?.lease?.checkpoint;
+  const isFromStart = iterator?.iteratorType === 'TRIM_HORIZON' && saved !== undefined && saved !== 'TRIM_HORIZON';
+  return [
+    requests.findLast((each) => isWrite(each) && each.worker !== write?.worker),
+    write,
+    isFromStart || iterator?.iteratorType === 'LATEST' ? iterator : undefined,
+    requests.findLast(({ page }) => page),
+    requests.slice(write ? requests.indexOf(write) : 0).findLast(({ refusal }) => refusal),
+  ].flatMap((request) => (request ? citeRequest(request, shard) : []));
 }
 
-export interface Lease {
-  readonly leaseKey: string;
-  readonly leaseOwner: string;
-  readonly leaseCounter: number;
-  readonly checkpoint: string;
+/** A paused worker's request takes effect only when the worker resumes, which is where its response is. */
+export function citeRequest(request: Request, shard?: Shard): Evidence {
+  const { event, wasHeld } = request;
+  return cite.context(wasHeld ? (event.end ?? event) : event, describe(request, shard));
 }
 
-export class Refusal {
-  readonly name: string;
-  readonly message: string;
-
-  constructor(name: string, why: string) {
-    this.name = name;
-    this.message = `${name}: ${why}`;
-  }
-}
-
-/** What GetRecords has returned, as positions in the shard. */
-export interface Page {
-  readonly from: number;
-  readonly to: number;
-  readonly isEnd: boolean;
-}
-
-export interface Request {
-  readonly worker: string;
-  readonly action: string;
-  readonly at: number;
-  /** How long after the request the answer arrives. */
-  readonly takes: number;
-  /** Whether the worker was paused while it waited for the answer. */
-  readonly wasHeld: boolean;
-  refusal?: Refusal;
-  page?: Page;
-  lease?: Lease;
-  iteratorType?: string;
-  /** The shards that ListShards has returned. */
-  listed?: readonly Shard[];
-}
-
-export interface Evidence {
-  readonly now: number;
-  readonly requests: readonly Request[];
-  /** The workers that aren't paused. */
-  readonly awake: readonly string[];
-  readonly crashedAt: number;
-}
-
-export interface Diagnosis {
-  readonly message: string;
-  readonly hint: string;
-}
-
-/** How many records of a shard a checkpoint covers. */
-export function positionOf({ records }: Shard, checkpoint: string | undefined): number {
-  if (checkpoint === 'SHARD_END') return records.length;
-  return records.findIndex(({ SequenceNumber }) => SequenceNumber === checkpoint) + 1;
-}
-
-/** A checkpoint in words, such as "after ann-3". */
-export function describeCheckpoint({ records }: Shard, checkpoint: string): string {
-  const record = records.find(({ SequenceNumber }) => SequenceNumber === checkpoint);
-  return record ? `after ${record.Data}` : checkpoint;
-}
-
-export function isWrite({ action, refusal }: Request): boolean {
-  return action === 'PutItem' && !refusal;
-}
-
-export function checkpointOf(shard: Shard): string | undefined {
-  return shard.requests.findLast(isWrite)?.lease?.checkpoint;
-}
-
-export function findLastRequest(
-  source: Shard | Evidence,
-  worker: string,
-  ...actions: readonly string[]
-): Request | undefined {
-  return source.requests.findLast((each) => each.worker === worker && actions.includes(each.action));
+function describe({ action, refusal, lease, page, iteratorType }: Request, shard: Shard | undefined): string {
+  if (refusal) return `failed with ${refusal.name}`;
+  if (!shard) return `the last ${action}`;
+  if (lease) return `wrote counter ${lease.leaseCounter}, checkpoint ${describeCheckpoint(shard, lease.checkpoint)}`;
+  if (!page) return `got an iterator at ${iteratorType}`;
+  const [first, last] = [shard.records[page.from]?.Data, shard.records[page.to - 1]?.Data];
+  const records = page.from === page.to ? 'no records' : first === last ? first : `${first} through ${last}`;
+  return `fetched ${records} from ${shard.id}${page.isEnd ? ', which ends there' : ''}`;
 }

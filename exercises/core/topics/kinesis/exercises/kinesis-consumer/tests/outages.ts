@@ -1,7 +1,7 @@
 /** Calls that are throttled for longer than a lease lasts. The cloud checks the rules. */
 import type { Grading } from 'dsim/grading';
 import { Cloud, KEYS } from './cloud.ts';
-import { LEASE_LASTS, PER_CALL } from './evidence.ts';
+import { LEASE_LASTS, PER_CALL } from './model.ts';
 
 const READS = ['GetRecords', 'GetShardIterator', 'ListShards', 'Scan'] as const;
 /** The calls that are throttled together: each by itself, all those of Kinesis, and all but the renewal. */
@@ -110,7 +110,7 @@ export function runBusyDay(t: Grading): void {
   cloud.isThrottled = () => false;
   cloud.put(...KEYS);
   cloud.catchUp();
-  cloud.expectAll('whatever happens on a busy day');
+  cloud.expectAll('under a random workload with faults');
 }
 
 function createCloudWithLeases(t: Grading, shards: number): Cloud {

@@ -1,22 +1,15 @@
 /** The rules for a worker's progress through a shard: records in order, parents first, and checkpoints close behind. */
 import type { Cloud } from './cloud.ts';
 import { parentHint, explainRepeat, explainRewind, explainSkip, explainUnsaved } from './diagnosis.ts';
-import {
-  isWrite,
-  findLastRequest,
-  PER_CALL,
-  describeCheckpoint,
-  positionOf,
-  type Lease,
-  type Shard,
-} from './evidence.ts';
+import { citeShard } from './evidence.ts';
+import { isWrite, findLastRequest, PER_CALL, describeCheckpoint, positionOf, type Lease, type Shard } from './model.ts';
 
 /** A crash can come at any moment, so a checkpoint is never ahead of the application, or more than a batch behind. */
 export function expectTrueCheckpoint(cloud: Cloud, worker: string, shard: Shard, { checkpoint }: Lease): void {
   const deed = `${worker} saves the checkpoint ${describeCheckpoint(shard, checkpoint)} for ${shard.id}`;
   if (checkpoint === 'SHARD_END' && !shard.isClosed) {
     const read = findLastRequest(shard, worker, 'GetShardIterator', 'GetRecords');
-    const sign = read?.refusal ? `a failed ${read.action}` : 'an empty or short page';
+    const sign = read?.refusal ? `a failed ${read.action}` : 'an empty or short batch';
     cloud.fail(
       {
         message: `${deed}, which is still open.`,
@@ -24,6 +17,7 @@ export function expectTrueCheckpoint(cloud: Cloud, worker: string, shard: Shard,
       },
       `${worker} keeps reading ${shard.id}`,
       'it marks the shard as finished',
+      [...citeShard(shard), cloud.citeCurrent()],
     );
   }
   const previous = shard.requests.findLast(isWrite);
@@ -33,6 +27,7 @@ export function expectTrueCheckpoint(cloud: Cloud, worker: string, shard: Shard,
       explainRewind(shard, previous, worker, checkpoint),
       `${describeCheckpoint(shard, before)}, or later`,
       describeCheckpoint(shard, checkpoint),
+      [...citeShard(shard), cloud.citeCurrent()],
     );
   const ifUnderWay =
     'Does the worker wait for `handle` to finish before it changes the checkpoint? A renewal that runs in the meantime has to write the old one.';
@@ -63,7 +58,11 @@ export function expectDone(
         worker,
         shard.records.findIndex(({ Data }) => Data === data),
       );
-  cloud.fail({ message: `${deed} too early. ${message}`, hint }, `${data} is handled first`, deed, { data });
+  cloud.fail({ message: `${deed} too early. ${message}`, hint }, `${data} is handled first`, deed, [
+    ...citeShard(shard),
+    ...cloud.citeHandled(data),
+    cloud.citeCurrent(),
+  ]);
 }
 
 export function expectParentsDone(cloud: Cloud, worker: string, shard: Shard, data: string): void {
@@ -76,12 +75,12 @@ export function expectParentsDone(cloud: Cloud, worker: string, shard: Shard, da
       if (older === undefined) continue;
       cloud.fail(
         {
-          message: `${worker} reads ${shard.id} before ${parent.id}, which it came from, is read to the end.`,
-          hint: parentHint(cloud.evidence, worker, child, parent),
+          message: `${worker} reads ${shard.id} before its ${shard.parents.includes(parent) ? 'parent' : 'ancestor'} ${parent.id} is read to the end.`,
+          hint: parentHint(cloud.run, worker, child, parent),
         },
         `${older} of ${parent.id} is handled first`,
         `${worker} handles ${data} of ${shard.id}`,
-        { data },
+        [...citeShard(parent), ...cloud.citeHandled(older), ...citeShard(shard), cloud.citeCurrent()],
       );
     }
 }
@@ -97,7 +96,7 @@ export function expectNearCheckpoint(cloud: Cloud, worker: string, shard: Shard,
       explainUnsaved(shard, worker, ahead),
       `at most ${PER_CALL} records after the checkpoint`,
       `${data} is record ${ahead} after it`,
-      { data },
+      [...citeShard(shard), ...cloud.citeHandled(data), cloud.citeCurrent()],
     );
   if (-ahead < PER_CALL) return;
   // A worker that has got its lease back may still finish a batch from before its pause.
@@ -109,12 +108,12 @@ export function expectNearCheckpoint(cloud: Cloud, worker: string, shard: Shard,
       explainRepeat(shard, worker, position),
       `${worker} continues after the checkpoint`,
       `it goes back ${1 - ahead} records`,
-      { data },
+      [...citeShard(shard), ...cloud.citeHandled(data), cloud.citeCurrent()],
     );
 }
 
 function findUnhandled(cloud: Cloud, records: Shard['records']): string | undefined {
-  const { now } = cloud.evidence;
+  const { now } = cloud.run;
   const done = new Set(cloud.handled.filter(({ until }) => until <= now).map(({ data }) => data));
   return records.find(({ Data }) => !done.has(Data))?.Data;
 }

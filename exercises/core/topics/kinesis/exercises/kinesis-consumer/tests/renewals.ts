@@ -1,5 +1,5 @@
 /** Checks that a worker renews each of its leases within ten seconds, for as long as `put` works. */
-import { LEASE_LASTS, type Lease, type Shard } from './evidence.ts';
+import { LEASE_LASTS, type Lease, type Shard } from './model.ts';
 
 /** A worker may wait this long before it repeats a throttled `put`. */
 const RETRY_WITHIN = 5_000;

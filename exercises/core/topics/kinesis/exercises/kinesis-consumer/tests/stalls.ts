@@ -8,10 +8,10 @@ import {
   LEASE_LASTS,
   THROTTLED,
   type Diagnosis,
-  type Evidence,
+  type Run,
   type Request,
   type Shard,
-} from './evidence.ts';
+} from './model.ts';
 
 /** A worker that hasn't repeated a request for this long has probably given it up. */
 const SILENCE = 3_000;
@@ -32,13 +32,17 @@ export function recoveryFrom(error: string): string {
   );
 }
 
-export function explainUnread(evidence: Evidence, shard: Shard): Diagnosis {
+/** Finds the shard that holds this one up: its oldest unfinished ancestor, or else the shard itself. */
+export function findBlockingShard(shard: Shard): Shard {
   const parent = shard.parents.find((each) => checkpointOf(each) !== 'SHARD_END');
-  if (parent) return explainUnread(evidence, parent);
+  return parent ? findBlockingShard(parent) : shard;
+}
+
+export function explainUnread(run: Run, shard: Shard): Diagnosis {
   const last = shard.requests.findLast(isWrite) ?? shard.requests.findLast(({ page }) => page);
-  if (!last || !evidence.awake.includes(last.worker)) return explainUntaken(evidence, shard);
+  if (!last || !run.awake.includes(last.worker)) return explainUntaken(run, shard);
   const { worker } = last;
-  if (shard.requests.at(-1)!.at <= evidence.crashedAt && !shard.requests.some(({ page }) => page?.isEnd))
+  if (shard.requests.at(-1)!.at <= run.crashedAt && !shard.requests.some(({ page }) => page?.isEnd))
     return {
       message: `${worker} has restarted, and never goes back to ${shard.id}, whose lease still has its name.`,
       hint:
@@ -46,7 +50,7 @@ export function explainUnread(evidence: Evidence, shard: Shard): Diagnosis {
           ? 'A crash erases the worker’s memory. Does it learn from the lease table that this shard’s parents are finished?'
           : 'A crash erases the worker’s memory. What does it do with a lease that has its own name, but that it doesn’t remember taking?',
     };
-  return detectOwnConflict(shard, worker) ?? explainIdle(evidence, shard, worker);
+  return detectOwnConflict(shard, worker) ?? explainIdle(run, shard, worker);
 }
 
 /** Detects that the worker's last write failed its condition, though no other worker has written the lease. */
@@ -65,16 +69,16 @@ export function detectOwnConflict(shard: Shard, worker: string): Diagnosis | und
   };
 }
 
-function explainIdle(evidence: Evidence, shard: Shard, worker: string): Diagnosis {
+function explainIdle(run: Run, shard: Shard, worker: string): Diagnosis {
   const { id } = shard;
   const read = findLastRequest(shard, worker, ...READS);
   const last = findLastRequest(shard, worker, ...READS, 'PutItem')!;
   const end = shard.requests.find(({ page }) => page?.isEnd)?.page;
   if (findLastRequest(shard, worker, 'GetShardIterator')?.iteratorType === 'LATEST')
     return explainReadFromLatest(shard, worker);
-  if (last.lease && last.refusal && evidence.now - last.at > SILENCE) return explainStuckRequest(evidence, last, id);
+  if (last.lease && last.refusal && run.now - last.at > SILENCE) return explainStuckRequest(run, last, id);
   if (end && checkpointOf(shard) !== 'SHARD_END') {
-    const message = `${worker} has read ${id} to its end, but the checkpoint SHARD_END was never saved, so the shards after it wait.`;
+    const message = `${worker} has read ${id} to its end, but the checkpoint SHARD_END was never saved, so its children wait.`;
     if (shard.requests.some(({ lease }) => lease?.checkpoint === 'SHARD_END'))
       return {
         message,
@@ -82,36 +86,36 @@ function explainIdle(evidence: Evidence, shard: Shard, worker: string): Diagnosi
       };
     return {
       message,
-      hint: `The last page had ${end.to - end.from || 'no'} records and no next iterator. Does the worker write SHARD_END to the lease table in that case?`,
+      hint: `The last batch had ${end.to - end.from || 'no'} records and no next iterator. Does the worker write SHARD_END to the lease table in that case?`,
     };
   }
-  if (read?.refusal) return explainStuckRequest(evidence, read, id);
+  if (read?.refusal) return explainStuckRequest(run, read, id);
   const rival = shard.requests.findLast((each) => isWrite(each) && each.worker !== worker);
   if (!read || (rival && read.at < rival.at))
     return {
       message: `${worker} has taken the lease of ${id}, but hasn’t read the shard since.`,
       hint: 'What starts the reading once `put` has succeeded? Check for state that is left from an earlier lease.',
     };
-  if (evidence.now - read.at <= SILENCE)
+  if (run.now - read.at <= SILENCE)
     return {
       message: `${worker} still reads ${id}, but these records haven’t reached the application.`,
-      hint: 'Does the worker pass every record of a page to `handle`, and continue after that page within about half a second?',
+      hint: 'Does the worker pass every record of a batch to `handle`, and continue after that batch within about half a second?',
     };
   const isEmpty = read.page && read.page.from === read.page.to;
   return {
-    message: `${worker} stopped reading ${id} ${secondsSince(evidence, read)} seconds ago${isEmpty ? ', after an empty page' : ''}, though no other worker has its lease.`,
-    hint: evidence.requests.some((each) => each.worker === worker && each.wasHeld && each.at >= read.at)
+    message: `${worker} stopped reading ${id} ${secondsSince(run, read)} seconds ago${isEmpty ? ', after an empty batch' : ''}, though no other worker has its lease.`,
+    hint: run.requests.some((each) => each.worker === worker && each.wasHeld && each.at >= read.at)
       ? 'The worker was paused. If it gives up a shard then, can it take a lease again that still has its own name?'
       : 'A shard ends only when it has no next iterator. What makes the worker skip this shard or leave its loop?',
   };
 }
 
-function explainUntaken(evidence: Evidence, shard: Shard): Diagnosis {
+function explainUntaken(run: Run, shard: Shard): Diagnosis {
   const { id } = shard;
-  const worker = evidence.awake[0]!;
-  const latest = evidence.requests.findLast((each) => each.worker === worker);
-  if (latest?.refusal && evidence.now - latest.at > SILENCE) return explainStuckRequest(evidence, latest, 'the stream');
-  if (!evidence.requests.some((each) => each.worker === worker && each.listed?.includes(shard)))
+  const worker = run.awake[0]!;
+  const latest = run.requests.findLast((each) => each.worker === worker);
+  if (latest?.refusal && run.now - latest.at > SILENCE) return explainStuckRequest(run, latest, 'the stream');
+  if (!run.requests.some((each) => each.worker === worker && each.listed?.includes(shard)))
     return {
       message: `${worker} hasn’t listed the shards since ${id} was created.`,
       hint: 'Splits and merges create shards while a worker runs. Does it call `listShards` again in later rounds?',
@@ -119,15 +123,15 @@ function explainUntaken(evidence: Evidence, shard: Shard): Diagnosis {
   const write = shard.requests.findLast(isWrite);
   const attempt = findLastRequest(shard, worker, 'PutItem', ...READS);
   if (attempt?.refusal && (!write || attempt.at >= write.at + LEASE_LASTS))
-    return explainStuckRequest(evidence, attempt, id);
+    return explainStuckRequest(run, attempt, id);
   if (!write)
     return {
       message: `No worker tries to take ${id}, which has no lease and ${shard.parents.length > 0 ? 'whose parents are at SHARD_END' : 'no parents'}.`,
       hint: 'Look at how the worker decides that a shard is ready. A shard has up to two parents, and only the lease table knows which ones are finished, also after a crash.',
     };
   const counter = write.lease!.leaseCounter;
-  const message = `The counter of ${id} has been ${counter} for ${secondsSince(evidence, write)} seconds, so its lease is free, but ${worker} doesn’t take it.`;
-  if ((findLastRequest(evidence, worker, 'Scan')?.at ?? 0) < write.at + LEASE_LASTS)
+  const message = `The counter of ${id} has been ${counter} for ${secondsSince(run, write)} seconds, so its lease has expired, but ${worker} doesn’t take it.`;
+  if ((findLastRequest(run, worker, 'Scan')?.at ?? 0) < write.at + LEASE_LASTS)
     return {
       message,
       hint: `${worker} hasn’t scanned the lease table since the lease ended. Does it scan in every round?`,
@@ -146,10 +150,10 @@ function explainUntaken(evidence: Evidence, shard: Shard): Diagnosis {
   };
 }
 
-function explainStuckRequest(evidence: Evidence, request: Request, subject: string): Diagnosis {
+function explainStuckRequest(run: Run, request: Request, subject: string): Diagnosis {
   const { name, message } = request.refusal!;
   const since =
-    evidence.now - request.at > SILENCE ? ` It hasn’t tried again for ${secondsSince(evidence, request)} seconds.` : '';
+    run.now - request.at > SILENCE ? ` It hasn’t tried again for ${secondsSince(run, request)} seconds.` : '';
   const hints: Readonly<Record<string, string>> = {
     [CONFLICT]: 'Does the worker try again with the counter from its latest scan as the expected one?',
     [THROTTLED]:
@@ -158,6 +162,7 @@ function explainStuckRequest(evidence: Evidence, request: Request, subject: stri
   return {
     message: `The last ${request.action} of ${request.worker} for ${subject} failed with ${message}.${since}`,
     hint: hints[name] ?? recoveryFrom(name),
+    requests: [request],
   };
 }
 
@@ -168,25 +173,27 @@ export function explainReadFromLatest({ id }: Shard, worker: string): Diagnosis 
   };
 }
 
-export function explainUnrenewed(evidence: Evidence, shard: Shard): Diagnosis {
+export function explainUnrenewed(run: Run, shard: Shard): Diagnosis {
   const write = shard.requests.findLast(isWrite)!;
   const { worker } = write;
   const conflict = detectOwnConflict(shard, worker);
   if (conflict) return conflict;
-  const lapse = `${worker} is running, but hasn’t renewed the lease of ${shard.id} for ${secondsSince(evidence, write)} seconds`;
-  const throttled = evidence.requests.filter(
+  const lapse = `${worker} is running, but hasn’t renewed the lease of ${shard.id} for ${secondsSince(run, write)} seconds`;
+  const throttled = run.requests.filter(
     (each) => each.worker === worker && each.at > write.at - 1_000 && each.refusal?.name === THROTTLED,
   );
   const put = throttled.find(({ action, at }) => action === 'PutItem' && at > write.at);
   if (put)
     return {
-      message: `${lapse}. A \`put\` was throttled ${secondsSince(evidence, put)} seconds ago, but the table has been working since.`,
+      message: `${lapse}. A \`put\` was throttled ${secondsSince(run, put)} seconds ago, but the table has been working since.`,
       hint: 'A throttled `put` doesn’t mean that the lease is lost. Does the worker try again, or does this error end its renewals?',
+      requests: [put],
     };
   if (throttled.length > 0)
     return {
       message: `${lapse}, while ${throttled.at(-1)!.action} was throttled.`,
       hint: 'A renewal needs only `put`, and must not depend on any other call. Does the error skip the renewal, or does a retry loop or a backoff hold it up?',
+      requests: throttled.slice(-1),
     };
   const page = findLastRequest(shard, worker, 'GetRecords')?.page;
   return {
@@ -195,6 +202,6 @@ export function explainUnrenewed(evidence: Evidence, shard: Shard): Diagnosis {
   };
 }
 
-function secondsSince({ now }: Evidence, { at }: Request): number {
+function secondsSince({ now }: Run, { at }: Request): number {
   return Math.round((now - at) / 1_000);
 }

@@ -1,4 +1,5 @@
 /** Judges one invocation: what the function reported, against what became of each message. */
+import type { RecordedEvent } from 'dsim/grading';
 import type { Attempt } from './table.ts';
 
 /** With this many milliseconds left, the clock is no reason to send a message back. */
@@ -16,6 +17,7 @@ export interface Entry {
 }
 
 export interface Invocation {
+  readonly event: RecordedEvent | undefined;
   readonly isStream: boolean;
   readonly batch: readonly Entry[];
   /** The entries that Lambda will deliver again. */
@@ -23,8 +25,8 @@ export interface Invocation {
   readonly attempts: readonly Attempt[];
   /** All orders that the table has counted, in order. */
   readonly counted: readonly string[];
-  /** How many bodies the table has refused as invalid. */
-  readonly invalid: number;
+  /** The calls that the table has refused as invalid. */
+  readonly invalid: readonly (RecordedEvent | undefined)[];
   readonly clockReads: readonly number[];
   readonly endedAt: number;
   readonly deadline: number;
@@ -34,6 +36,8 @@ export interface Invocation {
 export interface Mistake {
   readonly message: string;
   readonly hint: string;
+  /** The entries that the message is about. */
+  readonly entries: readonly Entry[];
 }
 
 export function findOvertaking(run: Invocation): Mistake | undefined {
@@ -48,6 +52,7 @@ export function findOvertaking(run: Invocation): Mistake | undefined {
       return {
         message: `The function handles ${entry.name}, though ${passed.name}, which is before it in the same ${run.isStream ? 'shard' : 'FIFO group'}, ${fateOf(run, passed)}.`,
         hint: overtakingHint(run, attempt, passed, before.slice(before.indexOf(passed) + 1)),
+        entries: [passed, entry],
       };
   }
   return undefined;
@@ -59,12 +64,12 @@ function overtakingHint(run: Invocation, attempt: Attempt, passed: Entry, betwee
     return 'It didn’t wait for the earlier call of addPoints. What has to stay in order can’t be handled in parallel.';
   if (passed.order && tries.length === 0) return skipHint(passed);
   if (run.isStream)
-    return 'Lambda keeps one position for the whole shard, whatever the partition key. Does the function stop at this kind of failure, and report that record?';
+    return 'Lambda keeps one checkpoint for the whole shard, whatever the partition key. Does the function stop at this kind of failure, and report that record?';
   if (between.length > 0)
     return 'Other messages came between the two. Does every failed group stay blocked until the batch ends, whatever happens to those?';
   return passed.order
     ? 'After a throttled call, does the function block the message’s MessageGroupId, and check that before it calls addPoints again?'
-    : 'A bad body is a failure, too. Does that path also block the message’s MessageGroupId?';
+    : 'A poison message is a failure, too. Does that path also block the message’s MessageGroupId?';
 }
 
 export function findLoss(run: Invocation): Mistake | undefined {
@@ -75,6 +80,7 @@ export function findLoss(run: Invocation): Mistake | undefined {
   return {
     message: `In this batch, ${lost.name} ${fateOf(run, lost)}, but the function ${reported}. So Lambda ${run.isStream ? 'skips' : 'deletes'} it.`,
     hint: lossHint(run, lost),
+    entries: [lost],
   };
 }
 
@@ -84,7 +90,7 @@ function lossHint(run: Invocation, lost: Entry): string {
   if (tries.some(({ until }) => until > run.endedAt))
     return 'The function returned before addPoints had answered. Does it wait for the result?';
   if (run.isStream && run.returning.length > 0)
-    return 'Lambda continues at the reported record, not before it. Report the first one that isn’t done.';
+    return 'Lambda resumes at the reported record, not before it. Report the first one that isn’t done.';
   if (hasFailed(run, lost)) {
     if (left < PLENTY && run.returning.some((entry) => !hasFailed(run, entry)))
       return 'The function then ran short of time. Does that path keep the failures that it has collected so far?';
@@ -94,9 +100,9 @@ function lossHint(run: Invocation, lost: Entry): string {
       return 'It does report other messages. Does the list keep every failure, each under its own messageId?';
     if (lost.order)
       return 'A throttled order isn’t counted. Of the errors of addPoints, only ConditionalCheckFailedException means that it is.';
-    return run.invalid > 0
+    return run.invalid.length > 0
       ? 'addPoints refused it with a ValidationException. Does the function report every error except ConditionalCheckFailedException?'
-      : 'A bad body has to be reported, or it never becomes a dead letter. What does the function do when it can’t get an order from a body?';
+      : 'A poison message has to be reported, or it never reaches the dead-letter queue. What does the function do when it can’t get an order from a body?';
   }
   const failed = run.batch.slice(0, run.batch.indexOf(lost)).filter((entry) => hasFailed(run, entry));
   if (lost.group !== undefined && failed.some(({ group }) => group === lost.group))
@@ -128,6 +134,13 @@ export function findFalseFailure(run: Invocation): Mistake | undefined {
       return {
         message: `The function reports ${entry.name}, which ${fateOf(run, entry)}. Report only what has failed or has to wait.`,
         hint: falseFailureHint(run, entry, last),
+        entries: [
+          ...run.batch
+            .slice(0, run.batch.indexOf(entry))
+            .filter((other) => hasFailed(run, other))
+            .slice(-1),
+          entry,
+        ],
       };
   }
   return undefined;
@@ -137,7 +150,7 @@ function falseFailureHint(run: Invocation, entry: Entry, last: Attempt | undefin
   if (last?.outcome === 'repeated')
     return 'ConditionalCheckFailedException means that the order is already counted, which is a success. How does this path recognize that error?';
   if (last && entry.deliveries > 1)
-    return 'It came back from an earlier invocation. Does the list of failures outlive an invocation?';
+    return 'It was redelivered after an earlier invocation. Does the list of failures outlive an invocation?';
   if (last)
     return 'Where does the reported part of the batch begin? It has to begin at the first one that isn’t done, not at one that is.';
   if (run.batch.slice(0, run.batch.indexOf(entry)).some((other) => hasFailed(run, other)))
@@ -154,46 +167,51 @@ export function explainError(run: Invocation, error: string): Mistake {
     (entry) => !entry.order || attemptsFor(run, entry).some(({ outcome }) => outcome !== 'counted'),
   );
   return {
-    message: `The function ends with an error, so the whole batch returns: ${error}`,
+    message: `The function ends with an error, so the whole batch is redelivered: ${error}`,
     hint: cause
       ? `In this batch, ${cause.name} ${fateOf(run, cause)}. Does the error handling for each message cover that step, and this kind of error?`
-      : 'No message of this batch has failed. To send some back, list them in batchItemFailures.',
+      : 'No message of this batch has failed. To have some redelivered, list them in batchItemFailures.',
+    entries: cause ? [cause] : [],
   };
 }
 
-export function explainTimeout({ attempts, clockReads, deadline }: Invocation): Mistake {
+export function explainTimeout({ batch, attempts, clockReads, deadline }: Invocation): Mistake {
   const [last, previous] = [attempts.at(-1), attempts.at(-2)];
   const isRetry = previous?.outcome === 'throttled' && previous.order === last?.order;
+  const entries = batch.filter(({ order }) => last && order === last.order).slice(0, 1);
   if (!last || last.until <= deadline)
     return {
-      message: 'The function runs out of time while no call of addPoints is under way, so the whole batch returns.',
+      message: 'The function times out while no call of addPoints is under way, so the whole batch is redelivered.',
       hint: 'Does it sleep or retry without checking the remaining time? It can report a throttled order instead.',
+      entries,
     };
-  const message = `The function ${isRetry ? 'retries' : 'calls'} addPoints for ${last.order} with ${Math.floor(deadline - last.at)} ms left, and runs out of time. A call can take 80 ms.`;
+  const message = `The function ${isRetry ? 'retries' : 'calls'} addPoints for ${last.order} with ${Math.floor(deadline - last.at)} ms left, and times out. A call can take 80 ms.`;
   if (clockReads.includes(last.at))
     return {
       message,
+      entries,
       hint: 'It had just read the remaining time. Does it require more than 80 ms before it begins a call?',
     };
   return {
     message,
+    entries,
     hint: `It didn’t read the remaining time right before this call. Check it again before every ${isRetry ? 'retry, after any pause' : 'call, including the first'}.`,
   };
 }
 
 const FATES: Readonly<Record<Attempt['outcome'], string>> = {
   counted: 'was counted successfully',
-  repeated: 'repeats an order that was counted before',
+  repeated: 'is a duplicate of an order that was already counted',
   throttled: 'was throttled',
 };
 
-function fateOf(run: Invocation, entry: Entry): string {
+export function fateOf(run: Invocation, entry: Entry): string {
   if (!entry.order) return `has a body that isn’t an order (“${entry.body}”)`;
   const last = attemptsFor(run, entry).at(-1);
   return last ? FATES[last.outcome] : 'wasn’t passed to addPoints';
 }
 
-function attemptsFor({ attempts }: Invocation, entry: Entry): readonly Attempt[] {
+export function attemptsFor({ attempts }: Invocation, entry: Entry): readonly Attempt[] {
   return attempts.filter(({ order }) => order === entry.order);
 }
 

@@ -1,5 +1,7 @@
 /** Lambda: it calls the learner's handlers with batches from a queue or from a shard, and reads what they report. */
-import type { Grading } from 'dsim/grading';
+import type { Call, Evidence, Grading } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
+import { citeInvocation } from './evidence.ts';
 import {
   explainError,
   explainTimeout,
@@ -35,6 +37,7 @@ abstract class EventSource {
   private deadline = 0;
   /** The identifiers that earlier invocations have reported. */
   private readonly reported = new Set<string>();
+  private last: Invocation | undefined;
 
   constructor(t: Grading, fateOf: (order: Order) => Fate = () => 'counted') {
     this.t = t;
@@ -65,13 +68,20 @@ abstract class EventSource {
     this.t.expect.equal(
       this.counted.length,
       orders,
-      'The function sends orders back so often that Lambda gives up on them.',
+      'The function reports some orders so often that Lambda gives up on them.',
       {
         expected: `${orders} orders counted`,
-        at: this.handler,
+        evidence: () => this.citeReported(),
         hint: `An invocation has ${LIMIT} ms, and a call takes 80 ms at most. Does the function stop much earlier than it has to?`,
       },
     );
+  }
+
+  /** Cites the last invocation, with the first entry that it reported, or the one with this name. */
+  citeReported(name?: string): readonly Evidence[] {
+    const { returning } = this.last!;
+    const entry = returning.find((each) => each.name === name) ?? returning[0];
+    return citeInvocation(this.t, this.last!, entry ? [entry] : []);
   }
 
   /** Invokes the function, and checks what it did. @returns the identifiers that count as reported */
@@ -83,7 +93,7 @@ abstract class EventSource {
     const { t, table, handler } = this;
     this.deadline = t.now + this.limit;
     table.attempts = [];
-    table.invalid = 0;
+    table.invalid = [];
     const clockReads: number[] = [];
     const getRemainingTimeInMillis = (): number => {
       clockReads.push(t.now);
@@ -92,13 +102,14 @@ abstract class EventSource {
     const call = t.learner.start<Response>(
       handler,
       { Records },
-      { getRemainingTimeInMillis: t.callback(getRemainingTimeInMillis) },
+      { getRemainingTimeInMillis: t.callback(getRemainingTimeInMillis, { service: 'Lambda' }) },
     );
     while (call.state === 'pending' && this.timeLeft > 0) t.advance(1);
-    const reported = call.state === 'returned' ? this.identifiersIn(call.value, identifiers) : identifiers;
+    const reported = call.state === 'returned' ? this.identifiersIn(call, identifiers) : identifiers;
     const isStream = handler === 'streamHandler';
     const listed = batch.filter((_, index) => reported.includes(identifiers[index]!));
     const run: Invocation = {
+      event: call.event,
       isStream,
       batch,
       returning: isStream && listed[0] ? batch.slice(batch.indexOf(listed[0])) : listed,
@@ -110,6 +121,7 @@ abstract class EventSource {
       deadline: this.deadline,
       hasEarlierFailures: this.reported.size > 0,
     };
+    this.last = run;
     if (call.state === 'pending') this.reject(explainTimeout(run));
     const needless = findFalseFailure(run);
     if (call.error && needless && !this.toleratesErrors)
@@ -120,21 +132,24 @@ abstract class EventSource {
     return reported;
   }
 
-  private identifiersIn(response: Response, known: readonly string[]): readonly string[] {
+  private identifiersIn({ value: response, event }: Call<Response>, known: readonly string[]): readonly string[] {
     const reported = (response?.batchItemFailures ?? []).map((failure) => failure.itemIdentifier ?? '');
     const unknown = reported.find((identifier) => !known.includes(identifier));
     if (unknown === undefined) return reported;
     const field = this.handler === 'handler' ? 'messageId' : 'sequenceNumber';
-    return this.reject({
-      message: `The function reports “${unknown}”, which isn’t a ${field} of this batch. That makes the whole batch return.`,
-      hint: this.reported.has(unknown)
-        ? 'It belongs to an earlier batch. Lambda reuses the environment: does the list of failures outlive an invocation?'
-        : `Each failure needs an itemIdentifier with the unchanged ${field}, such as “${known[0]}”.`,
-    });
+    return this.t.expect.fail(
+      `The function reports “${unknown}”, which isn’t a ${field} of this batch. The whole batch is then redelivered.`,
+      {
+        hint: this.reported.has(unknown)
+          ? 'It belongs to an earlier batch. Lambda reuses the environment: does the list of failures outlive an invocation?'
+          : `Each failure needs an itemIdentifier with the unchanged ${field}, such as “${known[0]}”.`,
+        evidence: [cite.plain(event), cite.failure(event?.end, `reported “${unknown}”`)],
+      },
+    );
   }
 
-  private reject({ message, hint }: Mistake): never {
-    return this.t.expect.fail(message, { hint, at: this.handler });
+  private reject({ message, hint, entries }: Mistake): never {
+    return this.t.expect.fail(message, { hint, evidence: citeInvocation(this.t, this.last!, entries) });
   }
 }
 

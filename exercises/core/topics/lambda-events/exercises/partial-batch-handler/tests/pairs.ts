@@ -10,7 +10,7 @@ const CUSTOMERS = ['ann', 'bob', 'ann', 'ann', 'bob', 'ann', 'ann', 'ann', 'ann'
 /** An order that an earlier batch has already counted. */
 const OLD = orderOf('old', 1);
 const BODIES = { broken: '{"order": ', 'no order': 'null', repeated: JSON.stringify(OLD) };
-const FLAWS = { broken: 'can’t be read', 'no order': 'is JSON, but no order', repeated: 'repeats an old order' };
+const FLAWS = { broken: 'isn’t JSON', 'no order': 'is JSON, but not an order', repeated: 'is a duplicate' };
 
 interface Sent extends Message {
   readonly flaw: keyof typeof BODIES | undefined;
@@ -41,14 +41,12 @@ function deliver(t: Grading, disturb: Disturb, kind: Source, pace: Fate): void {
     return fate;
   };
   const returning = invoke(source, batch);
-  const at = handlerOf(kind);
+
   // With plenty of time, only a failure comes back, and what has to wait for it.
   const suspects = batch.filter(({ id }) => returning.includes(id)).slice(0, kind === 'standard' ? Infinity : 1);
   const innocent = suspects.find(({ flaw, order }) => !isBad(flaw) && !throttled.has(flaw ? OLD.order : order));
-  t.expect.ok(pace === 'slow' || !innocent, 'The function reports failures, and nothing else.', {
-    expected: `${innocent?.id} is done`,
-    actual: 'it comes back',
-    at,
+  t.expect.ok(pace === 'slow' || !innocent, `The function reports ${innocent?.id}, which hasn’t failed.`, {
+    evidence: () => source.citeReported(innocent?.id),
     hint: 'The table was fast. Has the function used up its time on another message?',
   });
   if (batch.some(({ flaw }) => isBad(flaw))) return;
@@ -56,7 +54,6 @@ function deliver(t: Grading, disturb: Disturb, kind: Source, pace: Fate): void {
   source.expectCounted(1 + batch.filter(({ flaw }) => !flaw).length);
 }
 
-const handlerOf = (kind: Source): string => (kind === 'stream' ? 'streamHandler' : 'handler');
 const isBad = (flaw: Sent['flaw']): boolean => flaw === 'broken' || flaw === 'no order';
 
 /** @returns the ids of the messages that come back */

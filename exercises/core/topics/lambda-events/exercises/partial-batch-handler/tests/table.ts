@@ -1,5 +1,6 @@
 /** The DynamoDB table with the customers' points. */
-import type { Grading, Ref } from 'dsim/grading';
+import type { Grading, RecordedEvent, Ref } from 'dsim/grading';
+import { findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 
 export interface Order {
   readonly order: string;
@@ -21,6 +22,7 @@ const ERRORS = {
 
 /** A call of addPoints. */
 export interface Attempt {
+  readonly event: RecordedEvent | undefined;
   readonly order: string;
   readonly at: number;
   readonly until: number;
@@ -30,9 +32,9 @@ export interface Attempt {
 export class Table {
   /** Orders whose points were added, in order. */
   readonly counted: string[] = [];
-  /** The calls of the current invocation: those with an order, and how many had none. */
+  /** The calls of the current invocation: those with an order, and those without one. */
   attempts: Attempt[] = [];
-  invalid = 0;
+  invalid: (RecordedEvent | undefined)[] = [];
   private readonly t: Grading;
   private readonly fateOf: (order: Order) => Fate;
 
@@ -47,16 +49,22 @@ export class Table {
     const { t } = this;
     const addPoints = (order: Order): Ref => {
       if (!isOrder(order)) {
-        this.invalid++;
-        return t.failAfter(1, 'ValidationException: this is no order');
+        this.invalid.push(findLast(t, 'request'));
+        return t.failAfter(1, 'ValidationException: this isn’t an order');
       }
       const fate = this.fateOf(order);
       const time = typeof fate === 'number' ? fate : DURATIONS[fate];
       const outcome = this.count(order, fate);
-      this.attempts.push({ order: order.order, at: t.now, until: t.now + time, outcome });
+      this.attempts.push({
+        event: findLast(t, 'request'),
+        order: order.order,
+        at: t.now,
+        until: t.now + time,
+        outcome,
+      });
       return outcome === 'counted' ? t.after(time) : t.failAfter(time, ERRORS[outcome]);
     };
-    t.learner.call('connect', t.callback(addPoints));
+    t.learner.call('connect', t.callback(addPoints, { service: 'Table' }));
   }
 
   private count({ order }: Order, fate: Fate): Attempt['outcome'] {

@@ -9,7 +9,7 @@ const SERVERS = ['a', 'b', 'c', 'd', 'e'] as const;
  * moment is right. So requests begin at multiples of ten and end between them, and no two begin ten seconds apart.
  */
 const GRAIN = 10;
-const TAKES = { quick: 1, slow: 252, 'very slow': 904, 'back while it is out': 4_006, 'back after that': 10_158 };
+const TAKES = { quick: 1, slow: 252, 'very slow': 904, 'back while it is ejected': 4_006, 'back after that': 10_158 };
 const TIME_OUT = 10_000;
 
 export function sendAtRandom(t: Grading): void {
@@ -22,7 +22,7 @@ function run(t: Grading, history: History): void {
   const broken = new Set<string>(all.slice(0, history.random.integer(4)));
   const fleet = new Fleet(t, members);
   fleet.treat = (server) => {
-    const what = history.pick('slow', 'very slow', 'back while it is out', 'back after that', 'surprise');
+    const what = history.pick('slow', 'very slow', 'back while it is ejected', 'back after that', 'surprise');
     return what === 'surprise'
       ? { fails: !broken.has(server), takes: TAKES.quick }
       : { fails: broken.has(server), takes: TAKES[what ?? 'quick'] };

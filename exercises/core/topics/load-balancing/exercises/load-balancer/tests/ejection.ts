@@ -10,18 +10,18 @@ const [ALMOST, OVER] = [9_990, 10_010];
 export function failsFast(t: Grading): void {
   playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').verify({
-      used: 'Count each server’s errors in a row, and skip ejected servers when you choose. Does the third error already eject it, or only the fourth?',
+      used: 'Count each server’s consecutive errors, and skip ejected servers when you choose. Does the third error already eject it, or only the fourth?',
     }),
   );
   for (const name of 'ad')
     playExample(t, 'abcd', (fleet) =>
       fleet.eject(name).verify({
-        used: 'This server is at one end of the list. Does your search start with it, without checking whether it is out?',
+        used: 'This server is at one end of the list. Does your search start with it, without checking whether it is ejected?',
       }),
     );
   playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').wait(ALMOST).verify({
-      used: 'It comes back too early. Does an ejection last 10,000 ms from the third error, in the unit of your clock?',
+      used: 'The ejection ends too early. Does an ejection last 10,000 ms from the third error, in the unit of your clock?',
     }),
   );
   playExample(t, 'abcd', (fleet) =>
@@ -30,7 +30,7 @@ export function failsFast(t: Grading): void {
       .start('b', failure(3_000))
       .wait(3_000 + ALMOST)
       .verify({
-        used: 'The third request took 3,000 ms to fail. Do you count the ten seconds from when it was sent, instead of when it came back?',
+        used: 'The third request took 3,000 ms to fail. Do you count the ten seconds from when it was sent, instead of when its error arrived?',
       }),
   );
   playExample(t, 'abcd', (fleet) =>
@@ -51,7 +51,7 @@ export function checkConsecutiveErrors(t: Grading): void {
   playExample(t, 'abcd', (fleet) =>
     fleet
       .run('b', 'FF')
-      .verify({ avoided: 'It takes three errors in a row. Check your threshold, and that each error counts once.' }),
+      .verify({ avoided: 'It takes three consecutive errors. Check your threshold, and that each error counts once.' }),
   );
   playExample(t, 'abcd', (fleet) =>
     fleet
@@ -116,7 +116,9 @@ export function checkEndOfEjection(t: Grading): void {
       .wait(20)
       .suspect({ avoided: 'Does the second ejection end after ten seconds, like the first?' })
       .run('b', 'F')
-      .verify({ used: 'This was its second trial. Is a server on trial after every ejection?' }),
+      .verify({
+        used: 'Its second ejection had ended. Does a single error eject a server again after every ejection?',
+      }),
   );
   playExample(t, 'abcd', (fleet) =>
     fleet
@@ -125,14 +127,14 @@ export function checkEndOfEjection(t: Grading): void {
       .run('b', 'S')
       .suspect({
         avoided:
-          'It succeeded after its ejection, so it takes three errors again. Does that success end the trial and reset the count?',
+          'It succeeded after its ejection, so it takes three errors again. Does that success complete its recovery and reset the count?',
         used: 'It had recovered from an earlier ejection. Can it be ejected again?',
       })
       .run('b', 'FFF')
       .verify(),
   );
   const first =
-    'Two requests overlapped after its ejection. The first one that comes back decides, and only that one. Do you mark a request as the trial when you send it?';
+    'Two requests overlapped after its ejection. The first response that arrives decides, and only that one. Do you mark a request as the deciding one when you send it?';
   playExample(t, 'abcd', (fleet) =>
     fleet.eject('b').wait(OVER).start('b', success(2_000), failure()).wait(20).verify({ used: first }),
   );
@@ -143,8 +145,8 @@ export function checkEndOfEjection(t: Grading): void {
 
 export function checkLateResults(t: Grading): void {
   const miscounted =
-    'A request was open when "b" was ejected, and came back while it was out. Does it still lower the count of open requests, exactly once?';
-  const ignore = 'When a result arrives, do you first check whether its server is out at that moment?';
+    'A request was open when "b" was ejected, and ended while it was ejected. Does it still lower the count of open requests, exactly once?';
+  const ignore = 'When a response arrives, do you first check whether its server is ejected at that moment?';
   playExample(t, 'abcd', (fleet) =>
     fleet.start('b', success(A_DAY), success(A_DAY)).eject('b').wait(OVER).verify({
       miscounted:
@@ -158,27 +160,27 @@ export function checkLateResults(t: Grading): void {
       .wait(OVER)
       .verify({
         miscounted,
-        avoided: `Errors came back while it was out, and probably restarted its ten seconds. ${ignore}`,
+        avoided: `Errors arrived while it was ejected, and probably restarted its ten seconds. ${ignore}`,
       })
       .run('b', 'F')
       .wait(6_000)
-      .verify({ used: `Errors came back during its previous ejection, and may have set a timer. ${ignore}` }),
+      .verify({ used: `Errors arrived during its previous ejection, and may have set a timer. ${ignore}` }),
   );
   playExample(t, 'abcd', (fleet) =>
     fleet
       .start('b', success(4_000))
       .eject('b')
       .wait(5_000)
-      .verify({ used: `A success came back while it was out, and probably ended the ejection. ${ignore}` })
+      .verify({ used: `A success arrived while it was ejected, and probably ended the ejection. ${ignore}` })
       .wait(5_010)
       .verify({ miscounted })
       .run('b', 'F')
       .verify({
-        used: `A success came back while it was out, and probably cleared its errors or its trial. ${ignore}`,
+        used: `A success arrived while it was ejected, and probably cleared its errors. ${ignore}`,
       }),
   );
   const old =
-    'An old request came back just after the ten seconds, before any new one was sent, so it decides the trial. Do you check the clock when a result arrives, and count it whenever it was sent?';
+    'The response to an old request arrived just after the ejection, before any new request was sent, so it decides whether the server has recovered. Do you check the clock when a response arrives, and count it whenever it was sent?';
   playExample(t, 'abcd', (fleet) => fleet.start('b', failure(10_500)).eject('b').wait(11_000).verify({ used: old }));
   playExample(t, 'abcd', (fleet) =>
     fleet.start('b', success(10_500)).eject('b').wait(11_000).run('b', 'F').verify({ avoided: old }),
@@ -188,35 +190,35 @@ export function checkLateResults(t: Grading): void {
 export function mostAreOut(t: Grading): void {
   playExample(t, 'abcd', (fleet) =>
     fleet.eject('a', 'b').verify({
-      used: 'Exactly half isn’t more than half. Check the comparison that makes you fall back to all servers.',
+      used: 'Exactly half isn’t more than half. Check the comparison that makes you fail open.',
     }),
   );
   playExample(t, 'abc', (fleet) =>
-    fleet
-      .eject('b')
-      .verify({ used: 'One of three isn’t more than half. How do you round in the comparison for your fallback?' }),
+    fleet.eject('b').verify({
+      used: 'One of three isn’t more than half. How do you round in the comparison that makes you fail open?',
+    }),
   );
   playExample(t, 'abcd', (fleet) => fleet.eject('a', 'b', 'c').verify());
   playExample(t, 'abcde', (fleet) =>
     fleet.eject('a', 'b', 'c').verify({
       avoided:
-        'Three of five is more than half. Does rounding or integer division shift the threshold of your fallback?',
+        'Three of five is more than half. Does rounding or integer division shift the threshold for failing open?',
     }),
   );
   playExample(t, 'ab', (fleet) => fleet.eject('a', 'b').verify());
   playExample(t, 'a', (fleet) => fleet.eject('a').verify());
   playExample(t, 'abc', (fleet) =>
     fleet.eject('a').wait(OVER).eject('b').verify({
-      used: 'The ejection of "a" has ended. Do you still count it as out when you decide whether to use all servers?',
+      used: 'The ejection of "a" has ended. Do you still count it as ejected when you decide whether to fail open?',
     }),
   );
   playExample(t, 'abc', (fleet) =>
     fleet.eject('a').wait(5_000).eject('b').verify().wait(5_000).verify({
-      used: 'Most servers were out for a while, but no longer are. Does your fallback clear the ejections, or stay on?',
+      used: 'Most servers were ejected for a while, but no longer are. Does failing open clear the ejections, or does it never end?',
     }),
   );
   const stillOut =
-    'It got requests while most servers were out. Do you count their results? What comes back from an ejected server changes nothing, even then.';
+    'It got requests while most servers were ejected. Do you count their responses? What arrives from an ejected server changes nothing, even then.';
   for (const script of ['S', 'FFF'])
     playExample(t, 'abc', (fleet) =>
       fleet
@@ -235,7 +237,7 @@ export function mostAreOut(t: Grading): void {
     );
   playExample(t, 'abc', (fleet) =>
     fleet.eject('a', 'b').wait(5_000).eject('c').wait(5_010).verify({
-      used: 'It failed while most servers were out. Do you still count the errors of the other servers then?',
+      used: 'It failed while most servers were ejected. Do you still count the errors of the other servers then?',
     }),
   );
 }

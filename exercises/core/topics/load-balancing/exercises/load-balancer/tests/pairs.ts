@@ -5,7 +5,7 @@ import { Fleet } from './fleet.ts';
 /** In each round, b fails (`F`) or works (`S`). After one in lower case, its ten seconds pass. */
 const ROUNDS = 'FFfFfSFFS';
 /** As in busy-day.ts, requests begin at multiples of ten and end between them. */
-const TAKES = { slow: 32, 'back while it is out': 4_004, 'back after that': 10_156 } as const;
+const TAKES = { slow: 32, 'back while it is ejected': 4_004, 'back after that': 10_156 } as const;
 
 export function disturbInPairs(t: Grading): void {
   t.pairs({
@@ -24,7 +24,7 @@ export function disturbInPairs(t: Grading): void {
         const fails = (round.toUpperCase() === 'F') !== (change === 'b surprises');
         fleet.treat = (server) => {
           if (server !== 'b') return { fails: broken.has(server), takes: 1 };
-          const delay = disturb.pick('slow', 'back while it is out', 'back after that');
+          const delay = disturb.pick('slow', 'back while it is ejected', 'back after that');
           return { fails, takes: delay ? TAKES[delay] : 1 };
         };
         // Four requests are enough for each server to get one, even if it still has an old one open.

@@ -1,15 +1,18 @@
 /** Asks the learner's limiter, and keeps books on what it lets pass: how many tokens each bucket must hold. */
-import type { Grading, LearnerObject } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
+import { addNote, cite, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { EVICTED_EARLY, hintForWait, ROUND_UP, sayTokens } from './diagnosis.ts';
 
 interface Bucket {
   tokens: number;
   at: number;
+  /** The client's last allowed request, and the last one that was rejected since. */
+  allowed?: Evidence;
+  rejected?: Evidence | undefined;
 }
 
 /** The tolerance for floating-point errors, in milliseconds. */
 const TINY = 0.02;
-const at = 'RateLimiter.take';
 /** A measurement stops after this many requests. */
 const ENDLESS = 30;
 
@@ -32,6 +35,8 @@ export class Books {
   private time = -Infinity;
   private hasReadClock = false;
   private hasGoneBack = false;
+  private lastJump: Found;
+  private lastCall: Found;
 
   constructor(t: Grading, rate: number, burst: number, clock = 1_000_000) {
     this.t = t;
@@ -42,14 +47,14 @@ export class Books {
       this.hasReadClock = true;
       return this.clock;
     };
-    this.limiter = t.learner.create('RateLimiter', { rate, burst }, t.callback(now));
+    this.limiter = t.learner.create('RateLimiter', { rate, burst }, t.callback(now, { service: 'Clock' }));
   }
 
   /** Lets time pass, or sets the clock back. */
   pass(milliseconds: number): this {
     this.clock += milliseconds;
     if (milliseconds > 0) this.t.advance(milliseconds);
-    if (milliseconds < 0) this.t.note(`The clock goes back by ${-milliseconds} ms.`);
+    if (milliseconds < 0) this.lastJump = addNote(this.t, `The clock jumps backward by ${-milliseconds} ms.`);
     this.hasGoneBack ||= milliseconds < 0;
     return this;
   }
@@ -64,24 +69,28 @@ export class Books {
     const { t, rate, burst } = this;
     const before = this.buckets.get(client)?.tokens ?? burst;
     const bucket = this.bucketOf(client);
-    const wait = this.ask(client, cost);
+    const call = this.ask(client, cost);
+    const wait = call.value;
+    const evidence = () => this.citeRequest(bucket, call, `the bucket should hold ${sayTokens(bucket.tokens)}`);
     // This is the time until the bucket has enough tokens. It's negative if there are more than enough already.
     const right = ((cost - bucket.tokens) * 1000) / rate;
-    const balance = `The bucket should hold ${sayTokens(bucket.tokens)} and gets ${Number(rate.toFixed(4))} a second`;
+    const balance = `The bucket should hold ${sayTokens(bucket.tokens)} and gains ${Number(rate.toFixed(4))} per second`;
     if (wait === 0) {
       if (right > TINY) {
         const rounding = right < 1 ? `Less than a millisecond’s worth is missing. ${ROUND_UP}` : undefined;
-        t.expect.fail(`take() let a request of cost ${cost} pass. ${balance}, so it has to be rejected.`, {
-          at,
+        t.expect.fail(`take() allowed a request of cost ${cost}. ${balance}, so the request has to be rejected.`, {
+          evidence,
           hint: this.hintForEviction() ?? rounding ?? hint ?? this.generalHint,
         });
       }
       bucket.tokens = Math.max(0, bucket.tokens - cost);
+      bucket.allowed = cite.context(call.event?.end, `allowed, which should leave ${sayTokens(bucket.tokens)}`);
+      bucket.rejected = undefined;
       return this;
     }
     if (right < -TINY)
-      t.expect.fail(`take() rejected a request of cost ${cost}. ${balance}, so it has to pass.`, {
-        at,
+      t.expect.fail(`take() rejected a request of cost ${cost}. ${balance}, so the request has to be allowed.`, {
+        evidence,
         hint: hint ?? this.generalHint,
       });
     // No tokens come in until the clock has caught up, so the wait may include that time.
@@ -89,9 +98,9 @@ export class Books {
     const least = Math.ceil(right - TINY);
     if (this.checksWaits && (wait < least || wait > Math.ceil(right + behind + TINY)))
       t.expect.fail(
-        `take() told a request of cost ${cost} to wait ${wait} ms. ${balance}, so the wait is ${least} ms.`,
+        `take() told a request of cost ${cost} to wait ${wait} ms. ${balance}, so the retry delay is ${least} ms.`,
         {
-          at,
+          evidence,
           hint:
             hint ??
             (this.hasGoneBack
@@ -99,6 +108,7 @@ export class Books {
               : hintForWait({ wait, cost, tokens: bucket.tokens, before, rate, burst })),
         },
       );
+    bucket.rejected = cite.context(call.event?.end, `rejected, which should leave ${sayTokens(bucket.tokens)}`);
     return this;
   }
 
@@ -117,14 +127,19 @@ export class Books {
    */
   expectBalance(when: string, hints: Hints, client = 'ann', cost = 1): void {
     const { t } = this;
-    const { tokens } = this.bucketOf(client);
-    const earlier = this.requests.length;
-    let passed = 0;
+    const bucket = this.bucketOf(client);
+    const { tokens } = bucket;
+    const [earlier, previous] = [this.requests.length, this.lastCall];
+    const calls: Call<number>[] = [];
+    t.note(`"${client}" now sends requests of cost ${cost} until one is rejected.`);
     t.untold(() => {
-      while (passed < ENDLESS && this.ask(client, cost) === 0) passed++;
+      do calls.push(this.ask(client, cost));
+      while (calls.length < ENDLESS && calls.at(-1)!.value === 0);
     });
+    const passed = calls.filter(({ value }) => value === 0).length;
     const expected = Math.min(ENDLESS, Math.floor(tokens / cost));
     if (passed === expected) return;
+    const right = Math.min(passed, expected);
     const {
       fewer,
       more,
@@ -138,8 +153,18 @@ export class Books {
     if (this.hasGoneBack && !this.hasReadClock)
       hint = 'The limiter never called the now() that its constructor got. Use it instead of the system’s clock.';
     t.expect.fail(
-      `${when}, the bucket of "${client}" should hold ${sayTokens(tokens)} (rate ${this.rate}, burst ${this.burst}). Of the next requests of cost ${cost}, ${passed === ENDLESS ? 'all ' : ''}${passed} passed instead of ${expected}.`,
-      { at, hint },
+      `${when}, take() allowed ${passed === ENDLESS ? 'all ' : ''}${passed} of the next requests of "${client}" instead of ${expected}. Each costs ${cost}, and the bucket should hold ${sayTokens(tokens)} (rate ${this.rate}, burst ${this.burst}).`,
+      {
+        hint,
+        evidence: [
+          cite.context(previous?.end, 'the previous request'),
+          ...this.citeRequest(
+            bucket,
+            calls[right]!,
+            `request ${right + 1}, when the bucket should hold ${sayTokens(tokens - right * cost)}`,
+          ),
+        ],
+      },
     );
   }
 
@@ -153,41 +178,65 @@ export class Books {
   /** Checks the limiter's size. Call it right after a request, since a limiter may evict clients only then. */
   expectSize(hint = 'Does every request evict all idle clients, wherever they are in your collection?'): this {
     const buckets = [...this.buckets.values()];
-    const used = buckets.filter((bucket) => this.time - bucket.at <= this.untilFull * 1.05 + 1).length;
+    const isActive = ({ at }: Bucket): boolean => this.time - at <= this.untilFull * 1.05 + 1;
+    const used = buckets.filter(isActive).length;
     const missing = this.countRefilling();
     const size = this.limiter.get<number>('size');
+    const citeSize = (bucket: Bucket | undefined): readonly Evidence[] => [
+      cite.context(this.lastCall?.end, 'the last request'),
+      cite.context(
+        (bucket?.rejected ?? bucket?.allowed)?.event,
+        `this client’s last request, ${this.time - (bucket?.at ?? 0)} ms ago`,
+      ),
+      cite.failure(
+        addNote(this.t, `size is ${size}.`),
+        size > used ? `should be at most ${used}` : `should be at least ${missing}`,
+      ),
+    ];
     this.t.expect.ok(
       size <= used,
       `Right after a request, size is ${size}, but it should be at most ${used}. The other clients have been idle for more than ${Math.ceil(this.untilFull)} ms, the time that an empty bucket takes to fill up.`,
-      { at, hint },
+      { hint, evidence: () => citeSize(buckets.find((bucket) => !isActive(bucket))) },
     );
     if (size < missing)
       this.t.expect.fail(`size is ${size}, but it should be at least ${missing}: that many buckets aren’t full yet.`, {
-        at,
+        evidence: citeSize(buckets.find((bucket) => this.tokensOf(bucket) < this.burst)),
         hint: size === 0 ? 'Does size return the number of buckets that you keep?' : this.earlyEviction,
       });
     return this;
   }
 
-  private ask(client: string, cost: number): number {
+  /** Cites a request, after the events that have decided its client's balance. */
+  private citeRequest({ allowed, rejected }: Bucket, { event }: Call, remark: string): readonly Evidence[] {
+    return [
+      ...[allowed, rejected].filter((each) => each !== undefined),
+      cite.context(this.lastJump, 'must not change the balance'),
+      cite.plain(event),
+      cite.failure(event?.end, remark),
+    ];
+  }
+
+  private ask(client: string, cost: number): Call<number> {
     this.requests.push({ clock: this.clock, client, cost });
-    const wait = this.limiter.call<number>('take', client, cost);
-    if (Number.isInteger(wait) && wait >= 0) return wait;
+    const call = this.limiter.attempt<number>('take', client, cost);
+    const wait = call.value;
+    this.lastCall = call.event;
+    if (Number.isInteger(wait) && wait >= 0) return call;
     return this.t.expect.fail(
       `take() returned ${wait} for "${client}". It has to return 0, or a positive whole number of milliseconds.`,
       {
-        at,
+        evidence: [cite.plain(call.event), cite.failure(call.event?.end, 'not a valid retry delay')],
         hint:
           wait > 0
             ? ROUND_UP
-            : 'The wait comes from the missing tokens: cost minus the balance. Does this client have a valid bucket?',
+            : 'The retry delay comes from the missing tokens: cost minus the balance. Does this client have a valid bucket?',
       },
     );
   }
 
   private get generalHint(): string {
     return this.hasGoneBack
-      ? 'The clock went back earlier. Do the refill, the stored timestamp and the wait all go by the latest time that you have seen?'
+      ? 'The clock jumped backward earlier. Do the refill, the stored timestamp and the retry delay all go by the latest time that you have seen?'
       : 'Check the refill: the elapsed milliseconds times rate / 1000, without rounding or overflow, and at most burst in all.';
   }
 

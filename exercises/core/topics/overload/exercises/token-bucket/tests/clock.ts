@@ -5,7 +5,7 @@ import { playExample } from './example.ts';
 
 export function checkClockChanges(t: Grading): void {
   playExample(t, {}, (books) =>
-    books.take('ann', 10).pass(-2_000).expectBalance('After the clock went back by 2,000 ms', {
+    books.take('ann', 10).pass(-2_000).expectBalance('After the clock jumped backward by 2,000 ms', {
       fewer: 'The elapsed time is negative here. Does that take tokens away, or reject the request? Treat it as 0.',
       more: 'The elapsed time is negative here. Do you take its absolute value, or reset the bucket? Treat it as 0.',
       endless:
@@ -13,7 +13,7 @@ export function checkClockChanges(t: Grading): void {
     }),
   );
   for (const [cost, outcome] of [
-    [1, 'passed'],
+    [1, 'was allowed'],
     [20, 'was rejected'],
   ] as const)
     playExample(t, {}, (books) =>
@@ -23,7 +23,7 @@ export function checkClockChanges(t: Grading): void {
         .take('ann', cost)
         .pass(2_600)
         .expectBalance(
-          `After the clock went back by 2,000 ms, a request ${outcome}, and the clock advanced by 2,600 ms`,
+          `After the clock jumped backward by 2,000 ms, a request ${outcome}, and the clock advanced by 2,600 ms`,
           'Only 600 ms are new. Does that request move the bucket’s timestamp back, so that the same time is credited twice?',
         ),
     );
@@ -34,7 +34,7 @@ export function checkClockChanges(t: Grading): void {
       .take('ann', 20)
       .pass(-2_000)
       .expectBalance(
-        'After 2,100 ms of refilling, a rejected request, and a clock that went back by 2,000 ms',
+        'After 2,100 ms of refilling, a rejected request, and a clock that jumped backward by 2,000 ms',
         'Tokens that had come in must stay. Do you remember the latest time at a rejected request, too?',
       ),
   );
@@ -42,14 +42,14 @@ export function checkClockChanges(t: Grading): void {
     books
       .empty()
       .pass(2_100)
-      .expectBalance('2,100 ms after it was emptied at time 0', 'Do you treat a timestamp of 0 as missing?'),
+      .expectBalance('2,100 ms after the bucket was emptied at time 0', 'Do you treat a timestamp of 0 as missing?'),
   );
   playExample(t, { start: Date.UTC(2030, 0, 1) }, (books) =>
     books
       .empty()
       .pass(2_100)
       .expectBalance(
-        '2,100 ms after it was emptied in the year 2030',
+        '2,100 ms after the bucket was emptied in the year 2030',
         'Do you keep the time in a type with too few digits?',
       ),
   );
@@ -59,7 +59,7 @@ export function checkClockChanges(t: Grading): void {
       .pass(-60_000)
       .take('bob')
       .expectBalance(
-        'After the clock went back by a minute and another client made a request',
+        'After the clock jumped backward by a minute and another client made a request',
         'Can another client’s request refill or evict this bucket while the clock is behind?',
       ),
   );
@@ -70,7 +70,7 @@ export function checkClockChanges(t: Grading): void {
       .take()
       .pass(60_600)
       .expectBalance(
-        'After the clock went back by a minute and then advanced by 60,600 ms',
+        'After the clock jumped backward by a minute and then advanced by 60,600 ms',
         'Only 600 ms are new. Do the refill and the eviction both go by the latest time that you have seen?',
       ),
   );

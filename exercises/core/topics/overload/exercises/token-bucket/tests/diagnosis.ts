@@ -1,11 +1,11 @@
 /** Hints that follow from what the limiter has answered. */
 
-export const ROUND_UP = 'Do you round the wait up, rather than down or to the nearest millisecond?';
+export const ROUND_UP = 'Do you round the retry delay up, rather than down or to the nearest millisecond?';
 
 const EVICTED = 'size shows that a bucket was evicted before it was full again.';
 export const EVICTED_EARLY = {
   age: `${EVICTED} Do you keep it for 1000 × burst / rate milliseconds, unrounded, from its latest request?`,
-  clock: `${EVICTED} The clock has gone back: which times does your eviction compare to get a bucket’s age?`,
+  clock: `${EVICTED} The clock has jumped backward: which times does your eviction compare to get a bucket’s age?`,
   crowd: `${EVICTED} Do you limit the number of buckets, or evict after a fixed time? Only full ones may go.`,
 };
 
@@ -27,13 +27,16 @@ export function hintForWait({ wait, cost, tokens, before, rate, burst }: Rejecti
     [right, ROUND_UP],
     [timeFor(cost), 'That is the time to earn the whole cost. Subtract the tokens that the bucket already holds.'],
     [timeFor(burst - tokens), 'That is the time until the bucket is full. The request needs only its cost.'],
-    [timeFor(cost - before), 'That fits the balance before the refill. Compute the wait from the current balance.'],
+    [
+      timeFor(cost - before),
+      'That fits the balance before the refill. Compute the retry delay from the current balance.',
+    ],
     [
       timeFor(Math.ceil(cost - tokens)),
       'That fits a whole number of missing tokens. Keep the fraction, and round only the milliseconds.',
     ],
-    [timeFor(1), 'That is the time for one token. The wait depends on how many are missing for this cost.'],
-    [right / 1000, 'That looks like seconds. rate is per second, but the wait is in milliseconds.'],
+    [timeFor(1), 'That is the time for one token. The retry delay depends on how many are missing for this cost.'],
+    [right / 1000, 'That looks like seconds. rate is per second, but the retry delay is in milliseconds.'],
     [
       Math.ceil(right / 1000) * 1000,
       'That is rounded up to whole seconds. Convert to milliseconds first, and then round.',
@@ -41,7 +44,7 @@ export function hintForWait({ wait, cost, tokens, before, rate, burst }: Rejecti
   ];
   return (
     readings.find(([value]) => Math.abs(value - wait) < 1)?.[1] ??
-    'The wait is the missing tokens (cost minus the balance) times 1000 / rate. Round it up once, at the end.'
+    'The retry delay is the missing tokens (cost minus the balance) times 1000 / rate. Round it up once, at the end.'
   );
 }
 

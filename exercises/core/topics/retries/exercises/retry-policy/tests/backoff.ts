@@ -1,10 +1,9 @@
 /** A single random wait says little, so these tests look at the distribution over many calls. */
-import type { Grading } from 'dsim/grading';
+import type { Evidence, Grading } from 'dsim/grading';
 import { judgeLongWait } from './rules.ts';
 import { createRetrier, Tried, type Retrier } from './server.ts';
 import { BUSY, limitOf, OK, sayFate, type Fate } from './terms.ts';
 
-const at = 'Retrier.call';
 const CALLS = 120;
 const BACKOFF = { base: 100, cap: 1_000 };
 const OVERFLOW =
@@ -17,7 +16,10 @@ export function checkBackoff(t: Grading): void {
   t.expect.ok(
     alike > 27 && alike < 93,
     `In ${alike} of ${CALLS} calls, the first two waits were in the same half of their range. Independent waits give about ${CALLS / 2}.`,
-    { at, hint: 'Do you draw a new random number for each retry?' },
+    {
+      hint: 'Do you draw a new random number for each retry?',
+      evidence: () => [1, 2].flatMap((retry) => calls[0]!.citeRetry(retry)),
+    },
   );
   for (const fate of ['no answer', { status: 429 }] as const) {
     const others = sample(t, () => createRetrier(t, { attempts: 3 }), [fate]);
@@ -46,7 +48,7 @@ export function retryAfter(t: Grading): void {
     const tried = new Tried(t, createRetrier(t), fates).finish(1_000);
     for (let retry = 1; retry <= tried.retries; retry++) {
       const violation = judgeLongWait(tried.decisionAfter(retry), tried.waitBefore(retry));
-      if (violation) tried.fail(violation);
+      if (violation) tried.fail(violation, tried.citeRetry(retry));
     }
   };
   for (const status of [429, 503])
@@ -55,26 +57,41 @@ export function retryAfter(t: Grading): void {
     t.seeds(5, (t) => expectWaits(t, [{ status: 429, retryAfter: 700 }, next, OK]));
   const create = (): Retrier => createRetrier(t, { attempts: 3 });
   for (const retryAfter of [5, 0]) {
-    const longest = longestBefore(sample(t, create, [{ status: 429, retryAfter }, OK]), 1);
+    const calls = sample(t, create, [{ status: 429, retryAfter }, OK]);
+    const longest = longestBefore(calls, 1);
     t.expect.ok(
       longest > 50,
-      `With retryAfter ${retryAfter}, none of ${CALLS} calls waited more than ${longest} ms, although the backoff goes up to 100 ms.`,
-      { at, hint: 'Does retryAfter replace your backoff? It only makes a wait longer, so take the larger of the two.' },
+      `With retryAfter ${retryAfter}, none of ${CALLS} calls waited more than ${longest} ms, although the backoff limit is 100 ms.`,
+      {
+        evidence: () => citeWaits(calls, 1),
+        hint: 'Does retryAfter replace your backoff? It only makes a wait longer, so take the larger of the two.',
+      },
     );
   }
-  const longest = longestBefore(sample(t, create, [{ status: 429, retryAfter: 700 }, BUSY]), 2);
+  const calls = sample(t, create, [{ status: 429, retryAfter: 700 }, BUSY]);
+  const longest = longestBefore(calls, 2);
   t.expect.ok(
     longest > 110,
-    `None of ${CALLS} calls waited more than ${longest} ms before retry 2, although the backoff goes up to 200 ms there.`,
-    { at, hint: 'The first answer had a retryAfter. Does the upper end still double after such a retry?' },
+    `None of ${CALLS} calls waited more than ${longest} ms before retry 2, although the backoff limit is 200 ms there.`,
+    {
+      evidence: () => citeWaits(calls, 2),
+      hint: 'The first answer had a retryAfter. Does the backoff limit still double after such a retry?',
+    },
   );
 }
 
-/** Makes many calls that begin together. They are left out of a failure's story, which their details would bury. */
+/** Makes many calls that begin together. An account shows only the attempts that a check cites. */
 function sample(t: Grading, retrier: () => Retrier, fates: readonly Fate[]): readonly Tried[] {
+  t.note(`${CALLS} calls begin at the same moment, and each first attempt gets ${sayFate(fates[0]!)}.`);
   return t.untold(() =>
     Array.from({ length: CALLS }, () => new Tried(t, retrier(), fates)).map((call) => call.finish(1_000)),
   );
+}
+
+/** Cites the shortest and the longest wait before a retry. */
+function citeWaits(calls: readonly Tried[], retry: number): readonly Evidence[] {
+  const sorted = calls.toSorted((one, other) => one.waitBefore(retry) - other.waitBefore(retry));
+  return [...sorted[0]!.citeRetry(retry, ', the shortest'), ...sorted.at(-1)!.citeRetry(retry, ', the longest')];
 }
 
 function longestBefore(calls: readonly Tried[], retry: number): number {
@@ -89,7 +106,7 @@ function expectFullJitter(t: Grading, calls: readonly Tried[], retry: number, hi
   const [shortest, median, longest] = [0, CALLS / 2, CALLS - 1].map((index) => Math.round(waits[index]!));
   t.expect.fail(
     `Before retry ${retry}, ${CALLS} calls waited from ${shortest} to ${longest} ms, with a median of ${median} ms. With base ${BACKOFF.base} and cap ${BACKOFF.cap}, the waits should spread evenly from 0 to ${limit} ms.`,
-    { at, hint: hint ?? flaw },
+    { hint: hint ?? flaw, evidence: citeWaits(calls, retry) },
   );
 }
 
@@ -102,29 +119,31 @@ function findJitterFlaw(waits: readonly number[], retry: number): string | undef
     return 'The calls hardly wait at all. Do you wait for the sleep to end, and is its length in milliseconds and not rounded down to 0?';
   if (longest - shortest <= 1)
     return Math.abs(longest - limit) <= 1
-      ? 'There is no jitter. The backoff is only the upper end of a random wait.'
+      ? 'There is no jitter. The backoff limit is only the upper bound of a random wait.'
       : 'Clients that fail together all come back together. Is the wait really random, or does it come from the clock or a fixed seed?';
   if (shortest > longest / 5)
     return 'Short waits never occur. Full jitter draws the whole wait at random, with no fixed part and no minimum.';
   if (waits.filter((wait) => Math.abs(wait - limit) <= 1).length > CALLS / 6)
-    return 'Many waits equal the upper end. Do you apply cap after drawing? Cap the upper end first, and then draw.';
+    return 'Many waits equal the backoff limit. Do you apply cap after drawing? Cap the limit first, and then draw.';
   const quarters = [0, 1, 2, 3].map(
     (quarter) => waits.filter((wait) => Math.min(3, Math.floor((4 * wait) / longest)) === quarter).length,
   );
   if (quarters.some((count) => count <= 2 || count >= 62))
-    return 'The waits are skewed. Do you double the previous random wait instead of the upper end? Each wait is one uniform draw.';
+    return 'The waits are skewed. Do you double the previous random wait instead of the backoff limit? Each wait is one uniform draw.';
   if (longest <= limit + 1 && longest > 0.85 * limit) return undefined;
   if (retry === 1)
-    return 'The upper end for the first retry is base itself. Is your exponent off by one, or do you double before the first wait?';
-  if (isCapped) return 'Doubling exceeds cap at this retry. Is the upper end the smaller of cap and the doubled value?';
-  return 'The upper end has to double with each retry: 100, 200, 400, 800 ms. How does yours grow?';
+    return 'The backoff limit for the first retry is base itself. Is your exponent off by one, or do you double before the first wait?';
+  if (isCapped)
+    return 'Doubling exceeds cap at this retry. Is the backoff limit the smaller of cap and the doubled value?';
+  return 'The backoff limit has to double with each retry: 100, 200, 400, 800 ms. How does yours grow?';
 }
 
-/** The upper end doubles until it reaches cap, however far that is, and then stays there. */
+/** The backoff limit doubles until it reaches cap, however far that is, and then stays there. */
 function expectLongBackoff(t: Grading): void {
   const options = { attempts: 301, base: 10, cap: 10_000_000 };
   const { attempts, base, cap } = options;
   const retrier = createRetrier(t, options);
+  t.note(`12 calls begin at the same moment, and all of their ${attempts} attempts fail.`);
   const calls = t.untold(() =>
     Array.from(
       { length: 12 },
@@ -138,7 +157,7 @@ function expectLongBackoff(t: Grading): void {
       longest > limit / 5 && longest <= limit + 1,
       `Before retry ${retry}, the longest of 12 waits was ${longest} ms. With base ${base} and cap ${cap}, they should go up to ${limit} ms.`,
       {
-        at,
+        evidence: () => citeWaits(calls, retry),
         hint:
           retry < 28 ? 'Do you limit the exponent or the wait by a constant? Only cap ends the doubling.' : OVERFLOW,
       },

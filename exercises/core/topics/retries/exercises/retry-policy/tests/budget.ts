@@ -1,9 +1,8 @@
 /** The bucket is private, so each example ends with a call that always fails. Its retries show what was left. */
 import type { Grading } from 'dsim/grading';
 import { createRetrier, Tried, type Request } from './server.ts';
-import { BUSY, OK, sayFate, type Fate, type Options } from './terms.ts';
+import { BUSY, OK, sayFate, sayRetries, type Fate, type Options } from './terms.ts';
 
-const at = 'Retrier.call';
 const OPTIONS = { attempts: 12, tokens: 25, perRetry: 5, perSuccess: 0 };
 const ONCE = { isIdempotent: false };
 
@@ -124,7 +123,7 @@ export function earnsRetries(t: Grading): void {
   expectLeft(t, {
     options: { perSuccess: 3 },
     play: answers(4, OK),
-    when: 'After it was emptied and four calls got a 200',
+    when: 'After the budget was emptied and four calls got a 200',
     left: 12,
     hint: 'Does each final answer add perSuccess tokens, exactly once, even if the call made no retry?',
   });
@@ -132,7 +131,7 @@ export function earnsRetries(t: Grading): void {
     expectLeft(t, {
       options,
       play: answers(2, { status }),
-      when: `After it was emptied and two calls got a ${status}`,
+      when: `After the budget was emptied and two calls got a ${status}`,
       left: 10,
       hint: `A ${status} is a final answer, too. Does every status except 429 and 503 earn tokens?`,
     });
@@ -156,7 +155,7 @@ export function earnsRetries(t: Grading): void {
   expectLeft(t, {
     options,
     play: answers(2, OK, { deadline: 5 }),
-    when: 'After it was emptied and two calls got a 200 past their deadline',
+    when: 'After the budget was emptied and two calls got a 200 past their deadline',
     left: 10,
     hint: 'Every final answer earns tokens, even a late one.',
   });
@@ -173,21 +172,21 @@ export function earnsRetries(t: Grading): void {
   expectLeft(t, {
     options: { perSuccess: 0.5 },
     play: answers(10, OK),
-    when: 'After it was emptied and ten answers earned 0.5 each',
+    when: 'After the budget was emptied and ten answers earned 0.5 each',
     left: 5,
     hint: 'Tokens can be fractions. Do you round them, or keep them in an integer?',
   });
   expectLeft(t, {
     options,
     play: answers(9, OK),
-    when: 'After more final answers than it takes to fill it',
+    when: 'After more final answers than it takes to fill the budget',
     left: 25,
     hint: 'When you add perSuccess, do you cap the bucket at the tokens option?',
   });
   expectLeft(t, {
     options: { perSuccess: 19 },
     play: answers(2, OK),
-    when: 'After it was emptied and two answers earned 19 each',
+    when: 'After the budget was emptied and two answers earned 19 each',
     left: 25,
     hint: 'Only a part of the second reward fits. Add it first, and then cap the sum at the tokens option.',
   });
@@ -209,16 +208,28 @@ export function earnsRetries(t: Grading): void {
 function expectLeft(t: Grading, { options, play, when, left, fate = BUSY, hint }: Example): void {
   t.seeds(1, (t) => {
     const retrier = createRetrier(t, { ...OPTIONS, ...options });
-    const start: Start = (fates, request) => new Tried(t, retrier, fates, request);
+    const calls: Tried[] = [];
+    const start: Start = (fates, request) => {
+      calls.push(new Tried(t, retrier, fates, request));
+      return calls.at(-1)!;
+    };
     play?.(start, t);
-    const { retries } = start([fate]).finish();
+    const earlier = calls.filter((_, index) => index === 0 || index >= calls.length - 2);
+    const last = start([fate]).finish();
+    const { retries } = last;
     const { perRetry } = retrier.options;
     const expected = Math.floor(left / perRetry);
     t.expect.equal(
       retries,
       expected,
-      `${when}, the bucket should hold ${left} tokens, which pay for ${sayRetries(expected)} at ${perRetry} each. A call that kept getting ${sayFate(fate)} made ${sayRetries(retries)}.`,
-      { at, hint: typeof hint === 'string' ? hint : hint(retries - expected) },
+      `${when}, the retry budget should hold ${left} tokens, which pay for ${sayRetries(expected)} at ${perRetry} each. A call that kept getting ${sayFate(fate)} made ${sayRetries(retries)}.`,
+      {
+        hint: typeof hint === 'string' ? hint : hint(retries - expected),
+        evidence: () => [
+          ...earlier.map((call) => call.citeCost()),
+          ...(retries > expected ? last.citeRetry(expected + 1, ', beyond the budget') : last.citeEnd()),
+        ],
+      },
     );
   });
 }
@@ -231,12 +242,14 @@ function expectSharedAtOnce(t: Grading): void {
   t.expect.equal(
     retries,
     5,
-    `Twenty calls failed at the same moment and made ${sayRetries(retries)}, but the bucket pays for 5.`,
+    `Twenty calls failed at the same moment and made ${sayRetries(retries)}, but the retry budget pays for 5.`,
     {
-      at,
+      evidence: () =>
+        calls
+          .toSorted((one, other) => other.retries - one.retries)
+          .slice(0, 6)
+          .map((call) => call.citeCost()),
       hint: 'Check the shared bucket and pay in one step. Is there a sleep or an attempt between reading the balance and updating it?',
     },
   );
 }
-
-const sayRetries = (count: number): string => (count === 1 ? '1 retry' : `${count} retries`);

@@ -36,11 +36,11 @@ export function disturbInPairs(t: Grading): void {
       t.expect.equal(
         retries,
         TOKENS + earned,
-        'Calls that overlap share one budget. Each retry that is made costs a token, and each final answer earns one.',
+        `Overlapping calls made ${retries} retries in all, but their retry budget pays for ${TOKENS + earned}. Each retry costs a token here, and each final answer earns one.`,
         {
           expected: `${TOKENS + earned} retries, for ${TOKENS} tokens and ${earned} final answers`,
           actual: `${retries} retries`,
-          at: 'Retrier.call',
+          evidence: () => calls.map((each) => each.citeCost()),
         },
       );
     },

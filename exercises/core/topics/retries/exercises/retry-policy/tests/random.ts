@@ -1,57 +1,56 @@
-import type { Call, Draw, Grading, History } from 'dsim/grading';
+import type { Call, Draw, Evidence, Grading, History } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import { judgeLongWait, mustRetry } from './rules.ts';
 import { createRetrier, Tried } from './server.ts';
-import { FINAL, isFinal, PLENTY, sayFate, type Fate, type Options } from './terms.ts';
+import { FINAL, isFinal, PLENTY, type Fate, type Options } from './terms.ts';
 
 /** A failure shows how the last calls have changed the budget. */
-const MOST_BOOKS = 4;
+const MAX_BALANCES = 3;
 const HOUR = 3_600_000;
 
 /** Tracks the budget of one `Retrier`. Its calls come one after the other, so the number of tokens is known. */
 class Judge {
   private readonly options: Options;
   private tokens: number;
-  /** How each call has changed the budget. */
-  private readonly books: string[] = [];
+  /** The end of each call, with the tokens that it has left. */
+  private readonly balances: Evidence[] = [];
 
   constructor(options: Options) {
     this.options = options;
     this.tokens = options.tokens;
   }
 
-  /** Checks a call, and keeps books on what it costs and earns. */
+  /** Checks a call, and records what it costs and earns. */
   expectRules(tried: Tried): void {
     const { perRetry, perSuccess, tokens } = this.options;
-    const books = this.books.slice(-MOST_BOOKS);
+    const balances = this.balances.slice(-MAX_BALANCES);
     const hint =
-      'Compare your bucket with the list of calls. Only a retry that is made costs perRetry, and only a final answer earns perSuccess.';
+      'Compare your budget with the marked calls. Only a retry that is made costs perRetry, and only a final answer earns perSuccess.';
     tried.expectEnd(true);
     for (let retry = 1; retry <= tried.retries; retry++) {
       if (this.tokens < perRetry)
         tried.fail(
           {
-            message: `The call made a retry that costs ${perRetry} tokens, but the bucket should hold only ${this.tokens}.`,
+            message: `The call made a retry that costs ${perRetry} tokens, but the retry budget should hold only ${this.tokens}.`,
             hint,
           },
-          books,
+          [...balances, ...tried.citeRetry(retry)],
         );
       this.tokens -= perRetry;
       const violation = judgeLongWait(tried.decisionAfter(retry), tried.waitBefore(retry));
-      if (violation) tried.fail(violation);
+      if (violation) tried.fail(violation, tried.citeRetry(retry));
     }
     const last = tried.decisionAfter(tried.attempts.length);
     if (this.tokens >= perRetry && mustRetry(last))
       tried.fail(
         {
-          message: `The call gave up, but the bucket should hold ${this.tokens} tokens, and a retry costs ${perRetry}.`,
+          message: `The call gave up, but the retry budget should hold ${this.tokens} tokens, and a retry costs ${perRetry}.`,
           hint,
         },
-        books,
+        [...balances, ...tried.citeEnd()],
       );
     if (isFinal(last.fate)) this.tokens = Math.min(tokens, this.tokens + perSuccess);
-    this.books.push(
-      `call ${this.books.length + 1}: ends with ${sayFate(last.fate)} at attempt ${last.attempt}, tokens left: ${this.tokens}`,
-    );
+    this.balances.push(cite.context(tried.call.event?.end, `leaves ${this.tokens} tokens`));
   }
 }
 

@@ -55,7 +55,7 @@ export function judgeLongWait(decision: Decision, wait: number): Violation | und
   const { fate, earlier, attempt, options } = decision;
   if (wait <= longestWait(decision)) return undefined;
   return {
-    message: `After ${sayFate(fate)}, the call waited ${Math.round(wait)} ms. The backoff before retry ${attempt} is at most ${limitOf(options, attempt)} ms.`,
+    message: `After ${sayFate(fate)}, the call waited ${Math.round(wait)} ms. The backoff limit for retry ${attempt} is ${limitOf(options, attempt)} ms.`,
     hint: earlier.some((each) => askedBy(each) > askedBy(fate))
       ? 'An earlier answer had a retryAfter, which applies to one wait only. Do you carry it over, or let it raise the backoff?'
       : 'The wait is the larger of the random backoff and retryAfter, both in milliseconds.',
@@ -123,8 +123,8 @@ function banOnRetry({ fate, isIdempotent, attempt, options }: Decision): Violati
     };
   if (fate === 'no answer' && !isIdempotent)
     return {
-      message: `Attempt ${attempt} got no answer, and the call retried although the request isn’t idempotent. The server may carry it out twice.`,
-      hint: 'Check isIdempotent after every attempt that gets no answer, whatever earlier attempts got.',
+      message: `Attempt ${attempt} timed out, and the call retried although the request isn’t idempotent. The server may carry it out twice.`,
+      hint: 'Check isIdempotent after every attempt that times out, whatever earlier attempts got.',
     };
   if (attempt < options.attempts) return undefined;
   return {
@@ -145,7 +145,7 @@ function hintForLateRetry({ fate, left, deadline }: Decision, wait: number): str
 
 function hintForGivingUp({ fate, isIdempotent, attempt }: Decision): string {
   if (!isIdempotent)
-    return 'After a 503 or a 429, the server has done nothing, so any request can be retried. isIdempotent matters only if there is no answer.';
+    return 'After a 503 or a 429, the server has done nothing, so any request can be retried. isIdempotent matters only after a timeout.';
   if (askedBy(fate) > 0)
     return 'retryAfter is a wait in milliseconds, and may exceed cap. Why does it make the call give up?';
   if (attempt > 20)

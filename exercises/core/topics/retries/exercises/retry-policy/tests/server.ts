@@ -1,11 +1,13 @@
 /** The server that the learner's client calls: it answers as it is told, and checks each attempt as it arrives. */
-import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject, Ref } from 'dsim/grading';
+import { addNote, cite, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { judgeEnd, judgeResult, judgeRetry, type Decision } from './rules.ts';
 import {
   ATTEMPT,
   limitOf,
   PLENTY,
   sayFate,
+  sayRetries,
   STEP,
   type Answer,
   type Fate,
@@ -18,8 +20,6 @@ const OPTIONS: Options = { attempts: 4, base: 100, cap: 1000, tokens: PLENTY, pe
 
 /** This deadline is far enough away for every wait. */
 const LATER = 1_000_000_000;
-/** A failure shows at most this many of a call's last attempts. */
-const MOST_SHOWN = 8;
 
 export interface Request {
   readonly isIdempotent?: boolean;
@@ -42,6 +42,7 @@ export class Tried {
   readonly startedAt: number;
   /** When each attempt began. */
   readonly attempts: number[] = [];
+  private readonly sends: Found[] = [];
   readonly request: Required<Request>;
   readonly call: Call<Answer>;
   private readonly t: Grading;
@@ -88,10 +89,13 @@ export class Tried {
 
   failStalled(): never {
     const made = this.attempts.length;
-    return this.fail({
-      message: `The call is still waiting after ${Math.round(this.t.now - this.startedAt)} ms, with ${made} attempts made.`,
-      hint: `The backoff is at most ${limitOf(this.options, made)} ms here. Is your wait in milliseconds and capped, or does the call wait for tokens instead of giving up?`,
-    });
+    return this.fail(
+      {
+        message: `The call is still waiting after ${Math.round(this.t.now - this.startedAt)} ms, with ${made} attempts made.`,
+        hint: `The backoff is at most ${limitOf(this.options, made)} ms here. Is your wait in milliseconds and capped, or does the call wait for tokens instead of giving up?`,
+      },
+      [this.citeAnswer(made), cite.failure(addNote(this.t, 'The call is still waiting.'), 'no retry and no result')],
+    );
   }
 
   get retries(): number {
@@ -126,36 +130,56 @@ export class Tried {
     return this.attempts[retry]! - this.attempts[retry - 1]! - ATTEMPT;
   }
 
-  /** @param earlier what happened before this call, in lines */
-  fail({ message, hint }: Violation, earlier: readonly string[] = []): never {
-    return this.t.expect.fail(message, {
-      hint,
-      actual: [...earlier, this.story()].join('\n'),
-      at: 'Retrier.call',
-    });
+  fail({ message, hint }: Violation, evidence = this.citeEnd()): never {
+    return this.t.expect.fail(message, { hint, evidence });
   }
 
-  /** Describes what happened, in order. */
-  private story(): string {
-    const since = (time: number): string => `${Math.round(time - this.startedAt)} ms`;
-    const lines = this.attempts.map(
-      (time, index) => `${since(time)}: attempt ${index + 1} gets ${sayFate(this.fateOf(index))}`,
+  /** Cites a retry with the wait before it. @param aside follows the length of the wait */
+  citeRetry(retry: number, aside = ''): Evidence[] {
+    const wait = Math.round(this.waitBefore(retry));
+    return [
+      this.citeAnswer(retry),
+      cite.failure(this.sends[retry], `retry ${retry} after a wait of ${wait} ms${aside}`),
+    ];
+  }
+
+  /** Cites the outcome of the last attempt, and the end of the call. */
+  citeEnd(): Evidence[] {
+    const { event } = this.call;
+    const idle = Math.round((event?.end?.at ?? 0) - (this.attempts.at(-1) ?? Infinity) - ATTEMPT);
+    const ended = `ended ${idle > 0 ? `${idle} ms later, ` : ''}after ${sayRetries(this.retries)}`;
+    return [
+      cite.plain(event),
+      this.citeAnswer(this.attempts.length),
+      cite.failure(event?.end, this.attempts.length > 0 ? ended : 'made no attempt'),
+    ];
+  }
+
+  /** Cites an ended call for what it has done to the budget. */
+  citeCost(): Evidence {
+    return cite.context(
+      this.call.event?.end,
+      `${sayRetries(this.retries)}, then ${sayFate(this.fateOf(this.retries))}`,
     );
-    return [...(lines.length > MOST_SHOWN ? ['…'] : []), ...lines.slice(-MOST_SHOWN)].join('\n') || 'no attempt';
+  }
+
+  private citeAnswer(attempt: number): Evidence {
+    return cite.context(this.sends[attempt - 1]?.end, `attempt ${attempt} got ${sayFate(this.fateOf(attempt - 1))}`);
   }
 
   private send(): Ref {
     const send = (): Ref => {
       const fate = this.fateOf(this.attempts.length);
       this.attempts.push(this.t.now);
+      this.sends.push(findLast(this.t, 'request'));
       const { retries } = this;
       const violation = retries > 0 && judgeRetry(this.decisionAfter(retries), this.waitBefore(retries));
-      if (violation) this.fail(violation);
+      if (violation) this.fail(violation, this.citeRetry(retries));
       return fate === 'no answer'
         ? this.t.failAfter(ATTEMPT, `no answer to attempt ${this.attempts.length}`)
         : this.t.after(ATTEMPT, fate);
     };
-    return this.t.callback(send);
+    return this.t.callback(send, { service: 'Server' });
   }
 }
 

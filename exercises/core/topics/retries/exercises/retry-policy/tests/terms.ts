@@ -44,12 +44,16 @@ export function askedBy(fate: Fate): number {
   return fate === 'no answer' ? 0 : (fate.retryAfter ?? 0);
 }
 
-/** The upper end of the backoff before a retry, counted from 1. */
+/** The backoff limit of the backoff before a retry, counted from 1. */
 export function limitOf({ base, cap }: Pick<Options, 'base' | 'cap'>, retry: number): number {
   return Math.min(cap, base * 2 ** (retry - 1));
 }
 
+export function sayRetries(count: number): string {
+  return count === 1 ? '1 retry' : `${count} retries`;
+}
+
 export function sayFate(fate: Fate): string {
-  if (fate === 'no answer') return 'no answer';
+  if (fate === 'no answer') return 'a timeout';
   return fate.retryAfter === undefined ? `a ${fate.status}` : `a ${fate.status} with retryAfter ${fate.retryAfter}`;
 }

@@ -1,5 +1,6 @@
 /** The S3 bucket that the learner's locks live in. */
 import type { Grading, LearnerObject, Ref } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { Log, type Request } from './log.ts';
 
 interface Input {
@@ -64,7 +65,7 @@ export class Bucket {
 
   /** Creates a worker's lock, in a process of its own. */
   worker(owner: string, duration = this.duration): LearnerObject {
-    return this.t.learner.create('S3Lease', this.send(owner, duration), { key: KEY, owner, duration });
+    return this.t.learner.create('S3Lease', this.send(owner, duration), { key: KEY, owner, duration }).named(owner);
   }
 
   plan(owner: string, { requests = [], writes = [] }: Plan): void {
@@ -90,10 +91,12 @@ export class Bucket {
   private send(owner: string, duration: number): Ref {
     const { t } = this;
     const send = (command: string, input: Input): Ref => {
-      t.expect.ok(input.Key === KEY, 'The lock is the object with the key from the options.', {
+      const event = findLast(t, 'request');
+      t.expect.ok(input.Key === KEY, 'A request to S3 has another key than the one in the options.', {
         expected: KEY,
         actual: input.Key,
         hint: '',
+        evidence: [cite.failure(event, 'sent this key')],
       });
       const isWrite = command !== 'GetObject';
       const plan = this.plans.get(owner);
@@ -102,6 +105,7 @@ export class Bucket {
       if (isWrite) this.writers.add(owner);
       if (fate !== 'answered') t.note(`${owner}'s ${command} ${FATES[fate]}.`);
       const request: Request = {
+        event,
         owner,
         duration,
         command,
@@ -114,7 +118,7 @@ export class Bucket {
       if (fate === 'lost') return this.respond(request, NO_RESPONSE, TIMEOUT);
       if (fate === 'busy' || (this.refuses(isWrite) && !this.outage.fate))
         return this.respond(request, { error: 'SlowDown: please reduce your request rate.' });
-      const carryOut = (): Response => (isWrite ? this.write(request, input, fate) : this.get(input));
+      const carryOut = (): Response => (isWrite ? this.write(request, input, fate) : this.get(request, input));
       if (fate === 'slow') return this.holdUp(request, carryOut);
       const response = carryOut();
       if (fate === 'unanswered') return this.respond(request, NO_RESPONSE, TIMEOUT);
@@ -123,7 +127,7 @@ export class Bucket {
       if (isWrite) this.busyUntil.set(input.Key, t.now + Math.min(latency, 20));
       return this.respond(request, response, latency);
     };
-    return t.callback(send);
+    return t.callback(send, { service: 'S3', label: labelOf });
   }
 
   private refuses(isWrite: boolean): boolean {
@@ -145,8 +149,9 @@ export class Bucket {
     return result.promise;
   }
 
-  private get({ Key }: Input): Response {
+  private get(request: Request, { Key }: Input): Response {
     const Body = this.objects.get(Key);
+    request.found = Body === undefined ? null : this.log.stored.at(-1)!;
     return Body === undefined ? NO_SUCH_KEY : { value: { Body, ETag: etagOf(Body) } };
   }
 
@@ -185,6 +190,11 @@ const FATES: Readonly<Record<Exclude<Fate, 'answered'>, string>> = {
   slow: `takes ${SLOW} ms to reach S3`,
   late: `is carried out at once, and its response takes ${LATE} ms`,
 };
+
+function labelOf(command: string, input: Input): string {
+  const condition = CONDITIONS.find((name) => input[name] !== undefined);
+  return condition ? `${command} with ${condition}` : command;
+}
 
 /** Hashes the content, so that equal contents have equal ETags, as in S3. */
 function etagOf(content: string): string {

@@ -1,7 +1,7 @@
 /** Explains why a worker doesn't get, keep or free the lock. */
-import { isWrite, methodOf, type Log, type Method, type Operation, type Request } from './log.ts';
+import { isWrite, methodOf, type Log, type Operation, type Request } from './log.ts';
 
-export interface Evidence {
+export interface Run {
   readonly log: Log;
   readonly now: number;
 }
@@ -10,7 +10,8 @@ export interface Cause {
   /** What the code did, as a sentence. */
   readonly observed: string;
   readonly hint: string;
-  readonly method: Method | 'isHeld';
+  /** The requests that show the cause, besides those of the call that failed the check. */
+  readonly requests?: readonly (Request | undefined)[];
 }
 
 const MEANINGS: Readonly<Record<string, string>> = {
@@ -25,7 +26,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
 };
 
 /** Explains a call whose last request, or else last write, has failed. */
-export function explainGivenUp({ log, now }: Evidence, operation: Operation): Cause | undefined {
+export function explainGivenUp({ log, now }: Run, operation: Operation): Cause | undefined {
   const { method, owner } = operation;
   const requests = log.requestsOf(operation).filter(({ answeredAt }) => answeredAt <= now);
   const last = requests.at(-1);
@@ -36,34 +37,28 @@ export function explainGivenUp({ log, now }: Evidence, operation: Operation): Ca
   const current = log.stored.at(-1);
   if (failed.error === 'PreconditionFailed' && current?.owner === owner)
     return {
-      method,
       observed: `${method}() stopped after ${failure}, but the worker’s own write had changed the object.`,
       hint: ownChangeHint(current, operation),
     };
   if (failed.error === 'PreconditionFailed' && failed.condition === 'IfNoneMatch')
     return {
-      method,
       observed: `${method}() tried to create the object, which already exists.`,
       hint: requests.some((each) => !isWrite(each) && each.error && each.error !== 'NoSuchKey')
         ? 'Its read had failed. Only NoSuchKey means that there is no object: retry after other errors.'
-        : 'Read the object. If its lease is over, replace it on the condition that its ETag still matches.',
+        : 'Read the object. If its lease has expired, replace it on the condition that its ETag still matches.',
     };
   if (times > 1)
     return {
-      method,
       observed: `${method}() stopped after ${failure} ${times} times.`,
       hint: 'Is there a limit on the attempts or on their time? Keep trying until S3 answers.',
     };
-  if (failed === last)
-    return { method, observed: `${method}() stopped after ${failure}.`, hint: MEANINGS[failed.error]! };
+  if (failed === last) return { observed: `${method}() stopped after ${failure}.`, hint: MEANINGS[failed.error]! };
   if (failed === current)
     return {
-      method,
       observed: `S3 stored the write of ${method}(), but the response was lost. It then read its own lease.`,
       hint: `Does ${method}() recognize its own lease by the owner, and count that as a success?`,
     };
   return {
-    method,
     observed: `After ${failure} and stored nothing, ${method}() read the object, but didn’t write again.`,
     hint: 'The object still holds what was there before. Does the method tell that from its new write, and try again?',
   };
@@ -77,24 +72,21 @@ function ownChangeHint(write: Request, operation: Operation): string {
   return `Every write changes the ETag. Does ${methodOf(write) ?? 'acquire'}() remember the new one?`;
 }
 
-export function explainRefused(evidence: Evidence, worker: string): Cause {
-  const { log, now } = evidence;
-  const method = 'acquire';
-  const operation = log.last(worker, method)!;
+export function explainRefused(run: Run, worker: string): Cause {
+  const { log, now } = run;
+  const operation = log.last(worker, 'acquire')!;
   const current = log.stored.at(-1);
-  const givenUp = explainGivenUp(evidence, operation);
+  const givenUp = explainGivenUp(run, operation);
   if (givenUp) return givenUp;
   if (!current || log.requestsOf(operation).length === 0)
     return {
-      method,
       observed: 'It sent no request to S3.',
       hint: 'What does acquire() remember from earlier calls? It may refuse only if S3 shows another worker’s lease.',
     };
   const release = log.releaseOf(current.owner);
-  if (release) return explainNotFree(evidence, release);
+  if (release) return { ...explainNotFree(run, release), requests: log.requestsOf(release).slice(-2) };
   if (current.owner === worker)
     return {
-      method,
       observed: 'The worker wrote the current object itself.',
       hint: 'Does acquire() check whose lease it has found? Only another worker’s running lease is a reason to refuse.',
     };
@@ -103,12 +95,10 @@ export function explainRefused(evidence: Evidence, worker: string): Cause {
   if (mismatch) return mismatch;
   return methodOf(current) === 'renew'
     ? {
-        method: 'renew',
         observed,
-        hint: 'That was a renewal. Does it count the duration from now, or add it to the old end?',
+        hint: 'That was a renewal. Does it count the duration from now, or add it to the old expiry time?',
       }
     : {
-        method,
         observed,
         hint: 'Does acquire() store when the lease ends, by the duration from the options, and compare that with the current time on each attempt?',
       };
@@ -118,45 +108,40 @@ export function explainRefused(evidence: Evidence, worker: string): Cause {
 export function explainOtherDuration(observed: string, lease: Request, rival: Request): Cause | undefined {
   if (rival.duration === lease.duration) return undefined;
   return {
-    method: 'acquire',
     observed: `${observed} ${rival.owner} has a duration of ${rival.duration} ms.`,
     hint: 'Does acquire() judge another worker’s lease by its own duration? The object has to say when the holder’s lease ends.',
   };
 }
 
-function explainNotFree(evidence: Evidence, release: Operation): Cause {
-  const { log } = evidence;
-  const method = 'release';
+function explainNotFree(run: Run, release: Operation): Cause {
+  const { log } = run;
+
   const current = log.stored.at(-1)!;
   const requests = log.requestsOf(release);
   const stored = log.stored.filter((write) => requests.includes(write));
   if (current.during[0]?.method === 'renew' && stored.some((write) => write !== current))
     return {
-      method: 'renew',
       observed: `${release.owner} has released the lock, but wrote the object once more during renew().`,
       hint: 'Does renew() check before each write, also in a retry, that release() hasn’t been called? And is that write conditional?',
     };
-  const givenUp = explainGivenUp(evidence, release);
+  const givenUp = explainGivenUp(run, release);
   if (givenUp) return givenUp;
   if (stored.length === 0)
     return {
-      method,
       observed: `release() of ${release.owner} returned without having changed the object.`,
       hint: 'Other workers only see S3. What makes release() skip its write, or return before it is done?',
     };
   return {
-    method,
     observed: `${release.owner} wrote the object during release(), but acquire() doesn’t treat the lock as free.`,
-    hint: 'Compare what release() writes with what acquire() checks. Is the lease over in it?',
+    hint: 'Compare what release() writes with what acquire() checks. Has the lease in it expired?',
   };
 }
 
-export function explainNotRenewed(evidence: Evidence, worker: string): Cause {
-  const { log } = evidence;
+export function explainNotRenewed(run: Run, worker: string): Cause {
+  const { log } = run;
   const operation = log.last(worker, 'renew')!;
   return (
-    explainGivenUp(evidence, operation) ?? {
-      method: 'renew',
+    explainGivenUp(run, operation) ?? {
       observed: log.requestsOf(operation).some(isWrite) ? 'S3 has confirmed its write.' : 'It didn’t try to write.',
       hint: log.last(worker, 'release')
         ? 'This worker has called release() for an earlier lease. Does acquire() reset what release() has set?'
@@ -165,73 +150,62 @@ export function explainNotRenewed(evidence: Evidence, worker: string): Cause {
   );
 }
 
-export function explainLowToken({ log }: Evidence, worker: string): Cause {
+export function explainLowToken({ log }: Run, worker: string): Cause {
   const method = 'acquire';
   const operation = log.last(worker, method)!;
   const writeIndex = log.stored.findLastIndex(({ during }) => during.includes(operation));
   const previous = log.stored[writeIndex - 1];
   if (writeIndex < 0)
     return {
-      method,
       observed: 'This call has stored no new lease.',
       hint: 'Does acquire() return the token of a lease that it finds or remembers, without checking that it is its own and still running?',
     };
   if (previous?.command === 'DeleteObject')
     return {
-      method: methodOf(previous) ?? method,
       observed: 'The object was deleted, and the last token with it.',
-      hint: 'Keep the object with its token, and mark the lease as over.',
+      hint: 'Keep the object with its token, and mark the lease as expired.',
     };
   if (!log.stored[writeIndex]!.condition && previous)
     return {
-      method,
       observed: 'It overwrote the object without a condition.',
       hint: 'Read the object first. If the lock is free, write the next token, on the condition that the object hasn’t changed.',
     };
   if (previous?.owner === worker && methodOf(previous) !== 'release')
     return {
-      method,
       observed: 'It replaced an earlier lease of its own.',
-      hint: 'Does acquire() keep the token when the owner is the same? Once a lease is over, the next one needs a new token.',
+      hint: 'Does acquire() keep the token when the owner is the same? Once a lease has expired, the next one needs a new fencing token.',
     };
   if (log.requestsOf(operation).some(({ error }) => error && error !== 'NoSuchKey'))
     return {
-      method,
       observed: 'An earlier attempt of this call had failed.',
       hint: 'Does each attempt compute its token from the object that it has just read?',
     };
   const writer = previous && methodOf(previous);
   if (writer && writer !== method)
     return {
-      method: writer,
       observed: `It replaced what ${writer}() had written.`,
       hint: `Does ${writer}() keep the token in the object, and does acquire() count on from there?`,
     };
   return {
-    method,
     observed: 'It replaced another worker’s lease.',
     hint: 'Is the new token the one in the object plus one? A counter in the worker’s memory doesn’t know the others’ tokens.',
   };
 }
 
-export function explainStuck({ log }: Evidence, operation: Operation): Cause {
-  const { method } = operation;
+export function explainStuck({ log }: Run, operation: Operation): Cause {
   const recent = log.requestsOf(operation).slice(-4);
   const failed = recent.findLast(({ error }) => error);
   if (recent.length < 4)
     return {
-      method,
       observed: 'It isn’t waiting for S3.',
       hint: 'Does it wait for a flag or a lock that another call never gives back?',
     };
   if (!failed)
     return {
-      method,
       observed: 'It keeps sending requests, and S3 answers them.',
       hint: 'Which state of the object ends its loop?',
     };
   return {
-    method,
     observed: `Its ${failed.command} keeps failing with ${failed.error}.`,
     hint:
       failed.error === 'PreconditionFailed'

@@ -1,5 +1,5 @@
 /** The workers' calls and their requests to S3. What the object says is up to the learner, so only these are evidence. */
-import type { Call } from 'dsim/grading';
+import type { Call, RecordedEvent } from 'dsim/grading';
 
 export type Method = 'acquire' | 'renew' | 'release';
 
@@ -14,6 +14,7 @@ export interface Operation {
 }
 
 export interface Request {
+  readonly event: RecordedEvent | undefined;
   readonly owner: string;
   /** How long a lease of this worker lasts. */
   readonly duration: number;
@@ -25,6 +26,8 @@ export interface Request {
   answeredAt: number;
   /** The name of the error that the worker gets. */
   error?: string;
+  /** For a read that S3 has carried out: the write whose content it found, or null if there was no object. */
+  found?: Request | null;
 }
 
 export class Log {

@@ -1,5 +1,6 @@
 /** The workers that take part in a case, and the results of their calls. */
-import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import { explainNotHeld, explainOverwritten, explainTwoHolders, explainUnfounded } from './beliefs.ts';
 import type { Bucket, Plan } from './bucket.ts';
 import {
@@ -9,8 +10,9 @@ import {
   explainRefused,
   explainStuck,
   type Cause,
-  type Evidence,
+  type Run,
 } from './diagnosis.ts';
+import { citeBelief, citeOperation, citeRequests } from './evidence.ts';
 import type { Method, Operation } from './log.ts';
 
 /** How often the tests check whether S3 has responded, in milliseconds. */
@@ -22,12 +24,15 @@ export const SKEW = 100;
 interface Grant {
   readonly worker: number;
   readonly token: number;
+  readonly call?: Call | undefined;
 }
 
 export class Workers {
   private readonly all: readonly LearnerObject[];
   /** The last lease with the highest token. */
   private last: Grant = { worker: 0, token: -Infinity };
+  /** Each worker's latest call of isHeld(). */
+  private readonly beliefs = new Map<string, Call>();
   private readonly t: Grading;
   private readonly bucket: Bucket;
 
@@ -100,7 +105,9 @@ export class Workers {
   }
 
   isHeld(worker: number): boolean {
-    return this.t.untold(() => this.all[worker]!.call<boolean>('isHeld'));
+    const call = this.t.untold(() => this.all[worker]!.attempt<boolean>('isHeld'));
+    this.beliefs.set(nameOf(worker), call);
+    return call.value;
   }
 
   /** Lets time pass. After each response from S3, checks which workers believe that they hold the lock. */
@@ -118,10 +125,19 @@ export class Workers {
     const operation = log.operations.findLast((each) => each.call === call)!;
     const subject = `${operation.method}() of ${operation.owner}`;
     if (call.state === 'pending')
-      this.fail(`${subject} hasn’t returned after a minute.`, explainStuck(this.evidence, operation));
+      this.fail(
+        `${subject} hasn’t returned after a minute.`,
+        explainStuck(this.run, operation),
+        citeOperation(log, operation, 'never returned'),
+      );
     // Any other error is the learner's own, and reading the value reports it with its line.
-    const cause = call.error && log.requestsOf(operation).at(-1)?.error && explainGivenUp(this.evidence, operation);
-    if (cause) this.fail(`${subject} ends with an error: “${call.error.message}”`, cause);
+    const cause = call.error && log.requestsOf(operation).at(-1)?.error && explainGivenUp(this.run, operation);
+    if (cause)
+      this.fail(
+        `${subject} ends with an error: “${call.error.message}”`,
+        cause,
+        citeOperation(log, operation, 'passed the error on'),
+      );
     return call.value;
   }
 
@@ -132,14 +148,15 @@ export class Workers {
     this.expectToken(worker, token);
     if (token === before.token) this.failToken(worker, token, before);
     this.expectHeld(worker);
-    if (explainUnfounded(this.evidence, nameOf(worker))) this.expectNotHeld(worker);
+    if (explainUnfounded(this.run, nameOf(worker))) this.expectNotHeld(worker);
   }
 
   expectToken(worker: number, token: unknown): void {
     if (typeof token !== 'number')
       this.fail(
         `${nameOf(worker)} gets no token, though no other worker should have the lock.`,
-        explainRefused(this.evidence, nameOf(worker)),
+        explainRefused(this.run, nameOf(worker)),
+        this.citeLast(worker, 'acquire', 'got no token'),
       );
   }
 
@@ -150,16 +167,18 @@ export class Workers {
     const token = this.acquire(worker);
     if (token === null) return this.expectNotHeld(worker);
     const mistake = `${nameOf(worker)} gets a token, though another worker had the lock when it asked.`;
+    const evidence = this.citeLast(worker, 'acquire', 'got a token');
     const [lease, write] = [stored[writeIndex - 1], stored[writeIndex]];
     if (!lease || !write)
-      this.fail(mistake, {
-        method: 'acquire',
-        observed: 'It has stored no lease.',
-        hint: 'Does acquire() check whose lease it has found?',
-      });
+      this.fail(
+        mistake,
+        { observed: 'It has stored no lease.', hint: 'Does acquire() check whose lease it has found?' },
+        evidence,
+      );
     this.fail(
       mistake,
-      write.sentAt - from > 400 ? explainWaiting(write.sentAt - from) : explainOverwritten(this.evidence, lease, write),
+      write.sentAt - from > 400 ? explainWaiting(write.sentAt - from) : explainOverwritten(this.run, lease, write),
+      evidence,
     );
   }
 
@@ -167,19 +186,19 @@ export class Workers {
   expectOneWinner(): void {
     const from = this.t.now;
     const tokens = this.acquireTogether([...this.all.keys()]);
-    const winners = tokens.filter((token) => token !== null).length;
-    if (winners === 0) this.expectToken(0, null);
-    if (winners === 1) return;
+    const winners = [...tokens.keys()].filter((worker) => tokens[worker] !== null);
+    if (winners.length === 0) this.expectToken(0, null);
+    if (winners.length === 1) return;
     const took = this.t.now - from;
     this.fail(
-      `${tokens.length} workers ask at the same moment, and ${winners} get a token.`,
+      `${tokens.length} workers ask at the same moment, and ${winners.length} get a token.`,
       took > this.bucket.duration
         ? explainWaiting(took)
         : {
-            method: 'acquire',
-            observed: 'Only one can have the lease.',
-            hint: 'Does acquire() return a token even if its write has failed?',
+            observed: 'Only one can hold the lease.',
+            hint: 'acquire() may return a token only once S3 has stored this worker’s own conditional write.',
           },
+      winners.slice(0, 2).flatMap((worker) => this.citeLast(worker, 'acquire', 'got a token')),
     );
   }
 
@@ -187,7 +206,8 @@ export class Workers {
     if (result !== true)
       this.fail(
         `renew() of ${nameOf(worker)} says that the lock is lost, though its lease is still running.`,
-        explainNotRenewed(this.evidence, nameOf(worker)),
+        explainNotRenewed(this.run, nameOf(worker)),
+        this.citeLast(worker, 'renew', 'reported the lock as lost'),
       );
   }
 
@@ -198,8 +218,8 @@ export class Workers {
       false,
       `renew() of ${nameOf(worker)} doesn’t report the lock as lost, though ${reason}.`,
       {
-        at: 'S3Lease.renew',
-        hint: 'Does renew() report success only for a lease that is its own, that it hasn’t released, and whose new end S3 has stored?',
+        evidence: () => this.citeLast(worker, 'renew', 'reported a renewal'),
+        hint: 'Does renew() report success only for a lease that is its own, that it hasn’t released, and whose new expiry time S3 has stored?',
       },
     );
     this.expectNotHeld(worker);
@@ -208,16 +228,21 @@ export class Workers {
   expectHeld(worker: number): void {
     if (this.isHeld(worker) !== true)
       this.fail(
-        `isHeld() of ${nameOf(worker)} doesn’t say yes, though its lease should still be running.`,
-        explainNotHeld(this.evidence, nameOf(worker)),
+        `${nameOf(worker)} doesn’t hold the lock according to isHeld(), although its lease should still be running.`,
+        explainNotHeld(this.run, nameOf(worker)),
+        this.citeBelief(nameOf(worker)),
       );
   }
 
   expectNotHeld(worker: number): void {
     const answer = this.isHeld(worker);
-    const cause = answer === true && explainUnfounded(this.evidence, nameOf(worker));
-    if (cause) this.fail(`isHeld() of ${nameOf(worker)} says yes without a lease.`, cause);
-    this.t.expect.equal(answer, false, `${nameOf(worker)} has no lease, so isHeld() says no.`, { hint: '' });
+    const cause = answer === true && explainUnfounded(this.run, nameOf(worker));
+    const mistake = `${nameOf(worker)} acts as the holder without a lease, according to isHeld().`;
+    if (cause) this.fail(mistake, cause, this.citeBelief(nameOf(worker)));
+    this.t.expect.equal(answer, false, `isHeld() of ${nameOf(worker)} doesn’t report that the worker has no lease.`, {
+      hint: '',
+      evidence: () => this.citeBelief(nameOf(worker)),
+    });
   }
 
   expectOneHolder(): void {
@@ -226,46 +251,69 @@ export class Workers {
     const holders = writers.filter((worker) => this.isHeld(worker)).map(nameOf);
     if (holders.length > 1)
       this.fail(
-        `isHeld() says yes for both ${holders[0]} and ${holders[1]}.`,
-        explainTwoHolders(this.evidence, holders.slice(0, 2)),
+        `Both ${holders[0]} and ${holders[1]} hold the lock according to isHeld().`,
+        explainTwoHolders(this.run, holders.slice(0, 2)),
+        holders.slice(0, 2).flatMap((holder) => this.citeBelief(holder)),
       );
-    const cause = holders[0] && explainUnfounded(this.evidence, holders[0]);
-    if (cause) this.fail(`isHeld() of ${holders[0]} says yes without a lease.`, cause);
+    const cause = holders[0] && explainUnfounded(this.run, holders[0]);
+    if (cause)
+      this.fail(
+        `${holders[0]} acts as the holder without a lease, according to isHeld().`,
+        cause,
+        this.citeBelief(holders[0]!),
+      );
   }
 
-  private get evidence(): Evidence {
+  /** Cites the worker's latest call of a method. */
+  citeLast(worker: number, method: Method, remark: string): readonly Evidence[] {
+    const { log } = this.bucket;
+    return citeOperation(log, log.last(nameOf(worker), method)!, remark);
+  }
+
+  private citeBelief(worker: string): readonly Evidence[] {
+    return citeBelief(this.bucket.log, worker, this.beliefs.get(worker)!);
+  }
+
+  private get run(): Run {
     return { log: this.bucket.log, now: this.t.now };
   }
 
   /** A resource that is protected by the lock refuses old tokens, so a later lease needs a higher one. */
   private record(worker: number, token: number | null, before: Grant): void {
     if (token === null) return;
-    this.t.expect.ok(typeof token === 'number', 'acquire() returns a number as its token, or null.', {
+    this.t.expect.ok(typeof token === 'number', 'acquire() returned a token that isn’t a number.', {
       actual: token,
-      at: 'S3Lease.acquire',
+      evidence: () => this.citeLast(worker, 'acquire', 'not a number'),
       hint: '',
     });
-    this.t.note(`${nameOf(worker)} has the token ${token}.`);
+
     if (token < before.token || (token === before.token && worker !== before.worker))
       this.failToken(worker, token, before);
-    if (token > this.last.token) this.last = { worker, token };
+    if (token > this.last.token)
+      this.last = { worker, token, call: this.bucket.log.last(nameOf(worker), 'acquire')?.call };
   }
 
   private failToken(worker: number, token: number, before: Grant): never {
     this.fail(
-      `${nameOf(worker)} gets the token ${token}, but an earlier lease already had ${before.token}.`,
-      explainLowToken(this.evidence, nameOf(worker)),
+      `${nameOf(worker)} gets the fencing token ${token}, but an earlier lease already had ${before.token}.`,
+      explainLowToken(this.run, nameOf(worker)),
+      [
+        cite.context(before.call?.event?.end, `got the token ${before.token}`),
+        ...this.citeLast(worker, 'acquire', `got the token ${token}`),
+      ],
     );
   }
 
-  private fail(mistake: string, { observed, hint, method }: Cause): never {
-    return this.t.expect.fail(`${mistake} ${observed}`, { hint, at: `S3Lease.${method}` });
+  private fail(mistake: string, { observed, hint, requests = [] }: Cause, evidence: readonly Evidence[]): never {
+    return this.t.expect.fail(`${mistake} ${observed}`, {
+      hint,
+      evidence: [...citeRequests(this.bucket.log, requests), ...evidence],
+    });
   }
 }
 
 function explainWaiting(milliseconds: number): Cause {
   return {
-    method: 'acquire',
     observed: `acquire() kept trying for ${Math.round(milliseconds)} ms.`,
     hint: 'Does acquire() wait for the other worker’s lease to end? It has to return as soon as it has read that lease.',
   };
