@@ -1,9 +1,9 @@
 /** Checks of mergeCarts(). */
 import type { Grading, LearnerObject } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 
 type Cart = readonly string[];
 
-const at = 'PartitionPolicy.mergeCarts';
 const UNION = 'The merged cart is the union: every product that is in either cart, once.';
 
 const products = (first: number, length: number): Cart =>
@@ -44,7 +44,7 @@ export function expectUnion(t: Grading, policy: LearnerObject, one: Cart, other:
     t.expect.fail(`${describeMerge(one, other)} returned "${extra}", which is in neither cart.`, {
       expected,
       actual,
-      at,
+      evidence: [cite.failure(findLast(t, 'return'), `has "${extra}"`)],
       hint: 'Does the merge change names, or keep products from an earlier call?',
     });
   const lost = expected.find((product) => !actual.includes(product));
@@ -52,20 +52,24 @@ export function expectUnion(t: Grading, policy: LearnerObject, one: Cart, other:
   const isOneCart = [one, other].some((cart) => cart.join() === actual.join());
   t.expect.fail(
     `${describeMerge(one, other)} lost "${lost}"${isOneCart ? ': the result is just one of the two carts' : ''}.`,
-    { expected, actual, at, hint },
+    { expected, actual, hint, evidence: [cite.failure(findLast(t, 'return'), `lacks "${lost}"`)] },
   );
 }
 
 /** Merges two carts. Duplicates fail at once, because they would double with every message. */
 export function mergeCarts(t: Grading, policy: LearnerObject, one: Cart, other: Cart, hint = UNION): Cart {
   const actual = policy.call<Cart>('mergeCarts', one, other);
-  t.expect.ok(Array.isArray(actual), 'mergeCarts() has to return a list.', { actual, at, hint: '' });
+  t.expect.ok(Array.isArray(actual), 'mergeCarts() didn’t return a list.', {
+    actual,
+    hint: '',
+    evidence: () => [cite.failure(findLast(t, 'return'), 'not a list')],
+  });
   const twice = actual.find((product, index) => actual.indexOf(product) < index);
   if (twice !== undefined)
     t.expect.fail(`${describeMerge(one, other)} returned "${twice}" twice. A cart names each product once.`, {
       actual,
-      at,
       hint,
+      evidence: [cite.failure(findLast(t, 'return'), `has "${twice}" twice`)],
     });
   return actual;
 }

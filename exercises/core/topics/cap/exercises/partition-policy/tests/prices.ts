@@ -1,8 +1,8 @@
 /** Checks of mergePrices(). */
 import type { Grading, LearnerObject } from 'dsim/grading';
+import { cite, findEvents, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import type { Price } from './shop.ts';
 
-const at = 'PartitionPolicy.mergePrices';
 const WRITERS = [
   [1, 1],
   [0, 1],
@@ -20,13 +20,13 @@ export function mergePrices(t: Grading, policy: LearnerObject, one: Price, other
   const kept = t.expect.shape<Price>(
     policy.call('mergePrices', one, other),
     { amount: 'number', version: 'number', writer: 'number' },
-    'mergePrices() has to return a price.',
+    'mergePrices() didn’t return a price.',
   );
   const isTie = one.version === other.version;
   if (![one, other].some((price) => isAlike(price, kept) && (isTie || price.writer === kept.writer)))
     t.expect.fail(`mergePrices() returned a price that is neither ${show(one)} nor ${show(other)}.`, {
       actual: kept,
-      at,
+      evidence: [cite.failure(findLast(t, 'return'), 'neither of the two prices')],
       hint: 'Keep one of the two prices unchanged. Its amount, version and writer belong together.',
     });
   const [old, latest] = one.version < other.version ? [one, other] : [other, one];
@@ -34,7 +34,7 @@ export function mergePrices(t: Grading, policy: LearnerObject, one: Price, other
     t.expect.fail(`mergePrices(${show(one)}, ${show(other)}) kept the older price. The higher version has to win.`, {
       expected: latest,
       actual: kept,
-      at,
+      evidence: [cite.failure(findLast(t, 'return'), `kept version ${kept.version}`)],
       hint: t.untold(() => explainOlderWinning(policy, old, latest)),
     });
   return kept;
@@ -63,7 +63,7 @@ function explainOlderWinning(policy: LearnerObject, old: Price, latest: Price): 
 }
 
 export function expectHigherVersionWins(t: Grading, oldVersion: number, latestVersion: number): void {
-  const policy = t.learner.create('PartitionPolicy', 5);
+  const policy = t.learner.create('PartitionPolicy', 5).named('Policy');
   for (const writers of WRITERS) {
     for (const amounts of AMOUNTS) {
       const old: Price = { amount: amounts[0], version: oldVersion, writer: writers[0] };
@@ -75,7 +75,7 @@ export function expectHigherVersionWins(t: Grading, oldVersion: number, latestVe
 }
 
 export function expectTiesBroken(t: Grading, version: number): void {
-  const policy = t.learner.create('PartitionPolicy', 5);
+  const policy = t.learner.create('PartitionPolicy', 5).named('Policy');
   for (let writer = 1; writer < 5; writer++)
     for (let rival = 0; rival < writer; rival++)
       for (const [one, other] of AMOUNTS)
@@ -88,24 +88,42 @@ function expectCommutative(t: Grading, policy: LearnerObject, a: Price, b: Price
   const [here, there] = [mergePrices(t, policy, a, b), mergePrices(t, policy, b, a)];
   if (isAlike(here, there)) return;
   t.expect.fail(
-    `Writers ${a.writer} and ${b.writer} both chose version ${a.version}. mergePrices() keeps the amount ${here.amount}, but ${there.amount} with its arguments swapped, so two replicas never agree.`,
+    `mergePrices() kept the amount ${here.amount}, but ${there.amount} with its arguments swapped, so it isn’t commutative. Writers ${a.writer} and ${b.writer} both chose version ${a.version}, and two replicas would never agree.`,
     {
-      at,
+      evidence: findEvents(t, 'return')
+        .slice(-2)
+        .map((event, index) => cite.context(event, `kept ${[here, there][index]!.amount}`)),
       hint: 'Check the tie-break for equal versions. It has to choose by something in the prices that differs, whichever comes first.',
     },
   );
 }
 
 export function expectAnyOrderAgrees(t: Grading, policy: LearnerObject, a: Price, b: Price, c: Price): void {
-  const merge = (one: Price, other: Price): Price => mergePrices(t, policy, one, other);
+  const merge = (one: Price, other: Price) => ({
+    price: mergePrices(t, policy, one, other),
+    event: findLast(t, 'return'),
+  });
   const hint = 'The tie-break for equal versions has to put all prices into one fixed order.';
   expectCommutative(t, policy, a, b);
   const first = merge(a, b);
   for (const [expected, actual, message] of [
-    [merge(first, c), merge(a, merge(b, c)), 'Which of three prices is kept depends on which two are merged first.'],
-    [first, merge(first, b), 'Merging the same price a second time changed the result.'],
+    [
+      merge(first.price, c),
+      merge(a, merge(b, c).price),
+      'Which of three prices is kept depends on which two are merged first, so mergePrices() isn’t associative.',
+    ],
+    [
+      first,
+      merge(first.price, b),
+      'Merging the same price a second time changed the result, so mergePrices() isn’t idempotent.',
+    ],
   ] as const)
-    t.expect.ok(isAlike(actual, expected), message, { expected, actual, at, hint });
+    t.expect.ok(isAlike(actual.price, expected.price), message, {
+      expected: expected.price,
+      actual: actual.price,
+      hint,
+      evidence: [expected, actual].map(({ price, event }) => cite.context(event, `kept ${price.amount}`)),
+    });
 }
 
 /** Compares prices without their writers: if two writers choose the same amount, either price may be kept. */

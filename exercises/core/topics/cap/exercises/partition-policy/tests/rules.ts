@@ -18,7 +18,7 @@ const majorityOf = (replicas: number): number => Math.floor(replicas / 2) + 1;
 
 export const pricesAreConsistent: Rule = ({ method, operation, replicas, result }) => {
   if (operation !== 'set-price' && operation !== 'charge') return undefined;
-  const harm = operation === 'charge' ? 'charge an old price' : 'confirm a price that the other side never sees';
+  const harm = operation === 'charge' ? 'charge a stale price' : 'confirm a price that the other side never sees';
   if (method === 'atDeadline') {
     if (result === 'refuse') return undefined;
     return {
@@ -51,13 +51,13 @@ export const pageIsFreshAndAvailable: Rule = ({ method, operation, replicas, res
     if (result === 'answer') return undefined;
     return {
       consequence: 'So the product page fails in a partition, where it should show the price that it knows.',
-      hint: 'An old price on the page does no harm. At the deadline, show-price differs from the other price operations.',
+      hint: 'A stale price on the page does no harm. At the deadline, show-price differs from the other price operations.',
     };
   }
   const majority = majorityOf(replicas);
   if (result + majority > replicas) return undefined;
   return {
-    consequence: `The latest price may be on ${majority} other replicas only, so the page can show an old one while the network is fine.`,
+    consequence: `The latest price may be on ${majority} other replicas only, so the page can show a stale one while the network is fine.`,
     hint: 'The quorum for show-price has to overlap with every majority. Leave it to atDeadline() to keep the page available.',
   };
 };

@@ -132,11 +132,12 @@ class Replica {
   private open(request: number, kind: Round['kind']): void {
     const { operation } = this.requests[request]!;
     const needed = this.policy.call<number>('needed', operation);
+    const isValid = Number.isInteger(needed) && needed >= 1 && needed <= this.node.size;
+    if (!isValid) this.noteFailure(`calls needed('${operation}')`, `returned ${needed}`);
     this.t.expect.ok(
-      Number.isInteger(needed) && needed >= 1 && needed <= this.node.size,
+      isValid,
       `With ${this.node.size} replicas, needed('${operation}') returned ${needed}. It has to be a whole number from 1 to ${this.node.size}.`,
       {
-        at: 'PartitionPolicy.needed',
         hint:
           Number.isFinite(needed) && !Number.isInteger(needed)
             ? 'The division in your quorum formula leaves a fraction. Round half of the replicas down before you add 1.'
@@ -169,11 +170,12 @@ class Replica {
     this.rounds.delete(request);
     const { operation } = this.requests[request]!;
     const decision = this.policy.call<string>('atDeadline', operation);
-    this.t.expect.ok(
-      decision === 'answer' || decision === 'refuse',
-      `atDeadline('${operation}') is 'answer' or 'refuse'.`,
-      { actual: decision, at: 'PartitionPolicy.atDeadline', hint: '' },
-    );
+    const isValid = decision === 'answer' || decision === 'refuse';
+    if (!isValid) this.noteFailure(`calls atDeadline('${operation}')`, `returned ${decision}`);
+    this.t.expect.ok(isValid, `atDeadline('${operation}') returned neither 'answer' nor 'refuse'.`, {
+      actual: decision,
+      hint: '',
+    });
     this.judge({ method: 'atDeadline', operation, replicas: this.node.size, result: decision });
     if (decision === 'refuse') return this.end(request, 'refused');
     if (round.kind === 'ask') this.change(operation, request);
@@ -199,10 +201,20 @@ class Replica {
 
   private merge({ price, cart }: Copy): void {
     const own = this.copy;
-    this.copy = {
-      price: isSame(own.price, price) ? price : mergePrices(this.t, this.policy, own.price, price),
-      cart: isSame(own.cart, cart) ? cart : mergeCarts(this.t, this.policy, own.cart, cart),
-    };
+    try {
+      this.copy = {
+        price: isSame(own.price, price) ? price : mergePrices(this.t, this.policy, own.price, price),
+        cart: isSame(own.cart, cart) ? cart : mergeCarts(this.t, this.policy, own.cart, cart),
+      };
+    } catch (failure) {
+      this.noteFailure('merges another copy into its own', 'this merge');
+      throw failure;
+    }
+  }
+
+  private noteFailure(what: string, remark: string): void {
+    const { id, now } = this.node;
+    this.t.note(`Replica ${id} ${what}.`, { node: id, at: now, remark, isFailure: true });
   }
 
   private judge(decision: Decision): void {
@@ -214,15 +226,10 @@ class Replica {
     this.decided.set(call, shown);
     const objection = this.scenario.rule?.(decision);
     if (!objection) return;
-    t.note(`Replica ${node.id} calls ${call}, which returns ${shown}.`, {
-      node: node.id,
-      at: node.now,
-      isFailure: true,
-    });
+    this.noteFailure(`calls ${call}, which returns ${shown}`, `returned ${shown}`);
     const fresh = JSON.stringify(node.learner.create('PartitionPolicy', node.size).call(method, operation));
     const usual = earlier ?? fresh;
     t.expect.fail(`With ${node.size} replicas, ${call} returned ${shown}. ${objection.consequence}`, {
-      at: `PartitionPolicy.${method}`,
       hint:
         usual === shown
           ? objection.hint

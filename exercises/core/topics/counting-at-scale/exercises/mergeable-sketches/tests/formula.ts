@@ -1,10 +1,11 @@
 /** Checks the estimate of a HyperLogLog against its own registers, so add() and merge() can't be at fault. */
 import type { Grading, LearnerObject } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
+
+import { citeLastCall, citeReading, readList } from './readings.ts';
 
 export function readRegisters(t: Grading, sketch: LearnerObject): readonly number[] {
-  const registers = t.untold(() => sketch.call<readonly number[]>('registers'));
-  t.expect.ok(Array.isArray(registers), 'registers() has to return a list.', { actual: registers, hint: '' });
-  return registers;
+  return readList(t, sketch, 'registers', 'a list');
 }
 
 /** Compares with a tolerance, because an estimate may be rounded, or calculated in single precision. */
@@ -32,12 +33,18 @@ type Terms = ReturnType<typeof termsOf>;
 
 /** @param after the method that has changed the registers since an earlier estimate, which was right */
 export function expectFormula(t: Grading, sketch: LearnerObject, after?: 'add' | 'merge'): void {
-  const terms = termsOf(readRegisters(t, sketch));
+  const registers = readRegisters(t, sketch);
+  const terms = termsOf(registers);
   const { size, empty, raw, linear, isLinear } = terms;
   const expected = isLinear ? linear : raw;
-  const actual = sketch.call<number>('estimate');
+  const call = sketch.attempt<number>('estimate');
+  const actual = call.value;
   if (isNear(actual, expected)) return;
-  const hint = isLinear ? hintForLinear(actual, terms) : hintForRaw(actual, terms);
+  // A tiny estimate is near the result of any formula, so it shows no particular mistake.
+  const hint =
+    expected < 10
+      ? 'Does estimate() apply linear counting to the registers as they are now, after every add() and merge()?'
+      : (isLinear ? hintForLinear : hintForRaw)(actual, terms);
   t.expect.fail(
     `${after ? `After ${after}(), ` : ''}estimate() returned ${Math.round(actual)}, but ${isLinear ? 'linear counting' : 'the raw estimate'} gives ${Math.round(expected)} for the sketch’s own registers. ${empty} of the ${size} registers are 0.`,
     {
@@ -46,7 +53,11 @@ export function expectFormula(t: Grading, sketch: LearnerObject, after?: 'add' |
       hint: after
         ? `Does estimate() use a cached result, sum or count of empty registers that ${after}() doesn’t update?`
         : hint,
-      at: `HyperLogLog.${after ?? 'estimate'}`,
+      evidence: [
+        ...(after ? [citeLastCall(t, after, 'changed the registers')] : []),
+        citeReading(registers, `${empty} of ${size} are 0`),
+        cite.failure(call.event?.end, `should be about ${Math.round(expected)}`),
+      ],
     },
   );
 }

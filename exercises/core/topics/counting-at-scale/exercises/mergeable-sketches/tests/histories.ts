@@ -1,7 +1,9 @@
 /** Servers that count, report and merge in any order, with estimates in between. */
 import type { Grading, Held, History, LearnerObject } from 'dsim/grading';
+import { cite, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { expectEstimate } from './count-min.ts';
 import { expectFormula } from './formula.ts';
+import { citeEstimates } from './readings.ts';
 
 const SERVERS = 2;
 
@@ -9,6 +11,7 @@ const SERVERS = 2;
 interface Report<Counted> {
   readonly held: Held;
   readonly sent: unknown;
+  readonly returned: Found;
   readonly counted: Counted;
 }
 
@@ -22,10 +25,12 @@ export function mergeViewsAtRandom(t: Grading): void {
 
 function countVisitors(t: Grading, history: History): void {
   const precision = history.random.pick([7, 7, 8]);
-  const sketches = Array.from({ length: SERVERS }, () => t.learner.create('HyperLogLog', precision));
+  const sketches = Array.from({ length: SERVERS }, (_, server) =>
+    t.learner.create('HyperLogLog', precision).named(`Server ${server + 1}`),
+  );
   const seen = sketches.map(() => new Set<string>());
   const reports: Report<readonly string[]>[] = [];
-  const report = (server: number) => send(reports, sketches[server]!, 'registers', [...seen[server]!]);
+  const report = (server: number) => send(t, reports, sketches[server]!, 'registers', [...seen[server]!]);
   const estimate = (server: number): void => expectFormula(t, sketches[server]!);
   history.play({
     actions: {
@@ -47,23 +52,28 @@ function countVisitors(t: Grading, history: History): void {
   });
   for (const [server, sketch] of sketches.entries()) {
     estimate(server);
-    const whole = t.learner.create('HyperLogLog', precision);
+    const whole = t.learner.create('HyperLogLog', precision).named('New sketch');
     t.untold(() => whole.call('add', [...seen[server]!]));
     t.expect.equal(
       sketch.call('estimate'),
       whole.call('estimate'),
       'After these adds and merges, a sketch has a different estimate from a new one that gets the same items.',
-      { hint: 'Does add() or merge() depend on earlier calls in any way, apart from the registers?' },
+      {
+        hint: 'Does add() or merge() depend on earlier calls in any way, apart from the registers?',
+        evidence: () => citeEstimates(t, 'after adds and merges', 'with the same items'),
+      },
     );
   }
 }
 
 function countViews(t: Grading, history: History): void {
   const [width, depth] = [history.random.pick([50, 1, 3]), history.random.between(1, 4)];
-  const sketches = Array.from({ length: SERVERS }, () => t.learner.create('CountMinSketch', width, depth));
+  const sketches = Array.from({ length: SERVERS }, (_, server) =>
+    t.learner.create('CountMinSketch', width, depth).named(`Server ${server + 1}`),
+  );
   const counts = sketches.map(() => new Map<string, number>());
   const reports: Report<ReadonlyMap<string, number>>[] = [];
-  const report = (server: number) => send(reports, sketches[server]!, 'counters', new Map(counts[server]));
+  const report = (server: number) => send(t, reports, sketches[server]!, 'counters', new Map(counts[server]));
   const count = (server: number, page: string, views: number): void =>
     void counts[server]!.set(page, (counts[server]!.get(page) ?? 0) + views);
   const estimate = (server: number, page: string): void => {
@@ -95,19 +105,24 @@ function countViews(t: Grading, history: History): void {
 }
 
 function send<Counted>(
+  t: Grading,
   reports: Report<Counted>[],
   sketch: LearnerObject,
   method: string,
   counted: Counted,
 ): Report<Counted> {
   const held = sketch.hold(method);
-  reports.push({ held, sent: held.value, counted });
+  reports.push({ held, sent: held.value, returned: findLast(t, 'return'), counted });
   return reports.at(-1)!;
 }
 
 function expectCopies(t: Grading, reports: readonly Report<unknown>[], method: string): void {
-  for (const { held, sent } of reports)
+  for (const { held, sent, returned } of reports)
     t.expect.equal(held.value, sent, `A later call changed a list that ${method}() had returned.`, {
+      evidence: () => [
+        cite.context(returned, 'returned this list'),
+        cite.failure(findLast(t, 'call'), 'by now, that list has changed'),
+      ],
       hint: `Does ${method}() always return a copy, and does merge() neither keep nor change its argument?`,
     });
 }

@@ -1,4 +1,5 @@
 import { cases, type Grading, type LearnerObject, type ResultShapes } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { expectNoSharing } from './copies.ts';
 import {
   readCounters,
@@ -11,6 +12,7 @@ import {
 import { expectFormula, readRegisters } from './formula.ts';
 import { mergeViewsAtRandom, mergeVisitorsAtRandom } from './histories.ts';
 import { expectAdds, expectDistinct, expectHighPositions, buildHyperLogLog, mergeRegisters } from './hyperloglog.ts';
+import { citeEstimates, citeLastCall } from './readings.ts';
 
 const LARGE_COUNT = 1_000_000_000_001;
 
@@ -47,17 +49,23 @@ function expectRefusal(
   other: LearnerObject,
   sizes: string,
 ): void {
-  const at = `${name}.merge`;
+  const merge = `${name}.merge()`;
   const [before, foreign] = t.untold(() => [sketch.call<unknown>(read), other.call<unknown>(read)]);
-  t.expect.ok(sketch.attempt('merge', foreign).state === 'threw', `${at}() didn’t fail for a sketch with ${sizes}.`, {
-    at,
+  t.expect.ok(sketch.attempt('merge', foreign).state === 'threw', `${merge} didn’t fail for a sketch with ${sizes}.`, {
+    evidence: () => [cite.failure(findLast(t, 'return'), `accepted ${sizes}`)],
     hint: 'Does your size check cover this dimension by itself, and fail with an error for both smaller and larger sketches?',
   });
   t.expect.equal(
     sketch.call(read),
     before,
-    `${at}() failed for a sketch with ${sizes}, but had already changed its ${read}.`,
-    { at, hint: 'Check this size before you change the first value, and not in or after the loop that merges.' },
+    `${merge} failed for a sketch with ${sizes}, but had already changed its ${read}.`,
+    {
+      evidence: () => [
+        citeLastCall(t, 'merge', 'was rejected'),
+        cite.failure(findLast(t, 'return'), 'differs from before'),
+      ],
+      hint: 'Check this size before you change the first value, and not in or after the loop that merges.',
+    },
   );
 }
 
@@ -88,13 +96,12 @@ export default cases({
     expectFormula(t, growing);
     growing.call('add', visitors.slice(20, 40));
     expectFormula(t, growing, 'add');
-    mergeRegisters(t, growing, readRegisters(t, buildHyperLogLog(t, 7, visitors.slice(40))));
-    t.note('The first sketch merges its registers.');
+    mergeRegisters(t, growing, readRegisters(t, buildHyperLogLog(t, 7, visitors.slice(40), 'Other sketch')));
     expectFormula(t, growing, 'merge');
 
     for (const counts of REGISTERS) {
       const registers = counts.flatMap((count, value) => new Array<number>(count).fill(value));
-      const sketch = t.learner.create('HyperLogLog', 7);
+      const sketch = t.learner.create('HyperLogLog', 7).named('Sketch');
       mergeRegisters(t, sketch, registers);
       t.note(
         `It merges 128 registers: ${counts.flatMap((count, value) => (count > 0 ? `${count} are ${value}` : [])).join(', ')}.`,
@@ -107,13 +114,17 @@ export default cases({
     const visitors = generateNames(t, 'visitor', 2_000);
     const sketch = buildHyperLogLog(t, 7, visitors);
     const before = sketch.call('estimate');
-    t.untold(() => sketch.call('add', visitors.slice(0, 1_000)));
-    t.note('It gets the first 1000 items again.');
+    sketch.call('add', visitors.slice(0, 1_000));
     t.expect.equal(
       sketch.call('estimate'),
       before,
       'Adding items that the sketch had already seen changed its estimate.',
-      { at: 'HyperLogLog.add' },
+      {
+        evidence: () => [
+          citeLastCall(t, 'add', 'the first 1000 items again'),
+          ...citeEstimates(t, 'before', 'afterward'),
+        ],
+      },
     );
   },
 
@@ -123,19 +134,20 @@ export default cases({
       const dashboard = buildHyperLogLog(t, 10, visitors.slice(0, 1_000));
       // The servers share visitors, and the report of one server is delivered twice.
       for (const from of [500, 1_500, 3_000, 1_500]) {
-        const server = buildHyperLogLog(t, 10, visitors.slice(from, from + 2_000));
+        const server = buildHyperLogLog(t, 10, visitors.slice(from, from + 2_000), 'Other sketch');
         mergeRegisters(t, dashboard, readRegisters(t, server));
-        t.note('The first sketch merges its registers.');
       }
       t.expect.equal(
         dashboard.call('estimate'),
-        buildHyperLogLog(t, 10, visitors).call('estimate'),
+        buildHyperLogLog(t, 10, visitors, 'New sketch').call('estimate'),
         'merge() kept the right registers, but the estimate differs from that of one sketch with all items.',
-        { hint: 'Does estimate() depend on anything but the registers?' },
+        {
+          hint: 'Does estimate() depend on anything but the registers?',
+          evidence: () => citeEstimates(t, 'after the merges', 'with the same items'),
+        },
       );
     });
     expectNoSharing(t, {
-      name: 'HyperLogLog',
       read: 'registers',
       create: () => t.learner.create('HyperLogLog', 7),
       add: (sketch, item) => sketch.call('add', [item]),
@@ -171,7 +183,6 @@ export default cases({
 
   'merged-views': (t) => {
     expectNoSharing(t, {
-      name: 'CountMinSketch',
       read: 'counters',
       create: () => t.learner.create('CountMinSketch', 8, 2),
       add: (sketch, item) => sketch.call('add', item, 3),
@@ -179,7 +190,7 @@ export default cases({
     const views = generateViews(t);
     const dashboard = buildCountMin(t, 50, 4, views);
     const merge = (counts: Counts): void =>
-      mergeCounters(t, dashboard, readCounters(t, buildCountMin(t, 50, 4, counts)));
+      mergeCounters(t, dashboard, readCounters(t, buildCountMin(t, 50, 4, counts, 'Other sketch')));
     merge(views);
     merge(views);
     expectWithinBound(t, dashboard, new Map([...views].map(([page, count]) => [page, 3 * count])));
@@ -198,7 +209,7 @@ export default cases({
           'HyperLogLog',
           'registers',
           buildHyperLogLog(t, 8, []),
-          buildHyperLogLog(t, precision, visitors),
+          buildHyperLogLog(t, precision, visitors, 'Other sketch'),
           `${1 << precision} registers instead of 256`,
         ),
       );
@@ -216,7 +227,7 @@ export default cases({
           'CountMinSketch',
           'counters',
           buildCountMin(t, 4, 2, views),
-          buildCountMin(t, width, depth, views),
+          buildCountMin(t, width, depth, views, 'Other sketch'),
           sizes,
         ),
       );

@@ -1,14 +1,14 @@
 /** Explains a wrong total after a restart, from the writes that the crash has kept and erased. */
 import type { Evidence, Grading, RecordedEvent } from 'dsim/grading';
-import { cite, findEvents, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
-import { placeOf, type Finding, type Mismatch, type Trace } from './trace.ts';
+import { cite, findEvents, findLast, type Explanation } from '../../../../../shared-tests/patterns/evidence.ts';
+import { placeOf, type Mismatch, type Trace } from './trace.ts';
 
 export function explainRestart(
   { cursors }: Trace,
   { t, entries }: Mismatch,
   crash: RecordedEvent,
   isHigh: boolean,
-): Finding {
+): Explanation {
   const recounted = entries.filter(({ valued }) => valued.some(({ index }) => index > crash.index));
   const repeated = recounted.find(({ sale }) => sale.offset <= (cursors.get(sale.partition)?.first.after ?? 0));
   if (isHigh && repeated)

@@ -1,11 +1,11 @@
 /** Once a number is wrong, the reads and the calls of `value` tell which decision led there. */
 import type { Evidence, Grading } from 'dsim/grading';
-import { cite, findEvents } from '../../../../../shared-tests/patterns/evidence.ts';
+import { cite, findEvents, type Explanation } from '../../../../../shared-tests/patterns/evidence.ts';
 import { explainRestart } from './crash-diagnosis.ts';
 import { explainRebuiltTotal } from './rebuild-diagnosis.ts';
-import { placeOf, sumOf, type Entry, type Finding, type Mismatch, type Trace } from './trace.ts';
+import { placeOf, sumOf, type Entry, type Mismatch, type Trace } from './trace.ts';
 
-export function explainTotal(trace: Trace, mismatch: Mismatch): Finding {
+export function explainTotal(trace: Trace, mismatch: Mismatch): Explanation {
   const { t, entries, actual } = mismatch;
   const expected = sumOf(entries, trace.release);
   if (!Number.isFinite(actual))
@@ -18,16 +18,16 @@ export function explainTotal(trace: Trace, mismatch: Mismatch): Finding {
   const unread = entries.find(({ reads }) => reads.length === 0);
   if (unread && actual < expected) return explainUnread(trace, unread, t.now);
   const rebuild = trace.rebuilds.at(-1);
-  if (rebuild) return { method: 'rebuild', ...explainRebuiltTotal(trace, rebuild, mismatch) };
+  if (rebuild) return explainRebuiltTotal(trace, rebuild, mismatch);
   if (trace.crash) return explainRestart(trace, mismatch, trace.crash, actual > expected);
   return actual > expected ? explainDoubleCount(entries) : explainUncounted(trace, mismatch);
 }
 
 /** Explains why the projection has asked for a sale that it has counted, without a crash or a rebuild. */
-export function explainLostUpdate(t: Grading, entry: Entry): Finding {
+export function explainLostUpdate(t: Grading, entry: Entry): Explanation {
   const [first, ...later] = findEvents(t, 'write', entry.valued[0]);
   return {
-    message: `An update was probably overwritten: earlier, your code counted ${placeOf(entry)}, and then asked for it again.`,
+    message: `Your code counted ${placeOf(entry)}, and then asked for it again.`,
     hint: 'Does a partition’s loop take the table before it waits for a read or a sync, and write that outdated copy back afterward?',
     evidence: [
       cite.context(first ?? entry.valued[0], `after a page of partition ${entry.sale.partition}`),
@@ -40,7 +40,7 @@ export function explainLostUpdate(t: Grading, entry: Entry): Finding {
   };
 }
 
-function explainUnread({ cursors, partitions, rebuilds, crash }: Trace, entry: Entry, now: number): Finding {
+function explainUnread({ cursors, partitions, rebuilds, crash }: Trace, entry: Entry, now: number): Explanation {
   const { partition, offset } = entry.sale;
   const cursor = cursors.get(partition);
   if (!cursor)
@@ -83,7 +83,7 @@ function explainUnread({ cursors, partitions, rebuilds, crash }: Trace, entry: E
   };
 }
 
-function explainDoubleCount(entries: readonly Entry[]): Finding {
+function explainDoubleCount(entries: readonly Entry[]): Explanation {
   const entry = entries.find(({ valued }) => valued.length > 1);
   if (!entry)
     return {
@@ -113,12 +113,12 @@ function explainDoubleCount(entries: readonly Entry[]): Finding {
   };
 }
 
-function explainUncounted({ partitions }: Trace, mismatch: Mismatch): Finding {
+function explainUncounted({ partitions }: Trace, mismatch: Mismatch): Explanation {
   const entry = mismatch.entries.find(({ valued }) => valued.length === 0);
   if (!entry)
     return {
       message: 'All of its sales were read and passed to value().',
-      hint: 'An update was probably lost. Does a partition’s loop copy the totals, wait for a read or a sync, and write the copy back? Add to the current totals, with no wait between reading and writing them.',
+      hint: 'Is an update lost? Does a partition’s loop copy the totals, wait for a read or a sync, and write the copy back? Add to the current totals, with no wait between reading and writing them.',
       evidence: citeOverlappingPages(mismatch),
     };
   const { partition, offset, time } = entry.sale;

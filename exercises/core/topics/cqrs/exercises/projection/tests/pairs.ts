@@ -75,12 +75,11 @@ class Rebuild {
     this.projection.start<Revenue>('revenue', product, { partition, offset }).whenReturned(({ cents, isFresh }) =>
       t.expect.ok(
         !isFresh || cents > 0,
-        'During a rebuild, revenue() said isFresh, but its number lacks the token’s sale.',
+        'During a rebuild, revenue() said isFresh, but its total lacks the token’s sale.',
         {
           hint: 'Take the offset and the total from the same live table, with no wait in between.',
           expected: `${product}: 100 cents or more`,
           actual: `${product}: ${cents} cents`,
-          at: 'Projection.revenue',
           evidence: () => [
             cite.plain(this.rebuild?.event),
             shop.citeSale(sale),

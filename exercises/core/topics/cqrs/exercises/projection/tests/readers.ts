@@ -124,7 +124,7 @@ function waitAcrossSwitch(t: Grading, readers: Readers): void {
   // A rebuild may take so long that the readers rightly time out.
   if (t.now - lucky.from > 500) return;
   const hint =
-    'A rebuild replaced the numbers while it was waiting. It has to keep its deadline, and look at the new table instead of the one that it began with.';
+    'A rebuild replaced the totals while it was waiting. It has to keep its deadline, and look at the new table instead of the one that it began with.';
   readers.expectWaiting(lucky, hint);
   shop.sell(1, 'tea', 100);
   readers.expectFresh(lucky, hint);
@@ -245,7 +245,6 @@ class Readers {
     } = reader;
     const asked = token ? ` Its token is for offset ${token.offset} of partition ${token.partition}.` : '';
     return t.expect.fail(`revenue() ${did}.${asked}`, {
-      at: 'Projection.revenue',
       hint,
       evidence: [
         ...this.citeCircumstances(reader),

@@ -1,13 +1,13 @@
 /** Explains a wrong number during or after a rebuild. */
 import type { Evidence, Grading } from 'dsim/grading';
-import { cite, findEvents, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
+import { cite, findEvents, type Found, type Explanation } from '../../../../../shared-tests/patterns/evidence.ts';
 import { citeDiskAtCrash } from './crash-diagnosis.ts';
-import { placeOf, sumOf, type Entry, type Finding, type Mismatch, type Rebuild, type Trace } from './trace.ts';
+import { placeOf, sumOf, type Entry, type Mismatch, type Rebuild, type Trace } from './trace.ts';
 
 const STALE_READ =
   'A read of start() can begin before the switch and return after it. Apply its page to the table that is live by then, and skip sales by that table’s offsets.';
 
-export function explainRebuiltTotal(trace: Trace, rebuild: Rebuild, mismatch: Mismatch): Finding {
+export function explainRebuiltTotal(trace: Trace, rebuild: Rebuild, mismatch: Mismatch): Explanation {
   const { t, entries, actual } = mismatch;
   const { release, rebuilds, crash } = trace;
   const expected = sumOf(entries, release);
@@ -52,7 +52,7 @@ export function explainRebuiltTotal(trace: Trace, rebuild: Rebuild, mismatch: Mi
   ];
   if (isOld(actual))
     return {
-      message: 'That is the old release’s number, although the rebuild has recounted every sale.',
+      message: 'That is the old release’s total, although the rebuild has recounted every sale.',
       hint: 'Does the new table replace the one that revenue() reads, and can a loop of start() write the old one back?',
       evidence: [end, written, ...lateRead],
     };
@@ -91,16 +91,14 @@ export function explainRebuiltTotal(trace: Trace, rebuild: Rebuild, mismatch: Mi
 }
 
 /** Explains a total that is smaller than one that a customer has already seen. */
-export function explainDrop(trace: Trace, rebuild: Rebuild, mismatch: Mismatch): Finding {
+export function explainDrop(trace: Trace, rebuild: Rebuild, mismatch: Mismatch): Explanation {
   const { entries, actual } = mismatch;
 
-  const method = 'rebuild';
   if (actual === 0 && !rebuild.hasReturned)
     return {
       message: 'A rebuild was under way.',
-      hint: 'Does rebuild() clear the live numbers? Count into a separate table, and serve the old one until the switch.',
+      hint: 'Does rebuild() clear the live totals? Count into a separate table, and serve the old one until the switch.',
       evidence: [cite.context(rebuild.event, 'the rebuild begins')],
-      method,
     };
   const isRecounted = ({ valued }: Entry): boolean => valued.some(({ at }) => at >= rebuild.at);
   const old = entries.find((entry) => entry.valued.length > 0 && !isRecounted(entry));
@@ -111,7 +109,6 @@ export function explainDrop(trace: Trace, rebuild: Rebuild, mismatch: Mismatch):
       message: `The rebuild hadn’t recounted ${placeOf(old)} yet.`,
       hint: 'The new table may go live only when it has counted every partition from the beginning up to the live offset, however many pages that takes.',
       evidence: citeRecount(trace, rebuild, old),
-      method,
     };
   if (
     trace.release > 1 &&
@@ -125,7 +122,6 @@ export function explainDrop(trace: Trace, rebuild: Rebuild, mismatch: Mismatch):
       message: 'That is less than the new release counts for the sales from before the rebuild.',
       hint: `Did the old table come back? ${STALE_READ}`,
       evidence: [cite.plain(rebuild.event?.end), ...citeLateRead(rebuild, mismatch)],
-      method,
     };
   // Both tables have to count a sale that arrives before the switch.
   const once = entries.findLast(
@@ -136,13 +132,12 @@ export function explainDrop(trace: Trace, rebuild: Rebuild, mismatch: Mismatch):
       ? `The sale at ${placeOf(once)} came during a rebuild, and only one of the two tables had counted it.`
       : 'This happened during or after a rebuild.',
     evidence: [cite.plain(rebuild.event), cite.context(once?.valued[0], 'counted in one table only')],
-    hint: 'The new table was probably behind at the switch: the live one moves on whenever the rebuild waits. Keep catching up until no partition is behind the current live offsets, and switch with no wait, not even a sync, after that check.',
-    method,
+    hint: 'Was the new table behind at the switch? The live one moves on whenever the rebuild waits. Keep catching up until no partition is behind the current live offsets, and switch with no wait, not even a sync, after that check.',
   };
 }
 
 /** Detects that the rebuild skipped a sale, although both tables have counted a later one of its partition. */
-function explainJump({ partitions }: Trace, rebuild: Rebuild, skipped: Entry): Finding | undefined {
+function explainJump({ partitions }: Trace, rebuild: Rebuild, skipped: Entry): Explanation | undefined {
   const { partition, offset } = skipped.sale;
   const later = partitions[partition]!.slice(offset).find(
     ({ valued }) => valued.length > 1 && valued.at(-1)!.at >= rebuild.at,
@@ -155,7 +150,6 @@ function explainJump({ partitions }: Trace, rebuild: Rebuild, skipped: Entry): F
         ? 'That sale arrived during the rebuild. Does start() feed its pages to the new table while that is still behind? A table may count only the sale right after its own offset.'
         : 'The new table needs offsets of its own, which start at 0 and move only to the last sale that it has counted.',
     evidence: [cite.plain(rebuild.event), cite.cause(later.valued.at(-1), `before offset ${offset} is recounted`)],
-    method: 'rebuild',
   };
 }
 

@@ -18,10 +18,9 @@ export function rebuildQuietLog(t: Grading): void {
   t.expect.equal(
     shop.revenue(projection, 'tea').cents,
     3_000,
-    'Right after a restart, revenue() didn’t return the number from before it.',
+    'Right after a restart, revenue() didn’t return the total from before it.',
     {
-      at: 'Projection.start',
-      hint: 'Is each page synced once it is counted, and are the numbers loaded before start() first waits?',
+      hint: 'Is each page synced once it is counted, and are the totals loaded before start() first waits?',
       evidence: () => [...citeDiskAtCrash(t), cite.failure(findLast(t, 'return', 'revenue'), 'should be 3000')],
     },
   );
@@ -33,7 +32,7 @@ export function rebuildQuietLog(t: Grading): void {
   shop.wait();
   shop.expectRight(
     projection,
-    'The numbers were right until a sale came after the switch. Do the loops of start() go on with the new table, or do they still hold the old one?',
+    'The totals were right until a sale came after the switch. Do the loops of start() go on with the new table, or do they still hold the old one?',
   );
 }
 
@@ -83,7 +82,6 @@ export function rebuildBusyLog(t: Grading): void {
     front.look();
   }
   t.expect.ok(!front.isRebuilding, 'rebuild() doesn’t return while sales keep arriving.', {
-    at: 'Projection.rebuild',
     hint: 'A busy log has no end. Switch as soon as the new table has reached or passed the live offsets.',
     evidence: () => shop.citeEndlessRebuild(),
   });

@@ -1,13 +1,12 @@
 /** The shop whose log the learner's projection reads. */
 import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
-import { cite, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
+import { cite, findLast, type Found, type Explanation } from '../../../../../shared-tests/patterns/evidence.ts';
 import { explainLostUpdate, explainTotal } from './diagnosis.ts';
 import { citeDrop, explainDrop } from './rebuild-diagnosis.ts';
 import {
   sumOf,
   valueOf,
   type Entry,
-  type Finding,
   type Mismatch,
   type Rebuild,
   type Release,
@@ -177,7 +176,6 @@ export class Shop {
       rebuild.state !== 'pending',
       'rebuild() hasn’t returned after 30 s, although no sales are arriving.',
       {
-        at: 'Projection.rebuild',
         hint: 'When does the new table count as caught up? Reaching or passing the live offsets is enough, even in an empty partition.',
         evidence: () => this.citeEndlessRebuild(),
       },
@@ -276,12 +274,11 @@ export class Shop {
   }
 
   /** @param remark what is wrong with the last answer of `revenue` */
-  private fail(observed: string, { message, hint, method = 'start', evidence }: Finding, remark: string): never {
+  private fail(observed: string, { message, hint, evidence = [] }: Explanation, remark: string): never {
     const answer = cite.failure(findLast(this.t, 'return', 'revenue'), remark);
     return this.t.expect.fail(`${observed} ${message}`, {
-      at: `Projection.${method}`,
       hint,
-      evidence: evidence && [...evidence, answer],
+      evidence: [...evidence, answer],
     });
   }
 

@@ -27,8 +27,6 @@ const WAKEUP = 200;
 /** How often customers ask, unless the numbers are being replaced. */
 const INTERVAL = 20;
 
-const at = 'Projection.revenue';
-
 /** A call of `revenue`, and what customers knew when it began. */
 interface Question {
   readonly product: string;
@@ -189,7 +187,6 @@ export class Storefront {
       t.expect.fail(
         `revenue() gave up after ${Math.round(t.now - from)} ms. isFresh is false only after a second of waiting for a token’s sale.`,
         {
-          at,
           hint: 'A reader that is woken has to check its own token, and keep waiting until its own deadline.',
           evidence: [this.citeAnswer('gives up too early')],
         },
@@ -207,9 +204,8 @@ export class Storefront {
     const named = sales.filter((each) => each === first || isNamed(each.sale));
     if (isFresh && token && (!this.saleOf(token) || cents < sumOf(named, release)))
       t.expect.fail(
-        `revenue() said isFresh, but its number lacks sales. The ${cents} cents don’t cover partition ${token.partition} through offset ${token.offset}, which the token names.`,
+        `revenue() said isFresh, but its total lacks sales. The ${cents} cents don’t cover partition ${token.partition} through offset ${token.offset}, which the token names.`,
         {
-          at,
           hint: 'Take the offset and the total from the same live table, after the wait. Can an offset move before its total does, for example in a rebuild?',
           evidence: [cite.plain(this.rebuilding?.event), shop.citeSale(token), this.citeAnswer('isn’t fresh')],
         },
@@ -223,13 +219,12 @@ export class Storefront {
 
   private expectRelease({ product, shown, rebuilt }: Question, release: Release): void {
     const { t, shop } = this;
-    const details = { at: 'Projection.rebuild' };
+
     if (release < rebuilt && !this.rebuilding) this.failUnsavedRebuild(product);
     if (release < rebuilt)
       t.expect.fail(
-        `After the rebuild, ${product} still has an old release’s number. Release ${rebuilt} has rebuilt it${shop.hasCrashedInRebuild ? ' after an earlier rebuild crashed' : ''}, but it has sales as release ${release} counts them.`,
+        `After the rebuild, ${product} still has an old release’s total. Release ${rebuilt} has rebuilt it${shop.hasCrashedInRebuild ? ' after an earlier rebuild crashed' : ''}, but it has sales as release ${release} counts them.`,
         {
-          ...details,
           hint: shop.hasCrashedInRebuild
             ? 'Does rebuild() pick up what a crashed one left in the store? It has to start with empty totals and offsets of 0, because the release may have changed.'
             : 'Is the new table live and synced before rebuild() returns, and can a loop of start() write the old one back?',
@@ -243,9 +238,8 @@ export class Storefront {
       );
     if (release < shown)
       t.expect.fail(
-        `Customers saw a mix of new and old numbers. One had seen a number of release ${shown}, and then ${product} had the one of release ${release}.`,
+        `Customers saw a mix of new and old totals. One had seen a total of release ${shown}, and then ${product} had the one of release ${release}.`,
         {
-          ...details,
           hint: 'Does the switch wait between two products, or save them in several syncs? Replace the whole table in one step.',
           evidence: [
             ...this.citeLastWrite(),
@@ -270,16 +264,14 @@ export class Storefront {
         `revenue() is still waiting, although ${token ? `its sale has been in the log for ${A_WHILE + WAKEUP} ms` : 'it has no token'}.`,
         {
           evidence,
-          at,
           hint:
             this.rebuiltAt >= from
-              ? 'A rebuild replaced the numbers meanwhile, and may have counted that sale itself. Does the switch wake the readers, and do they then check the new table?'
+              ? 'A rebuild replaced the totals meanwhile, and may have counted that sale itself. Does the switch wake the readers, and do they then check the new table?'
               : 'Is every waiting reader woken once its offset is reached or passed, even if several wait at once, or one arrives during a sync?',
         },
       );
     if (t.now - from > 1_100)
       t.expect.fail('revenue() has been waiting for more than a second.', {
-        at,
         hint: 'Each call needs one deadline of its own.',
         evidence,
       });
@@ -292,22 +284,20 @@ export class Storefront {
     const { message, hint, evidence } = lost
       ? explainUnsynced(t, lost, event?.end, 'rebuild() returned')
       : {
-          message: 'rebuild() had returned, but the restart didn’t find its numbers in the store.',
+          message: 'rebuild() had returned, but the restart didn’t find its totals in the store.',
           hint: 'Does rebuild() store the new table, or whatever says which table is live, where a restart looks for it?',
           evidence: citeDiskAtCrash(t),
         };
     return t.expect.fail(`A crash brought the old revenue of ${product} back. ${message}`, {
-      at: 'Projection.rebuild',
       hint,
-      evidence: [...evidence, cite.context(event?.end, 'the new numbers are final'), this.citeAnswer('the old number')],
+      evidence: [...evidence, cite.context(event?.end, 'the new totals are final'), this.citeAnswer('the old total')],
     });
   }
 
   private failForgotten(product: string, cents: number): never {
     return this.t.expect.fail(
-      `The revenue of ${product} has lost an old sale. It is ${cents} cents, although a sale for ${FIRST_PRICE} cents was counted long ago.${this.isRebuilding ? ' A rebuild is running, and the old numbers have to stay until it is done.' : ''}`,
+      `The revenue of ${product} has lost an old sale. It is ${cents} cents, although a sale for ${FIRST_PRICE} cents was counted long ago.${this.isRebuilding ? ' A rebuild is running, and the old totals have to stay until it is done.' : ''}`,
       {
-        at: 'Projection.rebuild',
         hint: 'Does the rebuild clear or overwrite the live table before it is done, in memory or in the store? Leave that alone until the switch, and switch in one sync.',
         evidence: [cite.plain(this.rebuilding?.event), ...this.citeLastWrite(), this.citeAnswer('lacks an old sale')],
       },
@@ -317,13 +307,12 @@ export class Storefront {
   private failBehind(product: string, cents: number, least: number, release: Release, sold: Found): never {
     const isOld = this.isRebuilding && release === this.rebuilt;
     return this.t.expect.fail(
-      `The revenue of ${product} lacks sales that have been in the log for over ${A_WHILE} ms.${isOld ? ' A rebuild is running, and the old numbers have to keep up meanwhile.' : ''}`,
+      `The revenue of ${product} lacks sales that have been in the log for over ${A_WHILE} ms.${isOld ? ' A rebuild is running, and the old totals have to keep up meanwhile.' : ''}`,
       {
         expected: `${least} cents or more`,
         actual: `${cents} cents`,
-        at: 'Projection.rebuild',
         hint: isOld
-          ? 'Does start() keep counting new sales into the old numbers during a rebuild?'
+          ? 'Does start() keep counting new sales into the old totals during a rebuild?'
           : 'Has the new table caught up in every partition when it goes live, and does start() go on with it afterward?',
         evidence: [
           cite.context(this.rebuilding?.event, this.isRebuilding ? 'still running' : 'has replaced the table'),

@@ -46,7 +46,7 @@ export interface Trace {
   /** The last crash. */
   crash: RecordedEvent | undefined;
   /** The first sign of a lost update. Counting again repairs one, so customers may see the fault only much later. */
-  lostUpdate?: Finding;
+  lostUpdate?: Explanation;
   release: Release;
 }
 
@@ -55,11 +55,6 @@ export interface Mismatch {
   readonly t: Grading;
   readonly entries: readonly Entry[];
   readonly actual: number;
-}
-
-export interface Finding extends Explanation {
-  /** The method at fault, which is `start` by default. */
-  readonly method?: 'start' | 'rebuild';
 }
 
 export const placeOf = ({ sale }: Entry): string => `offset ${sale.offset} of partition ${sale.partition}`;

@@ -34,7 +34,7 @@ export const ADDING: Examples = {
     devices.add('laptop', 'milk');
     t.advance(1_000);
     devices.remove('phone', 'milk');
-    devices.suspect('missing', FRESH, { at: 'Cart.add' });
+    devices.suspect('missing', FRESH);
     devices.meet('phone', 'laptop');
   },
 
@@ -44,7 +44,7 @@ export const ADDING: Examples = {
     devices.remove('laptop', 'milk');
     t.advance(1_000);
     devices.add('phone', 'milk');
-    devices.suspect('missing', FRESH, { at: 'Cart.add' });
+    devices.suspect('missing', FRESH);
     devices.meet('phone', 'laptop');
   },
 

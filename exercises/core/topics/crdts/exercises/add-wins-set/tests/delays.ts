@@ -156,8 +156,7 @@ export const RESTARTS: Examples = {
     devices.add('phone', 'eggs');
     devices.suspect(
       'missing',
-      'The phone restarted just before it added the eggs, and probably reused a number. Does the constructor restore its counter from the saved state?',
-      { at: 'Cart' },
+      'The phone restarted just before it added the eggs, and that addition didn’t arrive. Does the constructor restore the counter from the saved state, so that no number is reused?',
     );
     devices.meet('laptop', 'phone');
   },
@@ -171,7 +170,6 @@ export const RESTARTS: Examples = {
     devices.suspect(
       'any',
       'The phone removed its latest addition, and restarted. Does the constructor rebuild its counts from the items that are left? Restore the saved counts, which include removed additions.',
-      { at: 'Cart' },
     );
     devices.meet('laptop', 'phone');
   },
@@ -187,7 +185,6 @@ export const RESTARTS: Examples = {
     devices.suspect(
       'extra',
       'The laptop has restarted since. Does the constructor restore what it had seen of every device, including additions that were removed?',
-      { at: 'Cart' },
     );
     devices.merge('laptop', 'phone');
     devices.remove('laptop', 'eggs');
@@ -195,7 +192,6 @@ export const RESTARTS: Examples = {
     devices.suspect(
       'extra',
       'The laptop restarted with an empty cart. Does the constructor ignore a saved state without items?',
-      { at: 'Cart' },
     );
     devices.merge('laptop', 'phone');
   },
@@ -208,7 +204,6 @@ export const RESTARTS: Examples = {
     devices.suspect(
       'any',
       'The phone has restarted. Does the constructor restore every addition with its device and number, or add the items anew?',
-      { at: 'Cart' },
     );
     devices.remove('laptop', 'milk');
     devices.merge('phone', 'laptop');

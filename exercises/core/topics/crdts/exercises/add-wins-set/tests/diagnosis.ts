@@ -1,4 +1,5 @@
 /** Describes a wrong cart by what the devices knew. The learner's state is opaque, so causes are only suspected. */
+import { type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import type { Expected } from './devices.ts';
 
 export type Symptom = 'missing' | 'extra';
@@ -6,7 +7,13 @@ export type Symptom = 'missing' | 'extra';
 export type Action =
   | { readonly kind: 'add' | 'remove'; readonly item: string }
   | { readonly kind: 'restart' }
-  | { readonly kind: 'merge'; readonly from: string; readonly own: Expected; readonly other: Expected };
+  | {
+      readonly kind: 'merge';
+      readonly from: string;
+      readonly own: Expected;
+      readonly other: Expected;
+      readonly event: Found;
+    };
 
 interface Diagnosis {
   readonly message: string;
@@ -62,6 +69,6 @@ function diagnoseMerge(own: Expected, other: Expected, item: string, symptom: Sy
     };
   return {
     message: `lacks "${item}". That state holds an addition of it by the ${theirs.findLast((addition) => !own.seen.has(addition))?.device} that is new here.`,
-    hint: 'The new addition was probably taken for one that was already seen. Does add() always use a fresh number, and does merge() decide by what was seen before the merge?',
+    hint: 'Is the new addition taken for one that was already seen? Does add() always use a fresh number, and does merge() decide by what was seen before the merge?',
   };
 }

@@ -1,12 +1,12 @@
 /** Checks that the state of an empty cart doesn't grow, however long the cart is used. */
 import type { Grading } from 'dsim/grading';
-import { Devices } from './devices.ts';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
+import { Devices, type Letter } from './devices.ts';
 
 interface Usage {
   readonly what: string;
   readonly use: (devices: Devices, round: number) => void;
   readonly hint: string;
-  readonly at: string;
 }
 
 /** How many characters the state may grow by, because counters gain digits. */
@@ -30,36 +30,31 @@ function useWithRestarts(devices: Devices, item: string): void {
 }
 
 const RESTARTING = {
-  what: 'The phone adds an item, the laptop removes it, and both restart',
+  what: 'the phone adds an item, the laptop removes it, and both restart',
   hint: 'Without restarts, the state stays small. What does the constructor add each time, such as a new identity for the device?',
-  at: 'Cart',
 };
 
 /** Ways to use a cart, each of which adds one difficulty to those before it. */
 const USAGES: readonly Usage[] = [
   {
-    what: 'The phone adds and removes the same item',
+    what: 'the phone adds and removes the same item',
     use: (devices) => useOneDevice(devices, 'milk'),
     hint: 'Does the state list each addition that was seen or removed? A device numbers its additions 1, 2, 3, so one count for each device says which of them you have seen.',
-    at: 'Cart.state',
   },
   {
-    what: 'The phone adds and removes a different item each time',
+    what: 'the phone adds and removes a different item',
     use: (devices, round) => useOneDevice(devices, `item ${round}`),
     hint: 'Something stays for each item name. Does remove() leave a tombstone, a counter or an empty entry behind?',
-    at: 'Cart.remove',
   },
   {
-    what: 'The phone adds the same item, and the laptop merges and removes it',
+    what: 'the phone adds the same item, and the laptop merges and removes it',
     use: (devices) => useTwoDevices(devices, 'milk'),
     hint: 'Without merges, the state stays small. What does merge() append each time?',
-    at: 'Cart.merge',
   },
   {
-    what: 'The phone adds a different item each time, and the laptop merges and removes it',
+    what: 'the phone adds a different item, and the laptop merges and removes it',
     use: (devices, round) => useTwoDevices(devices, `item ${round}`),
     hint: 'Without merges, the state stays small. When merge() drops the last addition of an item, does it leave an entry for that item behind?',
-    at: 'Cart.merge',
   },
   { ...RESTARTING, use: (devices) => useWithRestarts(devices, 'milk') },
   { ...RESTARTING, use: (devices, round) => useWithRestarts(devices, `item ${round}`) },
@@ -67,23 +62,33 @@ const USAGES: readonly Usage[] = [
 
 export function expectSmall(t: Grading): void {
   t.seeds(USAGES.length, (t) => {
-    const { what, use, hint, at } = USAGES[(t.seed - 1) % USAGES.length]!;
+    const { what, use, hint } = USAGES[(t.seed - 1) % USAGES.length]!;
     const devices = new Devices(t);
     // The tablet adds one item, and later stays offline.
     devices.add('tablet', 'soap');
     devices.merge('phone', 'tablet');
     devices.remove('phone', 'soap');
     let round = 0;
-    const stateAfter = (rounds: number): unknown => {
+    const stateAfter = (rounds: number): Letter => {
       while (round < rounds) use(devices, round++);
-      return largest(['phone', 'laptop'].map((device) => devices.send(device).state));
+      return ['phone', 'laptop']
+        .map((device) => devices.send(device))
+        .sort((one, other) => sizeOf(other.state) - sizeOf(one.state))[0]!;
     };
-    const [early, late] = [stateAfter(50), stateAfter(300)];
+    const [first, last] = [stateAfter(50), stateAfter(300)];
+    const [early, late] = [first.state, last.state];
     if (sizeOf(late) <= sizeOf(early) + SLACK) return;
     const field = typeof late === 'object' && late && !Array.isArray(late) && largest(Object.entries(late))?.[0];
     t.expect.fail(
-      `${what}. The cart is empty, but its state grew from ${sizeOf(early)} characters after 50 rounds to ${sizeOf(late)} after 300.${field ? ` Its largest field is "${field}".` : ''}`,
-      { actual: `${textOf(late).slice(0, 150)}…`, at, hint },
+      `The state of an empty cart grew from ${sizeOf(early)} characters after 50 rounds to ${sizeOf(late)} after 300.${field ? ` Its largest field is "${field}".` : ''} In each round, ${what}.`,
+      {
+        actual: `${textOf(late).slice(0, 150)}…`,
+        hint,
+        evidence: [
+          cite.context(first.event, `${sizeOf(early)} characters`),
+          cite.failure(last.event, `${sizeOf(late)} characters`),
+        ],
+      },
     );
   });
 }

@@ -1,7 +1,7 @@
 import { numberedNames, type Examples } from './examples.ts';
 
 const REUSED =
-  'The phone made this addition after a removal, and probably reused a number. Does add() derive the number from what is in the cart? It needs a counter that never goes down.';
+  'The phone made this addition after a removal. Does add() reuse a number, by deriving it from what is in the cart? It needs a counter that never goes down.';
 const SKIPPED =
   'That state brings no new addition, only a removal. Does merge() skip a state whose counts aren’t ahead? A removal doesn’t have to change any count.';
 
@@ -21,7 +21,6 @@ export const REMOVING: Examples = {
     devices.suspect(
       'extra',
       'The two carts have never merged. Do they share an object, such as a default state or a class-level variable?',
-      { at: 'Cart' },
     );
     devices.add('laptop', 'eggs');
   },
@@ -48,7 +47,7 @@ export const REMOVING: Examples = {
     devices.suspect(
       'missing',
       'The phone’s first addition arrived, but not its second. Does add() advance one counter for the whole device, across all items?',
-      { item: 'eggs', at: 'Cart.add' },
+      { item: 'eggs' },
     );
     devices.merge('laptop', 'phone');
     devices.merge('laptop', 'phone');
@@ -77,7 +76,7 @@ export const REMOVING: Examples = {
     devices.merge('laptop', 'phone');
     devices.remove('phone', 'milk');
     devices.add('phone', 'tea');
-    devices.suspect('missing', REUSED, { item: 'tea', at: 'Cart.add' });
+    devices.suspect('missing', REUSED, { item: 'tea' });
     devices.suspect(
       'extra',
       'A state has to tell which additions its device has seen, including its own. Does merge() drop an item when the other state has seen its addition but doesn’t list the item at all?',
@@ -104,7 +103,7 @@ export const REMOVING: Examples = {
     );
     devices.merge('laptop', 'phone');
     devices.add('phone', 'jam');
-    devices.suspect('missing', REUSED, { at: 'Cart.add' });
+    devices.suspect('missing', REUSED);
     devices.merge('laptop', 'phone');
   },
 

@@ -67,11 +67,17 @@ export function explainOrder(now: Issued, last: Issued): Finding {
 /**
  * Explains why the first ID after a crash isn't above the earlier IDs.
  * @param crashedAt the time of the first crash after the last of the earlier IDs
+ * @param hasLostWrite whether that crash erased a write from before the last ID was returned
  */
-export function explainReuse(now: Issued, earlier: readonly Issued[], crashedAt: number): Finding {
+export function explainReuse(
+  now: Issued,
+  earlier: readonly Issued[],
+  crashedAt: number,
+  hasLostWrite: boolean,
+): Finding {
   const last = earlier.at(-1)!;
   const behind = timestampOf(last.id) - timestampOf(now.id);
-  const isFresh = crashedAt - last.returned! < SETTLED;
+  const isFresh = hasLostWrite && crashedAt - last.returned! < SETTLED;
   const where = behind === 0 ? 'at the timestamp of' : `${behind} ms before`;
   return {
     message: `After a crash, the generator resumed ${where} the last ID that it had returned, so IDs can repeat.${isFresh ? ` The call for that ID had returned just before the crash, ${hasWaited(last) ? 'after a wait' : 'without waiting for the disk'}.` : ''}`,

@@ -1,5 +1,6 @@
 /** The fields of an ID, and what the tests record about the call that returned it. */
-import type { Call, Details } from 'dsim/grading';
+import type { Call, Details, Evidence } from 'dsim/grading';
+import { cite, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 
 export const timestampOf = (id: number): number => Math.floor(id / 4_096);
 export const workerOf = (id: number): number => Math.floor(id / 64) % 64;
@@ -20,6 +21,8 @@ export interface Request {
   isOverlapped: boolean;
   /** When the call began, in virtual time, which the wall clock doesn't affect. */
   readonly begun: number;
+  /** The first reading of the clock as the call began. */
+  readonly reading: Found;
   returned?: number;
 }
 
@@ -29,4 +32,8 @@ export interface Issued extends Readonly<Request> {
 
 export interface Finding extends Details {
   readonly message: string;
+}
+
+export function citeId({ call, id }: Issued, role: 'context' | 'failure'): Evidence {
+  return cite[role](call.event?.end, fieldsOf(id));
 }

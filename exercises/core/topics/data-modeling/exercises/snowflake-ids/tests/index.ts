@@ -1,4 +1,5 @@
 import { cases, type ResultShapes } from 'dsim/grading';
+import { cite, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { callAtRandom } from './histories.ts';
 import { sequenceOf, timestampOf } from './ids.ts';
 import { HOUR, Machine, START } from './machine.ts';
@@ -15,7 +16,7 @@ export default cases({
         timestampOf(machine.next()),
         time,
         'The timestamp is later than the clock’s time at the start of the call.',
-        { hint: 'Read the clock once, before you wait for the disk.' },
+        { hint: 'Read the clock once, before you wait for the disk.', evidence: () => machine.citeLatest() },
       );
     }
   },
@@ -32,6 +33,7 @@ export default cases({
         call % 64,
         `${isNew ? 'A new timestamp began with' : 'The generator skipped to'} sequence number ${sequence}, so this millisecond can’t hold 64 IDs.`,
         {
+          evidence: () => machine.citeLatest(),
           hint: isNew
             ? `Does the sequence start at 0 ${call === 0 ? 'for the first ID' : 'after an overflow'}?`
             : 'Each call uses up exactly one sequence number.',
@@ -92,16 +94,19 @@ export default cases({
     const clock = (): number => offset + Math.floor(t.now);
     for (const when of ['', ' after a restart with a clock that is behind']) {
       const generator = t.learner.create('IdGenerator', 1, t.callback(clock), t.learner.store);
-      let waits = 0;
+      /** The sync that each waiting call has waited for. */
+      const syncs: Found[] = [];
       t.untold(() => {
         for (let call = 0; call < 2_000; call++) {
           t.advance(1);
           const before = t.now;
           generator.call('next');
-          if (t.now > before) waits++;
+          if (t.now > before) syncs.push(findLast(t, 'sync'));
         }
       });
-      t.expect.ok(waits <= 20, `${waits} of 2,000 calls, 1 ms apart, waited for the disk${when}. At most 20 may.`, {
+      const waits = syncs.length;
+      t.expect.ok(waits <= 20, `${waits} of 2000 calls, 1 ms apart, waited for the disk${when}. At most 20 may.`, {
+        evidence: () => syncs.slice(0, 3).map((sync, index) => cite.context(sync, `wait ${index + 1} of ${waits}`)),
         hint: when
           ? 'The timestamps are far ahead of the clock here. Is the new limit computed from the timestamp that you use?'
           : hintForSyncs(waits),

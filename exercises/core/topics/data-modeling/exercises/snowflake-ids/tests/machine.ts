@@ -1,4 +1,5 @@
-import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject, RecordedEvent } from 'dsim/grading';
+import { cite, findEvents, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import {
   explainLag,
   explainLead,
@@ -8,7 +9,7 @@ import {
   hintForWait,
   LAYOUT,
 } from './diagnosis.ts';
-import { fieldsOf, sequenceOf, timestampOf, workerOf, type Finding, type Issued, type Request } from './ids.ts';
+import { citeId, fieldsOf, sequenceOf, timestampOf, workerOf, type Finding, type Issued, type Request } from './ids.ts';
 
 export const START = 400_000_000_000;
 export const HOUR = 3_600_000;
@@ -28,10 +29,12 @@ export class Machine {
   #stoppedAt: number | undefined;
   #requests: Request[] = [];
   readonly #issued: Issued[] = [];
-  /** When each crash happened. */
-  readonly #crashes: number[] = [];
+
+  readonly #crashes: RecordedEvent[] = [];
   #readings = 0;
   #readAt = 0;
+  /** The first request to the clock since the latest call began. */
+  #firstReading: Found;
   /** An upper bound on all timestamps so far, including those of IDs that were never returned. */
   #ceiling = 0;
   /** Whether the next ID is the first one after a crash. */
@@ -66,8 +69,10 @@ export class Machine {
       const waiting = this.#requests.filter(({ call }) => call.state === 'pending');
       for (const other of waiting) other.isOverlapped = true;
       this.#readings = 0;
+      this.#firstReading = undefined;
       const request: Request = {
         call: this.#generator.start('next'),
+        reading: this.#firstReading,
         earliest: this.time,
         latest: this.time,
         crashes: this.#crashes.length,
@@ -106,19 +111,25 @@ export class Machine {
     this.#collect();
     this.#ceiling += LONGEST_SKIP;
     this.#maySkip = true;
-    this.#crashes.push(this.#t.now);
     this.#t.crash();
+    this.#crashes.push(findLast(this.#t, 'crash')!);
     this.#generator = this.#boot();
   }
 
   #boot(): LearnerObject {
     const clock = (): number => {
+      this.#firstReading ??= this.#t.events.at(-1);
       if (this.#t.now > this.#readAt) this.#readings = 0;
       this.#readAt = this.#t.now;
       if (++this.#readings > MOST_READINGS) this.#refuseWait('next() keeps reading the clock in a loop.');
       return this.time;
     };
-    return this.#t.learner.create('IdGenerator', this.#worker, this.#t.callback(clock), this.#t.learner.store);
+    return this.#t.learner.create(
+      'IdGenerator',
+      this.#worker,
+      this.#t.callback(clock, { service: 'Clock' }),
+      this.#t.learner.store,
+    );
   }
 
   #glanceAtOpenCalls(): void {
@@ -139,8 +150,12 @@ export class Machine {
       const { value } = request.call;
       this.#t.expect.ok(
         Number.isSafeInteger(value) && Number(value) >= 0,
-        'next() has to return a whole number from 0 up to 2^53.',
-        { actual: value, hint: `${LAYOUT} An empty store has no value to compute with.` },
+        'next() didn’t return a whole number from 0 up to 2^53.',
+        {
+          actual: value,
+          evidence: () => [cite.failure(request.call.event?.end, 'not a valid ID')],
+          hint: `${LAYOUT} An empty store has no value to compute with.`,
+        },
       );
       const issued = { ...request, id: value as number };
       this.#expectOrder(issued);
@@ -156,11 +171,11 @@ export class Machine {
     if (workerOf(now.id) !== this.#worker)
       this.#refuse(now, `worker ${this.#worker}`, explainWorker(now, last, this.#worker));
     if (!last || now.id > last.id) return;
-    const finding =
-      now.crashes > last.crashes
-        ? explainReuse(now, this.#issued, this.#crashes[last.crashes]!)
-        : explainOrder(now, last);
-    this.#refuse(now, `an ID after ${fieldsOf(last.id)}`, finding);
+    const crash = this.#crashes[last.crashes];
+    const expected = `an ID after ${fieldsOf(last.id)}`;
+    if (!crash) this.#refuse(now, expected, explainOrder(now, last));
+    const lost = findLostWrite(this.#t, last.call.event?.end, crash);
+    this.#refuse(now, expected, explainReuse(now, this.#issued, crash.at, lost !== undefined), lost);
   }
 
   /** @param hasGap whether a crash or a call that never returned came since the last ID */
@@ -173,12 +188,56 @@ export class Machine {
     if (timestampOf(now.id) > highest) this.#refuse(now, expected, explainLead(now, last));
   }
 
-  #refuse({ id }: Issued, expected: string, { message, hint }: Finding): never {
-    return this.#t.expect.fail(message, { expected, actual: fieldsOf(id), hint, at: 'IdGenerator.next' });
+  /** Cites the latest two IDs, and what the store had for the restart between them, if there was one. */
+  citeLatest(): Evidence[] {
+    return this.#citeIds(this.#issued.at(-1)!, this.#issued.at(-2));
+  }
+
+  /** @param lost a write that the earlier ID relied on, and that a crash erased */
+  #citeIds(now: Issued, last: Issued | undefined, lost?: Found): Evidence[] {
+    const isRestart = now.crashes > (last?.crashes ?? 0);
+    const saved = findEvents(this.#t, 'write', undefined, this.#crashes[now.crashes - 1]).findLast(
+      ({ isLost }) => !isLost,
+    );
+    return [
+      ...(last ? [citeId(last, 'context')] : []),
+      ...(isRestart
+        ? [cite.context(saved, 'the last write that survived'), cite.cause(lost, 'lost in the crash')]
+        : []),
+      cite.context(now.reading, 'read the clock'),
+      citeId(now, 'failure'),
+    ];
+  }
+
+  #refuse(now: Issued, expected: string, { message, hint }: Finding, lost?: Found): never {
+    const evidence = this.#citeIds(now, this.#issued.at(-1), lost);
+    return this.#t.expect.fail(message, { expected, actual: fieldsOf(now.id), hint, evidence });
   }
 
   #refuseWait(message: string): never {
-    const overlaps = this.#requests.find(({ call }) => call.state === 'pending')?.overlaps ?? false;
-    return this.#t.expect.fail(message, { hint: hintForWait(this.#issued.at(-1), this.time, overlaps) });
+    const waiting = this.#requests.find(({ call }) => call.state === 'pending');
+    const last = this.#issued.at(-1);
+    return this.#t.expect.fail(message, {
+      hint: hintForWait(last, this.time, waiting?.overlaps ?? false),
+      evidence: [
+        ...(last ? [citeId(last, 'context')] : []),
+        cite.failure(waiting?.call.event ?? findLast(this.#t, 'call'), 'never returned'),
+        cite.context(findLast(this.#t, 'request'), 'the last reading of the clock'),
+      ],
+    });
   }
+}
+
+/** Finds a write from before a return that a crash erased, unless the disk already had the same value. */
+function findLostWrite(t: Grading, returned: Found, crash: RecordedEvent): Found {
+  const writes = findEvents(t, 'write', undefined, returned);
+  const textOf = (write: Found): string =>
+    JSON.stringify(write?.value, (_, part: unknown) =>
+      typeof part === 'bigint' ? String(part) : part instanceof Map ? [...part] : part,
+    );
+  return writes.findLast(
+    (write) =>
+      write.end === crash &&
+      textOf(write) !== textOf(writes.findLast(({ name, isLost }) => name === write.name && !isLost)),
+  );
 }

@@ -13,7 +13,7 @@ function restart(t: Grading, machine: Machine, last: number, times = 1): number 
   }
   const skipped = timestampOf(machine.next()) - timestampOf(last);
   const { message, hint } = explainSkip(skipped, times);
-  t.expect.ok(skipped <= 2_000, message, { hint });
+  t.expect.ok(skipped <= 2_000, message, { hint, evidence: () => machine.citeLatest() });
   return skipped;
 }
 

@@ -1,5 +1,6 @@
 /** Checks one figure at a time. A wrong value often tells which formula has produced it. */
 import type { Grading } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { modelPlan, priceOf, type Index, type Kind, type Plan, type Requests } from './model.ts';
 
 export interface Explanation {
@@ -20,11 +21,12 @@ export function expectPrice(t: Grading, kind: Kind, bytes: number, explanation: 
   const expected = priceOf(kind, bytes);
   if (actual === expected) return;
   t.expect.fail(
-    `unitsOf() charges ${String(actual)} for one ${kind} of ${bytes.toLocaleString('en-US')} bytes. ${explanation.rule}`,
+    `unitsOf() returned ${String(actual)} instead of ${expected} for one ${kind} of ${bytes.toLocaleString('en-US')} bytes. ${explanation.rule}`,
     {
       expected,
       actual,
       hint: hintFor(actual, explanation),
+      evidence: [cite.failure(findLast(t, 'return'), `should be ${expected}`)],
     },
   );
 }
@@ -33,23 +35,29 @@ export function expectPrice(t: Grading, kind: Kind, bytes: number, explanation: 
 export function expectPart(t: Grading, part: keyof Plan, example: Example, plan = planFor(t, example)): void {
   const figuresOf = (whole: Plan): Readonly<Record<string, number>> => ({ ...whole[part] });
   const figures = figuresOf(plan);
+  const returned = findLast(t, 'return', 'planFor');
   const model = figuresOf(modelPlan(example.load, example.indexes ?? []));
   if (part === 'indexes')
     t.expect.equal(Object.keys(figures).sort(), Object.keys(model).sort(), 'The plan lists the wrong indexes.', {
+      evidence: [cite.failure(returned, `lists ${Object.keys(figures).join(', ') || 'no indexes'}`)],
       hint: 'List every index of this call by its name, even one that needs 0 units, and no others.',
     });
   for (const [name, expected] of Object.entries(model)) {
     const actual = figures[name];
     if (isClose(actual, expected)) continue;
     const isRepeatable = Object.is(figuresOf(t.untold(() => planFor(t, example)))[name], actual);
-    t.expect.fail(`The plan’s \`${part}\` has ${String(actual)} for “${name}”. ${example.rule}`, {
-      // The load is named here, because in the message it would keep a random failure from shrinking.
-      expected: `${expected}, for ${describe(example.load)}`,
-      actual,
-      hint: isRepeatable
-        ? hintFor(actual, example)
-        : 'The same call gives another result the next time. Does a total outlive the call?',
-    });
+    t.expect.fail(
+      `The plan’s \`${part}\` has ${String(actual)} for “${name}” instead of ${expected}. ${example.rule}`,
+      {
+        // The load is named here, because in the message it would keep a random failure from shrinking.
+        expected: `${expected}, for ${describe(example.load)}`,
+        actual,
+        evidence: [cite.failure(returned, `${part}.${name} is ${String(actual)}`)],
+        hint: isRepeatable
+          ? hintFor(actual, example)
+          : 'The same call gives another result the next time. Does a total outlive the call?',
+      },
+    );
   }
 }
 

@@ -1,6 +1,6 @@
 /** Checks that the same servers give the same ring, whatever happened before. */
 import type { Grading } from 'dsim/grading';
-import { ADD, KEYS, list, REMOVE, Ring } from './ring.ts';
+import { citeLookup, KEYS, list, Ring } from './ring.ts';
 
 const SERVERS = ['cache-1', 'cache-2', 'cache-3'];
 
@@ -25,58 +25,49 @@ function buildCollidingNames(): readonly string[] {
 }
 
 /** Each history adds one thing to those before it, which is why its hint can name that. */
-const HISTORIES: readonly (readonly [play: (ring: Ring) => Ring, at: string, hint: string])[] = [
+const HISTORIES: readonly (readonly [play: (ring: Ring) => Ring, hint: string])[] = [
   [
     (ring) => ring,
-    ADD,
     'Only the order of joining differs. Do positions depend on a counter or the ring’s size, or is the ring not fully sorted after add()?',
   ],
   [
     (ring) => ring.remove('cache-2'),
-    REMOVE,
-    'Does remove() take out exactly that server’s positions, and leave the others sorted?',
+    'Does remove() take out exactly that server’s tokens, and leave the others sorted?',
   ],
   [
     (ring) => ring.add('cache-2'),
-    ADD,
-    'cache-2 was added twice. Does the second add() give it more positions, or count it again?',
+    'cache-2 was added twice. Does the second add() give it more tokens, or count it again?',
   ],
   [
     (ring) => ring.add('cache-2').remove('cache-2'),
-    ADD,
-    'cache-2 was added twice and removed once. Does the second add() duplicate its positions? It has to change nothing.',
+    'cache-2 was added twice and removed once. Does the second add() duplicate its tokens? It has to change nothing.',
   ],
   [
     (ring) => ring.remove('cache-2').remove('cache-2').remove('cache-0'),
-    REMOVE,
     'remove() was called for a server that wasn’t on the ring. Does that delete something else, or lower a count?',
   ],
   [
     (ring) => ring.remove('cache-2').add('cache-2'),
-    REMOVE,
     'cache-2 left and joined again. Does remove() forget the server entirely, so that add() treats it as new?',
   ],
   [
     (ring) => ring.remove('cache-2').add('cache-2', 3),
-    REMOVE,
-    'cache-2 left and came back with another weight. Do you still remember its old weight or positions?',
+    'cache-2 left and came back with another weight. Do you still remember its old weight or tokens?',
   ],
   [
     (ring) => ring.add('cache-11').add('cache-12'),
-    ADD,
     'One name is a prefix of another. Without a separator, "cache-1" + 10 and "cache-11" + 0 take the same position. Do the names then decide who comes first?',
   ],
   [
     (ring) => ring.add('cache-11').add('cache-1-b').remove('cache-1'),
-    REMOVE,
-    'The removed name, cache-1, is a prefix of others. Does remove() pick positions by the exact name of their server?',
+    'The removed name, cache-1, is a prefix of others. Does remove() pick tokens by the exact name of their server?',
   ],
 ];
 
 export function clientsAgree(t: Grading): void {
   t.seeds(1, expectSameInEachProcess);
-  for (const [play, at, hint] of HISTORIES)
-    t.seeds(1, (t) => expectLikeNew(t, play(new Ring(t, 20, SERVERS).suspect(at, hint)), KEYS.slice(0, 40), [20]));
+  for (const [play, hint] of HISTORIES)
+    t.seeds(1, (t) => expectLikeNew(t, play(new Ring(t, 20, SERVERS).suspect(hint)), KEYS.slice(0, 40), [20]));
   for (const pair of Object.values(COLLISIONS).flatMap((pairs) => pairs.split(' ')))
     t.seeds(1, (t) =>
       expectTieBroken(
@@ -122,7 +113,7 @@ function hear(t: Grading, news: readonly News[], key: string): void {
 
 /** Another client has just started, and hears of the current servers in the opposite order. */
 function expectLikeNew(t: Grading, ring: Ring, keys: readonly string[], counts: readonly number[]): void {
-  const other = new Ring(t, ring.tokens);
+  const other = new Ring(t, ring.tokens, [], 'New ring');
   for (const [server, weight] of [...ring.servers].reverse()) other.add(server, weight);
   for (const key of keys)
     for (const count of counts) {
@@ -132,41 +123,46 @@ function expectLikeNew(t: Grading, ring: Ring, keys: readonly string[], counts: 
           key,
           count,
           `Two rings with the same servers disagree about the owners of "${key}". The second one is new, and got the servers in the opposite order.`,
-          { expected: list(expected), actual: list(actual), at: 'HashRing' },
+          {
+            expected: list(expected),
+            actual: list(actual),
+            evidence: [citeLookup(actual, 'the first ring'), citeLookup(expected, 'the new ring')],
+          },
         );
     }
 }
 
 /** Random numbers differ between processes, and in some languages the built-in hash of a text does, too. */
 function expectSameInEachProcess(t: Grading): void {
-  const owners = (): unknown => {
+  const lookUp = (): (readonly string[])[] => {
     const ring = new Ring(t, 20, SERVERS);
-    return Object.fromEntries(KEYS.slice(0, 10).map((key) => [key, ring.ownersOf(key, 1)[0]]));
+    return KEYS.slice(0, 10).map((key) => ring.ownersOf(key, 1));
   };
-  const before = owners();
+  const before = lookUp();
   t.crash();
-  t.expect.equal(
-    owners(),
-    before,
-    'A client restarted and added the same three servers in the same order, but its keys have other owners now.',
-    {
-      at: 'HashRing',
-      hint: 'Do you use the starter’s hash function for both keys and servers? A built-in hash or a random number can differ in each process.',
-    },
-  );
+  for (const [key, owners] of lookUp().entries())
+    t.expect.equal(
+      owners,
+      before[key],
+      `A client restarted and added the same three servers in the same order, but "${KEYS[key]}" has another primary now.`,
+      {
+        evidence: [citeLookup(before[key]!, 'before the restart'), citeLookup(owners, 'after the restart')],
+        hint: 'Do you use the starter’s hash function for both keys and servers? A built-in hash or a random number can differ in each process.',
+      },
+    );
 }
 
 function expectTieBroken(t: Grading, servers: readonly string[]): void {
   const collide = 'These two names were chosen so that their positions collide.';
   const ring = new Ring(t, 1, servers);
   ring
-    .suspect(ADD, `${collide} Does one server displace the other there? Keep both, ordered by name.`)
+    .suspect(`${collide} Does one server displace the other there? Keep both, ordered by name.`)
     .ownersOf('user:1', 2);
-  ring.suspect(ADD, `${collide} Do you break the tie by name, or does the order of joining decide?`);
+  ring.suspect(`${collide} Do you break the tie by name, or does the order of joining decide?`);
   expectLikeNew(t, ring, ['user:1'], [2]);
   for (const gone of servers)
     new Ring(t, 1, servers)
-      .suspect(REMOVE, `${collide} Does remove() pick entries by position alone, without checking their server?`)
+      .suspect(`${collide} Does remove() pick entries by position alone, without checking their server?`)
       .remove(gone)
       .ownersOf('user:1', 2);
 }

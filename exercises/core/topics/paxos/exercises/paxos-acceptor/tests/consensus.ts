@@ -1,11 +1,12 @@
 /** Searches for a run in which two values are chosen, and finds the broken promise behind it. */
-import type { Grading, NotedMoment, SimulatedMessage, SimulationView } from 'dsim/grading';
+import type { Fault, Grading, NotedMoment, SimulatedMessage, SimulationView } from 'dsim/grading';
 import type { Proposal } from './transcript.ts';
 
 const ACCEPTORS = [0, 1, 2];
-export const PROPOSERS = [3, 4, 5];
-export const VALUES = ['x', 'y', 'z'];
-export const NAMES = [...ACCEPTORS.map((node) => `acceptor ${node}`), ...PROPOSERS.map((node) => `proposer ${node}`)];
+const PATIENCE = 4_000;
+const PROPOSERS = [3, 4, 5];
+const VALUES = ['x', 'y', 'z'];
+const NAMES = [...ACCEPTORS.map((node) => `acceptor ${node}`), ...PROPOSERS.map((node) => `proposer ${node}`)];
 
 type Moment = Required<Pick<NotedMoment, 'node' | 'at' | 'step'>>;
 
@@ -41,7 +42,6 @@ export function searchForTwoValues(t: Grading, crashes: number): void {
           t.expect.ok(chosen.size <= 1, 'Two values are chosen.', {
             expected: 'one value',
             actual: [...chosen].join(' and '),
-            at: 'Acceptor',
           });
         },
       },
@@ -52,6 +52,52 @@ export function searchForTwoValues(t: Grading, crashes: number): void {
     if (choices.size > 1) explain(t, exchanges, choices);
     throw failure;
   }
+}
+
+/** On a healthy network, each proposer that was asked to propose has to learn the chosen value. */
+export function expectChoice(t: Grading): void {
+  const faults = PROPOSERS.map((node, index): Fault => ({
+    at: 1 + index,
+    kind: 'command',
+    node,
+    command: VALUES[index]!,
+  }));
+  const asked = new Set<number>();
+  const known = new Map<number, string | null>();
+  /** The latest request of each kind that has reached an acceptor. */
+  const requests = new Map<Exchange['kind'], Exchange>();
+  t.simulate({
+    nodes: NAMES.length,
+    names: NAMES,
+    process: 'PaxosNode',
+    faults,
+    until: PATIENCE,
+    check: ({ now: at, step, events, inspect }) => {
+      for (const { kind, node, message } of events) {
+        if (kind === 'command') asked.add(node);
+        if (asked.has(node)) known.set(node, chosenIn(inspect(node)) ?? null);
+        if (!message || !ACCEPTORS.includes(node) || message.from === node) continue;
+        const request = exchangeOf({ node, at, step }, message);
+        requests.set(request.kind, request);
+      }
+    },
+  });
+  const [node] = [...known].find(([, value]) => value === null) ?? [];
+  if (node === undefined) return;
+  for (const { moment, kind, ballot } of requests.values())
+    t.note(`Acceptor ${moment.node} is asked to ${kind} ballot ${ballot}.`, {
+      ...moment,
+      remark: `the last ${kind} request`,
+    });
+  t.note(`Proposer ${node} still knows no chosen value.`, {
+    node,
+    at: PATIENCE,
+    remark: 'nothing learned',
+    role: 'failure',
+  });
+  t.expect.fail('A proposer never learns what is chosen. The network is healthy, and four seconds have passed.', {
+    actual: [...known].map(([each, value]) => `${NAMES[each]} knows ${value ?? 'nothing'}`).join(', '),
+  });
 }
 
 function explain(t: Grading, exchanges: readonly Exchange[], choices: ReadonlyMap<string, Moment>): void {
@@ -85,7 +131,7 @@ function explain(t: Grading, exchanges: readonly Exchange[], choices: ReadonlyMa
   const message = isLate
     ? `Acceptor ${node} breaks its promise to ballot ${promise.ballot}. It accepts ballot ${acceptance.ballot}, which that promise didn't report.`
     : `Acceptor ${node} doesn't report what it has accepted. Its promise to ballot ${promise.ballot} omits ballot ${acceptance.ballot}.`;
-  t.expect.fail(`${message} Two values are chosen.`, { at: 'Acceptor' });
+  t.expect.fail(`${message} Two values are chosen.`);
 }
 
 /** A promise has to report each lower proposal that its acceptor ever accepts, or a later one. */
@@ -124,6 +170,6 @@ function exchangeOf(moment: Moment, { id, from, content }: SimulatedMessage): Ex
   };
 }
 
-export function chosenIn(shown: unknown): string | undefined {
+function chosenIn(shown: unknown): string | undefined {
   return (shown as { readonly chosen?: string | null } | undefined)?.chosen ?? undefined;
 }

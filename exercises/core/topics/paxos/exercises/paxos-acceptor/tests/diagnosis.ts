@@ -5,7 +5,7 @@ export interface Diagnosis {
   /** What was observed, which follows the violation in the message. */
   readonly finding: string;
   readonly hint: string;
-  readonly at: string;
+
   /** Two requests that overlapped, in the order in which they began. */
   readonly race?: readonly [Asked, Asked];
   /** The request whose writes a crash may have erased. */
@@ -29,20 +29,17 @@ export function explainRace(acceptance: Asked, promise: Asked): Diagnosis {
     return {
       finding: `${nameOf(acceptance)} began while ${nameOf(promise)} was waiting, and both said yes.`,
       hint: 'Does prepare() raise the promised ballot only after its wait? If requests queue up instead, accept() has to check the ballot when its turn comes, not before.',
-      at: 'Acceptor.prepare',
       race: [promise, acceptance],
     };
   return {
     finding: `${nameOf(promise)} began while ${nameOf(acceptance)} was waiting, and both said yes.`,
     hint: 'Does accept() record the proposal only after a wait, so that prepare() reads the old one? Check the ballot and update the state with no wait in between.',
-    at: 'Acceptor.accept',
     race: [acceptance, promise],
   };
 }
 
 /** @param granted a request that was granted, which the answer to `witness` disregards */
 export function explainForgetting(all: readonly Asked[], granted: Asked, witness: Asked): Diagnosis {
-  const at = `Acceptor.${granted.method}`;
   const hasCrashed = granted.crashes < witness.crashes;
   const earlier = granted.during.at(-1);
   if (hasCrashed && earlier && granted.duration < SYNC)
@@ -54,7 +51,6 @@ export function explainForgetting(all: readonly Asked[], granted: Asked, witness
           : 'Does it share a sync that was already running? That sync saves only what was set before it began, so a later write needs another one.',
       race: [earlier, granted],
       writer: earlier,
-      at,
     };
   const crash = hasCrashed ? ' Then the acceptor crashed.' : '';
   const other = all.find((each) => each !== witness && overlap(each, granted));
@@ -64,7 +60,7 @@ export function explainForgetting(all: readonly Asked[], granted: Asked, witness
       finding: `${nameOf(second)} began while ${nameOf(first)} was waiting.${crash}`,
       race: [first, second],
       writer: first,
-      ...explainOverwrite(granted, other, hasCrashed),
+      hint: hintForOverwrite(granted, other, hasCrashed),
     };
   }
   return (
@@ -74,23 +70,16 @@ export function explainForgetting(all: readonly Asked[], granted: Asked, witness
         ? 'Is its effect written and synced before it returns, and loaded after a restart?'
         : 'What has changed the state since? Neither a later request nor the passing of time may undo a yes.',
       writer: granted,
-      at,
     }
   );
 }
 
-function explainOverwrite(granted: Asked, other: Asked, hasCrashed: boolean): Omit<Diagnosis, 'finding'> {
+function hintForOverwrite(granted: Asked, other: Asked, hasCrashed: boolean): string {
   const isWronglyGranted =
     other.isGranted && other.during.includes(granted) && other.proposal.ballot < granted.proposal.ballot;
   if (isWronglyGranted)
-    return {
-      hint: `The lower ballot got a yes, too, so it was checked against stale state. Does ${granted.method}() raise the promised ballot only after a wait, or does ${other.method}() wait between its check and its update?`,
-      at: `Acceptor.${granted.method}`,
-    };
-  return {
-    hint: `Does ${other.method}() overwrite the ${hasCrashed ? 'store' : 'state'} with values that don’t include the other request yet? Read, update and write the state with no wait in between, and then sync.`,
-    at: `Acceptor.${other.method}`,
-  };
+    return `The lower ballot got a yes, too, so it was checked against stale state. Does ${granted.method}() raise the promised ballot only after a wait, or does ${other.method}() wait between its check and its update?`;
+  return `Does ${other.method}() overwrite the ${hasCrashed ? 'store' : 'state'} with values that don’t include the other request yet? Read, update and write the state with no wait in between, and then sync.`;
 }
 
 export function explainInterruption(all: readonly Asked[]): Diagnosis | undefined {
@@ -100,7 +89,6 @@ export function explainInterruption(all: readonly Asked[]): Diagnosis | undefine
       finding: `A crash interrupted ${nameOf(interrupted)}.`,
       hint: 'Does it save its state with several syncs? A crash between them leaves half an update. Set all that belongs together, and then sync once.',
       writer: interrupted,
-      at: `Acceptor.${interrupted.method}`,
     }
   );
 }

@@ -21,21 +21,13 @@ export interface Loss {
   readonly isOnlyNumber: boolean;
 }
 
-export interface Cause {
-  readonly hint: string;
-  readonly at: string;
-}
-
 /** How long a sync takes, in milliseconds. The real store takes as long. */
 const SYNC = 1;
 
-/** Finds the cause of a loss. It crashes the machine, so only a test that is about to fail may call it. */
-export function explainLoss(t: Grading, loss: Loss): Cause {
+/** Returns a hint at the cause of a loss. It crashes the machine, so only a test that is about to fail may call it. */
+export function explainLoss(t: Grading, loss: Loss): string {
   return t.untold(() => {
-    let cause: Cause = {
-      hint: `Is ${loss.what} written and synced before ${loss.call[0]}() returns, and loaded after a restart?`,
-      at: `${loss.className}.${loss.call[0]}`,
-    };
+    let cause = `Is ${loss.what} written and synced before ${loss.call[0]}() returns, and loaded after a restart?`;
     try {
       for (const better of investigate(t, loss)) cause = better;
     } catch {
@@ -45,11 +37,11 @@ export function explainLoss(t: Grading, loss: Loss): Cause {
   });
 }
 
-/** Yields ever more precise causes. */
+/** Yields ever more precise hints. */
 function* investigate(
   t: Grading,
   { className, values, before, call, after, what, number, isOnlyNumber }: Loss,
-): Generator<Cause, void, void> {
+): Generator<string, void, void> {
   const disk = new RecordingDisk(t);
   const restart = (): LearnerObject => {
     t.crash();
@@ -63,49 +55,33 @@ function* investigate(
   before.forEach(take);
   const [earlier, syncs] = [disk.writes.length, disk.syncs];
   take(call);
-  const [method, at] = [`${call[0]}()`, `${className}.${call[0]}`];
+  const method = `${call[0]}()`;
   const written = disk.writes.slice(earlier);
   const unsynced = written.find(({ durableAt }) => durableAt > t.now);
-  if (unsynced) return yield { at, hint: unsyncedHint(method, unsynced, disk.syncs > syncs) };
+  if (unsynced) return yield unsyncedHint(method, unsynced, disk.syncs > syncs);
   const saved = disk.contents();
   if (written.length === 0)
-    return yield {
-      at,
-      hint: `That ${method} call returned without writing to the store, which held ${saved}. On every path, ${what} has to be written and synced first.`,
-    };
+    return yield `That ${method} call returned without writing to the store, which held ${saved}. On every path, ${what} has to be written and synced first.`;
   const keys = [...new Set(written.map(({ key }) => key))];
   const outcome = `After ${method}, the disk held ${saved}.`;
   const numbers = saved.match(/\d+/g)?.map(Number) ?? [];
   if (numbers.every((each) => each < number))
-    return yield {
-      at,
-      hint: `${outcome} Does ${method} write ${what}, or does it leave that out or write an older value?`,
-    };
+    return yield `${outcome} Does ${method} write ${what}, or does it leave that out or write an older value?`;
   if (isOnlyNumber && numbers.includes(number))
-    yield {
-      at: className,
-      hint: `${outcome} So ${number} was saved. Does the constructor restore it unchanged, or start from another value?`,
-    };
-  else yield { at, hint: `${outcome} Is ${what} in there, and does the constructor restore exactly that?` };
+    yield `${outcome} So ${number} was saved. Does the constructor restore it unchanged, or start from another value?`;
+  else yield `${outcome} Is ${what} in there, and does the constructor restore exactly that?`;
 
   disk.reads.clear();
   for (const step of after.slice(0, -1)) {
     take(step);
     if (disk.contents() === saved) continue;
-    const [who, where] =
-      step === 'restart' ? ['the constructor', className] : [`${step[0]}()`, `${className}.${step[0]}`];
-    return yield {
-      at: where,
-      hint: `${method} left the store with ${saved}. Then ${who} changed that to ${disk.contents()}. Does that write preserve ${what}?`,
-    };
+    const who = step === 'restart' ? 'the constructor' : `${step[0]}()`;
+    return yield `${method} left the store with ${saved}. Then ${who} changed that to ${disk.contents()}. Does that write preserve ${what}?`;
   }
   after.slice(-1).forEach(take);
   const unread = keys.filter((key) => !disk.reads.has(key));
   if (unread.length > 0)
-    yield {
-      at: className,
-      hint: `${method} wrote and synced ${quoteKeys(unread)}, but after the restart your code read ${disk.reads.size > 0 ? `only ${quoteKeys([...disk.reads])}` : 'nothing'} from the store. Does the constructor load all that you save, under the same keys?`,
-    };
+    yield `${method} wrote and synced ${quoteKeys(unread)}, but after the restart your code read ${disk.reads.size > 0 ? `only ${quoteKeys([...disk.reads])}` : 'nothing'} from the store. Does the constructor load all that you save, under the same keys?`;
 }
 
 function unsyncedHint(method: string, { key, durableAt }: Write, hasSynced: boolean): string {

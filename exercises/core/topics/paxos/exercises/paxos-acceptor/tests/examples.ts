@@ -45,7 +45,7 @@ export const ACCEPTANCES: readonly Example[] = [
   { steps: [prepare(20), accept(30, 'x')], hint: ONLY_HIGHER },
   { steps: [accept(30, 'x')], hint: ONLY_HIGHER },
   { steps: [accept(30, 'x'), accept(20, 'y')], hint: IMPLIED },
-  { steps: [prepare(10), accept(30, 'x'), prepare(20)], hint: IMPLIED, at: 'accept' },
+  { steps: [prepare(10), accept(30, 'x'), prepare(20)], hint: IMPLIED },
   {
     steps: [accept(10, 'x'), accept(20, 'y')],
     hint: 'An accepted value isn’t final. Does accept() refuse because it already holds another one?',
@@ -69,7 +69,6 @@ export const REPORTS: readonly Example[] = [
   {
     steps: [prepare(10), accept(10, 'x'), prepare(20)],
     hint: 'Does accept() record the proposal when its ballot equals the promised one?',
-    at: 'accept',
   },
   {
     steps: [accept(10, 'x'), prepare(20), prepare(30)],
@@ -78,22 +77,18 @@ export const REPORTS: readonly Example[] = [
   {
     steps: [accept(10, 'x'), accept(20, 'y'), prepare(30)],
     hint: 'Does accept() replace the earlier proposal, both its ballot and its value?',
-    at: 'accept',
   },
   {
     steps: [accept(10, 'x'), accept(20, 'x'), prepare(30)],
     hint: 'Does accept() skip the update when the value is the same? The ballot has to advance, too.',
-    at: 'accept',
   },
   {
     steps: [prepare(20), accept(10, 'x'), prepare(30)],
     hint: 'Does accept() record the proposal before it checks the ballot? A refusal changes nothing.',
-    at: 'accept',
   },
   {
     steps: [accept(20, 'y'), accept(10, 'x'), prepare(30)],
     hint: 'Did the refused accept() change the accepted proposal?',
-    at: 'accept',
   },
   {
     steps: [accept(10, 'x'), prepare(20), prepare(20)],
@@ -162,7 +157,6 @@ export const RESTARTS: readonly Example[] = [
   {
     steps: [prepare(30), accept(10, 'x'), 'restart', prepare(40)],
     hint: 'Did the refused accept() write its proposal to the store?',
-    at: 'accept',
   },
   { steps: [accept(10, 'x'), 'restart', prepare(20), 'restart', prepare(30)] },
   {

@@ -10,8 +10,6 @@ export interface Example {
   readonly steps: readonly (Request | 'restart')[];
   /** Which decision the last answer tests. Earlier examples have tested the others. */
   readonly hint?: string;
-  /** The method that makes this decision, if it isn't the last one. */
-  readonly at?: Request[0];
 }
 
 interface Mistake {
@@ -25,7 +23,7 @@ export function expectExamples(t: Grading, examples: readonly Example[]): void {
   t.seeds(examples.length, (t) => play(t, examples[(t.seed - 1) % examples.length]!));
 }
 
-function play(t: Grading, { steps, hint, at }: Example): void {
+function play(t: Grading, { steps, hint }: Example): void {
   const open = () => t.learner.create('Acceptor', t.learner.store);
   const model = new Model();
   const calls = new Map<Request, RecordedEvent | undefined>();
@@ -40,7 +38,7 @@ function play(t: Grading, { steps, hint, at }: Example): void {
     const call = acceptor.attempt(method, argument);
     const actual = call.value;
     calls.set(step, call.event);
-    const mistake = model.judge(step, answerOf(t, method, actual));
+    const mistake = model.judge(step, answerOf(t, method, actual, call.event?.end));
     if (!mistake) continue;
     const done = steps.slice(0, index + 1);
     const earlier = done.slice(0, -1).map(nameOf).join(', then ');
@@ -51,9 +49,9 @@ function play(t: Grading, { steps, hint, at }: Example): void {
     t.expect.fail(message, {
       actual,
       evidence,
-      at: cause?.at ?? `Acceptor.${(isLast && at) || method}`,
+
       hint:
-        [isLast && hint, cause?.hint].filter(Boolean).join(' ') ||
+        [isLast && hint, cause].filter(Boolean).join(' ') ||
         'What did the step before this request do to the promised ballot and the accepted proposal?',
     });
   }
@@ -68,8 +66,8 @@ function citeCalls(
 ): readonly Evidence[] {
   const answers = [...calls].map(([request, event]): Evidence =>
     request === last
-      ? { event, remark, role: 'failure' }
-      : { event, remark: request === lost?.request ? 'says yes' : undefined },
+      ? { event: event?.end, remark, role: 'failure' }
+      : { event: event?.end, remark: request === lost?.request ? 'says yes' : undefined },
   );
   return [...answers, ...citeWritesAndCrash(t, lost && calls.get(lost.request))];
 }
@@ -91,22 +89,27 @@ function findCauseOnDisk(t: Grading, steps: readonly Step[], call: Request, what
     : undefined;
 }
 
-function answerOf(t: Grading, method: Request[0], actual: unknown): Answer {
+function answerOf(t: Grading, method: Request[0], actual: unknown, event: RecordedEvent | undefined): Answer {
   if (method === 'accept') {
-    t.expect.ok(typeof actual === 'boolean', 'accept() has to return whether it has accepted.', { actual, hint: '' });
+    t.expect.ok(typeof actual === 'boolean', 'accept() didn’t return whether it has accepted.', {
+      actual,
+      hint: '',
+      evidence: [{ event, remark: 'not a boolean', role: 'failure' }],
+    });
     return { isPromised: actual === true };
   }
   const answer: Answer = t.expect.shape<Pick<Answer, 'isPromised'>>(
     actual,
     { isPromised: 'boolean' },
-    'prepare() has to return an Answer.',
+    'prepare() didn’t return an Answer.',
   );
   if (answer.isPromised && !answer.accepted)
     t.expect.equal(
       actual,
       { isPromised: true, accepted: null },
-      'A promise that reports no proposal has to say so explicitly.',
+      'prepare() gave a promise that doesn’t explicitly report “no proposal”.',
       {
+        evidence: [{ event, remark: 'nothing was accepted yet', role: 'failure' }],
         hint: 'What does the store return for a key that was never set?',
       },
     );

@@ -85,7 +85,6 @@ export class Transcript {
     const [first] = this.open;
     if (first)
       this.t.expect.fail(`${nameOf(first)} has not returned after 50 ms.`, {
-        at: `Acceptor.${first.method}`,
         hint: 'What is it waiting for? If requests take turns or share a sync, does every path let the next one continue, including a refusal?',
         evidence: [
           ...first.during.map(({ call }) => ({ event: call.event })),
@@ -105,7 +104,7 @@ export class Transcript {
     const { t } = this;
     const { method, proposal, call, promised } = asked;
     const { ballot } = proposal;
-    const at = `Acceptor.${method}`;
+
     const value = call.value;
     const isGranted = method === 'accept' ? value === true : (value as Answer).isPromised;
     asked.isGranted = isGranted;
@@ -126,7 +125,6 @@ export class Transcript {
           ...asked.during.map((other) => ({ event: other.call.event, remark: 'still waiting' })),
           ...answerOf(asked, 'had to say yes', 'failure'),
         ],
-        at,
       });
       return;
     }
@@ -168,7 +166,6 @@ export class Transcript {
         explainInterruption(this.asked) ?? {
           finding: '',
           hint: 'Does accept() update the ballot and the value together, with no wait in between, and only if it says yes?',
-          at: 'Acceptor.accept',
         },
         `A promise reports a proposal that was never accepted. ${report}.`,
         answerOf(asked, 'never accepted', 'failure'),

@@ -8,7 +8,6 @@ import { version } from './versions.ts';
 /** At first, replica 2 can't be reached. */
 type Example = (t: Grading, ada: Client, replicas: Replicas) => void;
 
-const PUT = 'QuorumStore.put';
 const EGGS = [version('eggs', { bob: 1 })];
 const A_DAY = 86_400_000;
 
@@ -42,7 +41,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectNothingRepeated(
       t,
       ada,
-      'A hint belongs to the one replica that didn’t confirm. Which replicas does put() record, and which does handOff() send to?',
+      'A hint belongs to the one replica that didn’t acknowledge. Which replicas does put() record, and which does handOff() send to?',
     );
     expectDelivered(
       t,
@@ -52,7 +51,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectNothingRepeated(
       t,
       ada,
-      'The previous handOff() delivered it. Is the hint removed when the replica confirms?',
+      'The previous handOff() delivered it. Is the hint removed when the replica acknowledges?',
     );
   },
 
@@ -62,8 +61,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectHandedOff(
       t,
       ada,
-      'This write failed after put() had returned. Are the remaining calls canceled or ignored once W have confirmed? A late failure needs a hint, too.',
-      PUT,
+      'This write failed after put() had returned. Are the remaining calls canceled or ignored once W have acknowledged? A late failure needs a hint, too.',
     );
   },
 
@@ -87,8 +85,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectHandedOff(
       t,
       ada,
-      'Are hints kept only if put() reaches its quorum? Another replica has this version, so each one that didn’t confirm needs a hint.',
-      PUT,
+      'Are hints kept only if put() reaches its quorum? Another replica has this version, so each one that didn’t acknowledge needs a hint.',
     );
   },
 
@@ -99,7 +96,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectHandedOff(
       t,
       ada,
-      'The previous handOff() failed to reach the replica. Does the hint survive a failed delivery, and can handOff() run again after one? Drop a hint only on confirmation.',
+      'The previous handOff() failed to reach the replica. Does the hint survive a failed delivery, and can handOff() run again after one? Drop a hint only on acknowledgment.',
     );
     expectNothingRepeated(
       t,
@@ -119,7 +116,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectNothingRepeated(
       t,
       ada,
-      'The previous handOff() delivered three hints. Does each confirmation remove its own hint?',
+      'The previous handOff() delivered three hints. Does each acknowledgment remove its own hint?',
     );
   },
 
@@ -130,7 +127,6 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
       t,
       ada,
       'The replica missed two writes of this key. Is the second hint skipped because there already is one?',
-      PUT,
     );
   },
 
@@ -142,7 +138,6 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
       t,
       ada,
       'Is there only one hint for each replica and key? The later write of this key knew less of bob’s writes, so it doesn’t replace the earlier one.',
-      PUT,
     );
   },
 
@@ -154,8 +149,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectHandedOff(
       t,
       ada,
-      'The replica has since confirmed another put(), which doesn’t replace this one. Does a confirmation clear the hints of other writes?',
-      PUT,
+      'The replica has since acknowledged another put(), which doesn’t replace this one. Does an acknowledgment clear the hints of other writes?',
     );
   },
 
@@ -179,7 +173,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectHandedOff(
       t,
       ada,
-      'In the previous handOff(), one delivery failed and another succeeded. Does a confirmation remove exactly its own hint?',
+      'In the previous handOff(), one delivery failed and another succeeded. Does an acknowledgment remove exactly its own hint?',
     );
   },
 
@@ -207,7 +201,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectHandedOff(
       t,
       ada,
-      'This write failed while handOff() was delivering an earlier write of the same key. Does that confirmation remove all hints for the key or replica? Remove only what was sent.',
+      'This write failed while handOff() was delivering an earlier write of the same key. Does that acknowledgment remove all hints for the key or replica? Remove only what was sent.',
     );
   },
 
@@ -222,7 +216,7 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     expectHandedOff(
       t,
       ada,
-      'Two handOff() calls overlapped. If both deliver the same hint, does the second confirmation remove another one, by its position?',
+      'Two handOff() calls overlapped. If both deliver the same hint, does the second acknowledgment remove another one, by its position?',
     );
   },
 
@@ -241,7 +235,11 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     miss(t, ada, 'cart', 'milk');
     t.advance(A_DAY);
     recover(t, replicas);
-    expectHandedOff(t, ada, 'The replica was down for a day. Do hints expire? They stay until the replica confirms.');
+    expectHandedOff(
+      t,
+      ada,
+      'The replica was down for a day. Do hints expire? They stay until the replica acknowledges.',
+    );
   },
 
   manyHints(t, ada, replicas) {
@@ -270,7 +268,7 @@ function deliversToWhoeverIsBack(t: Grading, back: number): void {
   expectHandedOff(
     t,
     ada,
-    'Another replica has confirmed this write. Does that remove the hints of all replicas? Each needs its own.',
+    'Another replica has acknowledged this write. Does that remove the hints of all replicas? Each needs its own.',
   );
 }
 

@@ -1,7 +1,8 @@
 /** Examples for the end of a call. Each adds one difficulty to those before it. */
 import type { Grading } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import { Replicas } from './replicas.ts';
-import { expectQuorum, start, type Method } from './timing.ts';
+import { citeOutcomes, expectQuorum, start, type Method } from './timing.ts';
 import { version } from './versions.ts';
 
 const MAJORITIES = { n: 3, r: 2, w: 2 };
@@ -22,14 +23,24 @@ export function expectEndsAtQuorum(t: Grading, method: Method): void {
   for (const needed of [1, 2, 3])
     t.seeds(1, (t) =>
       expectQuorum(t, open(t, needed, 3, [50, 11, 23]), method, {
-        hint: 'Replica 0 is the slowest here. Are the answers counted in the order of the replicas, instead of as they arrive?',
+        hint: 'Replica 0 is the slowest here. Are the responses counted in the order of the replicas, instead of as they arrive?',
       }),
     );
   t.seeds(1, (t) =>
     expectQuorum(t, open(t, 2, 2, [10, 10, 10]), method, {
-      hint: 'All answers arrive at the same moment here. Can the count skip past the quorum, or miss an answer?',
+      hint: 'All responses arrive at the same moment here. Can the count skip past the quorum, or miss a response?',
     }),
   );
+  t.seeds(1, (t) => {
+    const ada = open(t, 1, 3, [11, 23, 50]);
+    const bob = ada.replicas.open('bob', quorumsFor(method, 3, 3, 1));
+    const hint =
+      'Two clients have different quorums here. Does each object use the R and W that its own constructor got?';
+    for (const client of [ada, bob]) {
+      expectQuorum(t, client, method, { hint });
+      t.advance(200);
+    }
+  });
   t.seeds(1, (t) => {
     const client = open(t, 2, 2, [11, 23, 50]);
     start(client, method, 'list');
@@ -38,18 +49,24 @@ export function expectEndsAtQuorum(t: Grading, method: Method): void {
     const call = start(client, method, 'cart');
     t.advance(69);
     const details = {
-      at: `QuorumStore.${method}`,
-      hint: 'Do overlapping calls share their answers or a counter? Each needs its own.',
+      evidence: () => [
+        ...citeOutcomes(
+          client.requests.filter(({ key }) => key === 'cart'),
+          call,
+        ),
+        cite.failure(call.event?.end ?? call.event, call.event?.end ? 'ended here' : 'never ended'),
+      ],
+      hint: 'Do overlapping calls share their responses or a counter? Each needs its own.',
     };
     t.expect.ok(
       call.state === 'pending',
-      `While another ${method}() was running, ${method}() ended before two replicas had answered it.`,
+      `While another ${method}() was running, ${method}() ended before two replicas had responded to it.`,
       details,
     );
     t.advance(500);
     t.expect.ok(
       call.state === 'returned',
-      `A ${method}() that overlapped with another one didn’t succeed, although all replicas answer.`,
+      `A ${method}() that overlapped with another one didn’t succeed, although all replicas respond.`,
       details,
     );
   });
@@ -58,19 +75,36 @@ export function expectEndsAtQuorum(t: Grading, method: Method): void {
 export function expectAnyAnswerCounts(t: Grading): void {
   const [milk, eggs] = [version('milk', { ada: 1 }), version('eggs', { bob: 1 })];
   const examples = [
-    [[], [], 'The replicas have no version of this key. An empty answer counts toward R like any other.'],
+    [[], [], 'The replicas have no version of this key. An empty response counts toward R like any other.'],
     [
       [milk, eggs],
       [milk, eggs],
-      'Each replica holds two versions. Count the replicas that have answered, not the versions.',
+      'Each replica holds two versions. Count the replicas that have responded, not the versions.',
     ],
-    [[], [milk], 'The answers differ here. Any R answers are enough, whether they agree or not.'],
+    [[], [milk], 'The responses differ here. Any R responses are enough, whether they agree or not.'],
   ] as const;
   t.seeds(examples.length, (t) => {
     const [first, others, hint] = examples[(t.seed - 1) % examples.length]!;
     const replicas = new Replicas(t, MAJORITIES, [11, 23, 50]);
     [first, others, others].forEach((versions, replica) => replicas.keep(replica, 'cart', versions));
     expectQuorum(t, replicas.open('eve'), 'get', { hint });
+  });
+}
+
+/** A client that keeps track of failing replicas still has to ask all of them, because they may be back. */
+export function expectAllAskedAfterOutage(t: Grading, method: Method): void {
+  const replicas = new Replicas(t, MAJORITIES, [10, null, null]);
+  const client = replicas.open('ada');
+  t.untold(() => {
+    for (let call = 1; call <= 10; call++) {
+      start(client, method, `list ${call}`);
+      t.advance(110);
+    }
+  });
+  t.note(`Replicas 1 and 2 have timed out in 10 calls of ${method}(), and are now back.`);
+  replicas.delays.splice(0, 3, 11, 23, 50);
+  expectQuorum(t, client, method, {
+    hint: 'Two replicas had timed out in earlier calls. Does the client skip a replica that it believes to be down? Every operation goes to all N replicas.',
   });
 }
 

@@ -1,11 +1,11 @@
 /** Read repair: which replicas a read has to write to, and which it has to leave alone. */
 import type { Grading } from 'dsim/grading';
-import type { Client } from './client.ts';
+import { addNote, cite } from '../../../../../shared-tests/patterns/evidence.ts';
+import { citeResponse, type Client } from './client.ts';
 import { Replicas } from './replicas.ts';
 import { expectQuorum } from './timing.ts';
 import { covers, latestOf, show, version, type Version } from './versions.ts';
 
-const at = 'QuorumStore.get';
 const old = version('milk', { ada: 1 });
 const latest = version('tea', { ada: 2 });
 const eggs = version('eggs', { bob: 1 });
@@ -21,27 +21,27 @@ interface Example {
 const EXAMPLES: readonly Example[] = [
   {
     answers: [[latest], [old], [latest]],
-    hint: 'Does get() compare the clocks in each answer with the latest versions, and send those to the replica that is behind?',
+    hint: 'Does get() compare the vectors in each response with the latest versions, and send those to the replica that is behind?',
   },
   {
     answers: [[old], [latest], [latest]],
-    hint: 'The old answer came first. When a newer version arrives, are the earlier answers checked again?',
+    hint: 'The old response came first. When a newer version arrives, are the earlier responses checked again?',
   },
   {
     answers: [[latest], [latest], [old]],
-    hint: 'This answer came after get() had returned. Are the remaining reads canceled or ignored? Late answers need repair, too.',
+    hint: 'This response came after get() had returned. Are the remaining reads canceled or ignored? Late responses need repair, too.',
   },
   {
     answers: [[old], [old], [latest]],
-    hint: 'The newer version came in a late answer. Does that update the latest versions, and recheck the replicas that answered earlier?',
+    hint: 'The newer version came in a late response. Does that update the latest versions, and recheck the replicas that responded earlier?',
   },
   {
     answers: [[latest], [], [latest]],
-    hint: 'Is an empty answer skipped? A replica is stale if it lacks one of the latest versions, even if it holds nothing old.',
+    hint: 'Is an empty response skipped? A replica is stale if it lacks one of the latest versions, even if it holds nothing old.',
   },
   {
     answers: [[latest], [latest], []],
-    hint: 'Is a late, empty answer skipped? That replica lacks the latest version, too.',
+    hint: 'Is a late, empty response skipped? That replica lacks the latest version, too.',
   },
   {
     answers: [[latest, eggs], [latest], [latest, eggs]],
@@ -49,7 +49,7 @@ const EXAMPLES: readonly Example[] = [
   },
   {
     answers: [[latest], [eggs], []],
-    hint: 'The latest versions come from different replicas. Compare each answer with all of them together.',
+    hint: 'The latest versions come from different replicas. Compare each response with all of them together.',
   },
   {
     answers: [
@@ -60,11 +60,11 @@ const EXAMPLES: readonly Example[] = [
   },
   {
     answers: [[latest], [version(latest.value, old.clock)], [latest]],
-    hint: 'The two versions have the same value. Decide by their clocks whether a replica is stale.',
+    hint: 'The two versions have the same value. Decide by their vectors whether a replica is stale.',
   },
   {
     answers: [[], [old], [latest]],
-    hint: 'Is a replica repaired only once for each read? A late answer can make it stale again.',
+    hint: 'Is a replica repaired only once for each read? A late response can make it stale again.',
   },
   {
     answers: [[latest], [old], 'fails'],
@@ -72,7 +72,7 @@ const EXAMPLES: readonly Example[] = [
   },
   {
     answers: [[latest], [latest], 'fails', [old]],
-    hint: 'The read of another replica failed before this late answer. Does that failure end the repair?',
+    hint: 'The read of another replica failed before this late response. Does that failure end the repair?',
   },
   { answers: [[], [], []] },
 ];
@@ -94,6 +94,24 @@ export function expectRepairExamples(t: Grading): void {
   });
   t.seeds(1, repairsByReplica);
   t.seeds(1, survivesFailedRepairs);
+  t.seeds(1, repairsEachKey);
+}
+
+/** A client may count its writes for each key, so the versions of two keys can have equal vectors. */
+function repairsEachKey(t: Grading): void {
+  const replicas = new Replicas(t, { n: 3, r: 2, w: 2 }, [11, 23, 60]);
+  const keys = ['cart', 'list'];
+  for (const key of keys) [old, latest, latest].forEach((held, replica) => replicas.keep(replica, key, [held]));
+  const client = replicas.open('eve');
+  for (const key of keys) client.startGet(key);
+  for (const key of keys)
+    expectRepaired(
+      t,
+      client,
+      0,
+      'Reads of two keys overlapped, and the same replica was stale for both. Does the repair of one key count for the other?',
+      key,
+    );
 }
 
 function repairsByReplica(t: Grading): void {
@@ -105,7 +123,7 @@ function repairsByReplica(t: Grading): void {
     t,
     client,
     0,
-    'The replicas answered in reverse order. Is the position of an answer taken for the number of its replica?',
+    'The replicas responded in reverse order. Is the position of a response taken for the number of its replica?',
   );
 }
 
@@ -119,8 +137,14 @@ function survivesFailedRepairs(t: Grading): void {
   // The replicas answer, and can't be reached when the repairs come.
   replicas.delays.fill(null);
   t.advance(1_000);
-  t.expect.ok(get.state === 'returned', 'All replicas answered, but their repairs failed, and get() didn’t succeed.', {
-    at,
+  t.expect.ok(get.state === 'returned', 'All replicas responded, but their repairs failed, and get() didn’t succeed.', {
+    evidence: () => [
+      ...client.requests
+        .filter(({ fails }) => fails)
+        .slice(0, 2)
+        .map(citeResponse),
+      cite.failure(get.event?.end ?? get.event, 'didn’t succeed'),
+    ],
     hint: 'The outcome of a repair must not affect the read.',
   });
   expectRepaired(t, client, 0, 'The repair of another replica failed. Does that error end the remaining repairs?');
@@ -131,7 +155,7 @@ function survivesFailedRepairs(t: Grading): void {
     t,
     client,
     from,
-    'The repair of an earlier read had failed. Does the client remember it as done? Each read goes by its own answers.',
+    'The repair of an earlier read had failed. Does the client remember it as done? Each read goes by its own responses.',
   );
 }
 
@@ -140,19 +164,23 @@ export function expectRepaired(
   t: Grading,
   client: Client,
   from: number,
-  hint = 'Whenever an answer arrives, compare all answers so far with the latest versions so far.',
+  hint = 'Whenever a response arrives, compare all responses so far with the latest versions so far.',
+  key = 'cart',
 ): void {
   t.advance(1_000);
   const { requests, replicas } = client;
   const reads = replicas.delays.flatMap(
     (_, replica) =>
-      requests.find((each) => each.kind === 'read' && each.replica === replica && each.from >= from) ?? [],
+      requests.find(
+        (each) => each.kind === 'read' && each.key === key && each.replica === replica && each.from >= from,
+      ) ?? [],
   );
   const answers = reads.filter(({ fails }) => !fails);
   const newest = latestOf(answers.flatMap(({ versions }) => versions));
-  const writesTo = (replica: number) => client.writesTo(replica, 'cart').filter((each) => each.from >= from);
+  const writesTo = (replica: number) => client.writesTo(replica, key).filter((each) => each.from >= from);
   const list = (versions: readonly Version[]): string => versions.map(show).join(' and ') || 'no versions';
-  for (const { replica, versions } of answers) {
+  for (const answer of answers) {
+    const { replica, versions } = answer;
     const writes = writesTo(replica);
     const sent = latestOf(writes.flatMap((each) => each.versions));
     const lacking = newest.find((each) => !covers([...versions, ...sent], each));
@@ -162,26 +190,32 @@ export function expectRepaired(
       answers.some((each) => each.until <= write.from && covers(each.versions, lacking)),
     );
     t.expect.fail(
-      `Replica ${replica} answered with ${list(versions)}, and another one with ${show(lacking)}. But get() sent replica ${replica} ${writes.length > 0 ? `only ${list(sent)}` : 'no repair'}.`,
+      `Replica ${replica} responded with ${list(versions)} and another one with ${show(lacking)}, but get() sent replica ${replica} ${writes.length > 0 ? `only ${list(sent)}` : `no repair of "${key}"`}.`,
       {
-        at,
+        evidence: [
+          citeResponse(answer),
+          citeResponse(answers.find((each) => covers(each.versions, lacking))!),
+          ...writes.slice(-1).map(({ event }) => cite.context(event, 'sent this repair')),
+          cite.failure(addNote(t, `Replica ${replica} still lacks "${lacking.value}".`), 'still stale'),
+        ],
         hint: isPartial
-          ? 'That version had arrived when the repair was sent. Does the repair carry all the latest versions of all answers so far?'
+          ? 'That version had arrived when the repair was sent. Does the repair carry all the latest versions of all responses so far?'
           : hint,
       },
     );
   }
-  for (const { replica, versions, until } of answers) {
+  for (const answer of answers) {
+    const { replica, versions, until } = answer;
     const [write] = writesTo(replica);
     if (!write || !newest.every((each) => covers(versions, each))) continue;
     t.expect.fail(
       `get() wrote to replica ${replica}, which already had the latest state: ${list(versions)}. Only stale replicas get a repair.`,
       {
-        at,
+        evidence: [citeResponse(answer), cite.failure(write.event, 'sent this repair')],
         hint:
           write.from < until
-            ? 'Its answer hadn’t even arrived yet. Decide for each replica by its own answer.'
-            : `Check the test for a stale replica. It has to compare clocks by content${versions.length > 1 ? ', in any order of the versions' : ''}, and skip a replica that lacks nothing.`,
+            ? 'Its response hadn’t even arrived yet. Decide for each replica by its own response.'
+            : `Check the test for a stale replica. It has to compare vectors by content${versions.length > 1 ? ', in any order of the versions' : ''}, and skip a replica that lacks nothing.`,
       },
     );
   }

@@ -1,5 +1,6 @@
 /** The replicas that the learner's client talks to. Each of them answers after its own time, or not at all. */
 import type { Grading } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import { Client } from './client.ts';
 import { latestOf, type Version } from './versions.ts';
 
@@ -37,8 +38,8 @@ export class Replicas {
   }
 
   /** Creates a new client of these replicas. */
-  open(name: string): Client {
-    return new Client(this.t, this, name);
+  open(name: string, quorums = this.quorums): Client {
+    return new Client(this.t, this, name, quorums);
   }
 
   held(replica: number, key: string): readonly Version[] {
@@ -58,9 +59,10 @@ export class Replicas {
     const { t, quorums } = this;
     t.expect.ok(
       Number.isInteger(replica) && replica >= 0 && replica < quorums.n && typeof key === 'string',
-      `A call names a replica from 0 to ${quorums.n - 1} and a key.`,
+      `The client sent a request with an invalid replica or key. Replicas are numbered from 0 through ${quorums.n - 1}, and a key is a string.`,
       {
         actual: [replica, key],
+        evidence: () => [cite.failure(t.events.at(-1), 'sent this request')],
         hint: 'Check the bounds of the loop over the replicas, and the types of what a hint stores.',
       },
     );
@@ -73,7 +75,7 @@ export class Replicas {
     const mishap = delay === null ? 'lost' : this.mishap();
     if (delay === null || mishap === 'lost') return fail('can’t be reached');
     const answer = work();
-    if (this.silent.has(replica) || mishap === 'unanswered') return fail('has done it, but its answer is lost');
+    if (this.silent.has(replica) || mishap === 'unanswered') return fail('has done it, but its response is lost');
     const time = mishap === 'slow' ? TIMEOUT - 10 : delay;
     return { reply: t.after(time, answer), delay: time, fails: false };
   }

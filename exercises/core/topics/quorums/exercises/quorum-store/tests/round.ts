@@ -1,8 +1,10 @@
 /** Three clients that share a cart, and what their reads have to find. */
 import type { Call, Grading } from 'dsim/grading';
+import { addNote, cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import type { Client } from './client.ts';
 import { expectDelivered } from './delivery.ts';
 import { Replicas } from './replicas.ts';
+import { citeOutcomes } from './timing.ts';
 import { covers, latestOf, valuesOf, type Version } from './versions.ts';
 
 /** A replica answers after this many milliseconds, is unreachable (`none`), or loses its answers (`silent`). */
@@ -37,11 +39,15 @@ export class Round {
     const actual = replicas.delays.map((_, replica) => valuesOf(replicas.held(replica, 'cart')));
     if (new Set(actual.map((values) => values.join())).size === 1) return;
     const hint =
-      'What removed or overwrote the hint for this write? It may only go when this replica confirms this version.';
+      'What removed or overwrote the hint for this write? It may only go when this replica acknowledges this version.';
     for (const client of clients) expectDelivered(t, client, hint);
     t.expect.fail(
       'All replicas can be reached and every client has called handOff(), but they hold different versions.',
-      { actual, at: 'QuorumStore.handOff', hint },
+      {
+        actual,
+        hint,
+        evidence: [cite.failure(addNote(t, 'Every client has called handOff().'), 'the replicas still differ')],
+      },
     );
   }
 
@@ -72,8 +78,16 @@ export class Round {
         holders >= quorums.w,
         `put() returned when ${holders} of the replicas had its version, but W = ${quorums.w}.`,
         {
-          at: 'QuorumStore.put',
-          hint: 'What else was counted? Only a confirmation of this very write counts, once for each replica.',
+          evidence: () => [
+            ...citeOutcomes(
+              writer.requests.filter(
+                ({ kind, versions }) => kind === 'write' && versions.some((each) => each.value === value),
+              ),
+              call,
+            ),
+            cite.failure(call.event?.end, `${holders} of ${quorums.n} replicas had it`),
+          ],
+          hint: 'What else was counted? Only an acknowledgment of this very write counts, once for each replica.',
         },
       );
       this.acknowledged = latestOf([...this.acknowledged, version!]);
@@ -91,11 +105,20 @@ export class Round {
       this.known[client] = versions;
       const missed = acknowledged.find((version) => !covers(versions, version));
       if (missed)
-        t.expect.fail('With R + W > N, a read finds every write that had ended before it began.', {
-          expected: `"${missed.value}", or what replaced it`,
-          actual: valuesOf(versions),
-          at: 'QuorumStore.get',
-        });
+        t.expect.fail(
+          `${reader.title}’s get() missed "${missed.value}", although that write was acknowledged before the read began and R + W > N.`,
+          {
+            evidence: [
+              cite.context(
+                this.clients.flatMap(({ puts }) => puts).find(({ version }) => version === missed)?.call?.event?.end,
+                'acknowledged this write',
+              ),
+              ...reader.citeRead(call, 'cart', from),
+            ],
+            expected: `"${missed.value}", or what replaced it`,
+            actual: valuesOf(versions),
+          },
+        );
     };
     this.pending.push({ call, end });
     return call;

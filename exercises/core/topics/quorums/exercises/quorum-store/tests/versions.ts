@@ -1,5 +1,6 @@
 /** Versions and their clocks. */
 import type { Grading } from 'dsim/grading';
+import { cite, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 
 export type Clock = Readonly<Record<string, number>>;
 
@@ -13,9 +14,16 @@ export function version(value: string, clock: Clock): Version {
 }
 
 /** Checks the shape of what the learner's code has passed or returned. */
-export function expectVersions(t: Grading, actual: unknown, message: string): readonly Version[] {
-  if (!Array.isArray(actual)) return t.expect.fail(message, { actual, hint: '' });
-  return actual.map((each) => t.expect.shape<Version>(each, { value: 'string', clock: 'object' }, message));
+export function expectVersions(t: Grading, actual: unknown, message: string, event: Found): readonly Version[] {
+  const isVersion = (each: Partial<Version> | null): boolean =>
+    typeof each?.value === 'string' && typeof each.clock === 'object' && each.clock !== null;
+  if (Array.isArray(actual) && actual.every(isVersion)) return actual as readonly Version[];
+  return t.expect.fail(message, {
+    expected: [version('milk', { ada: 1 })],
+    actual,
+    hint: '',
+    evidence: [cite.failure(event, 'not a list of versions')],
+  });
 }
 
 /** Returns the distinct versions that no other version replaces. */
@@ -46,5 +54,5 @@ export function covers(versions: readonly Version[], { clock }: Version): boolea
 
 export function show({ value, clock }: Version): string {
   const entries = Object.entries(clock).map(([client, writes]) => `${client}: ${writes}`);
-  return `"${value}" at ${entries.length > 5 ? `a clock of ${entries.length} clients` : `{ ${entries.join(', ')} }`}`;
+  return `"${value}" at ${entries.length > 5 ? `a vector of ${entries.length} clients` : `{ ${entries.join(', ')} }`}`;
 }

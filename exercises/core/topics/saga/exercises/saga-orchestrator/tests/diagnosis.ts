@@ -96,8 +96,8 @@ function explainChangedKey({ order }: Scene, last: Attempt): Finding {
   const first = order.attempts.find(({ action, key }) => action === last.action && key !== last.key)!;
   const isRestarted = first.life < last.life;
   return {
-    message: `"${last.action}" was done twice, because its key changed ${isRestarted ? 'after a crash' : 'in a retry'}.`,
-    hint: `Build the key only from values that ${isRestarted ? 'survive a crash unchanged' : 'are the same in every attempt'}, such as the order and the action.`,
+    message: `"${last.action}" was done twice, because its idempotency key changed ${isRestarted ? 'after a crash' : 'in a retry'}.`,
+    hint: `Build the idempotency key only from values that ${isRestarted ? 'survive a crash unchanged' : 'are the same in every attempt'}, such as the order and the action.`,
     values: { expected: first.key, actual: last.key },
     evidence: [cite.context(first.event, 'the first key'), cite.failure(last.event, 'a new key: done again')],
   };
@@ -111,8 +111,7 @@ function explainCompensation(scene: Scene, last: Attempt): Finding {
   if (isResumed && !order.refusal)
     return {
       message: `After a crash, "${last.action}" was sent although no refusal had arrived. The services had done: ${order.summary}.`,
-      hint: 'A step that a crash interrupted may or may not have happened. Send it again with the same key before you decide to undo anything.',
-      method: 'recover',
+      hint: 'A step that a crash interrupted may or may not have happened. Send it again with the same idempotency key before you decide to compensate anything.',
       evidence: [
         ...saved,
         cite.context(order.attempts.findLast(({ answer }) => answer === 'cut off')?.event, 'interrupted by the crash'),
@@ -126,7 +125,7 @@ function explainCompensation(scene: Scene, last: Attempt): Finding {
       evidence: [
         ...saved,
         cite.context(order.refusal?.event, 'refused, so it had no effect'),
-        cite.failure(last.event, 'nothing to undo'),
+        cite.failure(last.event, 'nothing to compensate'),
       ],
     };
   if (order.effects.includes('ship'))
@@ -140,10 +139,10 @@ function explainCompensation(scene: Scene, last: Attempt): Finding {
     };
   if (isResumed) return explainSkipAfterCrash(scene, last, 'release');
   return {
-    message: '"refund" was sent before "release". Steps are undone in reverse order, and "reserve" was done last.',
+    message: '"refund" was sent before "release". Steps are compensated in reverse order, and "reserve" was done last.',
     hint: 'Start the compensations at the last step that was done, and go backward.',
     evidence: [
-      cite.context(order.findAttempt('reserve')?.event, 'has to be undone first'),
+      cite.context(order.findAttempt('reserve')?.event, 'has to be compensated first'),
       cite.plain(order.refusal?.event),
       cite.failure(last.event, 'before "release"'),
     ],

@@ -26,7 +26,7 @@ function findConcurrentRuns(scene: Scene): Finding | undefined {
       hint: isRepeated
         ? 'A repeated place() has to join the run that is under way. Is that run registered in memory before its first wait, and kept until it ends?'
         : 'place() and recover() need one shared table of running orders. Does each of them look there first, and register its run before it waits?',
-      method: isRepeated ? 'place' : 'recover',
+
       evidence: [
         cite.plain(first.event),
         cite.cause(findCall(scene, second), 'the order is already running'),
@@ -63,7 +63,7 @@ function findRerun(scene: Scene): Finding | undefined {
   if (writes.length === 0 && scene.t.events.includes(last.event))
     return {
       message: `${heading} Your code stored nothing about it between the answer to "${last.action}" and returning "${told.outcome}".`,
-      hint: 'Save the outcome before any caller gets it, even if there is nothing to undo.',
+      hint: 'Save the outcome before any caller gets it, even if there is nothing to compensate.',
       evidence: [cite.cause(last.event.end, 'this answer isn’t saved'), ...evidence],
     };
   const caller = findCall(
@@ -126,8 +126,8 @@ export function findAbandonedCall(attempts: readonly Attempt[], next: Found, dee
     message: `${deed} although "${last.action}" got no answer. It ${times > 1 ? `gave up after ${times} attempts` : 'didn’t retry'}, so it can’t know whether the service carried out the command.`,
     hint:
       times > 1
-        ? 'The retries probably have a limit. Keep asking until there is an answer, however long that takes.'
-        : `A timeout is neither a refusal nor a success. Send "${last.action}" again with the same key until there is an answer.`,
+        ? 'Do the retries have a limit? Keep retrying until there is an answer, however long that takes.'
+        : `A timeout is neither a refusal nor a success. Send "${last.action}" again with the same idempotency key until there is an answer.`,
     evidence: [
       cite.cause(last.event, times > 1 ? `attempt ${times} is the last` : 'timed out, never retried'),
       cite.failure(next, 'goes on without an answer'),

@@ -12,7 +12,6 @@ export function explainEarlyRecovery({ t, order, life }: Scene): Finding {
     hint: placed
       ? 'If an order is already running, recover() has to wait for that run instead of skipping it.'
       : 'Does recover() wait for all the runs that it starts?',
-    method: 'recover',
     evidence: [
       cite.plain(findLast(t, 'crash')),
       cite.context(placed?.event, 'resumes the order'),
@@ -35,13 +34,11 @@ export function explainHalfOrder(scene: Scene): Finding {
     return {
       message: `The recovery stopped after "${last.action}", and left the order half done. The services have done: ${order.summary}.`,
       hint: 'A resumed order has to finish all steps, or undo all that are done, including those from before the crash. Does it get them from the store?',
-      method: 'recover',
       evidence: [...citeSavedState(scene), cite.context(last.event, 'the last command'), failure],
     };
   const { message, evidence = [], ...rest } = explainNotResumed(scene);
   return {
     message: `recover() didn’t resume an order that is half done. ${message}`,
-    method: 'recover',
     evidence: [...evidence, failure],
     ...rest,
   };
@@ -57,7 +54,6 @@ function explainNotResumed(scene: Scene): Finding {
     const why = explainUnsynced(t, lost, last.event, `Your code sent "${last.action}"`);
     return {
       ...why,
-      method: 'place',
       evidence: [...why.evidence, cite.context(last.event, 'sent before it is saved')],
     };
   }
@@ -65,7 +61,6 @@ function explainNotResumed(scene: Scene): Finding {
     return {
       message: `Your code sent "${last.action}" before it had stored anything about the order, and then the machine crashed.`,
       hint: 'Save the new order where recover() finds it, and wait for the sync before the first call.',
-      method: 'place',
       evidence: [cite.cause(last.event, 'the order isn’t stored yet')],
     };
   const removal = findRemoval(scene);

@@ -11,8 +11,6 @@ import {
 import type { Caller, Instant, Order } from './order.ts';
 
 export interface Finding extends Explanation {
-  /** The method at fault, which is `place` by default. */
-  readonly method?: Caller['method'];
   readonly values?: { readonly expected: unknown; readonly actual: unknown };
 }
 

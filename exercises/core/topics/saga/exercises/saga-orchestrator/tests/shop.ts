@@ -186,8 +186,8 @@ export class Shop {
     return call;
   }
 
-  private fail({ message, method = 'place', values, ...details }: Finding): never {
-    return this.t.expect.fail(message, { at: `Orchestrator.${method}`, ...values, ...details });
+  private fail({ message, values, ...details }: Finding): never {
+    return this.t.expect.fail(message, { ...values, ...details });
   }
 
   private sceneOf(order: Order): Scene {

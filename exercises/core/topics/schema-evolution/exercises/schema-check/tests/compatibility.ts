@@ -14,7 +14,7 @@ export function findClash(history: readonly Schema[], next: Schema): Problem | u
     const version = history.findLastIndex((old) => has(old, revived));
     const isSame = history[version]!.some(({ number, name }) => number === revived.number && name === revived.name);
     return {
-      what: `number ${revived.number} comes back: version ${version + 1} has it, and the latest version, ${history.length}, doesn’t`,
+      what: `number ${revived.number} is reused: version ${version + 1} has it, and the latest version, ${history.length}, doesn’t`,
       hint: isSame
         ? 'A removed number stays retired, even for a field with the same name and type.'
         : 'Do you look for numbers that any earlier version has, but the latest one lacks?',

@@ -1,5 +1,6 @@
 /** Checks a call of rollout(), and says which part of its answer is wrong. */
 import type { Grading } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { findClash, findLatestProblem, findReadFailure } from './compatibility.ts';
 import type { Schema } from './schemas.ts';
 
@@ -20,10 +21,14 @@ const TOO_STRICT =
 export function expectRollout(t: Grading, history: readonly Schema[], next: Schema, ifTooStrict = TOO_STRICT): void {
   const clash = findClash(history, next);
   const backward = findLatestProblem(history, (old, version) =>
-    findReadFailure(next, old, `the new version can’t read ${version}`),
+    findReadFailure(next, old, `the new version isn’t backward compatible, because it can’t read ${version}`),
   );
   const forward = findLatestProblem(history, (old, version) =>
-    findReadFailure(old, next, `${version} can’t read the new version`),
+    findReadFailure(
+      old,
+      next,
+      `the new version isn’t forward compatible, because ${version} can’t read the new version`,
+    ),
   );
   const expected = clash
     ? 'incompatible'
@@ -31,13 +36,22 @@ export function expectRollout(t: Grading, history: readonly Schema[], next: Sche
   const actual = t.learner.call('rollout', history, next);
   if (actual === expected) return;
   const fail = (what: string, hint: string): never =>
-    t.expect.fail(`rollout() returns '${String(actual)}', but ${what}.`, { expected, actual, hint });
+    t.expect.fail(`rollout() returned '${String(actual)}', but ${what}.`, {
+      expected,
+      actual,
+      hint,
+      evidence: [cite.failure(findLast(t, 'return'), `should be '${expected}'`)],
+    });
   const claim = RESULTS.find(({ name }) => name === actual) ?? fail('that isn’t one of the four results', '');
-  if (clash) fail(`${clash.what}. That is incompatible`, clash.hint);
+  if (clash) fail(`${clash.what}. That is a breaking change`, clash.hint);
   const missed = (claim.isBackward && backward) || (claim.isForward && forward);
   const unfounded = [
-    ...(!claim.isBackward && !backward ? ['the new version can read all earlier ones'] : []),
-    ...(!claim.isForward && !forward ? ['all earlier versions can read the new one'] : []),
+    ...(!claim.isBackward && !backward
+      ? ['the new version is backward compatible, because it can read all earlier ones']
+      : []),
+    ...(!claim.isForward && !forward
+      ? ['the new version is forward compatible, because all earlier versions can read it']
+      : []),
   ];
   if (!missed) return fail(unfounded.join(', and '), ifTooStrict);
   if (unfounded.length > 0)

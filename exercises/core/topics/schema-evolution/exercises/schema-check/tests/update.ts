@@ -1,5 +1,6 @@
 /** Checks a call of update(), entry by entry. */
 import type { Grading } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import { isUnknownSymbol, read, show, valueAt, type Entry, type Field, type Schema, type Value } from './schemas.ts';
 
 type Finding = readonly [message: string, hint: string];
@@ -15,11 +16,17 @@ export function expectUpdate(
 ): void {
   const original = t.learner.hold(message);
   const call = t.learner.attempt<readonly unknown[]>('update', schema, original, changes);
+  const citeResult = (remark: string) => [cite.failure(call.event?.end, remark)];
   if (call.error)
     t.expect.fail(`update() failed with “${call.error.message}”, although the changes are valid.`, {
       hint: hintForError(schema, message),
+      evidence: citeResult('rejected valid changes'),
     });
-  t.expect.ok(Array.isArray(call.value), 'update() returns a list of entries.', { actual: call.value, hint: '' });
+  t.expect.ok(Array.isArray(call.value), 'update() didn’t return a list of entries.', {
+    actual: call.value,
+    hint: '',
+    evidence: citeResult('not a list'),
+  });
   const actual = sorted(
     call.value.map(
       (entry) =>
@@ -43,10 +50,21 @@ export function expectUpdate(
       field && change !== undefined
         ? explainChange(field, old, change, values)
         : explainRest(number, field, old, values);
-    t.expect.fail(text, { expected, actual, hint });
+    t.expect.fail(text, {
+      expected,
+      actual,
+      hint,
+      evidence: citeResult(
+        `field ${number} should be ${valueAt(expected, number) === undefined ? 'absent' : `there once, with ${show(valueAt(expected, number))}`}`,
+      ),
+    });
   }
-  t.expect.equal(actual, expected, 'Each entry has a number and a value, and nothing else.', { hint: '' });
+  t.expect.equal(actual, expected, 'update() returned an entry that has more than a number and a value.', {
+    hint: '',
+    evidence: citeResult('has extra data'),
+  });
   t.expect.equal(original.value, message, 'update() modified the original message.', {
+    evidence: citeResult('changed its argument'),
     hint: 'Build a new list, with a new entry for each change. A shallow copy of the list still shares its entries with the original.',
   });
 }

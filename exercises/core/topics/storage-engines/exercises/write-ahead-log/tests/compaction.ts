@@ -1,5 +1,6 @@
 /** The two limits on compaction: the file stays short, and replace() stays rare. */
 import type { Grading } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import type { Disk } from './disk.ts';
 import { quoted, type Finding, type Version } from './evidence.ts';
 
@@ -10,12 +11,17 @@ const LARGE_SNAPSHOT = 1_000;
 export function expectShort(t: Grading, { versions }: Disk): void {
   const crossing = versions.findIndex(({ text }) => text.length > LONGEST);
   if (crossing < 0) return;
-  const longest = Math.max(...versions.map(({ text }) => text.length));
+  const base = versions.slice(0, crossing).findLast(({ cause }) => cause !== 'append');
+  const { length } = versions[crossing]!.text;
   const { message, ...details } = explainLength(versions.slice(0, crossing), versions.slice(crossing));
-  t.expect.fail(`The file grew to ${longest} characters, although the rows have fewer than 500. ${message}`, {
+  t.expect.fail(`The file grew to ${length} characters, although the rows have fewer than 500. ${message}`, {
     expected: `at most ${LONGEST}`,
-    actual: longest,
-    at: 'Store.write',
+    actual: length,
+    evidence: [
+      cite.context(base?.event, `left ${base?.text.length} characters`),
+      cite.failure(versions[crossing]!.event, `took the file to ${length} characters`),
+      cite.context(versions.slice(crossing + 1).find(({ cause }) => cause === 'replace')?.event, 'the next compaction'),
+    ],
     ...details,
   });
 }
@@ -33,7 +39,6 @@ function explainLength(earlier: readonly Version[], later: readonly Version[]): 
     return {
       message: `It already had ${base.text.length} at the restart before it passed the limit.`,
       hint: 'Does the count that triggers replace() start from 0 after each restart? open() has to account for everything that is in the file, including damaged text.',
-      at: 'Store.open',
     };
   const delay = later.findIndex(({ cause }) => cause === 'replace');
   if (delay < 0)
@@ -62,7 +67,7 @@ export function expectRare(t: Grading, { versions }: Disk, writes: number, most:
     {
       expected: `at most ${most} calls`,
       actual: replaces.length,
-      at: 'Store.write',
+      evidence: replaces.slice(-3).map((each) => cite.context(each.event, `compaction ${replaces.indexOf(each) + 1}`)),
       hint: hintForFrequency(
         text,
         versions.indexOf(replaces[0]!) - from,

@@ -1,9 +1,12 @@
 /** The learner's store on a disk, and what it has to remember. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { cite, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { explainGet, explainPartialWrite, PARTLY_VISIBLE } from './diagnosis.ts';
 import { Disk, type Damage, type Outage } from './disk.ts';
-import { quoted, type Changes, type Finding, type Rows, type Write, type WrongRow } from './evidence.ts';
+import { citeCrash, quoted, type Changes, type Finding, type Rows, type Write, type WrongRow } from './evidence.ts';
 import { explainLoss } from './lost-row.ts';
+
+const MAX_CITED_ROWS = 3;
 
 export class Database {
   readonly disk: Disk;
@@ -15,6 +18,8 @@ export class Database {
   private writes: readonly Write[] = [];
   /** All writes, including those before the last start. */
   private readonly allWrites: Write[] = [];
+  /** The return of the latest get() of each key. */
+  private readonly reads = new Map<string, Found>();
 
   constructor(t: Grading) {
     this.t = t;
@@ -48,7 +53,7 @@ export class Database {
 
   /** Checks that get() shows every confirmed write, and either all or none of each other write's changes. */
   check(): void {
-    this.compare(this.possible(), 'Store.write', (row) =>
+    this.compare(this.possible(), (row) =>
       row ? explainGet(row, this.isWriting, this.disk.versions) : PARTLY_VISIBLE,
     );
   }
@@ -59,7 +64,14 @@ export class Database {
   }
 
   get(key: string): string | null | undefined {
-    return this.store.call('get', key);
+    const call = this.store.attempt<string | null | undefined>('get', key);
+    this.reads.set(key, call.event?.end);
+    return call.value;
+  }
+
+  /** The return of the latest get() of a key, as evidence. */
+  lastRead(key: string): Found {
+    return this.reads.get(key);
   }
 
   /**
@@ -69,6 +81,7 @@ export class Database {
   restart(damage?: Damage, outages: readonly Outage[] = []): void {
     const possible = this.possible();
     const shown = this.shown();
+    const readsBefore = new Map(this.reads);
     const wasReplacing = this.disk.progress.isReplacing;
     this.disk.restart(damage);
     for (const outage of outages) {
@@ -79,7 +92,7 @@ export class Database {
     this.open();
     this.writes = [];
     const { versions } = this.disk;
-    this.rows = this.compare(possible, 'Store.open', (row) =>
+    this.rows = this.compare(possible, (row) =>
       row
         ? explainLoss({ row, versions, replay: (text, keys) => this.replay(text, keys) })
         : explainPartialWrite(versions),
@@ -87,11 +100,15 @@ export class Database {
     for (const [key, values] of shown)
       this.t.expect.ok(
         values.includes(this.rows.get(key) ?? null),
-        `get() showed ${values[0] === null ? 'the deletion' : 'a new value'} of "${key}" while its write was still going on, and a crash took that back. get() may only show what is safe.`,
+        `get() showed ${values[0] === null ? 'the deletion' : 'a new value'} of "${key}" while its write was still going on, and a crash took that back. get() may only show what is durable.`,
         {
           expected: quoted(values[0]),
           actual: quoted(this.rows.get(key)),
-          at: 'Store.write',
+          evidence: () => [
+            cite.context(readsBefore.get(key), 'a dirty read'),
+            citeCrash(versions),
+            cite.failure(this.lastRead(key), 'the value after recovery'),
+          ],
           hint: `When does write() change the rows in memory? That has to come after ${wasReplacing ? 'sync() or replace() has returned. A replace() was running here: build its snapshot from a copy of the rows' : 'the sync() of this write has returned'}.`,
         },
       );
@@ -115,7 +132,7 @@ export class Database {
   }
 
   private open(): void {
-    this.store = this.t.learner.create('Store', this.disk.file);
+    this.store = this.t.learner.create('Store', this.disk.file).named('Store');
     this.disk.caller = 'open';
     const crash = this.disk.versions.at(-1);
     const call = this.store.start('open');
@@ -124,8 +141,8 @@ export class Database {
       this.t.expect.fail(
         `A crash left the last record ${crash.damage}, and open() failed on it with “${call.error.message}”.`,
         {
+          evidence: [citeCrash(this.disk.versions), cite.failure(call.event?.end, 'threw during recovery')],
           hint: 'A damaged record is normal after a crash. Verify its shape and its checksum before you parse it, and leave it out if either is wrong.',
-          at: 'Store.open',
         },
       );
     // Any other error is reported with its line in the learner's code.
@@ -157,16 +174,33 @@ export class Database {
     );
   }
 
-  private compare(possible: readonly Rows[], at: string, explain: (row: WrongRow | undefined) => Finding): Rows {
+  private compare(possible: readonly Rows[], explain: (row: WrongRow | undefined) => Finding): Rows {
     const keys = [...new Set(possible.flatMap((rows) => [...rows.keys()]))].sort();
     const actual = this.t.untold(() => new Map(keys.map((key) => [key, this.get(key)])));
     const right = possible.find((rows) => keys.every((key) => (rows.get(key) ?? null) === actual.get(key)));
     if (right) return right;
     const row = this.wrongRow(possible, actual);
-    const { message, ...details } = explain(row);
+    const { message, evidence = [], ...details } = explain(row);
     const shown = row ? [row.key] : keys;
     const texts = [...new Set(possible.map((rows) => textOf(shown, rows)))];
-    this.t.expect.fail(message, { expected: texts.join(', or '), actual: textOf(shown, actual), at, ...details });
+    this.t.expect.fail(message, {
+      expected: texts.join(', or '),
+      actual: textOf(shown, actual),
+      ...details,
+      evidence: [
+        cite.context(row && this.findSource(row)?.call.event, 'wrote the value that was read'),
+        cite.context(row?.write?.call.event?.end, 'confirmed this write'),
+        ...(row ? [] : [cite.context(this.allWrites.at(-1)?.call.event, 'the latest write')]),
+        ...evidence,
+        ...shown
+          .slice(0, MAX_CITED_ROWS)
+          .map((key) => cite.failure(this.lastRead(key), `read ${quoted(actual.get(key))}`)),
+      ],
+    });
+  }
+
+  private findSource({ key, actual }: WrongRow): Write | undefined {
+    return actual === null ? undefined : this.allWrites.findLast(({ changes }) => changes[key] === actual);
   }
 
   /** Finds a row with an impossible value. There is none if only the combination of the values is wrong. */

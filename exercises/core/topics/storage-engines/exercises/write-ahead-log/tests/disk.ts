@@ -1,5 +1,6 @@
 /** A disk with a single file, on a machine that loses power at a moment of the test's choice. */
 import type { Call, Deferred, Grading, Ref } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import type { Change, Progress, Version } from './evidence.ts';
 
 /** What becomes of the text that wasn't safe. */
@@ -53,7 +54,7 @@ export class Disk {
   isSlow = (): boolean => false;
   private readonly t: Grading;
   private text: string;
-  private latestSync = NO_SYNC;
+  private latestSync: Progress['sync'] = NO_SYNC;
   /** How many characters a crash leaves as they are. */
   private safe = 0;
   /** How many characters the next sync makes safe. */
@@ -77,8 +78,9 @@ export class Disk {
     const { t } = this;
     const read = () => this.begin('read', () => this.text);
     const append = (text: string) => {
+      const event = t.events.at(-1);
       this.check('append', text);
-      if (!this.isDown) this.put(this.text + text, { cause: 'append', record: text });
+      if (!this.isDown) this.put(this.text + text, { cause: 'append', record: text, event });
       const [end, { replaced }] = [this.text.length, this];
       return this.begin('append', () => {
         if (replaced === this.replaced) this.appended = Math.max(this.appended, end);
@@ -86,17 +88,28 @@ export class Disk {
     };
     const sync = () => {
       const { appended, replaced } = this;
-      this.latestSync = { length: this.text.length, covers: appended };
+      this.latestSync = { length: this.text.length, covers: appended, event: t.events.at(-1) };
       return this.begin('sync', () => {
         if (replaced === this.replaced) this.safe = Math.max(this.safe, appended);
       });
     };
     const replace = (text: string) => {
       this.check('replace', text);
-      const change = { cause: 'replace', begun: this.versions.length, caller: this.caller } as const;
+      const change = {
+        cause: 'replace',
+        begun: this.versions.length,
+        caller: this.caller,
+        event: t.events.at(-1),
+      } as const;
       return this.begin('replace', () => this.replaceWith(text, change));
     };
-    return { read: t.callback(read), append: t.callback(append), sync: t.callback(sync), replace: t.callback(replace) };
+    const service = 'File';
+    return {
+      read: t.callback(read, { service }),
+      append: t.callback(append, { service }),
+      sync: t.callback(sync, { service }),
+      replace: t.callback(replace, { service }),
+    };
   }
 
   failLater(outage: Outage): void {
@@ -106,7 +119,7 @@ export class Disk {
   /** Lets time pass until the call has ended, or the power has failed. */
   wait(call: Call): void {
     for (let waited = 0; call.state === 'pending' && !this.isDown; waited++) {
-      if (waited > PATIENCE) this.failToReturn();
+      if (waited > PATIENCE) this.failToReturn(call);
       this.pass();
     }
   }
@@ -129,14 +142,15 @@ export class Disk {
     const left = applyDamage(text.slice(safe), damage);
     t.note(
       text.length === safe
-        ? 'The power fails. All of the file was safe.'
-        : `The power fails. Of the text that wasn’t safe, this is left: ${JSON.stringify(left)}`,
+        ? 'The power fails. All of the file was durable.'
+        : `The power fails. Of the text that wasn’t durable, this is left: ${JSON.stringify(left)}`,
     );
     t.crash();
     const isIntact = left === '' || left === text.slice(safe);
     const kind = safe + left.length < text.length ? 'cut off' : 'garbled';
     this.put(text.slice(0, safe) + left, {
       cause: 'crash',
+      event: findLast(t, 'crash'),
       safe: text.slice(0, safe),
       damage: isIntact ? undefined : kind,
     });
@@ -146,20 +160,23 @@ export class Disk {
     this.outage = this.interrupted = undefined;
   }
 
-  private failToReturn(): never {
+  private failToReturn(call: Call): never {
     const [running] = this.pending;
     const message = `${this.caller}() hasn’t returned after a second`;
-    const at = `Store.${this.caller}`;
+    const evidence = [
+      cite.failure(call.event, 'never returned'),
+      cite.context(findLast(this.t, 'request'), 'the last operation on the file'),
+    ];
     if (running)
       this.t.expect.fail(`${message}, and the store is still calling ${running.operation}().`, {
-        at,
+        evidence,
         hint: 'What ends that loop?',
       });
     return this.t.expect.fail(
       `${message}, although every operation on the file has finished. The last change was the ${this.versions.at(-1)?.cause ?? 'creation of the file'}.`,
       {
-        at,
-        hint: 'It probably waits for your own queue or lock. Is that released on every path, and does a write that arrives during another one get its turn?',
+        evidence,
+        hint: 'If it waits for a queue or a lock of yours, is that released on every path, and does a write that arrives during another one get its turn?',
       },
     );
   }
@@ -190,7 +207,12 @@ export class Disk {
 
   private check(operation: Operation, text: unknown): void {
     if (typeof text !== 'string')
-      this.t.expect.fail(`${operation}() takes a text.`, { expected: 'a string', actual: text, hint: '' });
+      this.t.expect.fail(`${operation}() didn’t get a string.`, {
+        evidence: [cite.failure(this.t.events.at(-1), 'passed this value')],
+        expected: 'a string',
+        actual: text,
+        hint: '',
+      });
   }
 
   private replaceWith(text: string, change: Change): void {

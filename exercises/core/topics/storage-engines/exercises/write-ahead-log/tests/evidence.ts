@@ -1,18 +1,22 @@
 /** What the tests record about the writes and the file, so that a failure can say where a row went wrong. */
-import type { Call, Details } from 'dsim/grading';
+import type { Call, Details, Evidence } from 'dsim/grading';
+import { cite, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 
 export type Changes = Readonly<Record<string, string | null>>;
 export type Rows = ReadonlyMap<string, string | null>;
 
 export interface Finding extends Details {
   readonly message: string;
+  readonly evidence?: readonly Evidence[];
 }
 
-export type Change =
+/** `event` is the request that made the change, or the crash. */
+export type Change = { readonly event: Found } & (
   | { readonly cause: 'append'; readonly record: string }
   /** `begun` is the number of versions at the time of the call. */
   | { readonly cause: 'replace'; readonly begun: number; readonly caller: 'open' | 'write' }
-  | { readonly cause: 'crash'; readonly safe: string; readonly damage: 'cut off' | 'garbled' | undefined };
+  | { readonly cause: 'crash'; readonly safe: string; readonly damage: 'cut off' | 'garbled' | undefined }
+);
 
 /** The text of the file before and after a change. */
 export type Version = Change & { readonly before: string; readonly text: string };
@@ -22,7 +26,7 @@ export interface Progress {
   readonly versions: number;
   readonly isReplacing: boolean;
   /** The length of the file at the latest call of sync(), and how much of that the sync covers. */
-  readonly sync: { readonly length: number; readonly covers: number };
+  readonly sync: { readonly length: number; readonly covers: number; readonly event?: Found };
 }
 
 export interface Write {
@@ -56,3 +60,19 @@ export const quoted = (value: unknown): string =>
 
 export const changeOf = ({ key, expected }: WrongRow): string =>
   expected === null ? `the deletion of ${quoted(key)}` : `the write of ${quoted(key)}`;
+
+/** Cites the last crash, with what it did to the end of the file. */
+export function citeCrash(versions: readonly Version[]): Evidence {
+  const crash = versions.findLast((version) => version.cause === 'crash');
+  if (crash?.damage) return cite.context(crash.event, `left the end of the file ${crash.damage}`);
+  return crash?.text === crash?.before
+    ? cite.plain(crash?.event)
+    : cite.context(crash?.event, 'erased the unsynced text');
+}
+
+/** Cites the last crash, and the last change to the file before it. */
+export function citeInterruption(versions: readonly Version[]): Evidence[] {
+  const crash = versions.findLastIndex(({ cause }) => cause === 'crash');
+  const written = versions.slice(0, crash).findLast(({ cause }) => cause !== 'crash');
+  return [cite.context(written?.event, 'the last change before the crash'), citeCrash(versions)];
+}

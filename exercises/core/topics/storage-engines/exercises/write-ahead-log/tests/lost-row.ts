@@ -2,7 +2,17 @@
  * Explains a row that is wrong after a restart. The format of the file is the learner's, so the learner's own open()
  * reads earlier versions of it. That finds the change after which the row was no longer there.
  */
-import { changeOf, quoted, type Finding, type Version, type WrongRow } from './evidence.ts';
+import type { Evidence } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
+import {
+  changeOf,
+  citeCrash,
+  citeInterruption,
+  quoted,
+  type Finding,
+  type Version,
+  type WrongRow,
+} from './evidence.ts';
 
 export interface Loss {
   readonly row: WrongRow;
@@ -19,6 +29,34 @@ const hasRow = ({ row, replay }: Loss, text: string): boolean =>
 export function explainLoss(loss: Loss): Finding {
   const since = loss.versions.slice(loss.row.write?.begun);
   const fatal = since.findLast(({ before }) => hasRow(loss, before));
+  return { ...explainChange(loss, since, fatal), evidence: citeLoss(loss, fatal) };
+}
+
+/** Cites how the write reached the file, and the change after which open() no longer found the row. */
+function citeLoss(loss: Loss, fatal: Version | undefined): Evidence[] {
+  const {
+    row: { write },
+    versions,
+  } = loss;
+  if (fatal?.cause === 'crash' && hasRow(loss, fatal.safe))
+    return citeInterruption(versions.slice(0, versions.indexOf(fatal) + 1));
+  const own = write
+    ? versions.slice(write.begun, write.returned?.versions).filter(({ cause }) => cause !== 'crash')
+    : [];
+  const logged = own.find(({ text }) => hasRow(loss, text));
+  const earlier = versions.slice(0, write?.begun).slice(-1);
+  const sync = fatal?.cause === 'crash' ? write?.returned?.sync.event : undefined;
+  const isSyncDone = (sync?.end?.index ?? Infinity) < (write?.call.event?.end?.index ?? 0);
+  return [
+    citeCrash(earlier),
+    cite.context((logged ?? own.at(-1))?.event, logged ? 'put this write into the file' : 'wrote this text'),
+    cite.context(sync, isSyncDone ? 'the last sync before write() returned' : 'still running when write() returned'),
+    cite.cause(fatal?.cause === 'crash' ? undefined : fatal?.event, 'once this takes effect, open() misses the write'),
+    citeCrash(fatal?.cause === 'crash' ? [fatal] : versions),
+  ];
+}
+
+function explainChange(loss: Loss, since: readonly Version[], fatal: Version | undefined): Finding {
   if (!fatal) return explainNeverReadable(loss, since);
   if (fatal.cause === 'replace') return explainLossInReplace(loss, fatal);
   if (fatal.cause === 'append') return explainLossInAppend(loss, fatal);
@@ -29,14 +67,13 @@ function explainUnsynced(loss: Loss, since: readonly Version[]): Finding {
   const returned = loss.row.write?.returned;
   const logged = since.find(({ text }) => hasRow(loss, text));
   const early = (when: string, hint: string): Finding => ({
-    message: `write() returned ${when}, and a crash then undid ${changeOf(loss.row)}. A confirmed write has to be safe.`,
+    message: `write() returned ${when}, and a crash then undid ${changeOf(loss.row)}. A confirmed write has to be durable.`,
     hint,
-    at: 'Store.write',
   });
   if (returned?.isReplacing)
     return early(
       'while replace() was still running',
-      'The new text is safe only when replace() has returned. Does write() wait for it?',
+      'The new text is durable only when replace() has returned. Does write() wait for it?',
     );
   if (!returned || !logged || loss.versions.indexOf(logged) >= returned.versions)
     return early(
@@ -73,7 +110,7 @@ function explainMisreadDamage({ row }: Loss, { damage }: Of<'crash'>): Finding {
 function explainLossInReplace(loss: Loss, replace: Of<'replace'>): Finding {
   const { row, versions, replay } = loss;
   const { caller, begun, text } = replace;
-  const at = `Store.${caller}`;
+
   const meanwhile = versions.slice(begun, versions.indexOf(replace));
   if (meanwhile.some(({ cause, before }) => cause === 'append' && !hasRow(loss, before)))
     return {
@@ -82,13 +119,11 @@ function explainLossInReplace(loss: Loss, replace: Of<'replace'>): Finding {
         caller === 'open'
           ? 'Does open() wait for its replace() before it returns?'
           : 'Does the next write wait until replace() has returned? Compaction has to take its turn in the same queue as the writes.',
-      at,
     };
   if (text === '')
     return {
       message: `${caller}() emptied the file with replace(), and ${changeOf(row)} was gone after a crash.`,
       hint: 'Give all rows to a single replace(). If you clear the file and append them afterward, a crash can come in between.',
-      at,
     };
   const found = replay(text);
   const message = `${caller}() called replace() with a text in which the next open() doesn’t find ${changeOf(row)}.`;
@@ -96,7 +131,6 @@ function explainLossInReplace(loss: Loss, replace: Of<'replace'>): Finding {
     return {
       message: `${message} It finds no rows there at all.`,
       hint: `The text begins with ${quoted(text.slice(0, 60))}. Does it have the rows, in the format that open() reads, including the checksum and the end of the record?`,
-      at,
     };
   const isLatest = caller === 'write' && begun <= (row.write?.returned?.versions ?? -1);
   const isPartlyThere = Object.entries(row.write?.changes ?? {}).some(
@@ -106,12 +140,10 @@ function explainLossInReplace(loss: Loss, replace: Of<'replace'>): Finding {
     return {
       message: `${message} That write was the one in progress, and it was confirmed.`,
       hint: 'Is the snapshot built before this write is applied to the rows in memory? It replaces the log, so it has to include the current write.',
-      at,
     };
   return {
     message,
     hint: `Look at how you build the text for replace(). ${encodingHint(row) ?? 'It needs the current value of every row, however long ago that was written.'}`,
-    at,
   };
 }
 
@@ -121,7 +153,6 @@ function explainLossInAppend(loss: Loss, append: Of<'append'>): Finding {
     return {
       message: `Writes of ${quoted(row.key)} overlapped, and the file got them in the wrong order. After a restart, the earlier one wins.`,
       hint: 'Append the records in the order in which write() was called. Can a new write bypass those that are waiting, for example during compaction?',
-      at: 'Store.write',
     };
   const message = `open() can read ${changeOf(row)} from the file, but no longer after the next append().`;
   const previous = versions[versions.indexOf(append) - 1];
@@ -130,7 +161,6 @@ function explainLossInAppend(loss: Loss, append: Of<'append'>): Finding {
     return {
       message,
       hint: 'That append followed a replace(). Does the text for replace() end with your record separator?',
-      at: `Store.${previous.caller}`,
     };
   return {
     message,
@@ -175,7 +205,6 @@ function explainNeverReadable(loss: Loss, since: readonly Version[]): Finding {
     return {
       message: `The store confirmed ${changeOf(row)}, which began during another write, but open() finds it in no version of the file.`,
       hint: 'Look at how waiting writes are batched. Is a write confirmed with a batch that was built before it arrived, or does an earlier write overwrite it in the batch?',
-      at: 'Store.write',
     };
   return {
     message: `write() appended ${quoted(appends.at(-1)?.record.slice(0, 80))}, but open() doesn’t restore ${changeOf(row)} from the undamaged file.`,

@@ -1,5 +1,6 @@
 /** Tests two disturbances at once, around the moment when the store replaces its file. */
 import type { Disturb, Grading } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import { Database } from './database.ts';
 import type { Damage } from './disk.ts';
 
@@ -41,13 +42,17 @@ export function disturbInPairs(t: Grading): void {
 
 function losePower(t: Grading, disturb: Disturb, database: Database, damage: Damage): void {
   const before = String(database.get('apple') ?? '');
+  const shown = database.lastRead('apple');
   const again = [0, 1, 2].filter(() => disturb.pick('outage in open()')).map((after) => ({ after, damage }));
   database.restart(damage, again);
   const after = String(database.get('apple') ?? '');
   t.expect.ok(after >= before, 'A crash took back a value that get() had returned.', {
     expected: before,
     actual: after,
-    at: 'Store.write',
+    evidence: () => [
+      cite.context(shown, 'read before the crash'),
+      cite.failure(database.lastRead('apple'), 'the value after recovery'),
+    ],
     hint: 'Change the rows in memory only after sync() or replace() has returned.',
   });
 }

@@ -2,7 +2,7 @@
 import { formatTime, COMPLETE, HOUR, MINUTE, nameOf, SECOND, type Click, type Finding, type Row } from './model.ts';
 
 const LAST_FOR_LATEST =
-  'The click before it was out of order, too. Does your latest time go back with such a click? It has to be the maximum so far.';
+  'The click before it was out of order, too. Does your watermark go back with such a click? It has to be the maximum so far.';
 
 const followsOlderClick = ({ offset }: Click, log: readonly Click[]): boolean =>
   offset > 0 && log[offset - 1]!.time < log[offset - 1]!.latest;
@@ -37,7 +37,7 @@ function explainCountedTooLate(row: Row, click: Click, log: readonly Click[]): F
 }
 
 function explainRowWithoutClicks(row: Row, log: readonly Click[]): Finding {
-  const message = `bill() got ${row.billed?.clicks} for ${nameOf(row)}, but no click counts for that ad in that minute.`;
+  const message = `bill() got ${row.billed?.clicks} for ${nameOf(row)}, but no click counts for that ad in that window.`;
   if (row.tooLate.length > 0)
     return {
       message,
@@ -46,85 +46,85 @@ function explainRowWithoutClicks(row: Row, log: readonly Click[]): Finding {
   if (!log.some(({ ad }) => ad === row.ad))
     return {
       message,
-      hint: 'No ad has that name. If you join the ad and the minute into one key, can you split it again when the name contains the separator?',
+      hint: 'No ad has that name. If you join the ad and the window into one key, can you split it again when the name contains the separator?',
     };
-  if (row.billed?.clicks === 0) return { message, hint: 'Bill only the ads that had clicks in the minute.' };
+  if (row.billed?.clicks === 0) return { message, hint: 'Bill only the ads that had clicks in the window.' };
   return {
     message,
-    hint: 'How do you compute the minute? It’s the click’s own time, rounded down to a multiple of 60,000, and bill() gets its start.',
+    hint: 'How do you compute the window? It’s the click’s own time, rounded down to a multiple of 60,000, and bill() gets its start.',
   };
 }
 
 function explainBilledEarly(row: Row, log: readonly Click[]): Finding {
   const { time, latest } = log[row.billed!.offset]!;
   return {
-    message: `bill() was called for ${nameOf(row)} when the latest click was from ${formatTime(latest)}. That minute is complete only with a click from ${formatTime(row.minute + COMPLETE)} or later.`,
+    message: `bill() was called for ${nameOf(row)} when the latest click was from ${formatTime(latest)}. That window closes only with a click from ${formatTime(row.minute + COMPLETE)} or later.`,
     hint:
       time < latest
-        ? `The click from ${formatTime(time)} came out of order, but its minute is still open. How do you decide that a click is late and has to be billed at once?`
-        : 'Check your condition for a complete minute. The 30 s count from the end of the minute, and only the times of clicks matter.',
+        ? `The click from ${formatTime(time)} came out of order, but its window is still open. How do you decide that a click is late and has to be billed at once?`
+        : 'Check your condition for a closed window. The 30 s count from the end of the window, and only the times of clicks matter.',
   };
 }
 
 function explainNotBilled(row: Row, click: Click, rows: readonly Row[]): Finding {
-  const message = `The click from ${formatTime(click.time)} completed a minute, but bill() wasn’t called for ${nameOf(row)}.`;
+  const message = `The click from ${formatTime(click.time)} closed a window, but bill() wasn’t called for ${nameOf(row)}.`;
   const others = rows.filter(({ billed }) => billed?.offset === click.offset);
   if (click.time - row.minute > HOUR)
     return {
       message,
-      hint: 'Time jumped by more than an hour. Are old minutes deleted or skipped before they have been billed?',
+      hint: 'Time jumped by more than an hour. Are old windows deleted or skipped before they have been billed?',
     };
   if (row.counted.every(({ time, latest }) => time < latest))
     return {
       message,
-      hint: 'Its clicks came out of order. Are they kept, and does your search for complete minutes assume that minutes were opened in order?',
+      hint: 'Its clicks came out of order. Are they kept, and does your search for closed windows assume that windows were opened in order?',
     };
   if (others.some(({ minute }) => minute === row.minute))
     return {
       message,
-      hint: 'Another ad of that minute was billed. Is each ad counted under its exact name, and are all of them billed before count() returns?',
+      hint: 'Another ad of that window was billed. Is each ad counted under its exact name, and are all of them billed before count() returns?',
     };
   if (others.length > 0)
     return {
       message,
-      hint: 'Another minute was billed. One click can complete several: does your loop cover all of them?',
+      hint: 'Another window was billed. One click can close several: does your loop cover all of them?',
     };
   if (click.time === row.minute + COMPLETE)
     return {
       message,
-      hint: 'That click is from exactly 30 s after the end of the minute. Does your comparison include the boundary?',
+      hint: 'That click is from exactly 30 s after the end of the window. Does your comparison include the boundary?',
     };
   if (click.ad !== row.ad)
     return {
       message,
-      hint: 'That click was on another ad. Do you keep one latest time for all ads, and check the minutes of all ads?',
+      hint: 'That click was on another ad. Do you keep one watermark for all ads, and check the windows of all ads?',
     };
   return {
     message,
-    hint: 'Does every count() first update the latest time, and then bill each minute that ended at least 30 s before it?',
+    hint: 'Does every count() first advance the watermark, and then bill each window whose end it has reached?',
   };
 }
 
 function explainWrongCount(row: Row, clicks: number): Finding {
   const times = row.counted.slice(0, 6).map(({ time }) => formatTime(time));
-  const message = `bill() got ${clicks} for ${nameOf(row)}, but the right number is ${row.expected}.`;
+  const message = `bill() got ${clicks} for ${nameOf(row)}, but the right count is ${row.expected}.`;
   const listed = `Its clicks are from ${times.join(', ')}.`;
   if (clicks > row.counted.length)
-    return { message, hint: `${listed} Do clicks of another minute or another ad end up in the same count?` };
+    return { message, hint: `${listed} Do clicks of another window or another ad end up in the same count?` };
   if (row.counted.some(({ time, latest }) => time < latest))
     return {
       message,
-      hint: `${listed} Is a click that comes out of order dropped, or counted in the latest minute instead of its own?`,
+      hint: `${listed} Is a click that comes out of order dropped, or counted in the latest window instead of its own?`,
     };
   return {
     message,
-    hint: `${listed} Does each of them add 1 to the same count, from the first millisecond of the minute through the last?`,
+    hint: `${listed} Does each of them add 1 to the same count, from the first millisecond of the window through the last?`,
   };
 }
 
 function explainMissingCorrection(row: Row, click: Click, log: readonly Click[]): Finding {
   const { time, latest } = click;
-  const message = `A late click from ${formatTime(time)} came when the latest one was from ${formatTime(latest)}, and bill() wasn’t called for ${nameOf(row)}. The bill has to get the new number at once.`;
+  const message = `A late click from ${formatTime(time)} came when the latest one was from ${formatTime(latest)}, and bill() wasn’t called for ${nameOf(row)}. The corrected count has to be billed immediately.`;
   if (latest - time === HOUR)
     return {
       message,
@@ -133,7 +133,7 @@ function explainMissingCorrection(row: Row, click: Click, log: readonly Click[])
   if (latest - row.minute > HOUR)
     return {
       message,
-      hint: 'The click is less than an hour old, but the start of its minute is older. Does your age check use the click’s own time?',
+      hint: 'The click is less than an hour old, but the start of its window is older. Does your age check use the click’s own time?',
     };
   if (latest - time > HOUR - 90 * SECOND)
     return {
@@ -143,17 +143,17 @@ function explainMissingCorrection(row: Row, click: Click, log: readonly Click[])
   if (latest === row.minute + COMPLETE)
     return {
       message,
-      hint: 'The latest click is from exactly 30 s after the end of that minute. Does your test for a late click include the boundary?',
+      hint: 'The latest click is from exactly 30 s after the end of that window. Does your test for a late click include the boundary?',
     };
   if (row.counted.length === 1)
     return {
       message,
-      hint: 'It’s the first click on that ad in that minute, so nothing was billed before. Do you decide that a minute is complete by the latest time, or by what you have billed?',
+      hint: 'It’s the first click on that ad in that window, so nothing was billed before. Do you decide that a window is closed by the watermark, or by what you have billed?',
     };
   if (followsOlderClick(click, log)) return { message, hint: LAST_FOR_LATEST };
   return {
     message,
-    hint: 'Does count() drop or hold back a click whose minute was already billed? Or does this click set your latest time back, so that its minute looks open?',
+    hint: 'Does count() drop or hold back a click whose window was already billed? Or does this click set your watermark back, so that its window looks open?',
   };
 }
 
@@ -171,43 +171,43 @@ function explainWrongCorrection(row: Row, { time, latest }: Click): Finding {
   if (clicks === 1 && latest - row.minute >= HOUR - MINUTE)
     return {
       message,
-      hint: `The latest click is from ${formatTime(latest)}, and the count seems to have been deleted too early. Keep a minute until its end, not its start, is more than an hour old.`,
+      hint: `The latest click is from ${formatTime(latest)}, and the count seems to have been deleted too early. Keep a window until its end, not its start, is more than an hour old.`,
     };
   if (clicks === 1)
     return {
       message,
-      hint: 'Are the counts of a billed minute deleted, or do you bill only the difference? Keep them for an hour, and bill the total.',
+      hint: 'Are the counts of a billed window deleted, or do you bill only the difference? Keep them for an hour, and bill the total.',
     };
   return { message, hint: 'Is each late click added to the stored count, before you pass that count to bill()?' };
 }
 
 export function explainRepetition(row: Row, previous: number, log: readonly Click[]): Finding {
   const { clicks, offset } = row.billed!;
-  const message = `bill() got ${clicks} for ${nameOf(row)} a second time, after the click from ${formatTime(log[offset]!.time)}. Without a crash, the bill gets each number only once.`;
+  const message = `bill() got ${clicks} for ${nameOf(row)} a second time, after the click from ${formatTime(log[offset]!.time)}. Without a crash, the billing system gets each count only once.`;
   if (previous === offset)
     return {
       message,
-      hint: 'Both calls came after the same click. Do two paths bill it, such as those for late clicks and for complete minutes?',
+      hint: 'Both calls came after the same click. Do two paths bill it, such as those for late clicks and for closed windows?',
     };
   if (log[offset - 1]!.latest === row.minute + COMPLETE)
     return {
       message,
-      hint: 'The latest click before it was from exactly 30 s after the end of that minute. Do your tests for “complete now” and “was already complete” agree on that boundary?',
+      hint: 'The latest click before it was from exactly 30 s after the end of that window. Do your tests for “closes now” and “was already closed” agree on that boundary?',
     };
   if (log[offset]!.time < row.minute + MINUTE)
     return {
       message,
-      hint: 'That click is late, and didn’t change this number. Bill only the ad and the minute that it changes.',
+      hint: 'That click is late, and didn’t change this count. Bill only the ad and the window that it changes.',
     };
   if (log[previous]!.time < row.minute + MINUTE)
     return {
       message,
-      hint: 'The first call was for a late click. Is that number recorded as billed, and does your latest time stay where it was?',
+      hint: 'The first call was for a late click. Is that count recorded as billed, and does your watermark stay where it was?',
     };
   if (followsOlderClick(log[offset]!, log))
     return {
       message,
-      hint: 'The click before it was out of order. Does your latest time go back with such a click, so that the minute completes again?',
+      hint: 'The click before it was out of order. Does your watermark go back with such a click, so that the window closes again?',
     };
-  return { message, hint: 'How do you remember that a complete minute has been billed?' };
+  return { message, hint: 'How do you remember that a closed window has been billed?' };
 }

@@ -1,10 +1,11 @@
 /** What the bill should say after some clicks, and why. */
 import type { Details } from 'dsim/grading';
+import { type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 
 export const SECOND = 1_000;
 export const MINUTE = 60 * SECOND;
 export const HOUR = 60 * MINUTE;
-/** How long after its start a minute is complete. */
+/** How long after its start a window closes. */
 export const COMPLETE = MINUTE + 30 * SECOND;
 
 export interface Click {
@@ -13,6 +14,8 @@ export interface Click {
   readonly time: number;
   /** The time of the latest click so far, including this one. */
   readonly latest: number;
+  /** The latest call of count() with this click. */
+  event?: Found;
 }
 
 /** The clicks on one ad in one minute. */
@@ -28,6 +31,7 @@ export interface Entry extends Place {
   readonly at: number;
   /** The offset of the last click that the counter had been given. */
   readonly offset: number;
+  readonly event: Found;
 }
 
 export interface Row extends Place {
@@ -77,4 +81,4 @@ export function formatTime(time: number): string {
   return `${Math.floor(time / HOUR)}:${digits((time % HOUR) / MINUTE, 2)}${seconds}${fraction}`;
 }
 
-export const nameOf = ({ ad, minute }: Place): string => `"${ad}" in minute ${formatTime(minute)}`;
+export const nameOf = ({ ad, minute }: Place): string => `"${ad}" in the ${formatTime(minute)} window`;

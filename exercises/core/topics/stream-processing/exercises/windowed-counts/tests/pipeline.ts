@@ -1,7 +1,9 @@
 /** The log in front of the learner's counter and the bill behind it. They know what the bill should say. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { explainRepetition, explainRow } from './diagnosis.ts';
-import { HOUR, MINUTE, buildRows, type Click, type Entry, type Finding, type Row } from './model.ts';
+import { citeRestart, citeRow } from './evidence.ts';
+import { HOUR, MINUTE, buildRows, formatTime, type Click, type Entry, type Finding, type Row } from './model.ts';
 import { explainPosition, explainRecovery, type Checkpoint, type Restart } from './recovery.ts';
 
 /** When the first clicks come. A round number, so learners can read the times in a failure. */
@@ -15,6 +17,8 @@ export class Pipeline {
   private readonly t: Grading;
   private readonly log: Click[] = [];
   private entries: readonly Entry[] = [];
+  /** The calls of bill() that a crash interrupted. */
+  private readonly cutOff: Entry[] = [];
   /** Where the log begins: Kafka has deleted what came before the last checkpoint. */
   private start: Checkpoint = { position: 0, hasWaited: false };
   private isInCheckpoint = false;
@@ -30,8 +34,14 @@ export class Pipeline {
   }
 
   private open(): LearnerObject {
+    const label = (ad: string, minute: number, clicks: number): string =>
+      `bill ${ad}, ${formatTime(minute)}: ${clicks}`;
     const bill = (ad: string, minute: number, clicks: number) => this.enter(ad, minute, clicks);
-    return this.t.learner.create('ClickCounter', this.t.callback(bill), this.t.learner.store);
+    return this.t.learner.create(
+      'ClickCounter',
+      this.t.callback(bill, { service: 'Billing', label }),
+      this.t.learner.store,
+    );
   }
 
   /**
@@ -54,8 +64,12 @@ export class Pipeline {
   }
 
   startToCount(): Call {
-    const { offset, ad, time } = this.log[this.next++]!;
+    const click = this.log[this.next++]!;
+    const { offset, ad, time } = click;
+    // bill() fills this in if it is called before count() has returned its promise.
+    click.event = undefined;
     const call = this.counter.start('count', { offset, ad, time });
+    click.event = call.event;
     call.whenReturned(() => {});
     return call;
   }
@@ -65,7 +79,7 @@ export class Pipeline {
     const begun = this.t.now;
     this.isInCheckpoint = true;
     call.whenReturned(() => {
-      this.start = { position: this.next, hasWaited: this.t.now > begun };
+      this.start = { position: this.next, hasWaited: this.t.now > begun, returned: call.event?.end };
       this.isInCheckpoint = false;
     });
     return call;
@@ -91,15 +105,24 @@ export class Pipeline {
   /** The machine crashes, and the new counter says where it goes on. */
   restart(): void {
     const { t } = this;
+    this.cutOff.push(...this.entries.filter(({ at }) => at > t.now));
     this.entries = this.entries.filter(({ at }) => at <= t.now);
     this.hasCrashed = true;
     t.crash();
     this.counter = this.open();
-    const position = this.counter.call<number>('position');
+    const call = this.counter.attempt<number>('position');
+    const position = call.value;
+    const restart = { position, crash: findLast(t, 'crash'), resumed: call.event?.end };
     const confirmed = this.start.position;
     if (!Number.isInteger(position) || position < confirmed || position > this.log.length)
-      this.fail({ at: 'ClickCounter.position', ...explainPosition(position, this.start, this.log) });
-    this.restarts.push({ position, confirmed, read: this.next, isInCheckpoint: this.isInCheckpoint });
+      this.fail({
+        ...explainPosition(position, this.start, this.log),
+        evidence: [
+          cite.context(this.start.returned, `a checkpoint at offset ${confirmed}`),
+          ...citeRestart(t, restart),
+        ],
+      });
+    this.restarts.push({ ...restart, confirmed, read: this.next, isInCheckpoint: this.isInCheckpoint });
     this.isInCheckpoint = false;
     this.next = position;
   }
@@ -110,10 +133,16 @@ export class Pipeline {
 
   private enter(ad: string, minute: number, clicks: number): unknown {
     const { t } = this;
+    const event = t.events.at(-1);
+    const click = this.log[this.next - 1];
+    if (click) click.event ??= findLast(t, 'call', 'count');
     this.checkArguments(ad, minute, clicks);
     const before = this.entries.findLast((entry) => entry.ad === ad && entry.minute === minute);
     const takes = Math.max(this.billTakes + this.delayOfBill(), (this.entries.at(-1)?.at ?? 0) - t.now);
-    this.entries = [...this.entries, { ad, minute, clicks, at: t.now + takes, offset: Math.max(0, this.next - 1) }];
+    this.entries = [
+      ...this.entries,
+      { ad, minute, clicks, at: t.now + takes, offset: Math.max(0, this.next - 1), event },
+    ];
     if (!this.hasCrashed && before?.clicks === clicks) this.refuseRepetition(before);
     return t.after(takes);
   }
@@ -125,6 +154,7 @@ export class Pipeline {
         hint,
         expected: 'such as bill("pizza", 36000000, 2) for 10:00',
         actual: [ad, minute, clicks],
+        evidence: [cite.failure(this.t.events.at(-1), 'passed these arguments')],
       });
     if (typeof ad !== 'string') refuse('an ad that isn’t a string', 'Check the order of the arguments.');
     if (!Number.isInteger(minute))
@@ -134,7 +164,7 @@ export class Pipeline {
       );
     if (minute % MINUTE !== 0)
       refuse(
-        `the minute ${minute}, which isn’t a time at which a minute begins`,
+        `the minute ${minute}, which isn’t a time at which a window begins`,
         'Pass the click’s time in milliseconds, rounded down to a multiple of 60,000. It can need more than 32 bits.',
       );
     if (!Number.isInteger(clicks))
@@ -145,12 +175,19 @@ export class Pipeline {
   }
 
   /** Fails because the same count was billed again. Either nothing has changed, or the counter has missed a click. */
-  private refuseRepetition({ ad, minute, clicks, offset }: Entry): never {
+  private refuseRepetition({ ad, minute, clicks, offset, event }: Entry): never {
     const rows = buildRows(this.log, this.entries);
     const row = rows.find((each) => each.ad === ad && each.minute === minute)!;
     const isForDroppedClick = row.tooLate.some((click) => click.offset === this.next - 1);
     if (row.expected !== clicks || isForDroppedClick) this.refuse(row, rows);
-    this.fail(explainRepetition(row, offset, this.log));
+    this.fail({
+      ...explainRepetition(row, offset, this.log),
+      evidence: [
+        cite.context(event, `billed ${clicks}`),
+        cite.plain(this.log[this.next - 1]?.event),
+        cite.failure(row.billed?.event, `billed ${clicks} again`),
+      ],
+    });
   }
 
   /** Checks that the bill has the clicks of all complete minutes, and nothing else. */
@@ -166,10 +203,20 @@ export class Pipeline {
 
   private refuse(row: Row, rows: readonly Row[]): never {
     const recovery = explainRecovery(row, this.restarts);
-    this.fail(recovery ? { at: 'ClickCounter.checkpoint', ...recovery } : explainRow(row, rows, this.log));
+    const evidence = citeRow(row, this.log);
+    if (!recovery) this.fail({ ...explainRow(row, rows, this.log), evidence });
+    const cutOff = this.cutOff.findLast(({ ad, minute }) => ad === row.ad && minute === row.minute);
+    this.fail({
+      ...recovery,
+      evidence: [
+        ...evidence,
+        cite.context(cutOff?.event, 'unfinished at the crash'),
+        ...citeRestart(this.t, this.restarts.at(-1)!),
+      ],
+    });
   }
 
   private fail({ message, ...details }: Finding): never {
-    return this.t.expect.fail(message, { at: 'ClickCounter.count', ...details });
+    return this.t.expect.fail(message, details);
   }
 }

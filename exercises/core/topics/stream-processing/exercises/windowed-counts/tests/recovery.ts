@@ -1,10 +1,12 @@
 /** Explains a wrong position or a wrong row by the crash before it. */
+import { type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { formatTime, isTooLate, nameOf, type Click, type Finding, type Row } from './model.ts';
 
 /** A checkpoint that has returned. */
 export interface Checkpoint {
   readonly position: number;
   readonly hasWaited: boolean;
+  readonly returned?: Found;
 }
 
 export interface Restart {
@@ -15,6 +17,9 @@ export interface Restart {
   /** The position of the last checkpoint that had returned. */
   readonly confirmed: number;
   readonly isInCheckpoint: boolean;
+  readonly crash: Found;
+  /** The return of position(). */
+  readonly resumed: Found;
 }
 
 export function explainPosition(position: number, checkpoint: Checkpoint, log: readonly Click[]): Finding {
@@ -27,25 +32,22 @@ export function explainPosition(position: number, checkpoint: Checkpoint, log: r
       hint: 'The position is the offset of the last click plus 1, and 0 at first. Is 1 added twice?',
     };
   const message = `${said}, but checkpoint() had returned after the click with offset ${checkpoint.position - 1}. The log now begins at ${checkpoint.position}.`;
-  const at = 'ClickCounter.checkpoint';
+
   const missed = log.slice(position, checkpoint.position);
   if (missed.every(isTooLate))
     return {
       message,
       hint: 'The last click was too late to count. Does such a click still advance the position that you save?',
-      at: 'ClickCounter.count',
     };
   if (missed.every(({ time, latest }) => time < latest))
     return {
       message,
       hint: 'The last click came late. Does that path through count() advance the position that you save?',
-      at: 'ClickCounter.count',
     };
   if (!checkpoint.hasWaited)
     return {
       message,
       hint: 'That checkpoint() returned without waiting for the disk. Does it call store.sync() and wait for it?',
-      at,
     };
   if (missed.length === 1)
     return {
@@ -55,7 +57,6 @@ export function explainPosition(position: number, checkpoint: Checkpoint, log: r
   return {
     message,
     hint: 'Does every checkpoint() put the current position into the store before it syncs, and does the constructor read it back?',
-    at,
   };
 }
 
@@ -69,11 +70,11 @@ export function explainRecovery(row: Row, restarts: readonly Restart[]): Finding
   if (dropped)
     return {
       message: `After a restart, a click from ${formatTime(dropped.time)} was billed, although it’s more than an hour older than the latest one, from ${formatTime(dropped.latest)}.`,
-      hint: 'Is the exact time of the latest click saved in the checkpoint, and restored?',
+      hint: 'Is the exact latest event time saved in the checkpoint, and restored?',
     };
   const last = counted.at(-1);
   if (!last) return undefined;
-  const message = `After a restart from offset ${restart.position}, the bill has ${billed?.clicks ?? 'nothing'} for ${nameOf(row)} instead of ${row.expected}.`;
+  const message = `After a restart from offset ${restart.position}, the billing system has ${billed?.clicks ?? 'nothing'} for ${nameOf(row)} instead of ${row.expected}.`;
   const due = Math.max(last.offset, completedBy.offset);
   const isBilled = billed !== undefined && billed.offset >= due;
   const skipping = restarts.find(({ position }) => position > due);
@@ -82,7 +83,7 @@ export function explainRecovery(row: Row, restarts: readonly Restart[]): Finding
   if (restarts.some(({ isInCheckpoint }) => isInCheckpoint))
     return {
       message: `${message} A crash had interrupted checkpoint().`,
-      hint: `${isTooHigh ? 'The counts seem to have reached the disk without their position' : 'Only a part of the state seems to have reached the disk'}. Do you set the position, the counts and the latest time before a single sync?`,
+      hint: `${isTooHigh ? 'The counts seem to have reached the disk without their position' : 'Only a part of the state seems to have reached the disk'}. Do you set the position, the counts and the latest event time before a single sync?`,
     };
   if (isTooHigh)
     return {
@@ -97,37 +98,36 @@ export function explainRecovery(row: Row, restarts: readonly Restart[]): Finding
   if (!isBilled && due < restart.read)
     return {
       message,
-      hint: 'The click that leads to this number was read again, without a call of bill(). Does the store have something newer than the saved position, such as the latest time or a mark that it was billed?',
+      hint: 'The click that leads to this count was read again, without a call of bill(). Does the store have something newer than the saved position, such as the latest event time or a mark that it was billed?',
     };
   if (!isBilled && last.offset > completedBy.offset)
     return {
       message: `${message} The late click from ${formatTime(last.time)} wasn’t billed.`,
-      hint: 'The new counter doesn’t seem to know that this minute is complete. Is the time of the latest click saved and restored, along with any record of billed minutes?',
+      hint: 'The new counter doesn’t seem to know that this window is closed. Is the latest event time saved and restored, along with any record of billed windows?',
     };
   if (counted[0]!.offset >= restart.position) return undefined;
   if (completedBy.offset >= restart.position)
     return {
       message,
-      hint: `That minute was still open at the checkpoint. Are its counts saved, and restored under the same keys${isBilled ? ' of the same type' : ' as not yet billed'}?`,
+      hint: `That window was still open at the checkpoint. Are its counts saved, and restored under the same keys${isBilled ? ' of the same type' : ' as not yet billed'}?`,
     };
   const wasCorrected = counted.some(({ offset }) => offset > completedBy.offset && offset < restart.position);
   return {
     message,
     hint: wasCorrected
-      ? 'A late click had changed that minute before the checkpoint. Does the checkpoint save such a change, too?'
-      : 'That minute was billed before the checkpoint. Are the counts of billed minutes saved and restored, too? Late clicks need them for an hour.',
+      ? 'A late click had changed that window before the checkpoint. Does the checkpoint save such a change, too?'
+      : 'That window was billed before the checkpoint. Are the counts of billed windows saved and restored, too? Late clicks need them for an hour.',
   };
 }
 
 function explainSavedBeforeBilling(row: Row, due: number, { position, confirmed, isInCheckpoint }: Restart): Finding {
-  const message = `The machine crashed before a bill() of ${row.expected} for ${nameOf(row)} had finished. The saved position, ${position}, was already past the click that leads to it, so the bill never got that number.`;
-  const kind = due === row.completedBy?.offset ? 'a complete minute' : 'a late click';
+  const message = `The machine crashed before a bill() of ${row.expected} for ${nameOf(row)} had finished. The saved position, ${position}, was already past the click that leads to it, so the billing system never got that count.`;
+  const kind = due === row.completedBy?.offset ? 'a closed window' : 'a late click';
   return {
     message,
     hint:
       confirmed > due || isInCheckpoint
         ? `Does count() wait for every bill() of ${kind}? If not, checkpoint() has to, before it saves.`
         : 'No checkpoint covered that click. Does count() save its progress before bill() has returned?',
-    at: 'ClickCounter.count',
   };
 }

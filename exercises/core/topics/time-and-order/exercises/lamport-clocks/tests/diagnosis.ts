@@ -1,6 +1,6 @@
 /** Tells from the calls around a wrong counter which decision is at fault. */
 import type { Grading } from 'dsim/grading';
-import { explainLoss, type Cause, type Invocation, type Step } from './disk.ts';
+import { explainLoss, type Invocation, type Step } from './disk.ts';
 import { HINTS } from './hints.ts';
 import type { Event } from './life.ts';
 
@@ -15,8 +15,14 @@ export function nameOf({ kind, sent }: Event): string {
   return kind === 'tick' ? 'tick()' : `receive() of counter ${sent}`;
 }
 
-function blame({ kind }: Event, hint: string): Cause {
-  return { at: `LamportClock.${kind}`, hint };
+/** A hint, and the call that it is about. */
+interface Cause {
+  readonly about: Event;
+  readonly hint: string;
+}
+
+function about(event: Event, hint: string): Cause {
+  return { about: event, hint };
 }
 
 /** @param own the counter before the event */
@@ -28,34 +34,34 @@ export function explainCounter(events: readonly Event[], event: Event, own: numb
   const later = events.filter((each) => each.during === event);
   if (isHigh && later.length > 0)
     return later.some(({ counter = Infinity }) => counter < actual)
-      ? blame(
+      ? about(
           event,
           `A call that began later got a lower counter. Does ${kind}() wait for something before it takes its number? Events count in the order of the calls.`,
         )
-      : blame(
+      : about(
           event,
           `Does ${kind}() read the counter again after its wait, when a later call has advanced it? Keep this event's number in a local variable before you wait.`,
         );
   const overtaken = previous?.during;
   if (!isHigh && overtaken && overtaken.until <= event.from)
-    return blame(
+    return about(
       overtaken,
       `Two earlier calls overlapped. When the first one, ${overtaken.kind}(), ends its wait, does it set the counter back to its own, older value?`,
     );
   if (!isHigh && during)
-    return blame(
+    return about(
       during,
       `It began while an earlier ${during.kind}() was waiting, and missed that event. Is the counter read before a wait, but updated only after it? Read and advance it in one step, before you wait.`,
     );
   if (Math.max(own, sent) >= 2 ** 31 - 1)
-    return blame(event, 'Small counters work. Is a counter cut to 32 bits, or limited in another way?');
-  if (kind === 'receive') return blame(event, receiptHint(own, sent, actual));
+    return about(event, 'Small counters work. Is a counter cut to 32 bits, or limited in another way?');
+  if (kind === 'receive') return about(event, receiptHint(own, sent, actual));
   if (previous && !isHigh)
-    return blame(
+    return about(
       previous,
       `The ${previous.kind}() before it returned ${own}. Does it also keep that value as the clock's counter, where tick() reads it?`,
     );
-  return blame(
+  return about(
     event,
     previous
       ? HINTS.tick
@@ -79,23 +85,19 @@ export function receiptHint(own: number, sent: number, actual: number): string {
 }
 
 /** @param lost an event that returned a counter that the last event of the history doesn't exceed */
-export function explainReuse(t: Grading, process: number, history: readonly (Event | 'restart')[], lost: Event): Cause {
+export function explainReuse(
+  t: Grading,
+  process: number,
+  history: readonly (Event | 'restart')[],
+  lost: Event,
+): string {
   const { kind, during, from, until } = lost;
   if (during && until === from)
-    return blame(
-      lost,
-      `That ${kind}() returned at once, while an earlier call was still waiting for its sync. Does it treat a value as saved as soon as the sync begins? It has to wait until a sync that covers its counter has finished.`,
-    );
+    return `That ${kind}() returned at once, while an earlier call was still waiting for its sync. Does it treat a value as saved as soon as the sync begins? It has to wait until a sync that covers its counter has finished.`;
   if (during && until - from < SYNC)
-    return blame(
-      lost,
-      `That ${kind}() began during an earlier call's sync, and returned too soon to have had its own. Does it share the running sync? A sync saves only what was set before it began.`,
-    );
+    return `That ${kind}() began during an earlier call's sync, and returned too soon to have had its own. Does it share the running sync? A sync saves only what was set before it began.`;
   if (during)
-    return blame(
-      lost,
-      `That ${kind}() overlapped with an earlier call. Was its counter written before the sync that it waited for began, and can the earlier call overwrite it with an older value?`,
-    );
+    return `That ${kind}() overlapped with an earlier call. Was its counter written before the sync that it waited for began, and can the earlier call overwrite it with an older value?`;
   const steps = history.map((each): Step => (each === 'restart' ? each : invocationOf(each)));
   const index = history.indexOf(lost);
   return explainLoss(t, {

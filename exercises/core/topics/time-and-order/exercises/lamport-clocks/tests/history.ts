@@ -1,4 +1,5 @@
 import type { Grading } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 
 export interface Timestamp {
   readonly counter: number;
@@ -84,9 +85,11 @@ function happenedBefore(a: Happening, b: Happening): boolean {
 
 /** Checks that the learner's clock has returned a timestamp, and returns it. */
 export function expectTimestamp(t: Grading, value: unknown, method: string): Timestamp {
-  return t.expect.shape<Timestamp>(
-    value,
-    { counter: 'number', process: 'number' },
-    `${method}() has to return a timestamp.`,
-  );
+  const { counter, process } = (value ?? {}) as Partial<Timestamp>;
+  if (typeof counter === 'number' && typeof process === 'number') return value as Timestamp;
+  return t.expect.fail(`${method}() didn’t return a timestamp.`, {
+    expected: { counter: 'number', process: 'number' },
+    actual: value,
+    evidence: [cite.failure(findLast(t, 'return', method), 'not a timestamp')],
+  });
 }

@@ -1,4 +1,5 @@
-import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject } from 'dsim/grading';
+import { cite, findEvents, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { explainCounter, explainReuse, invocationOf, nameOf, receiptHint } from './diagnosis.ts';
 import { HINTS } from './hints.ts';
 import { expectTimestamp } from './history.ts';
@@ -66,7 +67,10 @@ export class Life {
     const late = this.events.find(({ call }) => call.state === 'pending');
     if (late)
       this.t.expect.fail(`${late.kind}() has not returned after ${PATIENCE} ms.`, {
-        at: `LamportClock.${late.kind}`,
+        evidence: [
+          cite.context(late.during?.call.event, 'was still waiting'),
+          cite.failure(late.call.event, 'never returned'),
+        ],
         hint: late.during
           ? 'It began while another call was waiting. What lets it continue when that call ends?'
           : HINTS.waiting,
@@ -86,9 +90,9 @@ export class Life {
         t.expect.equal(
           call.value,
           { counter, process },
-          `${kind}() has to return a timestamp with the number of its own process.`,
+          `${kind}() didn’t return a timestamp with the number of its own process.`,
           {
-            at: `LamportClock.${kind}`,
+            evidence: () => [cite.failure(call.event?.end, `this clock belongs to process ${process}`)],
             hint: 'Where does the process field come from? Every event, including a receipt, carries the number that the constructor got.',
           },
         );
@@ -102,10 +106,33 @@ export class Life {
     const expected = Math.max(own, event.sent) + 1;
     if (actual === expected) return;
     const overlaps = event.during ?? events.find(({ during }) => during === event);
+    const { about, hint } = explainCounter(events, event, own, actual);
+    const others = new Set([events[events.indexOf(event) - 1], overlaps, about]);
+    others.delete(event);
+    const evidence = [
+      ...[...others].flatMap((other) => (other ? citeEvent(other) : [])),
+      cite.plain(event.call.event),
+      ...(overlaps ? [] : [cite.context(this.lastWriteOf(event), 'saved this value')]),
+      cite.failure(event.call.event?.end, `counter ${actual} instead of ${expected}`),
+    ];
     t.expect.fail(
       `The clock was at ${own}, and ${nameOf(event)} returned counter ${actual} instead of ${expected}.${overlaps ? ' This call overlapped with another one.' : ''}`,
-      { expected, actual, ...explainCounter(events, event, own, actual) },
+      { expected, actual, hint, evidence },
     );
+  }
+
+  private lastWriteOf({ call: { event } }: Event): Found {
+    return findEvents(this.t, 'write', event, event?.end).at(-1);
+  }
+
+  /** Cites what became of the last write before an event returned, and what the restarted clock read. */
+  private citeStore(before: Event, after: Event): Evidence[] {
+    const { t } = this;
+    const write = findEvents(t, 'write', undefined, before.call.event?.end).at(-1);
+    return [
+      write?.isLost ? cite.cause(write, 'lost in the crash') : cite.context(write, 'the last write before the return'),
+      cite.context(findEvents(t, 'read', findLast(t, 'crash'), after.call.event?.end)[0], 'read after the restart'),
+    ];
   }
 
   private expectRecovered(event: Event, counter: number): void {
@@ -115,19 +142,26 @@ export class Life {
     const least = Math.max(highest, event.sent);
     if (counter > least) return;
     const values = { expected: `a counter above ${least}`, actual: `counter ${counter}` };
+    const resumed = cite.failure(event.call.event?.end, `counter ${counter}`);
     const outcome = `After a restart, ${nameOf(event)} returned counter ${counter}`;
     if (last && counter <= highest)
       t.expect.fail(
         `${outcome}, but ${nameOf(last)} had already returned ${highest} before the crash. No timestamp may be reused.`,
         {
           ...values,
-          ...explainReuse(t, process, [...past, event], last),
+          // Finding the hint crashes the machine again, so the evidence comes first.
+          evidence: [...this.citeStore(last, event), citeEvent(last), resumed],
+          hint: explainReuse(t, process, [...past, event], last),
         },
       );
     t.expect.fail(`${outcome}, which is too low.`, {
       ...values,
-      at: `LamportClock.${event.kind}`,
+      evidence: [resumed],
       hint: event.kind === 'tick' ? HINTS.tick : receiptHint(highest, event.sent, counter),
     });
   }
+}
+
+function citeEvent({ call, counter }: Event): Evidence {
+  return cite.context(call.event?.end ?? call.event, counter === undefined ? 'still waiting' : `counter ${counter}`);
 }

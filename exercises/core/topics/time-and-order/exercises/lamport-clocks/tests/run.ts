@@ -37,7 +37,6 @@ export function runProcesses(t: Grading, processes: number, until: number, fault
       expected: 'a timestamp',
       actual: 'the call is still waiting',
       hint: HINTS.waiting,
-      at: `LamportClock.${kind}`,
     });
   }
   return history;
@@ -99,12 +98,11 @@ export function expectClockCondition(t: Grading, history: History): void {
   }
   t.expect.fail(
     a.process === b.process
-      ? 'Each event of a node needs a larger counter than the event before it.'
-      : 'Receiving comes after sending, so it needs a larger counter than the message has.',
+      ? `An event of node ${b.process} got ${counter(b)}, although an earlier one had ${counter(a)}. Each event of a node needs a larger counter than the event before it.`
+      : `Node ${b.process} received a message with ${counter(a)}, and the receipt got ${counter(b)}. Receiving comes after sending, so it needs a larger counter than the message has.`,
     {
       expected: `a counter above ${a.stamp.counter}`,
       actual: counter(b),
-      at: `LamportClock.${b.kind}`,
       hint: hintFor(a, b),
     },
   );

@@ -80,8 +80,8 @@ export function runProcesses(t: Grading, processes: number, until: number): Log 
 }
 
 function createProcess(t: Grading, log: Log, node: SimulatedNode<Message>, name: string) {
-  const { id, size, random, learner } = node;
-  const clock = new Process(t, name, learner);
+  const { id, size, random } = node;
+  const clock = new Process(t, name, node);
   const wait = (): void => node.setTimer(random.between(5, 40), 'act');
   return {
     onStart: wait,

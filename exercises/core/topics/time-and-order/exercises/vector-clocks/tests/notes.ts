@@ -56,7 +56,7 @@ function createReplica(
   keepings: Keeping[],
 ) {
   const { id, size, random, learner } = node;
-  const clock = new Process(t, name, learner);
+  const clock = new Process(t, name, node);
   const begin = (): void => {
     for (const version of copies[id]!) clock.receive(version.clock);
     node.setTimer(random.between(30, 150), 'edit');
@@ -66,17 +66,15 @@ function createReplica(
     const given = [...copies[id]!, ...more];
     const left = learner.call<Version[]>('reconcile', given);
     keepings.push({ node: id, at: node.now, given: textsOf(given), kept: textsOf(left) });
-    // A version that is kept twice would double with each message.
-    t.expect.ok(left.length <= edits.length, 'reconcile() keeps each version once.', {
-      expected: `${edits.length} versions or fewer, since there were ${edits.length} edits`,
-      actual: `${left.length} versions`,
-      at: 'reconcile',
-    });
     const invented = left.find(({ text }) => edits.every((each) => each.text !== text));
-    t.expect.ok(!invented, 'reconcile() returned a version that it wasn’t given.', {
-      actual: invented,
-      at: 'reconcile',
-    });
+    // A version that is kept twice would double with each message.
+    if (invented || left.length > edits.length) {
+      noteCall(t, keepings.at(-1)!);
+      if (invented) t.expect.fail('reconcile() returned a version that it wasn’t given.', { actual: invented });
+      t.expect.fail(
+        `reconcile() returned ${left.length} versions, although there were only ${edits.length} edits. It has to return each sibling once.`,
+      );
+    }
     copies[id] = left;
   };
   const edit = (): void => {
@@ -113,8 +111,10 @@ export function noteKeeping(
   const isWrong = ({ given, kept }: Keeping): boolean =>
     missing === undefined ? kept.includes(stale!) : given.includes(missing) && !kept.includes(missing);
   const wrong = keepings.findLast((each) => each.node === replica && isWrong(each)) ?? keepings.findLast(isWrong);
-  if (!wrong) return;
-  const { node, at, given, kept } = wrong;
+  if (wrong) noteCall(t, wrong);
+}
+
+function noteCall(t: Grading, { node, at, given, kept }: Keeping): void {
   const value = kept.join(', ');
   t.note(`${NAMES[node]} calls reconcile() with ${given.join(', ')}. It keeps ${value}.`, {
     node,

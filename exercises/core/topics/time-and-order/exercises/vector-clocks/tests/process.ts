@@ -1,5 +1,6 @@
 /** The learner's clock of one process, checked at every event. */
-import type { Grading, Learner, LearnerObject } from 'dsim/grading';
+import type { Evidence, Grading, LearnerObject, SimulatedNode } from 'dsim/grading';
+import { cite, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { countOf, FEW, findLead, show, type VectorClock } from './clocks.ts';
 
 interface Event {
@@ -9,22 +10,21 @@ interface Event {
   readonly sent: VectorClock;
 }
 
-interface Diagnosis {
-  readonly hint: string;
-  readonly at?: string;
-}
+/** The node on which a process runs in a simulation. */
+type Host = Pick<SimulatedNode<unknown>, 'id' | 'now' | 'learner'>;
 
 export class Process {
   private readonly clock: LearnerObject;
   private known: VectorClock = {};
   private previous: Event | undefined;
+  private previousReturn: Found;
 
   constructor(
     private readonly t: Grading,
     private readonly name: string,
-    learner: Learner = t.learner,
+    private readonly node?: Host,
   ) {
-    this.clock = learner.create('ProcessClock', name);
+    this.clock = node ? node.learner.create('ProcessClock', name) : t.learner.create('ProcessClock', name).named(name);
   }
 
   /** @param hint the hint for an example in which only one thing can be at fault */
@@ -39,7 +39,13 @@ export class Process {
   private judge(event: Event, result: unknown, hint: string | undefined): VectorClock {
     const { t, name } = this;
     const { method, before, sent } = event;
-    const actual = clockOf(t, result, method);
+    if (!isClock(result))
+      t.expect.fail(`${method}() didn’t return a vector clock with a whole number for each process.`, {
+        actual: result,
+        hint: 'Does a missing entry count as 0 wherever you calculate with it?',
+        evidence: this.citeResult(method, 'not a vector clock'),
+      });
+    const actual = result as VectorClock;
     const expected = { ...before };
     for (const [other, count] of Object.entries(sent)) expected[other] = Math.max(count, countOf(before, other));
     expected[name] = countOf(before, name) + 1;
@@ -51,33 +57,37 @@ export class Process {
         `${name} was at ${show(before)}, and ${call} returned ${entry}. That entry has to be ${countOf(expected, wrong)}.`,
         {
           ...(Object.keys(expected).length <= FEW && { expected, actual }),
-          at: `ProcessClock.${method}`,
-          ...(hint === undefined ? this.diagnose(event, wrong, countOf(actual, wrong)) : { hint }),
+          hint: hint ?? this.diagnose(event, wrong, countOf(actual, wrong)),
+          evidence: this.citeResult(method, entry),
         },
       );
     }
     this.known = expected;
     this.previous = event;
+    this.previousReturn = t.events.at(-1);
     return actual;
   }
 
-  private diagnose(event: Event, wrong: string, count: number): Diagnosis {
+  /** Cites the call that has just returned, and the event before it. In a simulation, it notes the moment instead. */
+  private citeResult(method: Event['method'], remark: string): Evidence[] {
+    const { t, node, name } = this;
+    if (!node)
+      return [cite.context(this.previousReturn, 'the event before'), cite.failure(findLast(t, 'return'), remark)];
+    t.note(`${name} calls ${method}().`, { node: node.id, at: node.now, remark, method: `ProcessClock.${method}` });
+    return [];
+  }
+
+  private diagnose(event: Event, wrong: string, count: number): string {
     const { previous } = this;
     const isOwn = wrong === this.name;
     if (count === Number(isOwn) && Object.keys({ ...event.before, ...event.sent }).length > FEW)
-      return { hint: 'Does something limit the number of entries, or prune them? A clock never forgets a process.' };
-    if (event.method === 'receive')
-      return { hint: isOwn ? ownEntryHint(event, wrong, count) : mergeHint(event, wrong, count) };
+      return 'Does something limit the number of entries, or prune them? A clock never forgets a process.';
+    if (event.method === 'receive') return isOwn ? ownEntryHint(event, wrong, count) : mergeHint(event, wrong, count);
     if (previous && count === countOf(previous.before, wrong) + Number(isOwn))
-      return {
-        hint: `The ${previous.method}() before it returned the right clock, but its change to this entry is gone. Does ${previous.method}() store the clock that it returns, and does tick() start from all of it?`,
-        at: `ProcessClock.${previous.method}`,
-      };
-    return {
-      hint: isOwn
-        ? 'The own entry starts at 0. tick() adds exactly 1 to it, whatever the other entries are, and then returns the clock.'
-        : 'tick() changes only the entry of its own process, and keeps all others as they are.',
-    };
+      return `The ${previous.method}() before it returned the right clock, but its change to this entry is gone. Does ${previous.method}() store the clock that it returns, and does tick() start from all of it?`;
+    return isOwn
+      ? 'The own entry starts at 0. tick() adds exactly 1 to it, whatever the other entries are, and then returns the clock.'
+      : 'tick() changes only the entry of its own process, and keeps all others as they are.';
   }
 }
 
@@ -112,18 +122,13 @@ function mergeHint({ before, sent }: Event, name: string, count: number): string
     : 'The message knew more than the receiver. Does the merge raise an entry that already exists?';
 }
 
-function clockOf(t: Grading, value: unknown, method: string): VectorClock {
-  const isClock =
+function isClock(value: unknown): boolean {
+  return (
     typeof value === 'object' &&
     value !== null &&
     !Array.isArray(value) &&
-    Object.values(value).every((count) => Number.isInteger(count));
-  t.expect.ok(isClock, `${method}() has to return a vector clock, with a whole number for each process.`, {
-    actual: value,
-    at: `ProcessClock.${method}`,
-    hint: 'Does a missing entry count as 0 wherever you calculate with it?',
-  });
-  return value as VectorClock;
+    Object.values(value).every((count) => Number.isInteger(count))
+  );
 }
 
 /** Neither a returned clock nor that of a message may share memory with the state of the process. */
@@ -132,16 +137,20 @@ export function expectClocksUnchanged(
   methods: readonly Event['method'][],
   news: (index: number) => VectorClock = (index) => ({ bob: index + 1 }),
 ): void {
-  const ann = t.learner.create('ProcessClock', 'ann');
+  const ann = t.learner.create('ProcessClock', 'ann').named('ann');
   const checks: ((later: string) => void)[] = [];
   for (const [index, method] of methods.entries()) {
-    const at = `ProcessClock.${method}`;
     const sent = t.learner.hold(news(index));
     const returned = method === 'tick' ? ann.hold(method) : ann.hold(method, sent);
     const original = returned.value;
+    const event = findLast(t, 'return');
+    const citeChange = (remark: string) => () => [
+      cite.context(event, remark),
+      cite.failure(findLast(t, 'return'), 'changed that object'),
+    ];
     checks.push((later) => {
       t.expect.equal(sent.value, news(index), `${later}() changed the clock that was passed to receive().`, {
-        at,
+        evidence: citeChange('got this object'),
         hint: 'That clock belongs to the sending event. Copy its entries, instead of merging into it or keeping it as your state.',
       });
       t.expect.equal(
@@ -149,7 +158,7 @@ export function expectClocksUnchanged(
         original,
         `A clock that ${method}() had returned changed during a later ${later}().`,
         {
-          at,
+          evidence: citeChange('returned this object'),
           hint: `${method}() returns the object that the process keeps, and ${later}() updates it in place. Return a copy, or build a new clock for each event.`,
         },
       );

@@ -1,5 +1,6 @@
 /** Checks of compare(). */
 import type { Grading } from 'dsim/grading';
+import { cite, findLast } from '../../../../../shared-tests/patterns/evidence.ts';
 import { compare, countOf, findLead, show, type VectorClock } from './clocks.ts';
 
 const MISSING =
@@ -57,8 +58,8 @@ export function expectRelation(
   t.expect.fail(`compare(${show(a)}, ${show(b)}) returned "${String(actual)}", but ${reason}.`, {
     expected,
     actual,
-    at: 'compare',
     hint,
+    evidence: [cite.failure(findLast(t, 'return'), `has to be "${expected}"`)],
   });
 }
 
@@ -77,8 +78,8 @@ export function expectArgumentsUnchanged(t: Grading): void {
     t.expect.ok(compare(actual, clocks[index]!) === 'equal', 'compare() changed one of its arguments.', {
       expected: clocks[index],
       actual,
-      at: 'compare',
-      hint: 'That is probably why reconcile() returned a wrong result. Only read the two clocks, or work on copies.',
+      evidence: () => [cite.failure(findLast(t, 'return'), 'changed an argument')],
+      hint: 'reconcile() also returned a wrong result, and a changed clock can explain that. Only read the two clocks, or work on copies.',
     });
 }
 

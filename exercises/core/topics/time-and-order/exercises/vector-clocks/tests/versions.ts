@@ -1,5 +1,6 @@
 /** Checks of reconcile(). */
 import type { Grading } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import { compare, show, type VectorClock, type Version } from './clocks.ts';
 import { expectArgumentsUnchanged, expectRelation } from './relations.ts';
 
@@ -55,14 +56,14 @@ export const EXAMPLES: readonly (readonly [versions: readonly Version[], hints: 
   [
     [first, first],
     {
-      lost: 'The version is in the list twice. Do the copies eliminate each other? Of equal clocks, exactly one stays.',
+      lost: 'The version is in the list twice. Do the duplicates eliminate each other? Of equal clocks, exactly one stays.',
       twice:
-        'What does reconcile() do when two clocks are equal? Copies are separate objects, so compare their clocks by content.',
+        'What does reconcile() do when two clocks are equal? Duplicates are separate objects, so compare their clocks by content.',
     },
   ],
   [
     [other, other, second, other],
-    { twice: 'Copies aren’t always neighbors in the list. Is each version compared with all that were kept?' },
+    { twice: 'Duplicates aren’t always neighbors in the list. Is each version compared with all that were kept?' },
   ],
   [[third, first], { stale: 'A version replaces all that it knew of, not only its direct predecessor.' }],
   [
@@ -84,14 +85,14 @@ export const EXAMPLES: readonly (readonly [versions: readonly Version[], hints: 
     [both, version('both', { bob: 1, ann: 1 })],
     {
       twice:
-        'The copies list their entries in a different order. Detect copies with compare(), not by a serialized clock.',
+        'The duplicates list their entries in a different order. Detect duplicates with compare(), not by a serialized clock.',
     },
   ],
   [
     [first, version('first', { ann: 1, cat: 0 })],
     {
       twice:
-        'One copy has an entry of 0, which is the same as none. Detect copies with compare(), not by the listed entries.',
+        'One duplicate has an entry of 0, which is the same as none. Detect duplicates with compare(), not by the listed entries.',
     },
   ],
   [[first, version('first', { bob: 1 })], { lost: SAME_TEXT }],
@@ -105,18 +106,23 @@ export const EXAMPLES: readonly (readonly [versions: readonly Version[], hints: 
 ];
 
 export function expectReconciled(t: Grading, given: readonly Version[], hints: Hints = {}): void {
-  const actual = t.learner.call<Version[]>('reconcile', given);
-  const fail = (what: string, hint: string, subject?: Version): never => {
+  const call = t.learner.attempt<Version[]>('reconcile', given);
+  const actual = call.value;
+  const fail = (what: string, hint: string, subject?: Version, why = ''): never => {
     // reconcile() usually relies on compare(), which may be the one at fault.
     if (subject) for (const { clock } of given) t.untold(() => expectRelation(t, subject.clock, clock));
     t.untold(() => expectArgumentsUnchanged(t));
     const input = given.length > 4 ? `${given.length} versions` : given.map(describe).join(', ');
-    return t.expect.fail(`Given ${input || 'no versions'}, reconcile() ${what}.`, { actual, at: 'reconcile', hint });
+    return t.expect.fail(`Given ${input || 'no versions'}, reconcile() ${what}${why}.`, {
+      actual,
+      hint,
+      evidence: [cite.failure(call.event?.end, what)],
+    });
   };
   if (!Array.isArray(actual)) fail('didn’t return a list', '');
   for (const each of actual) {
-    t.expect.shape<Version>(each, { text: 'string', clock: 'object' }, 'reconcile() has to return a list of versions.');
-    if (!each.clock) fail(`returned "${each.text}" without its clock`, '');
+    if (typeof each?.text !== 'string') fail('returned something that isn’t a version', '');
+    if (!each.clock || typeof each.clock !== 'object') fail(`returned "${each.text}" without its clock`, '');
     if (!given.some((one) => isSame(one, each)))
       fail(
         `returned ${describe(each)}, which isn’t among them`,
@@ -127,16 +133,18 @@ export function expectReconciled(t: Grading, given: readonly Version[], hints: H
   const lost = given.find((each) => !successorOf(each) && !actual.some((kept) => isSame(kept, each)));
   if (lost)
     fail(
-      `dropped "${lost.text}", which no other version replaces`,
+      `dropped "${lost.text}"`,
       hints.lost ?? 'Which step removes this version? It may only go if another clock is after its own.',
       lost,
+      ', which no other version replaces',
     );
   const stale = actual.find(successorOf);
   if (stale)
     fail(
-      `kept "${stale.text}", although "${successorOf(stale)!.text}" replaces it`,
+      `kept "${stale.text}"`,
       hints.stale ?? 'Is each version compared with all others, wherever they are in the list?',
       stale,
+      `, although "${successorOf(stale)!.text}" replaces it`,
     );
   const twice = actual.find((each, index) => actual.findIndex((kept) => isSame(kept, each)) < index);
   if (twice)
