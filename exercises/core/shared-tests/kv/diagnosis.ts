@@ -17,13 +17,15 @@ const GENERAL = {
 
 export type Symptom = keyof typeof GENERAL;
 
-/** Hints for a story, in which each symptom has one likely cause. `state` covers both missing and repeated writes, `stale` a deposed leader's read, and `at` names the code under test. */
-export type Suspects = Readonly<Partial<Record<Symptom | 'state' | 'stale' | 'stalled' | 'at', string>>>;
+/**
+ * Hints for a story, in which each symptom has one likely cause. `state` covers both missing and repeated writes, and
+ * `stale` a deposed leader's read.
+ */
+export type Suspects = Readonly<Partial<Record<Symptom | 'state' | 'stale' | 'stalled', string>>>;
 
 export interface Finding {
   readonly seen?: string;
   readonly hint: string;
-  readonly at?: string | undefined;
 }
 
 export interface WrongReply {

@@ -6,8 +6,6 @@ import type { Grading } from 'dsim/grading';
 import { groupOf, say, shardOf, type Answer, type Call, type Listener } from './client.ts';
 import type { Finding, WrongReply } from './diagnosis.ts';
 
-const at = 'KvServer.onRequest';
-
 interface Result extends Answer {
   readonly value: string;
 }
@@ -87,7 +85,6 @@ export class History implements Listener {
           call.kind === 'get'
             ? 'A key that was never written has an empty text as its value, whatever its name.'
             : 'Return the result of applying the command, the saved reply for a duplicate, or "not-leader" if the server has stepped down.',
-        at,
       });
     this.answers.set(call.node, answer);
     const result = { ...answer, value };
@@ -97,7 +94,6 @@ export class History implements Listener {
         `Server ${answer.server} of group ${groupOf(answer.server)} confirms the request to ${say(call)}, although no shard has moved yet.`,
         {
           hint: 'At the start, group 0 owns every shard. Does each Raft run within its own group, and do the other groups reply "wrong-group"?',
-          at,
         },
       );
     if (call.kind === 'move') return void this.moves.set(shard, result);
@@ -175,12 +171,11 @@ export class History implements Listener {
     t.note(`${names[call.node]!.replace('c', 'C')} asks: ${say(call)}.`, { node: call.node, at: call.begun });
     if (earlier && earlier.at > call.begun) noteReply(earlier);
     noteReply(result);
-    const { seen = '', hint, at: culprit = at } = this.diagnose({ ...mismatch, answer: result });
+    const { seen = '', hint } = this.diagnose({ ...mismatch, answer: result });
     return t.expect.fail(`Server ${server} confirms the request to ${say(call)}, ${problem} ${seen}`.trim(), {
       hint,
       ...(expected !== undefined && { expected: abbreviate(expected, 200) || 'an empty text' }),
       actual: abbreviate(result.value, 200) || 'an empty text',
-      at: culprit,
     });
   }
 }

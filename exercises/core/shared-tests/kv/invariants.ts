@@ -4,8 +4,6 @@ import { groupOf } from './client.ts';
 import type { Timeline } from './timeline.ts';
 import { isSnapshot, type Trace } from './trace.ts';
 
-const at = 'KvServer.onMessage';
-
 interface RaftState {
   readonly leadsTerm?: number;
   readonly commitIndex?: number;
@@ -92,7 +90,6 @@ export class Invariants {
       expected: 'at most one leader in each term',
       actual: `server ${first}, then server ${server}`,
       hint: 'A server votes once in each term, even across a crash. Sync its term and its vote before it sends a vote or asks for one, and read both after a restart.',
-      at,
     });
   }
 
@@ -115,7 +112,6 @@ export class Invariants {
         message && isSnapshot({ message })
           ? 'It got a late InstallSnapshot. Compare the last index of a snapshot with your commitIndex, not with your own snapshot, and ignore it unless it is higher.'
           : 'Messages can arrive late, and commitIndex can advance during a wait. Compare with its present value before you set it.',
-      at,
     });
   }
 }

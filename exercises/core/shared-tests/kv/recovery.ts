@@ -47,7 +47,7 @@ export function crashEverywhere(t: Grading, runs: number, rehearse: (t: Grading)
       run(t, point, { story: whole, absent, key, suspects = LOG_ON_DISK }) {
         const { node } = point;
         const story = whole.crashAt(t, point);
-        story.suspects = { at: 'RaftServer', ...suspects };
+        story.suspects = suspects;
         story.slowDisks(story.servers, 0);
         if (crashesTwice) {
           story.restart(node);
@@ -112,7 +112,7 @@ function replacesEntries(t: Grading, restarts = false): Rehearsed & { readonly l
 /** A server restarts with entries that were never committed. Later it leads, with the state that it has built since. */
 function restartsWithLeftovers(t: Grading): void {
   const { story, leader, absent } = replacesEntries(t, true);
-  story.suspects = { at: 'RaftServer', state: LEFTOVERS, misplaced: LEFTOVERS, recomputed: LEFTOVERS };
+  story.suspects = { state: LEFTOVERS, misplaced: LEFTOVERS, recomputed: LEFTOVERS };
   story.crash(leader);
   story.restart(...absent);
   story.finish('cart');
@@ -143,7 +143,6 @@ function restartsBeforeAnOldMessage(t: Grading): void {
   story.crash(other);
   story.do(1, append('cart', 'a1'));
   story.suspects = {
-    at: 'RaftServer',
     missing:
       'A follower restarted, and then got an AppendEntries of an earlier term. Does it save a term that it learns without voting, so that it still refuses the old leader?',
   };

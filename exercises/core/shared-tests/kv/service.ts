@@ -78,7 +78,6 @@ export function retries(t: Grading, at: keyof typeof RETRIES): void {
   const story = new Story(t);
   const leader = loseReply(story);
   story.suspects = {
-    at: 'KvMachine.apply',
     ...RETRIES[at],
     misplaced:
       "This is a retry of a write that was already applied. Does it get the reply that is saved in its own client's session?",
@@ -94,7 +93,6 @@ export function retriesBeforeTheCommit(t: Grading): void {
   const story = new Story(t);
   const leader = story.do(1, append('cart', 'a1'));
   story.suspects = {
-    at: 'KvMachine.apply',
     repeated:
       'The retry arrived before the first copy was applied, so both are in the log. Check the session when you apply a command, not just when the request arrives.',
   };
@@ -112,7 +110,6 @@ export function arrivesLate(t: Grading, write = append): void {
   const story = new Story(t);
   const leader = story.do(1, write('cart', 'a1'));
   story.suspects = {
-    at: 'KvMachine.apply',
     repeated:
       "A copy arrived after the client's next write. Skip every command whose number is lower than the session's, not just an equal one.",
     missing:
@@ -132,7 +129,6 @@ export function writesAtDeposedLeader(t: Grading): void {
   const story = new Story(t);
   const old = story.do(1, append('cart', 'a1'));
   story.suspects = {
-    at: 'RaftServer',
     misplaced:
       'This write waited at a deposed leader, and another command took its index. When a leader steps down, for whatever message, refuse all writes that still wait.',
     missing:
@@ -165,22 +161,47 @@ export function readsWhileSteppingDown(t: Grading): void {
   story.wait(1);
 }
 
-/** Checks that within a second, a deposed leader replies to each client that has asked it since `from`. */
+/** A request waits at a leader that is cut off for long. It may step down by itself, and then has to refuse the request. */
+export function waitsAtIsolatedLeader(t: Grading, what: 'write' | 'read'): void {
+  const story = new Story(t);
+  const old = story.do(1, append('cart', 'a1'));
+  const from = story.now;
+  story.isolate(old);
+  story.ask(1, { ...(what === 'write' ? append('cart', 'a2') : get('cart')), first: old, timeout: 1_600 });
+  story.pass(30);
+  expectReplies(t, story, old, from, what);
+  story.pass(1_500);
+  story.heal();
+  story.wait(1);
+}
+
+/** How many milliseconds a server may take to reply after it has stepped down, which is enough for a sync. */
+const REPLY_TIME = 100;
+
+/** Checks that a second from now, a leader that has stepped down has replied to each client that asked it since `from`. */
 function expectReplies(t: Grading, story: Story, old: number, from: number, what: string): void {
-  const healed = story.now;
-  const waiting = new Set<number>();
+  const end = story.now;
+  /** When the request of each waiting client arrived. */
+  const waiting = new Map<number, number>();
+  let steppedDown = 0;
   story.watch = (view) => {
     const { now, events } = view;
     if (now <= from) return waiting.clear();
-    for (const { kind, node, message } of events) {
-      if (node !== old || !message) continue;
+    if (events[0]?.node !== old) return;
+    // Without a role in inspect(), nothing shows that a server has stepped down.
+    const isLeader = (now < end || waiting.size > 0) && raftStateOf(view, old).leadsTerm !== undefined;
+    steppedDown = isLeader ? Infinity : Math.min(steppedDown, now);
+    for (const { kind, message } of events) {
+      if (!message) continue;
       if (kind === 'send') waiting.delete(message.to);
-      else if (now < healed && !story.servers.includes(message.from)) waiting.add(message.from);
+      else if (isLeader && now < end && !story.servers.includes(message.from)) waiting.set(message.from, now);
     }
-    if (now < healed + 1_000 || waiting.size === 0 || raftStateOf(view, old).leadsTerm !== undefined) return;
+    const [asked] = waiting.values();
+    if (asked === undefined || now < Math.max(end + 1_000, steppedDown + REPLY_TIME)) return;
+    t.note(`Server ${old} gets a ${what} as the leader.`, { node: old, at: asked, remark: 'never answered' });
+    t.note(`Server ${old} steps down.`, { node: old, at: steppedDown });
     t.expect.fail(`Server ${old} is no longer the leader, but never replies to a ${what} that was waiting there.`, {
-      hint: `When a leader steps down, for whatever message, every ${what} that waits gets "not-leader".`,
-      at: 'KvServer.onMessage',
+      hint: `When a leader steps down, for whatever reason, every ${what} that waits gets "not-leader".`,
     });
   };
 }
@@ -209,7 +230,6 @@ export function readsAtNewLeader(t: Grading, restarts: boolean): void {
   const old = story.do(1, append('cart', 'a1'), append('cart', 'a2'));
   const others = story.peersOf(old);
   story.suspects = {
-    at: 'RaftServer',
     missing:
       'This server has just been elected. Does a read wait until an entry of its own term is committed and applied, and fetch the value only after that wait?',
   };
@@ -231,7 +251,6 @@ export function readsWriteNothing(t: Grading): void {
     else if (diskUsage(leader) > before + 500)
       t.expect.fail(`The disk of server ${leader} fills up while clients only read. A get needs no entry in the log.`, {
         hint: 'Confirm the leadership with a round of heartbeats, and append neither the read nor a no-op for it.',
-        at: 'KvServer.onRequest',
       });
   };
   story.do(1, ...Array.from({ length: 40 }, () => get('cart')));

@@ -60,7 +60,6 @@ export function limitDisks(t: Grading, story: Story, servers: readonly number[],
       hint: hint ?? growthHint(full, role, compacted),
       expected: `at most ${DISK} characters`,
       actual: `${diskUsage(full)} characters`,
-      at: 'KvServer',
     });
   };
 }
@@ -95,7 +94,7 @@ export function staysSmall(t: Grading, isOneDown: boolean): void {
       ? 'A follower is down. Does the leader wait for it before it compacts? It has to delete applied entries anyway.'
       : undefined,
   );
-  story.suspects = { at: 'RaftServer', state: OFFSETS, misplaced: OFFSETS, stalled: OFFSETS };
+  story.suspects = { state: OFFSETS, misplaced: OFFSETS, stalled: OFFSETS };
   askToFill(story, 2 * OVERFLOW);
   story.do(4, get('blob'), get('cart'));
 }
@@ -112,7 +111,6 @@ export function restartsQuietly(t: Grading): void {
   const hint =
     "All servers have restarted. Do commitIndex and the last applied index start at the snapshot's last index, and does the saved log continue exactly there?";
   story.suspects = {
-    at: 'RaftServer',
     state:
       'That write was compacted, and then all servers restarted. Is the snapshot saved in the store, and does a restart restore the whole state machine from it?',
     stalled: hint,
@@ -124,7 +122,7 @@ export function restartsQuietly(t: Grading): void {
 
 export function restartsFromSnapshot(t: Grading): void {
   const story = new Story(t);
-  story.suspects = { at: 'RaftServer', state: UNAPPLIED, misplaced: UNAPPLIED, stalled: UNAPPLIED };
+  story.suspects = { state: UNAPPLIED, misplaced: UNAPPLIED, stalled: UNAPPLIED };
   for (const round of [1, 2]) {
     // Some of these appends wait in the log while a snapshot is taken.
     for (const client of [1, 2, 3])
@@ -154,7 +152,7 @@ export function catchesUp(t: Grading, who: 'a follower' | 'an old leader', resta
   leaveOnly(story, behind, 'c');
   if (restarts) story.reboot(behind);
   story.heal();
-  story.suspects = { at: 'RaftServer', state: installHint(who, restarts) };
+  story.suspects = { state: installHint(who, restarts) };
   story.do(4, get('cart'), get('list'), get('blob'));
 }
 
@@ -200,9 +198,8 @@ export function hearsOnlySnapshots(t: Grading): void {
     );
     // No election timeout is as short as 100 ms.
     if (!asksForVote || now - heard > 100) return;
-    t.expect.fail(`Server ${follower} runs for election, although it has just heard from the leader.`, {
+    t.expect.fail(`Server ${follower} starts an election, although it has just heard from the leader.`, {
       hint: 'The leader is sending it snapshots. Does InstallSnapshot restart the election timeout as AppendEntries does, even if it changes nothing?',
-      at: 'RaftServer.onMessage',
     });
   };
   story.pass(500);
@@ -222,7 +219,7 @@ export function oldLeaderSendsSnapshot(t: Grading): void {
   story.add({ kind: 'mend', from: old, to: follower }, { kind: 'mend', from: follower, to: old });
   const hint =
     'A leader of an earlier term has sent a snapshot. Does the follower check the term of InstallSnapshot, and refuse it as it would AppendEntries?';
-  story.suspects = { at: 'RaftServer', stale: hint, state: hint, stalled: hint };
+  story.suspects = { stale: hint, state: hint, stalled: hint };
   story.ask(3, { ...get('cart'), first: old });
   story.pass(150);
   story.heal();
@@ -247,7 +244,6 @@ export function retriesAfterSnapshot(t: Grading, how: 'a restart' | 'InstallSnap
   const reply =
     'This retry is answered from a session that came out of a snapshot. Does a snapshot keep the saved reply as well as the number?';
   story.suspects = {
-    at: 'KvMachine',
     repeated:
       how === 'a restart'
         ? 'Its entry was compacted, and the servers restarted before the retry. Does a snapshot include the sessions, and does restoring it bring them back?'
@@ -277,7 +273,6 @@ export function snapshotArrivesLate(t: Grading): void {
   story.isolate(third);
   story.do(1, append('cart', 'a2'));
   story.suspects = {
-    at: 'RaftServer',
     state:
       'A follower got a delayed InstallSnapshot that ends before its commitIndex. Does that leave its state machine, its log and its saved snapshot unchanged?',
   };
@@ -304,7 +299,7 @@ export function entriesArriveLate(t: Grading): void {
   story.do(1, append('cart', 'a3'), append('cart', 'a4'));
   const hint =
     'A follower got a delayed AppendEntries that begins before its snapshot. Does it skip the entries that the snapshot covers, and leave the rest of its log alone?';
-  story.suspects = { at: 'RaftServer', state: hint, stalled: hint };
+  story.suspects = { state: hint, stalled: hint };
   story.now = Math.max(story.now, sent + delay - 5);
   story.crash(leader);
   story.pass(100);
@@ -336,7 +331,6 @@ export function snapshotEndsBeforeLog(t: Grading, writes: number): void {
   story.delay([follower, third], [leader], 0);
   story.heal();
   story.suspects = {
-    at: 'RaftServer',
     state:
       "A follower got a snapshot that ends before its log does. If its log has the snapshot's last entry, does it keep exactly the entries after that one?",
   };
@@ -352,7 +346,7 @@ export function votesWithEmptyLog(t: Grading, writes: number): void {
   story.pass(100);
   const hint =
     "A server that was far behind asked for the vote of one that had just compacted its log. Does a voter count the snapshot in its last index, and use the snapshot's term if its log is empty?";
-  story.suspects = { at: 'RaftServer', state: hint, stalled: hint };
+  story.suspects = { state: hint, stalled: hint };
   story.crash(leader);
   story.heal();
   story.do(4, get('blob'));
@@ -448,7 +442,6 @@ function expectSyncBeforeAnswer(t: Grading, story: Story, node: number): void {
     t.note(`Server ${node} catches up to index ${after.commitIndex}, and answers at once.`, { node, at: view.now });
     t.expect.fail(`Server ${node} answers the leader before what it has received is on its disk.`, {
       hint: 'The leader counts on whatever a follower acknowledges. Answer InstallSnapshot, like AppendEntries, only after the sync.',
-      at: 'KvServer.onMessage',
     });
   };
 }
@@ -498,7 +491,6 @@ function snapshotArrivesTwice(t: Grading): void {
     t.note(`Server ${node} confirms the snapshot during its sync.`, { node, at: confirmed, isFailure: true });
     t.expect.fail(`Server ${node} confirms a snapshot that isn't on its disk yet, and then loses it in a crash.`, {
       hint: 'The snapshot arrived again while the first copy was being synced. Does the follower wait for a sync before it answers, even if a message changes nothing?',
-      at: 'KvServer.onMessage',
     });
   };
   story.pass(1);
@@ -512,7 +504,7 @@ function crashAndFallBehind(t: Grading, runs: number): void {
     rehearse: takesSnapshots,
     run(t, point, { story: whole, absent, key }) {
       const story = whole.crashAt(t, point);
-      story.suspects = { at: 'RaftServer', missing: ATOMIC, state: ATOMIC, stalled: ATOMIC };
+      story.suspects = { missing: ATOMIC, state: ATOMIC, stalled: ATOMIC };
       story.restart(...absent);
       const leader = story.do(2, append(key, 'y'));
       const others = story.peersOf(point.node);

@@ -161,10 +161,7 @@ export class Story {
       servers,
       this.faults.flatMap((fault) => (fault.kind === 'slow-disk' && fault.perSync > 0 ? [fault.node] : [])),
     );
-    const history = new History(t, names, (wrong) => ({
-      ...diagnose(wrong, trace, this.suspects),
-      at: this.suspects.at,
-    }));
+    const history = new History(t, names, (wrong) => diagnose(wrong, trace, this.suspects));
     const timeline = new Timeline(names);
     const invariants = new Invariants(t, timeline, trace);
     const clients = new Map<number, KvClient>();
@@ -251,7 +248,6 @@ export class Story {
           .map(([server, outcome]) => `server ${server}: ${outcome}`)
           .sort()
           .join(', '),
-        at: this.suspects.at ?? 'KvServer.onRequest',
       },
     );
   }
@@ -284,7 +280,6 @@ function createTrafficCheck(t: Grading, trace: Trace): (view: SimulationView) =>
     t.expect.fail(`The servers flood the network. ${seen}`.trim(), {
       expected: `at most ${most} messages within 100 ms`,
       hint,
-      at: 'KvServer.onMessage',
     });
   };
 }

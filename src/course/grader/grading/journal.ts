@@ -27,10 +27,10 @@ export class Journal {
   /** Whether the entries have their lines of code. */
   readonly isTraced: boolean;
   /** The classes of which one life had several instances. */
-  readonly severalOf = new Set<string>();
+  severalOf: ReadonlySet<string> = new Set();
   /** The messages of the errors with which the test has responded. */
   readonly injectedErrors = new Set<string>();
-  readonly now: () => number;
+  private readonly now: () => number;
   private readonly tracer: Tracer;
   private count = 0;
   /** How many entries came before the work that is being omitted. That work doesn't push them out. */
@@ -49,6 +49,8 @@ export class Journal {
   private lastCrash = -1;
   private stressesNext = false;
   private hasStore = false;
+  /** When the latest omitted work began and ended. */
+  private omitted: { readonly from: number; readonly to: number } | undefined;
 
   /** @param now the virtual time in milliseconds */
   constructor(now: () => number, tracer: Tracer) {
@@ -57,10 +59,15 @@ export class Journal {
     this.isTraced = tracer.isTracing;
   }
 
+  /** When the run ends for its account. Time that passes in omitted work at the very end doesn't count. */
+  get endsAt(): number {
+    return this.omitted?.to === this.now() ? this.omitted.from : this.now();
+  }
+
   create(className: string, values: readonly unknown[]): CreatedObject {
     const ordinal = (this.instances.get(className) ?? 0) + 1;
     this.instances.set(className, ordinal);
-    if (ordinal > 1) this.severalOf.add(className);
+    if (ordinal > 1) this.severalOf = new Set(this.severalOf).add(className);
     const object = { className, ordinal };
     this.enter('create', object, className, values);
     return object;
@@ -150,12 +157,14 @@ export class Journal {
 
   /** Forgets what begins during the work, unless it fails. */
   omit<Result>(work: () => Result): Result {
-    const { entries, completeFrom, count, beforeOmitted } = this;
+    const { entries, completeFrom, count, beforeOmitted, severalOf, endsAt } = this;
     this.beforeOmitted = entries.length;
     try {
       const result = work();
       entries.push(...entries.splice(this.beforeOmitted).filter(({ start }) => start && start.index < count));
       this.completeFrom = completeFrom;
+      this.severalOf = severalOf;
+      this.omitted = { from: endsAt, to: this.now() };
       return result;
     } finally {
       this.beforeOmitted = beforeOmitted;

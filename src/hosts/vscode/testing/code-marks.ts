@@ -127,7 +127,7 @@ export class CodeMarks implements Disposable {
     this.decorate();
   }
 
-  /** Scrolls to the most important mark, and to as many others as fit on the screen with it. */
+  /** Scrolls to the most important mark, and to as many others as fit on the screen with it, unless they are in view. */
   private reveal(): void {
     const { Range, TextEditorRevealType, window } = this.vscode;
     for (const editor of window.visibleTextEditors) {
@@ -141,7 +141,7 @@ export class CodeMarks implements Disposable {
       if (lines.length > 0)
         editor.revealRange(
           new Range(Math.min(...lines, lastScreen), 0, Math.max(...lines), 0),
-          TextEditorRevealType.InCenter,
+          TextEditorRevealType.InCenterIfOutsideViewport,
         );
     }
   }

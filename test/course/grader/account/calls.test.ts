@@ -256,6 +256,14 @@ describe('the account of a test’s calls', () => {
     assert.equal(formatAccount(account({ event: call.end, remark: 'so' })), '1. f() returns 1. [so]');
   });
 
+  it('shows neither the objects nor the time of work that it leaves out', () => {
+    let now = 0;
+    journal = new Journal(() => now, {});
+    journal.create('Breaker', []);
+    journal.omit(() => [journal.create('Breaker', []), (now += 50)]);
+    assert.deepEqual(sentences(), ['breaker = new Breaker()']);
+  });
+
   it('has no response that came after a crash', () => {
     const request = journal.request('f', []);
     journal.crash();

@@ -21,7 +21,7 @@ export function buildCallAccount(
   const cited = byTest.size > 0 ? byTest : findCitedByRun(causeOf(failure), journal.entries, sources);
   const stretches = selectEntries(journal, cited);
   const lanes = new Lanes(stretches.flat(), journal.severalOf);
-  const all = buildRows(stretches, journal.now(), cited, lanes);
+  const all = buildRows(stretches, journal.endsAt, cited, lanes);
   if (all.length === 0) return undefined;
   const shown = selectShown(all, cited, byTest.size > 0);
   const rows = selectKept(all, shown, cited);

@@ -3,6 +3,7 @@ import { cite, findEvents, type Found } from '../../../../../shared-tests/patter
 import { hintFor, sayAdmitted, sayRefused } from './diagnosis.ts';
 import { citeHistory, type PastCall } from './evidence.ts';
 import { Model, type Options } from './model.ts';
+import { findUnitHint } from './units.ts';
 
 export const OPTIONS: Options = {
   failureRate: 0.5,
@@ -25,7 +26,6 @@ export const AT_ONCE = 0;
 const SLOW_PROBE = 3;
 
 const ERROR = 'the dependency failed';
-const at = 'CircuitBreaker.execute';
 
 export interface Action {
   readonly fails: boolean;
@@ -77,11 +77,10 @@ export class Circuit {
     if (!isCalled && !isRefused) this.failUndecided(call);
     if (isCalled && isRefused)
       t.expect.fail('execute() ran the action, and then failed with a CircuitOpenError of its own.', {
-        at,
         hint: 'Decide whether to refuse before you call the action. A call that went through ends as its action does.',
         evidence: [cite.cause(request, 'runs the action'), cite.failure(answer, 'refuses afterward')],
       });
-    if (isCalled !== mayPass) this.failDecision(call, request, hint ?? hintFor(model));
+    if (isCalled !== mayPass) this.failDecision(call, request, hint);
     const { period } = model;
     if (!isCalled) {
       this.history.push({ period, event: answer, outcome: 'refusal', endsAt: t.now });
@@ -89,7 +88,6 @@ export class Circuit {
     }
     if (action.takes !== AT_ONCE && call.state === 'returned')
       t.expect.fail('execute() returned while its action was still running.', {
-        at,
         hint: 'Wait for the action, and return its result.',
         evidence: [cite.cause(request, 'not waited for'), cite.failure(answer, 'returns too early')],
       });
@@ -155,7 +153,6 @@ export class Circuit {
     const action = (): Ref => {
       if (request)
         t.expect.fail('execute() called the action a second time. It has to call it once.', {
-          at,
           hint: '',
           evidence: [cite.context(request, 'the first call'), cite.failure(t.events.at(-1), 'the second call')],
         });
@@ -177,16 +174,18 @@ export class Circuit {
   }
 
   /** @param request the call of the action, unless the breaker has refused it */
-  private failDecision(call: Call, request: Found, hint: Hint): never {
+  private failDecision(call: Call, request: Found, hint: Hint | undefined): never {
     const { t, model } = this;
     const message = request ? sayAdmitted(model, t.now) : sayRefused(model, t.now);
     const evidence = [
       ...citeHistory(model.period, this.history, t.now),
       this.citeOtherBreaker(call),
-      request ? cite.failure(request, 'should be refused') : cite.failure(call.event?.end, 'should go through'),
+      request ? cite.failure(request, 'let this call through') : cite.failure(call.event?.end, 'refused this call'),
     ];
+    if (hint === undefined) return t.expect.fail(message, { hint: hintFor(model), evidence });
+    // A wrong unit looks like the mistake that an example was written for, so that has to be ruled out.
     const fail = (hint: string, observed = ''): never =>
-      t.expect.fail(`${message} ${observed}`.trimEnd(), { at, hint, evidence });
+      t.expect.fail(`${message} ${observed}`.trimEnd(), { hint: t.untold(() => findUnitHint(t)) ?? hint, evidence });
     if (typeof hint === 'string') return fail(hint);
     if (typeof hint === 'function') {
       if (!request) return fail(hint(0));
@@ -215,7 +214,6 @@ export class Circuit {
 
   private failUndecided(call: Call): never {
     return this.t.expect.fail(`execute() neither called the action nor refused the call. It ${endOf(call)}.`, {
-      at,
       hint:
         call.state === 'pending'
           ? 'The breaker decides immediately. Does this call wait for a timer, or for a lock that another call holds during its action?'
@@ -244,7 +242,7 @@ export class Circuit {
         remark = `late: began while ${period.state}`;
         hint = 'The breaker changed state during this call. It ignores the outcome, but the caller still gets it.';
       } else if (period !== model.period) {
-        remark = `makes the breaker ${model.period.state}`;
+        remark = `should make the breaker ${model.period.state}`;
         hint = 'This call changes the breaker’s state, but its caller still gets the outcome of the action.';
       }
       if (isSlow && !isLate)
@@ -259,7 +257,7 @@ export class Circuit {
   private expectOutcome({ action, call, event }: Running, hint: string, remark: string): void {
     const evidence = () => [
       cite.context(event?.end, remark),
-      cite.failure(call.event?.end ?? call.event, 'not the action’s outcome'),
+      cite.failure(call.event?.end ?? call.event, 'ended with another outcome'),
     ];
     const { expect } = this.t;
     if (action.fails) {
@@ -269,16 +267,15 @@ export class Circuit {
       expect.ok(
         isSame,
         `execute() didn’t pass on its action’s error. The action failed with "${ERROR}", but execute() ${endOf(call)}.`,
-        { at, hint, evidence },
+        { hint, evidence },
       );
     } else {
       expect.ok(
         call.state === 'returned',
         `execute() didn’t pass on its action’s result. The action succeeded after ${action.takes} ms, but execute() ${endOf(call)}.`,
-        { at, hint, evidence },
+        { hint, evidence },
       );
       expect.equal(call.value, action.result, 'execute() didn’t return the result of its action.', {
-        at,
         hint,
         evidence,
       });

@@ -36,6 +36,6 @@ export function hintFor({ period, options }: Model): string {
 }
 
 function sayWindow(period: Period, { minimumCalls, failureRate, window }: Options): string {
-  const expired = period.expired > 0 ? ` Calls older than ${window} ms have expired.` : '';
-  return `In the window, ${failuresOf(period)} of ${period.finished.length} calls counted as failed (minimumCalls: ${minimumCalls}, failureRate: ${failureRate}).${expired}`;
+  const expired = period.expired > 0 ? ` Calls older than ${window} ms no longer count.` : '';
+  return `By the rules, ${failuresOf(period)} of ${period.finished.length} calls in the window count as failed (minimumCalls: ${minimumCalls}, failureRate: ${failureRate}).${expired}`;
 }

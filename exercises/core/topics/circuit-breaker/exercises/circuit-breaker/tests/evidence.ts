@@ -44,11 +44,9 @@ export function citeHistory(period: Period, calls: readonly PastCall[], now: num
 function citeTransition(period: Period, calls: readonly PastCall[], now: number): Evidence {
   const { state, since, previous } = period.state === 'half-open' ? period.previous! : period;
   const call = calls.findLast((each) => each.period === previous && each.endedIn === previous && each.endsAt === since);
-  const opened = previous?.state === 'half-open' ? 'reopens it' : previous?.previous ? 'second outage' : 'opens it';
-  return cite.context(
-    call?.event?.end,
-    state === 'closed' ? 'closes it: counts start at 0' : `${opened}, ${now - since} ms ago`,
-  );
+  const opened =
+    previous?.state === 'half-open' ? 'should reopen it' : previous?.previous ? 'second outage' : 'should open it';
+  return cite.context(call?.event?.end, state === 'closed' ? 'should close it' : `${opened}, ${now - since} ms ago`);
 }
 
 /** Cites the admitted calls of a period. Of several in a row that count in the same way, the last one stands for all. */

@@ -134,7 +134,6 @@ class Day {
         expected: `version ${confirmed} or higher`,
         actual: loaded,
         evidence: () => this.citeMissed(call, stream),
-        at: 'EventStore.load',
       }),
     );
     return call;
@@ -155,7 +154,6 @@ class Day {
         expected: `the events through position ${confirmed} at least`,
         actual: `through position ${after + read.length}`,
         evidence: () => this.citeMissed(call),
-        at: 'EventStore.readAll',
       });
     });
     return call;
@@ -207,7 +205,6 @@ class Day {
         {
           hint: this.life > 0 ? HINTS.visible : 'Can two overlapping appends take the same position?',
           evidence: () => explainDirtyRead(t, this.answers[recorded.position - 1], recorded.stream).evidence ?? [],
-          at: 'EventStore.readAll',
         },
       );
     const eventsOf = (stream: string): readonly Recorded[] => log.filter((each) => each.stream === stream);
@@ -225,7 +222,6 @@ class Day {
             ...citeOverlap(t, call.event, findRival(t, call.event!, stream)),
             cite.failure(call.event?.end, `version ${version} has ${state.cents} cents`),
           ],
-          at: 'EventStore.load',
         },
       );
     }
@@ -236,7 +232,7 @@ class Day {
         versions,
         versions.map((_, index) => index + 1),
         'The log has a gap or a repeat in the versions of a stream.',
-        { at: 'EventStore.append', hint: HINTS.race, evidence: () => explainStored(t, card).evidence ?? [] },
+        { hint: HINTS.race, evidence: () => explainStored(t, card).evidence ?? [] },
       );
       const cents = this.balanceOf(events, events.length);
       shop.expectBalance(this.store, card, events.length, cents);
@@ -246,7 +242,6 @@ class Day {
   /** @param events the events of the write's stream */
   private expectWrite({ method, amounts, expected, confirmed, life, call }: Write, events: readonly Recorded[]): void {
     const { t } = this;
-    const at = `EventStore.${method}`;
     const stored = events.filter(({ event }) => amounts.includes(event.cents!)).map(({ version }) => version);
     const isRefused = call.state !== 'pending' && isRefusal(call.value);
     const isStored = call.state === 'pending' ? stored.length > 0 : !isRefused;
@@ -260,7 +255,6 @@ class Day {
           ...this.citeWrite(call.event),
           cite.failure(call.event?.end ?? call.event, `${stored.length} stored, ${versions.length} expected`),
         ],
-        at,
         hint,
       });
     if (isRefused)
@@ -288,7 +282,6 @@ class Day {
             ...citeDecision(t, findDecision(t, amounts[0]!)),
             cite.failure(call.event?.end ?? call.event, `only ${this.balanceOf(events, before)} cents were left`),
           ],
-          at,
         },
       );
     // A crash may have taken back the reason for a refusal.
@@ -303,7 +296,6 @@ class Day {
       {
         hint: 'Only a different version of the same stream is a conflict. An empty list, or another call that is still running, is not.',
         evidence: () => [...this.citeWrite(call.event), cite.failure(call.event?.end, 'should be accepted')],
-        at,
       },
     );
   }

@@ -81,10 +81,14 @@ function upcast({ type, format, cents, euros, town }: CardEvent, release: number
 
 const describe = ({ type, cents, euros }: CardEvent): string => `${type} ${cents ?? euros}`;
 
-const WRONG_EVENTS: Explanation = {
-  message: 'A stream doesn’t have the events that were appended to it.',
-  hint: 'Does each event get a key of its own, which no later append overwrites? Without a separator, card-1 with version 11 and card-11 with version 1 collide.',
-};
+/** Explains a wrong `load` of a stream for which `readAll` disagrees with the appends, too. */
+function explainWrongLog(stream: string, balances: readonly number[]): Explanation {
+  const count = balances.length - 1;
+  return {
+    message: `load() returned the wrong result for ${stream}. readAll() has ${count} ${count === 1 ? 'event' : 'events'} of that stream, with a balance of ${balances.at(-1)} cents.`,
+    hint: 'Follow the stream’s events from append() into the store, and back out. Is each one stored once, under a key that no later write reuses?',
+  };
+}
 
 export class Shop {
   /** The balance that each call of `decide` got. */
@@ -226,13 +230,7 @@ export class Shop {
   }
 
   /** @param finding what to say if the log is wrong as well, so that `load` isn't at fault */
-  expectBalance(
-    store: LearnerObject,
-    stream: string,
-    version: number,
-    cents: number,
-    finding: Explanation = WRONG_EVENTS,
-  ): void {
+  expectBalance(store: LearnerObject, stream: string, version: number, cents: number, finding?: Explanation): void {
     this.expectLoaded(store, stream, this.load(store, stream), version, cents, finding);
   }
 
@@ -243,7 +241,7 @@ export class Shop {
     actual: Loaded,
     version: number,
     cents: number,
-    finding: Explanation = WRONG_EVENTS,
+    finding?: Explanation,
   ): void {
     const { t } = this;
     if (actual.version === version && actual.state?.cents === cents) return;
@@ -257,13 +255,12 @@ export class Shop {
     const isLogRight = version > 0 && events.length === version && balances[version] === cents;
     const { message, hint, evidence } = isLogRight
       ? explainReplay(t, replay, balances, balancesOf(events, 1))
-      : finding;
+      : (finding ?? explainWrongLog(stream, balances));
     failWith(t, message, (evidence ? findCollision(t, stream) : explainStored(t, stream)) ?? {}, {
       evidence: [...(evidence ?? []), answer],
       expected: { version, state: { cents } },
       actual,
       hint,
-      at: isLogRight || version === 0 ? 'EventStore.load' : 'EventStore.append',
     });
   }
 
@@ -292,7 +289,6 @@ export class Shop {
           cite.plain(loads.at(-1)),
           cite.failure(first!.event, `the first of ${applied} calls`),
         ],
-        at: 'EventStore.load',
         hint:
           this.release > 1
             ? 'This is after a deployment. Does load() replace the old snapshot with one that has the new release, even at the same version?'
@@ -327,7 +323,6 @@ export class Shop {
     const { t } = this;
     t.expect.ok(Array.isArray(read), 'readAll() didn’t return a list.', {
       actual: read,
-      at: 'EventStore.readAll',
       hint: '',
     });
     const positions = read.map((each) => each?.position);
@@ -341,7 +336,6 @@ export class Shop {
             wrongIndex === 0
               ? []
               : [...(explainStored(t).evidence ?? []), citeAnswer(t, `position ${after + wrongIndex + 1} is wrong`)],
-          at: wrongIndex === 0 ? 'EventStore.readAll' : 'EventStore.append',
           hint:
             wrongIndex === 0
               ? 'Positions start at 1, and readAll(after) begins at after + 1.'

@@ -4,8 +4,6 @@ import { cite, findEvents, findLast } from '../../../../../shared-tests/patterns
 import { A_WHILE, HINTS, redeem, redeemed, Shop, sold, type CardEvent } from './cards.ts';
 import { citeDecision } from './writes.ts';
 
-const at = 'EventStore.handle';
-
 export function handleAlone(t: Grading): void {
   const shop = new Shop(t);
   const store = shop.open();
@@ -17,7 +15,6 @@ export function handleAlone(t: Grading): void {
     [],
     'decide() refused the command, but handle() didn’t return an empty list.',
     {
-      at,
       hint: 'A refused command isn’t a conflict, and needs no retry.',
       evidence: () => [
         cite.context(findLast(t, 'response', 'decide'), 'refuses'),
@@ -30,7 +27,6 @@ export function handleAlone(t: Grading): void {
     [redeemed(300)],
     'handle() didn’t return the events of its decision.',
     {
-      at,
       hint: 'Load the stream, pass its state to decide(), and append the events at the version that you have loaded.',
     },
   );
@@ -57,7 +53,6 @@ export function handleOneConflict(t: Grading): void {
     return t.expect.fail(
       `After a conflict, handle() ${did}. Another writer had changed the stream while decide() was running.`,
       {
-        at,
         hint,
         evidence: [
           ...citeDecision(t, first),

@@ -42,8 +42,8 @@ export function explainReplay(
       ? {
           message:
             'load() replayed the wrong events. readAll() has others for that stream, or has them in another order.',
-          hint: 'Can the keys of two streams collide, as card-1 with version 11 and card-11 with version 1 do without a separator? Replay a stream’s own events in numeric order.',
-          evidence: [cite.cause(stray.event, `not version ${covered + steps.indexOf(stray) + 1} of this stream`)],
+          hint: 'How does load() find the events of a stream? It has to replay those of exactly that stream, in the numeric order of their versions.',
+          evidence: [cite.cause(stray.event, `applied in place of version ${covered + steps.indexOf(stray) + 1}`)],
         }
       : {
           message: 'load() gave evolve() the right events, but returned another state.',
@@ -63,14 +63,27 @@ export function explainReplay(
       hint: 'Does each stream have a snapshot of its own, computed from exactly the events through its version?',
       evidence: startsAt('starts from this state'),
     };
+  const wrong = `load() returned a balance of ${cents} cents instead of ${balances[length]}.`;
+  const started = `It started from the state of version ${snapshot}`;
+  // Without a stray step, the replay has applied exactly the stream's last events.
+  const isRepeat = !stray && covered < snapshot;
+  const mistake = isRepeat
+    ? `applied ${sayVersions(covered + 1, snapshot)} a second time`
+    : stray
+      ? `called evolve() ${steps.length} times instead of ${length - snapshot}`
+      : `skipped ${sayVersions(snapshot + 1, covered)}`;
   return {
-    message: `load() ${steps.length > length - snapshot ? 'repeated' : 'skipped'} events in its replay. It started from the state of version ${snapshot}, and applied ${steps.length} instead of ${length - snapshot}.`,
+    message: `${wrong} ${started}, and ${mistake}.`,
     hint:
       snapshot === 0
         ? 'If you skip the events that a snapshot covers, start from its state. When you start from the initial state, also after discarding a snapshot, replay all events of that stream from version 1.'
-        : 'A snapshot’s version has to be that of the last event in its state, even if an append comes while load() waits. The replay starts at the next event.',
-    evidence: startsAt(`the state of version ${snapshot}`),
+        : 'A snapshot’s version is that of the last event in its state, so the replay starts at the next event. Compare the version that you save with the one at which you resume.',
+    evidence: startsAt(isRepeat ? `applied version ${covered + 1} again` : `started from version ${snapshot}`),
   };
+}
+
+function sayVersions(first: number, last: number): string {
+  return first === last ? `the event with version ${first}` : `the events with versions ${first} through ${last}`;
 }
 
 /** Cites the last write and the last read of a stored state with this balance. */

@@ -103,7 +103,6 @@ class Day {
         recorded,
         `readAll() had returned position ${recorded.position}, but that event is no longer there.`,
         {
-          at: 'EventStore.readAll',
           hint: HINTS.visible,
           evidence: () => explainDirtyRead(t, answer, recorded.stream).evidence ?? [],
         },
@@ -125,7 +124,6 @@ class Day {
           citeAnswer(t, 'has both payments'),
         ],
         hint: HINTS.decision,
-        at: 'EventStore.handle',
       },
     );
     const left = own.reduce((balance, cents) => balance - cents, 977 + (this.release === 2 ? BONUS : 0));
@@ -146,7 +144,6 @@ class Day {
       {
         evidence: [citeAnswer(t, `should have ${possible.join(' or ')} of them`)],
         hint: call.state === 'pending' ? HINTS.atomic : HINTS.durable,
-        at: `EventStore.${method}`,
       },
     );
   }

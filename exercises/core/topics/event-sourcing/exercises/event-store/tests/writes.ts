@@ -157,6 +157,7 @@ export function findCollision(t: Grading, stream: string | undefined): Cause | u
       if (first && first.stream !== own && write.name.toLowerCase().includes(stream.toLowerCase()))
         return {
           message: `Two streams share the key "${write.name}".`,
+          hint: 'Put a separator between the parts of a key. Without one, card-1 with version 11 and card-11 with version 1 collide.',
           evidence: [
             cite.context(first.write, `written for ${first.stream}`),
             cite.cause(write, `overwritten for ${own}`),

@@ -1,5 +1,6 @@
 /** The broker that the learner's service publishes to, and the customers who place orders. */
-import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
+import type { Call, Evidence, Grading, LearnerObject, Ref } from 'dsim/grading';
+import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import {
   explainChangedId,
   explainFalseDeadLetter,
@@ -12,6 +13,7 @@ import {
   type Finding,
   type Remedy,
 } from './diagnosis.ts';
+import { citeOrder, findAnswerBefore, findRemoval } from './evidence.ts';
 import { isRefused, Ledger, SYNC, type Attempt, type Entry, type Order } from './ledger.ts';
 
 interface Message {
@@ -49,11 +51,8 @@ export class Broker {
   private readonly t: Grading;
   private readonly fateOf: (order: Order) => Fate;
   private readonly ledger = new Ledger();
-  /** What happened to the orders of each customer, in words. */
-  private readonly stories = new Map<string, string[]>();
   /** The orders that were published since the case failed, while `findRemedy` looks for the cause. */
   private probed: Set<string> | undefined;
-  private lastEvent = 0;
 
   constructor(t: Grading, fateOf: (order: Order) => Fate = () => 'confirmed') {
     this.t = t;
@@ -79,8 +78,6 @@ export class Broker {
 
   /** @param downtime the milliseconds between the crash and the restart */
   crash(downtime = 0): LearnerObject {
-    const later = this.t.now - this.lastEvent;
-    for (const story of this.stories.values()) story.push(`the process crashes ${later} ms later`);
     this.ledger.crashes.push(this.t.now);
     this.t.crash();
     if (downtime > 0) this.t.advance(downtime);
@@ -93,15 +90,12 @@ export class Broker {
     const order: Order = { id: `${customer}-${ledger.of(customer).length + 1}`, customer, item: 'book' };
     const entry: Entry = { order, life: ledger.life, at: t.now, attempts: [] };
     ledger.entries.push(entry);
-    this.tell(customer, `place() is called for ${order.id}`);
     entry.call = service.start('place', order);
     entry.call.whenReturned(() => {
-      this.tell(customer, `place() returns for ${order.id}`);
       if (t.now - entry.at < SYNC)
         this.fail(entry, {
           message: `place() returned before ${order.id} was on the disk, so a crash can still lose it.`,
           hint: SYNC_FIRST,
-          method: 'place',
         });
     });
     return entry.call;
@@ -140,12 +134,18 @@ export class Broker {
     return call;
   }
 
+  /** Cites what has become of an order, and the last message that got no answer. */
+  citeBlocked(id: string | undefined): Evidence[] {
+    const timeout = this.t.events.findLast(({ kind, error }) => kind === 'response' && error !== undefined);
+    return [...this.cite(this.entryOf(id)), cite.context(timeout, 'another customer’s timeout')];
+  }
+
   /** Checks that the orders of all other customers have reached the broker. */
   expectPublishedWithout(customer: string): void {
     for (const entry of this.ledger.entries)
       if (entry.order.customer !== customer && entry.call?.state === 'returned' && !this.has(entry))
         this.fail(entry, {
-          message: `${entry.order.id} wasn’t published while the broker couldn’t take the messages of ${customer}. Customers don’t wait for each other.`,
+          message: `${entry.order.id} wasn’t published while the broker couldn’t take the messages of ${customer}. That is head-of-line blocking.`,
           hint: 'Do the relays of different customers share a lock, a round or a backoff?',
         });
   }
@@ -163,8 +163,12 @@ export class Broker {
       if (found || entry.call?.state === 'returned') this.expectFound(entry, found);
       if (!found && this.has(entry)) this.fail(entry, explainUnsynced(entry));
       if (found && !this.has(entry)) {
+        // The search for a remedy crashes the service, so the evidence is collected first.
+        const [evidence, write] = [this.cite(entry), findRemoval(t, entry)];
+        const removal =
+          write && !write.isLost ? { key: write.name, answer: findAnswerBefore(t, entry, write) } : undefined;
         const remedy = t.untold(() => this.findRemedy(service, entry.order));
-        this.fail(entry, explainUnpublished(ledger, entry, remedy));
+        this.fail(entry, explainUnpublished(ledger, entry, remedy, removal), evidence);
       }
     }
   }
@@ -173,7 +177,6 @@ export class Broker {
     const { order, life } = entry;
     if (found)
       return this.t.expect.equal(found, order, 'find() returns the order as it was placed.', {
-        at: 'OrderService.find',
         hint: '',
       });
     const message = `place() had returned for ${order.id}, but find() doesn’t return it`;
@@ -183,12 +186,10 @@ export class Broker {
         ? {
             message: `${message} after a crash.`,
             hint: `${SYNC_FIRST} Does find() read it from the store?`,
-            method: 'place',
           }
         : {
             message: `${message}.`,
             hint: 'An order stays saved, whatever becomes of its message. Is it stored apart from the outbox, where no other order overwrites it?',
-            method: 'find',
           },
     );
   }
@@ -208,27 +209,21 @@ export class Broker {
     return comesWithin(PATIENCE) ? 'restart' : 'nothing helps';
   }
 
-  /** Fails, with what happened to the customer's orders. */
-  private fail(entry: Entry | undefined, { message, hint, method }: Finding): never {
-    const story = entry && { actual: this.stories.get(entry.order.customer)?.slice(-15).join('\n') };
-    return this.t.expect.fail(message, { ...story, at: `OrderService.${method ?? 'start'}`, hint });
+  private fail(entry: Entry | undefined, { message, hint, other }: Finding, evidence = this.cite(entry)): never {
+    const published = other && cite.context(other.attempts.at(-1)?.request, `published ${other.order.id}`);
+    return this.t.expect.fail(message, { hint, evidence: published ? [...evidence, published] : evidence });
+  }
+
+  private cite(entry: Entry | undefined): Evidence[] {
+    return entry ? citeOrder(this.t, entry) : [];
   }
 
   private has(entry: Entry): boolean {
     return this.arrived.includes(entry.order.id) || isRefused(entry);
   }
 
-  private entryOf(id: string): Entry | undefined {
+  private entryOf(id: string | undefined): Entry | undefined {
     return this.ledger.entries.find(({ order }) => order.id === id);
-  }
-
-  private tell(customer: string, line: string): void {
-    const story = this.stories.get(customer) ?? [];
-    this.stories.set(customer, story);
-    this.lastEvent = this.t.now;
-    const [last, times] = story.at(-1)?.split(' × ') ?? [];
-    if (last === line) story[story.length - 1] = `${line} × ${Number(times ?? 1) + 1}`;
-    else story.push(line);
   }
 
   private publish(): Ref {
@@ -245,12 +240,11 @@ export class Broker {
       }
       const entry = this.entryOf(order.id);
       t.expect.equal(order, entry?.order, 'A message has the order as it was placed.', {
-        at: 'OrderService.start',
         hint: '',
       });
       return this.receive(id, entry!);
     };
-    return t.callback(publish);
+    return t.callback(publish, { service: 'Broker', label: ({ order }: Message) => `publish(${order.id})` });
   }
 
   private receive(id: string, entry: Entry): Ref {
@@ -258,8 +252,15 @@ export class Broker {
     const { order } = entry;
     const fate = this.fateOf(order);
     const answer = fate === 'confirmed' || fate === 'refused' ? fate : undefined;
-    const attempt: Attempt = { id, life: this.ledger.life, at: t.now, endsAt: t.now + DURATIONS[fate], answer };
-    this.tell(order.customer, `${order.id} is published: ${answer ?? 'no answer'}`);
+    const request = t.events.at(-1)!;
+    const attempt: Attempt = {
+      request,
+      id,
+      life: this.ledger.life,
+      at: t.now,
+      endsAt: t.now + DURATIONS[fate],
+      answer,
+    };
     this.check(entry, attempt);
     entry.attempts.push(attempt);
     if (fate === 'confirmed' || fate === 'no-answer') this.take(entry);
@@ -269,22 +270,24 @@ export class Broker {
   private check(entry: Entry, attempt: Attempt): void {
     const { ledger } = this;
     const [first] = entry.attempts;
-    if (attempt.at - entry.at < SYNC) this.fail(entry, explainUnsynced(entry));
+    const fail = (finding: Finding): never =>
+      this.fail(entry, finding, this.cite({ ...entry, attempts: [...entry.attempts, attempt] }));
+    if (attempt.at - entry.at < SYNC) fail(explainUnsynced(entry));
     const answered = entry.attempts.findLast(({ answer }) => answer);
     if (answered && answered.endsAt < attempt.at && !ledger.mayBeForgotten(answered))
-      this.fail(entry, explainRepeat(ledger, entry, answered));
-    if (first && first.id !== attempt.id) this.fail(entry, explainChangedId(entry, first, attempt));
+      fail(explainRepeat(ledger, entry, answered));
+    if (first && first.id !== attempt.id) fail(explainChangedId(entry, first, attempt));
     const other = first ? undefined : ledger.entries.find(({ attempts }) => attempts[0]?.id === attempt.id);
-    if (other) this.fail(entry, explainSharedId(entry, other, attempt.id));
+    if (other) fail(explainSharedId(entry, other, attempt.id));
     const waited = attempt.at - ledger.turnOf(entry);
     if (this.hasFewOrders && !first && waited > PATIENCE)
-      this.fail(entry, {
+      fail({
         message: `${entry.order.id} was its customer’s next order for ${Math.round(waited)} ms before it was published. It is due within ${PATIENCE} ms.`,
         hint: 'What is the relay waiting for? Can it miss a new order, or does it still back off because of another message?',
       });
     const [failed, retried] = ledger.sinceRestart(entry);
     if (failed && !retried && attempt.at - failed.endsAt > FIRST_RETRY)
-      this.fail(entry, {
+      fail({
         message: `${entry.order.id} got no answer, and its first retry came ${Math.round(attempt.at - failed.endsAt)} ms later. It is due within a second.`,
         hint: ledger.entries.some(({ attempts }) => attempts.length > 1)
           ? 'Other messages had been retried before. Does the backoff start over for each message?'

@@ -1,11 +1,19 @@
 /** Once the service has broken a rule, its calls tell which decision led there. */
+import type { Found } from '../../../../../shared-tests/patterns/evidence.ts';
 import { isRefused, type Attempt, type Entry, type Ledger } from './ledger.ts';
 
 export interface Finding {
   readonly message: string;
   readonly hint: string;
-  /** The method at fault, which is `start` by default. */
-  readonly method?: 'place' | 'find' | 'deadLetters';
+  /** Another order that the message names. */
+  readonly other?: Entry;
+}
+
+/** A write that took a message out of the store. */
+interface Removal {
+  readonly key: string;
+  /** The answer that came right before the write, for a message that was in flight when this one was saved. */
+  readonly answer: Found;
 }
 
 /** What it took to get an overdue message published. */
@@ -20,18 +28,18 @@ export function explainUnsynced({ order }: Entry): Finding {
 
 export function explainChangedId({ order }: Entry, first: Attempt, again: Attempt): Finding {
   return {
-    message: `The message of ${order.id} got another id ${again.life > first.life ? 'after a restart' : 'in a retry'}, so consumers can’t recognize the duplicate.`,
-    hint: `It was "${first.id}", and then "${again.id}". Choose the id once and save it with the order, or derive it from the order’s id.`,
+    message: `The message of ${order.id} got another ID ${again.life > first.life ? 'after a restart' : 'in a retry'}, so consumers can’t recognize the duplicate.`,
+    hint: `It was "${first.id}", and then "${again.id}". Choose the ID once and save it with the order, or derive it from the order’s ID.`,
   };
 }
 
 export function explainSharedId(entry: Entry, other: Entry, id: string): Finding {
-  const message = `${entry.order.id} has the message id "${id}", which ${other.order.id} has already used. Consumers would drop it as a duplicate.`;
+  const message = `${entry.order.id} has the message ID "${id}", which ${other.order.id} has already used. Consumers would drop it as a duplicate.`;
   const hint =
     entry.life === other.life
-      ? 'What is the id made of? It has to differ across customers, for orders that are placed at the same moment, and after the outbox has emptied.'
-      : 'The process restarted in between. Does a counter start over? Save it with the order, or derive the id from the order’s id.';
-  return { message, hint, method: 'place' };
+      ? 'What is the ID made of? It has to differ across customers, for orders that are placed at the same moment, and after the outbox has emptied.'
+      : 'The process restarted in between. Does a counter start over? Save it with the order, or derive the ID from the order’s ID.';
+  return { message, hint, other };
 }
 
 export function explainRepeat(ledger: Ledger, entry: Entry, answered: Attempt): Finding {
@@ -64,6 +72,7 @@ export function explainOvertaking(ledger: Ledger, entry: Entry, overtaking: Entr
   const rule = 'A customer’s orders are published in the order in which they were placed.';
   if (before.some(({ answer, endsAt }) => !answer && endsAt > sent.at))
     return {
+      other: overtaking,
       message: `${early} was sent while ${late} was still in flight, and has overtaken it. ${rule}`,
       hint:
         explainSecondRelay(ledger, entry) ??
@@ -71,19 +80,26 @@ export function explainOvertaking(ledger: Ledger, entry: Entry, overtaking: Entr
     };
   if (before.some(({ answer }) => !answer))
     return {
+      other: overtaking,
       message: `Attempt ${before.length} at ${late} got no answer, and the relay went on to ${early}. ${rule}`,
       hint: 'An unanswered message stays first in its customer’s queue, and blocks the later ones until the broker answers.',
     };
   return {
+    other: overtaking,
     message: `${early} was published before ${late}${sent.life > entry.life ? ' after a restart' : ''}. ${rule}`,
     hint:
       early < late
-        ? `As text, ${early} sorts first. Do you sort the outbox by ids or keys, instead of keeping the order of placement?`
+        ? `As text, ${early} sorts first. Do you sort the outbox by IDs or keys, instead of keeping the order of placement?`
         : 'How does the relay choose a customer’s next message? It has to be the oldest, counting those from before a restart.',
   };
 }
 
-export function explainUnpublished(ledger: Ledger, entry: Entry, remedy: Remedy): Finding {
+export function explainUnpublished(
+  ledger: Ledger,
+  entry: Entry,
+  remedy: Remedy,
+  removal: Removal | undefined,
+): Finding {
   const { id, customer } = entry.order;
   const attempts = ledger.sinceRestart(entry).length;
   if (attempts > 0 && remedy === 'time')
@@ -104,6 +120,8 @@ export function explainUnpublished(ledger: Ledger, entry: Entry, remedy: Remedy)
       message: `${id} is saved, but was published late, although the broker was answering.`,
       hint: 'What does the relay wait for? Wake it in place(), or poll more often and send all waiting messages in each round.',
     };
+  if (removal && entry.attempts.length === 0 && remedy === 'nothing helps')
+    return explainRemoved(ledger, entry, removal);
   if (entry.life < ledger.life) return explainNotResumed(ledger, entry, remedy);
   const before = ledger.of(customer).findLast(({ attempts }) => attempts.length > 0);
   if (before && isRefused(before) && remedy !== 'nothing helps')
@@ -126,8 +144,7 @@ export function explainUnpublished(ledger: Ledger, entry: Entry, remedy: Remedy)
   if (entry.life > 0)
     return {
       message: `${id} was placed after a restart and is saved, but its message was never sent.`,
-      hint: 'Does a counter start over after a restart, so that the message gets the id or the key of an older one? Or does start() replace the outbox with an outdated copy?',
-      method: 'place',
+      hint: 'Does a counter start over after a restart, so that the message gets the ID or the key of an older one? Or does start() replace the outbox with an outdated copy?',
     };
   if (ledger.entries.length === 1)
     return {
@@ -135,10 +152,29 @@ export function explainUnpublished(ledger: Ledger, entry: Entry, remedy: Remedy)
       hint: 'The relay is a loop: take the oldest message, publish it until there is an answer, and take it out of the outbox.',
     };
   return {
-    message: `${id} is saved, but its message was never sent, not even after a restart. Other orders were using the outbox, too.`,
+    message: `${id} is saved, but its message was never sent, not even after a restart.`,
     hint:
       explainSecondRelay(ledger, entry) ??
-      'The message was probably overwritten or removed. Is the outbox read before a wait, such as publish(), and written back after it? Read it again, and remove only the message that was answered.',
+      'Follow its message from place() into the store. What makes the relay pass over it?',
+  };
+}
+
+function explainRemoved(ledger: Ledger, entry: Entry, { key, answer }: Removal): Finding {
+  const message = `${entry.order.id} is saved, but was never published. A later write to "${key}" dropped its message.`;
+  if (entry.life < ledger.life)
+    return {
+      message,
+      hint: 'The process restarted in between. Load the outbox and any counter from the store before you write them again.',
+    };
+  return {
+    message,
+    hint:
+      explainSecondRelay(ledger, entry) ??
+      (answer
+        ? 'That write followed a publish() that had begun before this order was placed. Does it use an outbox that was read before the wait? Read it again, and remove only the message that was answered.'
+        : entry.life > 0
+          ? 'It was placed after a restart. Does a counter start over, so that its message shares an ID or a key with an older one?'
+          : 'A message has to stay in the store until the broker has answered it. Which messages does that write mean to remove?'),
   };
 }
 
@@ -154,13 +190,6 @@ function explainNotResumed(ledger: Ledger, entry: Entry, remedy: Remedy): Findin
     return {
       message: `${message} The crash came in the middle of its place().`,
       hint: 'Are the order and its message saved by separate syncs? Set both with no wait in between, and then sync once.',
-      method: 'place',
-    };
-  if (ledger.entries.some(({ life }) => life > entry.life))
-    return {
-      message: `${message} A new order was placed after the restart.`,
-      hint: 'Has the new message overwritten the old one? Load the outbox and any counter from the store before place() uses them.',
-      method: 'place',
     };
   if (entry.attempts.length > 0 && ledger.of(customer).some((each) => ledger.sinceRestart(each).length > 0))
     return {
@@ -178,9 +207,8 @@ function explainNotResumed(ledger: Ledger, entry: Entry, remedy: Remedy): Findin
 export function explainFalseDeadLetter(entry: Entry | undefined, id: string): Finding {
   if (!entry)
     return {
-      message: `deadLetters() names ${JSON.stringify(id)}, which isn’t the id of an order.`,
-      hint: 'Return the ids of the orders, not those of their messages.',
-      method: 'deadLetters',
+      message: `deadLetters() names ${JSON.stringify(id)}, which isn’t the ID of an order.`,
+      hint: 'Return the IDs of the orders, not those of their messages.',
     };
   const timeouts = entry.attempts.filter(({ answer }) => !answer).length;
   const message = `deadLetters() names ${id}, which the broker has never refused.`;

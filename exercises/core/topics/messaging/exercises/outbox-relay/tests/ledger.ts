@@ -1,5 +1,5 @@
 /** What the tests have seen of each order. */
-import type { Call } from 'dsim/grading';
+import type { Call, RecordedEvent } from 'dsim/grading';
 
 export interface Order {
   readonly id: string;
@@ -9,6 +9,7 @@ export interface Order {
 
 /** One call of `publish`. */
 export interface Attempt {
+  readonly request: RecordedEvent;
   readonly id: string;
   readonly life: number;
   readonly at: number;

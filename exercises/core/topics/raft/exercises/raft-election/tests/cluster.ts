@@ -85,8 +85,7 @@ function serverOf(t: Grading, node: number, shown: unknown): Server | undefined 
     fields,
     'inspect() has to show role, term and log.',
   );
-  if (!Array.isArray(log))
-    t.expect.fail('inspect() has to show the log as a list.', { actual: log, hint: '', at: 'RaftServer.inspect' });
+  if (!Array.isArray(log)) t.expect.fail('inspect() has to show the log as a list.', { actual: log, hint: '' });
   const state = shown as Record<string, unknown>;
   return { node, role, term, log, votedFor: 'voted_for' in state ? state.voted_for : state.votedFor };
 }

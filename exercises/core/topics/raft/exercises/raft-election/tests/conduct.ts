@@ -21,7 +21,6 @@ export function checkTurn(t: Grading, turn: Turn, history: History): void {
       hint: got
         ? 'Compare the term of a message with your own before you adopt it, and ignore a message of an earlier term.'
         : 'Does it assign a term that it read before a wait? A later term may have arrived in the meantime.',
-      at: 'RaftServer.onMessage',
       clues: [
         becomes(history.beganOf(node, before.term), 'the later term'),
         got && gets(got, 'of an earlier term', 'cause'),
@@ -41,7 +40,6 @@ export function checkTurn(t: Grading, turn: Turn, history: History): void {
       `Server ${node} sends heartbeats as a follower. It never won term ${after.term}, but sends everyone ${say(heartbeat)}.`,
       {
         hint: 'Stop the heartbeat timer when a leader steps down, or check the role when it fires.',
-        at: 'RaftServer.onTimer',
         clues: [
           becomes(history.roleChangeOf(turn), 'not the leader'),
           timesOut(turn, 'still running', 'cause'),
@@ -55,7 +53,6 @@ export function checkTurn(t: Grading, turn: Turn, history: History): void {
       `Server ${node} steps down for an outdated message. It is a ${before.role} in term ${before.term}, and the message is of term ${termOf(got.sent)}.`,
       {
         hint: 'Check the term first. A heartbeat or request of an earlier term changes nothing.',
-        at: 'RaftServer.onMessage',
         clues: [
           becomes(
             before.role === 'leader'
@@ -75,18 +72,15 @@ function expectWaitAfterRestart(t: Grading, turn: Turn, history: History): void 
   const { node, now, after } = turn;
   const restart = history.turnsOf(node).findLast(({ cause }) => cause === 'restart');
   if (!restart || now - restart.now >= SHORTEST_WAIT) return;
-  const at = 'RaftServer.onRestart';
   if (restart === turn) {
     const win = history.winOf(node, after!.term);
     failWith(t, `Server ${node} restarts as a ${after!.role}. It has to wait for a leader first.`, {
       hint: 'A server always restarts as a follower, whatever it was before the crash.',
-      at,
       clues: [win && becomes(history.turnOf(win), 'before the crash'), becomes(turn, 'not a follower', 'failure')],
     });
   }
-  failWith(t, `Server ${node} runs for election only ${Math.round(now - restart.now)} ms after its restart.`, {
+  failWith(t, `Server ${node} starts an election only ${Math.round(now - restart.now)} ms after its restart.`, {
     hint: 'Which timeout does onRestart() set? It is 150 to 300 ms, like any other, so that a healthy leader is heard first.',
-    at,
     clues: [
       becomes(restart, 'has to wait for a leader'),
       timesOut(turn, 'less than 150 ms', 'cause'),
@@ -106,10 +100,9 @@ export function failToRun(t: Grading, node: number, history: History): never {
   const turn = history.roleChangeOf({ node, step: Infinity });
   const { cause, before, after, got } = turn;
   const earlier = before?.role === 'leader' ? history.roleChangeOf({ node, step: turn.step - 1 }) : undefined;
-  const fail = (event: string, hint: string, method: string): never =>
+  const fail = (event: string, hint: string): never =>
     failWith(t, `Server ${node} starts no election after it ${event}. It hears from no leader for a whole second.`, {
       hint,
-      at: `RaftServer.${method}`,
       clues: [
         earlier && becomes(earlier, 'needs no election timer'),
         got && gets(got, 'makes it step down'),
@@ -120,19 +113,15 @@ export function failToRun(t: Grading, node: number, history: History): never {
     fail(
       'fails to win one',
       'An election can end without a winner. Does a candidate set its election timer again, and run again when it fires?',
-      'onTimer',
     );
   if (before)
     fail(
       `steps down as the ${before.role}`,
       'Does stepping down set the election timer, whichever message brought the later term?',
-      'onMessage',
     );
-  if (cause === 'restart')
-    fail('restarts', 'Timers are lost in a crash. Does onRestart() set the election timer?', 'onRestart');
+  if (cause === 'restart') fail('restarts', 'Timers are lost in a crash. Does onRestart() set the election timer?');
   return fail(
     'comes up',
     'Does onStart() set an election timer of 150 to 300 ms, and does onTimer() then start the next term and ask for votes?',
-    'onStart',
   );
 }

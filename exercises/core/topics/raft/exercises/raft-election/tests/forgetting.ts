@@ -70,7 +70,7 @@ export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[],
   const told =
     answer ?? turns.flatMap(({ sent }) => sent).find((sent) => history.isRequest(sent) && termOf(sent) === term);
   if (lost.length === 0 || !told) return explainOmission(vote, term, restarts);
-  const clues = answer ? [] : [sends(told, `term ${term} isn’t saved yet`, 'cause')];
+  const clues = answer ? [] : [sends(told, `sent before term ${term} was saved`, 'cause')];
   if (history.turnOf(told).cause === 'sync') {
     const restored = restarts[0]?.after?.term ?? 0;
     // The lost writes may only have repeated what the disk had. A term that falls back shows that they mattered.

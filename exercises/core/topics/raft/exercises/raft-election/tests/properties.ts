@@ -11,8 +11,6 @@ import { comparisonHint, isAhead, show, summarize } from './logs.ts';
 import { isLeader, majorityOf, nameServers, type Check, type Server } from './servers.ts';
 import { explainStall, failForNewTerm } from './stalls.ts';
 
-const at = 'RaftServer';
-
 export function all(...checks: readonly Check[]): Check {
   return (up, now, history) => checks.forEach((check) => check(up, now, history));
 }
@@ -34,7 +32,6 @@ export function expectElections(t: Grading, seeds: number, runCluster: (t: Gradi
   // When a later failure is repeated, only its seed runs.
   t.expect.ok(isElected || runs < seeds, `No server was elected in any of ${seeds} runs.`, {
     hint: 'In these runs, candidates compete and messages are slow or arrive twice. Does a candidate still win as soon as it has a majority?',
-    at,
   });
 }
 
@@ -53,7 +50,6 @@ export function leaderBy(t: Grading, servers: number, deadlines: readonly number
       expected: `a leader, and ${majorityOf(servers)} of ${servers} servers in its term`,
       actual: up.map(({ node, role, term }) => `server ${node}: ${role}, term ${term}`).join('\n'),
       hint: 'Follow the last election in the failing run: who asks, who answers, and what does the candidate count?',
-      at,
     });
   };
 }
@@ -101,7 +97,6 @@ export function expectPromptElections(t: Grading): void {
     expected: 'about 200 ms: the first election timeout ends after 150 to 300 ms, and two votes are enough',
     actual: `${mean} ms, on average over ${times.length} runs`,
     hint: 'Check the range of your election timeouts, and that a candidate wins as soon as it has a majority, which is two of three here.',
-    at,
   });
 }
 
@@ -119,7 +114,6 @@ export function waitsForTimeouts(t: Grading, node: number): Check {
         expected: 'an election timeout of 150 to 300 ms',
         actual: `${waited} ms`,
         hint: 'Check how you compute the timeout: it is never less than 150 ms, for a follower or a candidate.',
-        at: 'RaftServer.onTimer',
       });
     last = { term, at: now };
   };
@@ -159,7 +153,6 @@ export function sendsHeartbeats(t: Grading, from: number, until: number): Check 
           timesOut(history.turnOf(last.sent), 'should be 50 ms', 'cause'),
           gets(last, `${Math.round(last.now - previous.now)} ms later`, 'failure'),
         ],
-        at: 'RaftServer.onTimer',
       });
     }
   };
@@ -186,7 +179,6 @@ export function upToDateLeader(t: Grading, servers: number): Check {
             lastAppend(server.node, history),
             change(history.turnsOf(server.node).at(-1)!, `has ${show(server.log)}`, 'entries are missing', 'failure'),
           ],
-          at,
         });
     }
     const all = [...latest.values()];
@@ -209,7 +201,6 @@ export function upToDateLeader(t: Grading, servers: number): Check {
             ...ahead.slice(0, 3).map(({ node }) => lastAppend(node, history)),
             becomes(history.roleChangeOf({ node: leader.node, step: Infinity }), summarize(leader.log), 'failure'),
           ],
-          at: 'RaftServer.onMessage',
         },
       );
     }

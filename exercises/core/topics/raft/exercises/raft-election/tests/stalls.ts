@@ -10,7 +10,6 @@ import type { Delivery, History, Sending, Turn } from './history.ts';
 import { isAhead, show, summarize } from './logs.ts';
 import { isRefusal, say, termOf } from './messages.ts';
 
-const at = 'RaftServer.onMessage';
 /** This many milliseconds are enough for a request, a sync and an answer. */
 const ROUND_TRIP = 50;
 
@@ -45,13 +44,11 @@ export function explainStall(t: Grading, servers: number, up: readonly Server[],
     failWith(t, 'Servers become candidates, but send no messages.', {
       hint: 'A candidate asks every peer for its vote.',
       clues: finished.slice(-2).map((turn) => becomes(turn, 'asks for no vote', 'failure')),
-      at: 'RaftServer.onTimer',
     });
   const terms = new Set(finished.map(({ after }) => after!.term));
   if (finished.length > (terms.size * up.length) / 2)
-    failWith(t, 'The vote is split in every term. The servers run for election at the same time.', {
+    failWith(t, 'The vote is split in every term. The servers start their elections at the same time.', {
       hint: 'Draw a new random timeout between 150 and 300 ms each time you set the election timer.',
-      at: 'RaftServer.onTimer',
       clues: finished
         .slice(-3)
         .map((turn) => timesOut(turn, `runs in term ${turn.after!.term}, at ${Math.round(turn.now)} ms`, 'failure')),
@@ -67,7 +64,6 @@ function expectCurrentLeader(t: Grading, heartbeat: Delivery, history: History):
     failWith(t, `No leader is elected. Server ${sent.node}, a follower, sends ${say(sent)} on a timer.`, {
       hint: 'Is that a heartbeat? It would hold off elections. Stop the heartbeat timer when a leader steps down, or check the role when it fires.',
       clues: [becomes(history.roleChangeOf(sent), 'not the leader'), sends(sent, 'sent by a follower', 'failure')],
-      at: 'RaftServer.onTimer',
     });
   if (sent.term < term)
     failWith(
@@ -75,7 +71,6 @@ function expectCurrentLeader(t: Grading, heartbeat: Delivery, history: History):
       `Outdated heartbeats keep server ${node} from starting an election. It is in term ${term}, and they are of term ${sent.term}.`,
       {
         hint: 'Check the term of a heartbeat before you restart the election timer. A deposed leader must not hold off elections.',
-        at,
         clues: [
           change(history.beganOf(node, term), `enters term ${term}`, 'the later term'),
           gets(heartbeat, 'from a deposed leader', 'cause'),
@@ -90,7 +85,6 @@ function expectCurrentLeader(t: Grading, heartbeat: Delivery, history: History):
         gets(heartbeat, 'brings a later term', 'cause'),
         change(heartbeat, `stays in term ${term}`, 'ignores it', 'failure'),
       ],
-      at,
     });
 }
 
@@ -109,7 +103,6 @@ function expectVictory(t: Grading, servers: number, campaign: Turn, history: His
   if (retreat)
     failWith(t, `Server ${node} gives up its election when it gets a vote.`, {
       hint: 'Only a later term or a heartbeat makes a candidate step down. How do you compare the terms?',
-      at,
       clues: [
         becomes(campaign, 'asks for votes'),
         gets(retreat.got!, 'no later term', 'cause'),
@@ -123,8 +116,10 @@ function expectVictory(t: Grading, servers: number, campaign: Turn, history: His
       `Server ${outdated.sent.node} votes in the wrong term. It answers a request of term ${term} with ${say(outdated.sent)}, and no leader is elected.`,
       {
         hint: 'A vote carries the term of the request that it answers.',
-        at,
-        clues: [becomes(campaign, 'asks for votes'), sends(outdated.sent, `not term ${term}`, 'failure')],
+        clues: [
+          becomes(campaign, 'asks for votes'),
+          sends(outdated.sent, `sent in term ${termOf(outdated.sent)}`, 'failure'),
+        ],
       },
     );
   failWith(
@@ -137,7 +132,6 @@ function expectVictory(t: Grading, servers: number, campaign: Turn, history: His
         ...votes.slice(-2).map((vote) => gets(vote, `vote of server ${vote.sent.node}`)),
         change(votes.at(-1)!, 'doesn’t take the lead', `${voters + 1} of ${servers} votes`, 'failure'),
       ],
-      at,
     },
   );
 }
@@ -172,7 +166,6 @@ function expectVote(t: Grading, { node, step, got, before }: Turn, history: Hist
         gets(got, `first request of term ${term}`),
         answer ? sends(answer, memory, 'failure') : change(got, 'doesn’t answer', 'no vote', 'failure'),
       ],
-      at,
     },
   );
 }
@@ -206,17 +199,15 @@ export function failForNewTerm(
   const turn = history.turnsOf(node).find(({ after }) => after && after.term > leader.term)!;
   const { before, step, now } = turn;
   const deposing = becomes(turn, 'deposes a healthy leader', 'failure');
-  const fail = (message: string, hint: string, method: string, clues: Clues): never =>
+  const fail = (message: string, hint: string, clues: Clues): never =>
     failWith(t, message, {
       clues: [wins(history.winOf(leader.node, leader.term)!, 'a healthy leader'), ...clues],
       hint,
-      at: `RaftServer.${method}`,
     });
   if (node === leader.node && before?.role === 'leader')
     fail(
       `Server ${node} starts an election while it is the leader.`,
       'A leader has no election timeout. Cancel that timer when it wins, or ignore it while it leads.',
-      'onTimer',
       [timesOut(turn, 'still running', 'cause'), becomes(turn, 'gives up its own term', 'failure')],
     );
   const resigned = history
@@ -228,7 +219,6 @@ export function failForNewTerm(
     fail(
       `Server ${leader.node} wins term ${leader.term}, and steps down in that same term.`,
       'Only a later term deposes a healthy leader. How do you compare the terms?',
-      'onMessage',
       [resigned.got && gets(resigned.got, 'no later term', 'cause'), becomes(resigned, 'steps down', 'failure')],
     );
   const heard = history.lastBetween(leader.node, node, step);
@@ -236,7 +226,6 @@ export function failForNewTerm(
     fail(
       `Server ${node} gets no heartbeat for a whole election timeout. It starts a new term, although server ${leader.node} has won term ${leader.term}.`,
       'A leader sends every peer a heartbeat as soon as it wins, and then every 50 ms. A timer fires only once: do you set it again each time?',
-      'onTimer',
       [heard && sends(heard.sent, 'its last message', 'cause'), deposing],
     );
   return fail(
@@ -244,7 +233,6 @@ export function failForNewTerm(
     before?.role === 'candidate'
       ? 'A candidate that gets a heartbeat of its own term has lost. It becomes a follower and restarts its election timer.'
       : 'Every heartbeat of the current term has to restart the election timer, with a whole new timeout.',
-    'onMessage',
     [
       gets(heard!, 'should restart the timer', 'cause'),
       timesOut(turn, `${Math.round(now - heard!.now)} ms after the heartbeat`),

@@ -23,7 +23,6 @@ export function adoptsLaterTerms(t: Grading, history: History): (turn: Turn) => 
           expected: `follower, term ${sent.term}`,
           actual: `${role}, term ${term}`,
           hint: 'Compare the terms before anything else. In every role, a server adopts a later term from any kind of message, and becomes a follower.',
-          at: 'RaftServer.onMessage',
           clues: [
             becomes(history.roleChangeOf({ node: late, step: delivery.step - 1 }), 'an earlier term'),
             gets(delivery, 'brings a later term', 'cause'),
@@ -35,7 +34,7 @@ export function adoptsLaterTerms(t: Grading, history: History): (turn: Turn) => 
     const carried = (Object(got?.sent.message.content) as { term?: unknown }).term;
     if (got && before && carried === got.sent.term && carried > before.term && !news.has(node)) news.set(node, got);
     const term = news.get(node)?.sent.term ?? 0;
-    // The server's own timeout may end first, so that it runs for election in that term.
+    // The server's own timeout may end first, so that it starts an election in that term.
     const isOver =
       !after ||
       after.term > term ||

@@ -41,7 +41,6 @@ function expectMemory(t: Grading, servers: number, { node, term }: Server, histo
       expected: `term ${election.term} or later`,
       actual: `term ${term}`,
       hint,
-      at: 'RaftServer.onTimer',
       clues: [
         request ?? citeVote(vote, election.term, 'has to survive a crash', 'cause'),
         wins(election, 'counts its own vote'),
@@ -67,7 +66,6 @@ function expectMajority(
     expected: `votes of ${majorityOf(servers)} of ${servers} servers`,
     actual: `${voters.length}, with its own`,
     hint,
-    at: 'RaftServer.onMessage',
     clues: [...clues, wins(election, `only ${voters.length} of ${servers} votes`, 'failure')],
   });
 }
@@ -95,7 +93,6 @@ export function failForSecondVote(t: Grading, one: Vote, other: Vote, term: numb
     `Server ${one.node} voted twice in term ${term}. It voted for ${whom(one)}, and then for ${whom(other)}. ${seen}`,
     {
       hint,
-      at: 'RaftServer.onMessage',
       clues: [citeVote(one, term, 'first vote'), ...clues, citeVote(other, term, 'second vote', 'failure')],
     },
   );

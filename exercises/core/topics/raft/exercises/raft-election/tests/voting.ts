@@ -8,8 +8,6 @@ import { comparisonHint, isAhead, show, summarize } from './logs.ts';
 import { termOf } from './messages.ts';
 import { failForSecondVote } from './votes.ts';
 
-const at = 'RaftServer.onMessage';
-
 /** Makes a check to call after every turn. @param isEarly whether the step about crashes and logs is still to come */
 export function lawfulVotes(t: Grading, ballot: Ballot, history: History, isEarly: boolean): (turn: Turn) => void {
   /** The first vote of each server, by term. */
@@ -55,7 +53,6 @@ function expectRequest(t: Grading, vote: Sending, term: number, history: History
       `Server ${node} grants an outdated request. It was already in term ${last.term} when server ${message.to} asked for its vote in term ${termOf(last.sent)}.`,
       {
         hint: 'A server never grants a request from an earlier term. Compare the terms before you vote.',
-        at,
         clues: [
           becomes(history.beganOf(node, last.term), 'the later term'),
           gets(last, 'of an earlier term', 'cause'),
@@ -68,7 +65,6 @@ function expectRequest(t: Grading, vote: Sending, term: number, history: History
     `Server ${node} votes in the wrong term. Server ${message.to} gets its vote for term ${term} without having asked in that term.`,
     {
       hint: 'The term can change while a voter waits for its sync. Does the vote carry the term of the request, or the one after the wait?',
-      at,
       clues: [
         last && gets(last, `asked in term ${termOf(last.sent)}`),
         last && latest.step > last.step
@@ -92,7 +88,10 @@ function expectUpToDate(t: Grading, vote: Sending, term: number, request: Delive
   const [own, theirs] = [logsOf(vote.node), logsOf(candidate)];
   if (!own.every((log) => theirs.every((other) => isAhead(log, other)))) return;
   const message = `Server ${vote.node} votes for a candidate whose log is behind. It has ${show(own[0]!)}, and server ${candidate} has ${show(theirs[0]!)}.`;
-  const granting = [gets(request, summarize(theirs[0]!)), sends(vote, `own ${summarize(own[0]!)}`, 'failure')];
+  const granting = [
+    gets(request, summarize(theirs[0]!)),
+    sends(vote, `voted, with own ${summarize(own[0]!)}`, 'failure'),
+  ];
   const turns = history.turnsOf(vote.node).filter(({ step }) => step < request.step);
   const restart = turns.findLast(({ cause }) => cause === 'restart');
   const entered = history.beganOf(vote.node, request.term);
@@ -101,12 +100,11 @@ function expectUpToDate(t: Grading, vote: Sending, term: number, request: Delive
   if (isTorn)
     failWith(t, `${message} It restarted with term ${term} beside a vote from an earlier term.`, {
       hint: 'An old vote beside a new term makes this request look like a repeated one. Do the term and the vote reach the disk in the same sync?',
-      at,
       clues: [
         { ...change(entered, `saves term ${term}`, 'saved without the vote', 'cause'), effect: 'write' },
         change(restart, `restarts with term ${term}, votedFor ${candidate}`, 'an earlier term’s vote'),
         granting[1],
       ],
     });
-  failWith(t, message, { hint: comparisonHint(theirs[0]!, own[0]!), at, clues: granting });
+  failWith(t, message, { hint: comparisonHint(theirs[0]!, own[0]!), clues: granting });
 }

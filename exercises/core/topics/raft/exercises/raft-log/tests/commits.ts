@@ -33,7 +33,7 @@ export function explainCount(commit: Committed, holders: number, servers: number
   if (!isLeader(by))
     return {
       seen: `It is a ${by.role}, and no leader has committed that entry.`,
-      hint: "Only a leader counts copies. A follower commits up to the smaller of the leader's commitIndex and the last index that the message covers.",
+      hint: "Only a leader counts replicas. A follower commits up to the smaller of the leader's commitIndex and the last index that the message covers.",
       clues,
     };
   const crash = trace.turns.findLast(
@@ -77,7 +77,7 @@ export function explainCount(commit: Committed, holders: number, servers: number
   if (trace.hasLedBefore(by, turn.step))
     return {
       seen: 'It has also led an earlier term.',
-      hint: 'Logs may have been cut since then. Does a new leader reset every matchIndex to 0?',
+      hint: 'Logs may have been truncated since then. Does a new leader reset every matchIndex to 0?',
       clues: [becomes(trace, turn, 'leads for a second time', 'cause'), ...clues],
     };
   const confirming = answers.filter(({ sender }) => has(sender, commit));
@@ -180,7 +180,7 @@ export function explainLoss(commit: Committed, node: number, trace: Trace): Find
 function leaderHint({ by, turn }: Committed, since: readonly Turn[], trace: Trace): string {
   const hasSynced = since.some(({ cause, step }) => cause === 'sync' && step <= turn.step);
   if (trace.hasLedBefore(by, turn.step))
-    return 'A leader counts its own copy only once that is synced. This one has led before: does a sync from that earlier term still count, although the log has been cut since?';
+    return 'A leader counts its own copy only once that is synced. This one has led before: does a sync from that earlier term still count, although the log has been truncated since?';
   return hasSynced
     ? 'Only an earlier sync had finished, and a sync covers only what was set before it began. Does the leader count its present log length, or the length from before the wait?'
     : 'A leader counts its own copy toward the majority only after the sync of that entry has finished.';

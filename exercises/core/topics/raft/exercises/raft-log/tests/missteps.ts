@@ -6,17 +6,18 @@ import { commonLength, isEqual, say } from './logs.ts';
 import { appendEntriesOf, confirmedBy, isRefusal, termOf, type AppendEntries } from './messages.ts';
 import type { Finding, Sending, Trace, Turn } from './trace.ts';
 
-const at = 'RaftServer.onMessage';
-
-/** Fails with the first misstep of the run if there is one, and otherwise with what the check itself has found. */
+/**
+ * Fails with the first misstep of the run if there is one, and otherwise with what the check itself has found. It never
+ * reports both, because they may concern different servers at different times.
+ */
 export function failAtCause(t: Grading, trace: Trace, message: string, { seen, ...details }: Details & Finding): never {
   for (const turn of countsFromOne(trace) ? trace.turns : []) {
     const found =
       findHandlingMisstep(turn, trace) ??
       turn.sent.map((each) => findRequestMisstep(each, trace) ?? findAnswerMisstep(each, trace)).find(Boolean);
-    if (found) failWith(t, found.seen, { actual: message, hint: found.hint, clues: found.clues, at });
+    if (found) failWith(t, found.seen, { hint: found.hint, clues: found.clues });
   }
-  return failWith(t, seen ? `${message} ${seen}` : message, { at, ...details });
+  return failWith(t, seen ? `${message} ${seen}` : message, { ...details });
 }
 
 /** Messages may count from 0, and then their indexes would be misread. Those about the start of the log show it. */
@@ -57,7 +58,7 @@ function findRequestMisstep(sending: Sending, trace: Trace): Misstep {
       hint: 'The entries begin at nextIndex, and prevLogIndex is one less. Indexes count from 1.',
       clues: [
         appends(trace, turn, entryIndex + 1, 'the first entry to send'),
-        sends(sending, `prevLogIndex should be ${entryIndex}`, 'failure'),
+        sends(sending, `sent prevLogIndex ${prevLogIndex}`, 'failure'),
       ],
     };
   if (prevLogIndex > log.length)
@@ -66,7 +67,7 @@ function findRequestMisstep(sending: Sending, trace: Trace): Misstep {
       hint: 'How did nextIndex get so high? Reset it at each election, and set it from the index in an answer instead of adding to it.',
       clues: [
         becomes(trace, turn, 'has to reset nextIndex'),
-        sends(sending, `its log ends at index ${log.length}`, 'failure'),
+        sends(sending, `sent prevLogIndex ${prevLogIndex}`, 'failure'),
       ],
     };
   const previous = log[prevLogIndex - 1];
@@ -76,14 +77,14 @@ function findRequestMisstep(sending: Sending, trace: Trace): Misstep {
       hint: 'prevLogTerm is the term of the entry right before those that you send. Indexes count from 1.',
       clues: [
         appends(trace, turn, prevLogIndex, 'the previous entry'),
-        sends(sending, `prevLogTerm should be ${previous.term}`, 'failure'),
+        sends(sending, `sent prevLogTerm ${prevLogTerm}`, 'failure'),
       ],
     };
   if (leaderCommit > commitIndex)
     return {
       seen: `${wrong('commit index')} ${leaderCommit}, but its own commitIndex is ${commitIndex}.`,
       hint: 'A leader announces only what it has committed itself.',
-      clues: [sends(sending, `its commitIndex is ${commitIndex}`, 'failure')],
+      clues: [sends(sending, `sent commit index ${leaderCommit}`, 'failure')],
     };
   return undefined;
 }
@@ -139,7 +140,7 @@ function findHandlingMisstep(turn: Turn, trace: Trace): Misstep {
       clues: [
         appends(trace, turn, prevLogIndex, 'same as the leader’s'),
         gets(turn, 'fits its log'),
-        sends(sent.find(isRefusal), 'refuses anyway', 'failure'),
+        sends(sent.find(isRefusal), 'sent this refusal', 'failure'),
       ],
     };
   const merged = hasWritten || hasCut || commitsLeftovers ? findMergeMisstep(request, turn, trace) : undefined;
@@ -148,7 +149,7 @@ function findHandlingMisstep(turn: Turn, trace: Trace): Misstep {
   if (!commitsLeftovers && !(hasCommitted && after.commitIndex > leaderCommit)) return undefined;
   return {
     seen: `Server ${node} commits too far. It sets its commitIndex to ${after.commitIndex}, although ${after.commitIndex > leaderCommit ? `the leader has committed only through index ${leaderCommit}` : `the message shows a match only through index ${end}`}.`,
-    hint: "A follower commits up to the smaller of the leader's commitIndex and the last index that this message covers. Its own log may go on with leftovers of an earlier term.",
+    hint: "A follower commits up to the smaller of the leader's commitIndex and the last index that this message covers. Its own log may go on with stale entries from an earlier term.",
     clues: [
       appends(trace, turn, after.commitIndex, commitsLeftovers ? 'not in the leader’s log' : 'not committed yet'),
       gets(turn, `allows commitIndex ${Math.min(end, leaderCommit)}`, 'cause'),
@@ -168,12 +169,12 @@ function findMergeMisstep({ prevLogIndex, entries }: AppendEntries, turn: Turn, 
   if (!actual && (!expected || (index >= end && right.at(-1)!.term < before.term))) return undefined;
   if (!actual && index >= end)
     return {
-      seen: `Server ${node} cuts its log without a conflict. It deletes ${say(expected!)} from index ${index + 1} for an AppendEntries that ends at index ${end}.`,
-      hint: 'An old message may hold fewer entries than have arrived since. Cut the log only where an entry has a different term.',
+      seen: `Server ${node} truncates its log without a conflict. It deletes ${say(expected!)} from index ${index + 1} for an AppendEntries that ends at index ${end}.`,
+      hint: 'An old message may hold fewer entries than have arrived since. Truncate the log only where an entry has a different term.',
       clues: [
         appends(trace, justBefore(turn), index + 1, 'a valid entry'),
         gets(turn, `ends at index ${end}`, 'cause'),
-        holds(turn, index + 1, 'cut without a conflict', 'failure'),
+        holds(turn, index + 1, 'truncated without a conflict', 'failure'),
       ],
     };
   if (actual && isEqual(actual, before.log[index]))
@@ -188,7 +189,7 @@ function findMergeMisstep({ prevLogIndex, entries }: AppendEntries, turn: Turn, 
     };
   return {
     seen: `Server ${node} misplaces entries. It has ${before.log.length}, and gets those for indexes ${prevLogIndex + 1} through ${end}. Afterward, it has ${actual ? say(actual) : 'nothing'} at index ${index + 1}, where ${expected ? say(expected) : 'nothing'} belongs.`,
-    hint: 'Place each entry by its index, counting from prevLogIndex + 1. Skip those that the follower already has, and cut the log exactly at the first conflict.',
+    hint: 'Place each entry by its index, counting from prevLogIndex + 1. Skip those that the follower already has, and truncate the log exactly at the first conflict.',
     clues: [
       appends(trace, justBefore(turn), before.log.length, 'its last entry'),
       gets(turn, `indexes ${prevLogIndex + 1} through ${end}`, 'cause'),
@@ -216,12 +217,12 @@ function findAnswerMisstep(answer: Sending, trace: Trace): Misstep {
     return each.turn.step < turn.step && request && request.prevLogIndex + request.entries.length === confirmed;
   });
   const leftover = appends(trace, turn, confirmed, 'not in the leader’s log');
-  const confirmation = sends(answer, `matches only through ${common}`, 'failure');
+  const confirmation = sends(answer, `acknowledged index ${confirmed}`, 'failure');
   const latest = trace.of(node).findLast(({ step, got }) => step <= turn.step && got?.sender.node === to);
   if (!asked)
     return {
       seen,
-      hint: 'A follower confirms prevLogIndex plus the number of entries in the message, not the length of its log, which may end with leftovers.',
+      hint: 'A follower confirms prevLogIndex plus the number of entries in the message, not the length of its log, which may end with stale entries.',
       clues: [leftover, gets(latest, `doesn’t cover index ${confirmed}`, 'cause'), confirmation],
     };
   if (termOf(asked) < term)

@@ -29,7 +29,6 @@ export function committedBy(t: Grading, deadline: number): Check {
         expected: 'an entry for each command',
         actual: sayLog(leader.log),
         hint: 'In onCommand(), a leader appends an entry with its term and the command, and sends it to the followers.',
-        at: 'RaftServer.onCommand',
       });
     }
     // Entries of earlier terms have to wait for one of the leader's own.
@@ -74,7 +73,6 @@ export function allCommittedBy(t: Grading, deadline: number, commands: readonly 
         ? {
             hint: 'Does the leader append every command once and in order, even if it equals an earlier one, arrives during a sync, or comes after a reelection?',
             clues: ignored ? citeIgnoredCommand(ignored, trace) : [],
-            at: 'RaftServer.onCommand',
           }
         : explainStall(up, trace);
       const message = isCaughtUp

@@ -11,9 +11,9 @@ import { failAtCause } from './missteps.ts';
 import type { Finding, Trace, Turn } from './trace.ts';
 
 const CUT_ON_DISK =
-  'Entries that a server has deleted must not return after a crash. When it cuts its log, does it remove them from the store as well?';
+  'Entries that a server has deleted must not return after a crash. When it truncates its log, does it remove them from the store as well?';
 const FOLLOWER_COMMIT =
-  "A follower commits up to the smaller of the leader's commitIndex and the last index that the message covers. Its own log may go on with leftovers of an earlier term.";
+  "A follower commits up to the smaller of the leader's commitIndex and the last index that the message covers. Its own log may go on with stale entries from an earlier term.";
 
 /** Checks the safety properties in Figure 3 of the Raft paper, for a cluster of this size. */
 export function safety(t: Grading, servers = 5): Check {
@@ -68,7 +68,6 @@ class Ledger {
           input(turn, 'gets a command', `as a ${role} in term ${term}`),
           holds(turn, before.log.length + 1, role === 'leader' ? `not term ${term}` : 'not the leader', 'failure'),
         ],
-        at: 'RaftServer.onCommand',
       });
   }
 
@@ -85,7 +84,7 @@ class Ledger {
         hint: isRestart ? CUT_ON_DISK : 'At a conflict, does a follower delete everything after that entry as well?',
         clues: [
           appends(this.trace, turn, index + 1, 'a stale entry'),
-          isRestart ? cut && holds(cut, index + 1, 'cuts its log', 'cause') : undefined,
+          isRestart ? cut && holds(cut, index + 1, 'truncates its log', 'cause') : undefined,
           holds(
             turn,
             index + 1,
@@ -147,20 +146,28 @@ class Ledger {
     const first = this.leaders.get(term) ?? node;
     this.leaders.set(term, first);
     const hasLed = before && isLeader(before);
+    const resignation =
+      first === node
+        ? undefined
+        : this.trace
+            .of(first)
+            .find((each) => each.before && isLeader(each.before) && each.after?.term === term && !isLeader(each.after));
     if (first !== node)
       failWith(t, `Servers ${first} and ${node} have both led term ${term}.`, {
         hint: hasLed
           ? `Server ${node} kept its role when it adopted that term. A later term in any message makes a server a follower.`
-          : 'A server votes once in each term, even across a crash. Are its term and vote synced before it answers, and is the vote cleared only for a later term?',
+          : resignation
+            ? `Server ${first} stepped down within that term. Does it keep its vote for itself then? Clear the vote only for a later term.`
+            : 'A server votes once in each term, even across a crash. Are its term and vote synced before it answers, and is the vote cleared only for a later term?',
         clues: [
           becomes(
             this.trace,
             this.trace.of(first).find(({ after }) => after?.term === term && isLeader(after))!,
             'first leader',
           ),
+          resignation && becomes(this.trace, resignation, 'steps down'),
           becomes(this.trace, turn, 'second leader', 'failure'),
         ],
-        at: 'RaftServer.onMessage',
       });
     if (hasLed && before.term === term) {
       const kept = commonLength(before.log, log);
@@ -204,7 +211,7 @@ class Ledger {
         {
           hint:
             before && log.length < before.log.length
-              ? 'It has just cut its log. A follower does that only where an entry has a different term, because the message may be an old one.'
+              ? 'It has just truncated its log. A follower does that only where an entry has a different term, because the message may be an old one.'
               : commitHint(server, before),
           clues: [holds(turn, commitIndex, `but commitIndex is ${commitIndex}`, 'failure')],
         },
@@ -229,7 +236,6 @@ class Ledger {
             ),
             commits(turn, 'moves back', 'failure'),
           ],
-          at: 'RaftServer.onMessage',
         },
       );
   }
@@ -260,17 +266,16 @@ class Ledger {
     if (isLeader(server) && last.term < term)
       failWith(
         this.t,
-        `Server ${node} commits an entry of an earlier term by counting. It leads term ${term}, and commits ${say(last)} without an entry of its own term. Another leader may still replace it.`,
+        `Server ${node} commits an entry from an earlier term by counting its replicas. It leads term ${term}, and commits ${say(last)} without an entry of its own term. Another leader may still replace it.`,
         {
           expected: `a committed entry of term ${term} after it`,
           actual: sayLog(log),
-          hint: 'Advance commitIndex by counting copies only if the entry at that very index is of the current term. Figure 8 of the paper shows why.',
+          hint: 'Advance commitIndex by counting replicas only if the entry at that very index is of the current term. Figure 8 of the paper shows why.',
           clues: [
             appends(this.trace, turn, server.commitIndex, 'an earlier term’s entry'),
             becomes(this.trace, turn, 'a later term'),
             commits(turn, `no entry of term ${term} yet`, 'failure'),
           ],
-          at: 'RaftServer.onMessage',
         },
       );
     this.expectMajority((commit, holders) => explainCount(commit, holders, this.servers, this.trace));
@@ -308,8 +313,8 @@ class Ledger {
     this.fail(deleted, {
       expected: sayLog(before.log),
       actual: sayLog(log),
-      hint: 'Cut the log only where an entry has a different term than the current leader’s. An old message may hold fewer entries than have arrived since.',
-      clues: [appending, gets(turn, 'makes it cut its log', 'cause'), deleting],
+      hint: 'Truncate the log only where an entry has a different term than the current leader’s. An old message may hold fewer entries than have arrived since.',
+      clues: [appending, gets(turn, 'makes it truncate its log', 'cause'), deleting],
     });
   }
 

@@ -131,7 +131,7 @@ function explainLag(leader: Server, { node, log }: Server, trace: Trace): Findin
   const clues = [
     appends(trace, leader, common + 1, `server ${node} lacks it`),
     sends(answer, 'its latest answer'),
-    sends(sendings.at(-1), `logs match only through ${common}`, 'failure'),
+    sends(sendings.at(-1), `sent this, with a match through ${common}`, 'failure'),
   ];
   const last = requests.at(-1);
   if (!last)

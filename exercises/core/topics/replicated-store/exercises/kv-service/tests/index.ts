@@ -10,6 +10,7 @@ import {
   readsWriteNothing,
   retries,
   retriesBeforeTheCommit,
+  waitsAtIsolatedLeader,
   writesAtDeposedLeader,
 } from '../../../../../shared-tests/kv/service.ts';
 import { ROUGH, storm, Story } from '../../../../../shared-tests/kv/story.ts';
@@ -29,13 +30,17 @@ export default cases({
     t.seeds(1, (t) => arrivesLate(t, put));
   },
 
-  'deposed-writes': (t) => t.seeds(4, writesAtDeposedLeader),
+  'deposed-writes': (t) => {
+    t.seeds(4, writesAtDeposedLeader);
+    t.seeds(1, (t) => waitsAtIsolatedLeader(t, 'write'));
+  },
 
   'deposed-reads': (t) => {
     t.seeds(3, (t) => readsAtDeposedLeader(t));
     t.seeds(3, (t) => readsAtDeposedLeader(t, 'its clock stands still'));
     t.seeds(3, (t) => readsAtDeposedLeader(t, 'old answers arrive'));
     t.seeds(2, readsWhileSteppingDown);
+    t.seeds(1, (t) => waitsAtIsolatedLeader(t, 'read'));
   },
 
   'new-leader': (t) => {

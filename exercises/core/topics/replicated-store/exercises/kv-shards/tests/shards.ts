@@ -27,7 +27,6 @@ export function movesAround(t: Grading): void {
   const keys = ['a', 'b', 'c', 'd', 'e'];
   const moves = [move('a', 1), move('b', 2), move('a', 1), move('e', 2), move('a', 0)];
   story.suspects = {
-    at: 'ShardedMachine',
     missing:
       'The shard has moved, and nothing has failed. Does the handoff carry all of its keys, and does installing it replace that shard and no other?',
     disowned:
@@ -43,7 +42,6 @@ export function movesAround(t: Grading): void {
 export function movesUnderLoad(t: Grading): void {
   const story = new Story(t, { groups: 2, sync: [1, 10] });
   story.suspects = {
-    at: 'ShardedMachine.apply',
     missing:
       'The shard moved while clients wrote to it. Is the handoff built from the state at the time the move is applied, and is each epoch installed only once, with that check in apply()?',
     misplaced:
@@ -66,7 +64,7 @@ export function retriesAtNewOwner(t: Grading): void {
   story.do(OPERATOR, move('a', 1), get('a'));
   const hint =
     'The shard moved before the retry. Does the handoff carry the sessions with their saved replies, and does the new owner install them?';
-  story.suspects = { at: 'ShardedMachine', repeated: hint, misplaced: hint, recomputed: hint };
+  story.suspects = { repeated: hint, misplaced: hint, recomputed: hint };
   story.heal();
   story.finish('a');
 }
@@ -77,7 +75,6 @@ export function keepsNewerSession(t: Grading): void {
   loseReply(story, 'b');
   story.do(OPERATOR, move('a', 1), get('a'));
   story.suspects = {
-    at: 'ShardedMachine',
     repeated:
       'Another shard arrived before the retry, with an older session of that client. Keep sessions apart by shard, or keep the higher number when you merge them.',
   };
@@ -89,7 +86,6 @@ export function keepsNewerSession(t: Grading): void {
 export function moveArrivesLate(t: Grading): void {
   const [story, source] = startTwoGroups(t);
   story.suspects = {
-    at: 'ShardedMachine.apply',
     disowned:
       'A late copy of an earlier move request arrived after the shard had come back. Is a move recorded in the session and checked against it, like any write?',
   };
@@ -113,7 +109,6 @@ export function idleMoveArrivesLate(t: Grading): void {
   story.wait(3);
   story.do(OPERATOR, move('a', 1));
   story.suspects = {
-    at: 'ShardedMachine.apply',
     disowned:
       'A move to the owner itself changed nothing, but a late copy of it reached the next owner. Is such a move recorded in the session, too?',
   };
@@ -175,7 +170,6 @@ export function stepsDownDuringInstall(t: Grading): void {
   story.pass(300);
   story.heal();
   story.suspects = {
-    at: 'KvServer.onMessage',
     stalled:
       "The new owner's leader proposed the install, and was deposed before the commit. Does it check that the proposal succeeded before it confirms the handoff?",
   };
@@ -215,7 +209,7 @@ export function handoffArrivesLate(t: Grading, hasLeftAgain: boolean): void {
   const hint = hasLeftAgain
     ? 'An old handoff arrived after the shard had left this group again. Does the group keep the epoch when it deletes a shard, and install only a higher one?'
     : 'A copy of the handoff arrived after the new owner had taken writes. Install a handoff only if its epoch is higher than the one you know, not if it is equal.';
-  story.suspects = { at: 'ShardedMachine.apply', missing: hint, disowned: hint };
+  story.suspects = { missing: hint, disowned: hint };
   story.now = Math.max(story.now, arrived);
   story.do(1, { ...get('a'), first: target });
 }
@@ -229,7 +223,7 @@ export function confirmationArrivesLate(t: Grading): void {
   story.do(OPERATOR, move('a', 1));
   const hint =
     'The confirmation of an earlier move arrived while the shard was leaving again. Does the old owner compare the epochs before it deletes the shard?';
-  story.suspects = { at: 'ShardedMachine.apply', stalled: hint, missing: hint };
+  story.suspects = { stalled: hint, missing: hint };
   story.now = Math.max(story.now, arrived);
   story.heal();
   story.finish('a');
@@ -296,7 +290,7 @@ export function remembersMoves(t: Grading, hasLeftAgain: boolean): void {
   fill(story, undefined, 'c');
   const hint =
     'Both groups restarted from snapshots, and then an old handoff arrived. Does a snapshot restore the epoch and the ownership of every shard, even of one that has left?';
-  story.suspects = { at: 'ShardedMachine.snapshot', missing: hint, disowned: hint, stalled: hint };
+  story.suspects = { missing: hint, disowned: hint, stalled: hint };
   story.reboot(...story.servers);
   story.now = Math.max(story.now, arrived);
   story.ask(OPERATOR, ...story.servers.map((first) => ({ ...get('a'), first })));
