@@ -3,6 +3,7 @@ import type { ChildProcess } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { ProcessGroup } from '../../shared/os/process-group.ts';
+import { CallLog, type LoggedCall } from './call-log.ts';
 import { withoutJvmNotes } from './languages/jvm-notes.ts';
 import type { ChildMessage, Job } from './messages.ts';
 import { isAsleep, processorTime, watchTime } from './time-limit.ts';
@@ -19,6 +20,8 @@ export interface LabChildOptions {
   readonly startsPrograms: boolean;
   /** Whether the child waits for a debugger before it runs anything. */
   readonly inspect: boolean;
+  /** Whether the child gets a log of its calls. */
+  readonly logsCalls?: boolean;
 }
 
 /** How a child ended. */
@@ -59,6 +62,7 @@ export class LabChild<Order = Job, Message = ChildMessage> {
   wasInterrupted = false;
   private readonly group: ProcessGroup;
   private readonly process: ChildProcess;
+  private readonly callLog: CallLog | undefined;
   private stderr = '';
   /** The processor time of earlier programs, in seconds. */
   private spent = 0;
@@ -69,14 +73,16 @@ export class LabChild<Order = Job, Message = ChildMessage> {
   constructor(options: LabChildOptions) {
     // Node resolves links before it checks whether it may read a file.
     const script = realpathSync(options.script);
+    this.callLog = options.logsCalls ? CallLog.open() : undefined;
     this.group = new ProcessGroup(options.execPath, [...buildNodeFlags(options), script], {
       cwd: dirname(script),
       // The child inherits nothing from the user's environment, and its dates are in UTC on every machine.
       env: { ELECTRON_RUN_AS_NODE: '1', TZ: 'UTC' },
-      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc', ...(this.callLog ? [this.callLog.fd] : [])],
     });
     this.process = this.group.leader;
     this.ended = this.watch();
+    void this.ended.then(() => this.callLog?.close());
     this.process.stderr?.setEncoding('utf8').on('data', (text: string) => {
       this.stderr = (this.stderr + text).slice(-STDERR_KEPT);
     });
@@ -86,6 +92,20 @@ export class LabChild<Order = Job, Message = ChildMessage> {
 
   get pid(): number | undefined {
     return this.process.pid;
+  }
+
+  get hasCallLog(): boolean {
+    return this.callLog !== undefined;
+  }
+
+  currentCall(): LoggedCall | undefined {
+    return this.callLog?.read();
+  }
+
+  /** The processor time that the child and its program have used for this job, in seconds. */
+  async usedTime(): Promise<number> {
+    const times = [this.process.pid ?? 0, ...this.programs].map((each) => processorTime(each).catch(() => 0));
+    return (await Promise.all(times)).reduce((sum, time) => sum + time, -this.spent);
   }
 
   /** Marks the child as idle or busy. An idle child doesn't keep this program alive. */
@@ -124,11 +144,7 @@ export class LabChild<Order = Job, Message = ChildMessage> {
   /** Calls back once the child and its program have used this much processor time. @returns stops watching */
   watchTime(seconds: number, onOver: () => void): () => void {
     const { pid } = this.process;
-    const used = async (id: number): Promise<number> => {
-      const times = [id, ...this.programs].map((each) => processorTime(each).catch(() => 0));
-      return (await Promise.all(times)).reduce((sum, time) => sum + time, -this.spent);
-    };
-    return pid === undefined ? () => undefined : watchTime(pid, seconds, onOver, used);
+    return pid === undefined ? () => undefined : watchTime(pid, seconds, onOver, () => this.usedTime());
   }
 
   /**

@@ -15,6 +15,7 @@ import { watchMemory } from './memory-limit.ts';
 import { prepareJob } from './prepare.ts';
 import { splitIntoParts, ParallelRunner, type Part } from './parallel-runner.ts';
 import { Retries, type Attempt } from './retries.ts';
+import { watchCalls } from './slow-calls.ts';
 import { isMeasured, longestRun, slowdownOf } from './time-limit.ts';
 import { Turns } from './turns.ts';
 import { unlessAborted } from './unless-aborted.ts';
@@ -37,6 +38,8 @@ export interface GraderOptions {
   readonly cores?: number;
   /** Whether one child may grade several requests. That is faster, but only safe if their code can be trusted. */
   readonly reuse?: boolean;
+  /** Whether a run can have `onSlowCall`. That takes a temporary file for each child. */
+  readonly watchesCalls?: boolean;
   /** Advice for users whose machine is too slow for the time limit. By default, it names the editor's setting. */
   readonly onSlowMachine?: string;
   /** The user's present choice of toolchains, as in `findCandidates`. */
@@ -71,6 +74,7 @@ interface ChildKind {
 interface Supervision {
   readonly signal: AbortSignal | undefined;
   readonly debug: DebugOptions | undefined;
+  readonly onSlowCall: GradeOptions['onSlowCall'];
   /** The limits of time and memory. A run under a debugger has none. */
   readonly limits: GradeRequest['limits'] | undefined;
   /** The time limit counts CPU time. In wall-clock time, the job may take this many times as long. */
@@ -140,7 +144,7 @@ class ProcessGrader implements Grader {
     retries: Retries,
     builder: EventSink,
   ): Promise<GradingOutcome> {
-    const { signal, debug } = options;
+    const { signal, debug, onSlowCall } = options;
     const { cores = 1 } = this.options;
     if (this.disposed || signal?.aborted) return { kind: 'cancelled' };
     const kind: ChildKind = { memory: debug ? null : request.limits.memory, startsPrograms: Boolean(request.language) };
@@ -167,7 +171,13 @@ class ProcessGrader implements Grader {
     const used: Spare[] = [];
     const runner = new ParallelRunner(parts, cores, options, (part, sink, stopped, wanted) => {
       const work = ({ cases, patience, allowance }: Attempt, events: EventSink): Promise<GradingOutcome> => {
-        const supervision = { signal: stopped, debug, patience, limits: debug ? undefined : request.limits };
+        const supervision = {
+          signal: stopped,
+          debug,
+          onSlowCall,
+          patience,
+          limits: debug ? undefined : request.limits,
+        };
         return this.runJob({ ...job, cases, allowance }, request, { kind, used }, supervision, events);
       };
       // A debugged job doesn't take a turn, because it may pause for hours and would block other runs.
@@ -243,7 +253,7 @@ class ProcessGrader implements Grader {
   private supervise(
     child: LabChild,
     job: Job,
-    { limits, signal, debug, patience }: Supervision,
+    { limits, signal, debug, onSlowCall, patience }: Supervision,
     builder: EventSink,
   ): Promise<GradingOutcome> {
     return new Promise((resolve) => {
@@ -252,10 +262,13 @@ class ProcessGrader implements Grader {
       let hasEnded = false;
       let hasBegun = false;
       let exceededMemory: number | undefined;
+      const logsCalls = Boolean(limits && onSlowCall && child.hasCallLog);
+      let stopWatchingCalls: (() => void) | undefined;
       const end = (outcome: GradingOutcome): void => {
         hasEnded = true;
         clearTimeout(timer);
         for (const stop of stopWatchers) stop();
+        stopWatchingCalls?.();
         signal?.removeEventListener('abort', cancel);
         child.listen(undefined);
         resolve(
@@ -298,7 +311,7 @@ class ProcessGrader implements Grader {
             clearTimeout(timer);
             if (limits) watchLimits(limits);
             hasBegun = true;
-            child.start(job);
+            child.start({ ...job, logsCalls });
             return;
           case 'program':
             child.runs(message.pid);
@@ -315,6 +328,11 @@ class ProcessGrader implements Grader {
               debug?.onListening({ host: '127.0.0.1', port: message.debugPort, folder: job.program?.folder });
             return;
           case 'event':
+            if (logsCalls && message.event.kind === 'case-started') {
+              const { id } = message.event;
+              stopWatchingCalls?.();
+              stopWatchingCalls = watchCalls(child, (method) => onSlowCall?.(id, method));
+            }
             builder.handleEvent(message.event);
             return;
           case 'ended':
@@ -359,7 +377,8 @@ class ProcessGrader implements Grader {
 
   private spawn(kind: ChildKind, inspect: boolean): LabChild {
     const { childScript, execPath = process.execPath, readable = [dirname(childScript)] } = this.options;
-    const child = new LabChild({ script: childScript, execPath, readable, ...kind, inspect });
+    const logsCalls = this.options.watchesCalls === true;
+    const child = new LabChild({ script: childScript, execPath, readable, ...kind, inspect, logsCalls });
     this.children.add(child);
     void child.ended.then(() => {
       this.children.delete(child);

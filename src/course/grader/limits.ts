@@ -6,6 +6,9 @@ export type Crash = Extract<GradingOutcome, { kind: 'crashed' }>;
 /** The editor's advice for users whose machine is too slow for the time limit. */
 export const ON_SLOW_MACHINE = 'raise the setting distributedSystemsMastery.timeLimitFactor';
 
+/** After this many seconds in one call, a learner who waits is told that the method may be looping. */
+export const SLOW_CALL_SECONDS = 3;
+
 export function timedOut(seconds: number): GradingOutcome {
   return {
     kind: 'timed-out',

@@ -161,6 +161,11 @@ export interface Urgent {
 export interface GradeOptions {
   readonly urgent?: Urgent | undefined;
   readonly onEvent?: (event: GradeEvent) => void;
+  /**
+   * Gets the method in which a case has spent several seconds without a return, and undefined when that call ends. The
+   * case may be running ahead of its turn.
+   */
+  readonly onSlowCall?: (caseId: string, method: string | undefined) => void;
   readonly signal?: AbortSignal;
   readonly debug?: DebugOptions;
 }

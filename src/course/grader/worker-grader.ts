@@ -33,6 +33,8 @@ export function createWorkerGrader(options: WorkerGraderOptions): Grader {
   return new WorkerGrader(options);
 }
 
+type RunOptions = GradeOptions & { readonly signal: AbortSignal };
+
 /** A worker that has been started. */
 interface Started {
   readonly worker: GradingWorker;
@@ -52,7 +54,9 @@ class WorkerGrader implements Grader {
   async grade(request: GradeRequest, options: GradeOptions = {}): Promise<Verdict> {
     const builder = new VerdictBuilder(request.cases, (event) => options.onEvent?.(event));
     const signal = AbortSignal.any([this.disposal.signal, ...(options.signal ? [options.signal] : [])]);
-    return builder.finish(await runEveryCase(request, builder, (rest, sink) => this.run(rest, signal, sink)));
+    return builder.finish(
+      await runEveryCase(request, builder, (rest, sink) => this.run(rest, { ...options, signal }, sink)),
+    );
   }
 
   dispose(): void {
@@ -61,12 +65,12 @@ class WorkerGrader implements Grader {
     this.spare = undefined;
   }
 
-  private async run(request: GradeRequest, signal: AbortSignal, sink: EventSink): Promise<GradingOutcome> {
-    if (signal.aborted) return { kind: 'cancelled' };
+  private async run(request: GradeRequest, options: RunOptions, sink: EventSink): Promise<GradingOutcome> {
+    if (options.signal.aborted) return { kind: 'cancelled' };
     const started = this.spare ?? this.start();
     this.spare = undefined;
     const order = { request, onSlowMachine: this.options.onSlowMachine ?? ON_SLOW_MACHINE };
-    const outcome = await supervise(started, order, signal, sink);
+    const outcome = await supervise(started, order, options, sink);
     if (!this.disposal.signal.aborted) this.spare ??= this.start();
     return outcome;
   }
@@ -92,17 +96,21 @@ class WorkerGrader implements Grader {
 function supervise(
   { worker, crashed }: Started,
   order: WorkerOrder,
-  signal: AbortSignal,
+  { signal, onSlowCall }: RunOptions,
   sink: EventSink,
 ): Promise<GradingOutcome> {
   return new Promise((resolve) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let hasEnded = false;
+    let caseId: string | undefined;
+    const reportCall = (method: string | undefined): void =>
+      void (caseId !== undefined && onSlowCall?.(caseId, method));
     const end = (outcome: GradingOutcome): void => {
       hasEnded = true;
       clearTimeout(timer);
       signal.removeEventListener('abort', cancel);
       worker.terminate();
+      reportCall(undefined);
       resolve(outcome);
     };
     const cancel = (): void => end({ kind: 'cancelled' });
@@ -115,8 +123,10 @@ function supervise(
       // Messages that were on their way may still arrive.
       if (hasEnded) return;
       const message = data as WorkerMessage;
+      if (message.kind === 'event' && message.event.kind === 'case-started') caseId = message.event.id;
       if (message.kind === 'begun') endAfter(allowed + GRACE_SECONDS, timedOut(allowed));
       else if (message.kind === 'event') sink.handleEvent(message.event);
+      else if (message.kind === 'slow-call') reportCall(message.method);
       else end(message.outcome);
     });
     signal.addEventListener('abort', cancel);

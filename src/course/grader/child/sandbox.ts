@@ -1,6 +1,8 @@
 /** The sandbox of a child process: `vm` contexts for TypeScript, or a program in another language. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { createCallWriter } from '../call-log.ts';
 import type { Sandbox } from '../job/sandbox.ts';
+import { methodIn } from '../job/unfit.ts';
 import { OUT_OF_MEMORY, type Job } from '../messages.ts';
 import { compileModule } from '../realm/context-runtime.ts';
 import { Realm } from '../realm/realm.ts';
@@ -47,10 +49,12 @@ export function openSandbox(
     seconds === null
       ? null
       : performance.now() + longestRun(seconds, 2 * PATIENCE.alone, slowdownOf(job) * allowance) * 1_000;
-  const program =
+  const counted =
     job.program || job.memory === null
       ? opened
       : withBuffersCounted(opened, job.memory, () => process.exit(OUT_OF_MEMORY));
+  const logCall = job.logsCalls ? createCallWriter((method) => methodIn(job, method)) : undefined;
+  const program = { ...counted, onEvent: logCall };
   const cacheSize = (job.memory ?? 0) * 2 ** 20 * CACHE_SHARE;
   const bulk = shortcuts && takesShortcuts ? { ...program, start: shortcuts.startWithShortcuts(cacheSize) } : program;
   // Without this, an interruption between two cases would end the process.
@@ -67,6 +71,8 @@ export function openSandbox(
       } catch (error) {
         isOver ||= error instanceof TimeUp;
         throw error;
+      } finally {
+        logCall?.(undefined, 0);
       }
     },
     async isInterrupted() {

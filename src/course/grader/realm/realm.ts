@@ -140,6 +140,7 @@ export class Realm {
     this.running = life;
     this.clockReads = 0;
     this.begun = performance.now();
+    this.program.onEvent?.(this.entered, this.begun);
     let outcome: Result | undefined;
     try {
       outcome = call(this.guest);

@@ -15,6 +15,8 @@ export interface Program {
   readonly isRemote?: boolean;
   /** Corrects the frames of a stack, if the code that runs differs from the modules. */
   locate?(frames: readonly Frame[]): readonly Frame[];
+  /** Called before each event, with the method whose code it runs, and the real time in milliseconds. */
+  readonly onEvent?: ((method: string | undefined, now: number) => void) | undefined;
   /** Starts the program again, with fresh module state. @param isTracing as in `Realm` */
   start(host: HostBridge, isTracing?: () => boolean): Runtime;
 }

@@ -1,3 +1,4 @@
+import { SLOW_CALL_SECONDS } from '../limits.ts';
 import { TimeUp } from '../realm/time-up.ts';
 import type { GradeRequest } from '../verdict.ts';
 import { SLOWDOWN } from './protocol.ts';
@@ -13,13 +14,22 @@ export class Budget {
   readonly bytes: number;
   private readonly milliseconds: number;
   private readonly onOutOfMemory: () => void;
+  private readonly onSlow: ((isSlow: boolean) => void) | undefined;
   private readonly end: number;
+  private slowFrom = Infinity;
+  private isSlow = false;
   private endOfCall = Infinity;
   private handedOver = 0;
   /** The error of the limit that was exceeded. Once it is set, no learner code runs anymore. */
   private exceeded: Error | undefined;
 
-  constructor({ seconds, memory }: GradeRequest['limits'], onOutOfMemory: () => void) {
+  /** @param onSlow called when a call becomes slow, and again when the next one begins */
+  constructor(
+    { seconds, memory }: GradeRequest['limits'],
+    onOutOfMemory: () => void,
+    onSlow?: (isSlow: boolean) => void,
+  ) {
+    this.onSlow = onSlow;
     this.bytes = memory * MEGABYTE;
     this.milliseconds = seconds * 1_000;
     this.onOutOfMemory = onOutOfMemory;
@@ -34,12 +44,16 @@ export class Budget {
   beginCall(): void {
     const now = performance.now();
     this.endOfCall = Math.min(this.end, now + this.milliseconds);
+    this.slowFrom = now + SLOW_CALL_SECONDS * 1_000;
     this.handedOver = 0;
     this.watch(now);
   }
 
   /** Looks at the clock during a call. @throws if a limit is exceeded */
   watch(now = performance.now()): void {
+    const isSlow = now > this.slowFrom;
+    if (isSlow !== this.isSlow) this.onSlow?.(isSlow);
+    this.isSlow = isSlow;
     if (now > this.endOfCall) this.exceeded ??= new TimeUp('The work timed out.');
     this.check();
   }

@@ -20,7 +20,13 @@ async function grade({ request, onSlowMachine }: WorkerOrder): Promise<GradingOu
   postMessage({ kind: 'begun' });
   return runJob(
     job,
-    () => openSandbox(job, limits, () => end(outOfMemory(limits.memory))),
+    () =>
+      openSandbox(
+        job,
+        limits,
+        () => end(outOfMemory(limits.memory)),
+        (method) => postMessage({ kind: 'slow-call', method }),
+      ),
     (event) => postMessage({ kind: 'event', event }),
   );
 }

@@ -18,4 +18,6 @@ export type WorkerMessage =
   /** The code is compiled, and the time limit begins. */
   | { readonly kind: 'begun' }
   | { readonly kind: 'event'; readonly event: GradeEvent }
+  /** As in `GradeOptions.onSlowCall`. */
+  | { readonly kind: 'slow-call'; readonly method: string | undefined }
   | { readonly kind: 'ended'; readonly outcome: GradingOutcome };

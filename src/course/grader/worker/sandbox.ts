@@ -12,14 +12,18 @@ import { QuickJsEngine } from './quickjs-engine.ts';
 /**
  * Opens the QuickJS sandbox in which the worker runs a job's code.
  * @param onOutOfMemory has to end the run, as the end of a child process would
+ * @param onSlowCall gets a method that hasn't returned for a while, and undefined when the next call begins
  * @throws CodeError
  */
 export async function openSandbox(
   { modules, entry }: Job,
   limits: GradeRequest['limits'],
   onOutOfMemory: () => void,
+  onSlowCall?: (method: string | undefined) => void,
 ): Promise<Sandbox> {
-  const budget = new Budget(limits, onOutOfMemory);
+  let entered: string | undefined;
+  const onEvent = (method: string | undefined): void => void (entered = method);
+  const budget = new Budget(limits, onOutOfMemory, (isSlow) => onSlowCall?.(isSlow ? entered : undefined));
   const bytecode = await compileBytecode(modules);
   const files = new Map(modules.map(({ path }) => [path, path]));
   const engines = new WeakMap<Realm, QuickJsEngine>();
@@ -28,7 +32,7 @@ export async function openSandbox(
     async newRealm(output) {
       const engine = await QuickJsEngine.create(bytecode, budget);
       const realm = new Realm(
-        { entry, files, locate: bytecode.locate, start: (host) => engine.start(host, entry) },
+        { entry, files, locate: bytecode.locate, onEvent, start: (host) => engine.start(host, entry) },
         output,
       );
       engines.set(realm, engine);
