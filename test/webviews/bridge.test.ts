@@ -147,6 +147,15 @@ describe('the bridge', () => {
     assert.deepEqual(await list('sent'), CANCELLED);
   });
 
+  it('keeps waiting for a request without a timeout, which is overdue until its answer comes', async () => {
+    await page.evaluate('ask("name", null)');
+    await page.clock.runFor(60_000);
+    assert.equal(await page.evaluate('bridge.overdue.value'), 1);
+    await receive({ kind: 'response', id: 1, result: 'late' });
+    assert.deepEqual(await list('answers'), [{ result: 'late' }]);
+    assert.equal(await page.evaluate('bridge.overdue.value'), 0);
+  });
+
   it('cancels, and sends nothing that was cancelled before', async () => {
     await page.evaluate('window.asking = new AbortController(); ask("name", null, asking); asking.abort()');
     assert.match(await lastError(), /abort/i);

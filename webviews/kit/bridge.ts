@@ -23,7 +23,7 @@ import {
  */
 const PAGE = document.body.dataset['nonce'] ?? '';
 const READY_TIMEOUT_MS = 10_000;
-const REQUEST_TIMEOUT_MS = 15_000;
+const OVERDUE_MS = 15_000;
 
 interface VsCodeApi {
   postMessage(message: WebviewMessage): void;
@@ -40,7 +40,10 @@ export const LONGEST_RUN_MS = 3_600_000;
 export interface RequestOptions {
   /** Aborting it cancels the request. The promise rejects with the signal's reason, and the extension is informed. */
   readonly signal?: AbortSignal;
-  /** How long to wait for the answer, in milliseconds. The default is 15 seconds. */
+  /**
+   * When to give up on the answer, in milliseconds. Without it, the request only becomes overdue after 15 seconds,
+   * because a busy editor still carries out what the user has asked for.
+   */
   readonly timeout?: number;
 }
 
@@ -52,6 +55,8 @@ export interface Bridge<C extends PanelContract> {
   readonly state: ReadonlySignal<State<C> | null>;
   /** A problem with the connection itself, as a message for the user; null if there is none. */
   readonly fault: ReadonlySignal<string | null>;
+  /** How many requests without a timeout have been waiting for long. */
+  readonly overdue: ReadonlySignal<number>;
   /**
    * The layout that this page or an earlier one of this panel has stored, not validated. Undefined if there is none,
    * and until the first state.
@@ -94,6 +99,7 @@ interface Pending {
 class Connection<C extends PanelContract> implements Bridge<C> {
   readonly state: Signal<State<C> | null> = signal(null);
   readonly fault: Signal<string | null> = signal(null);
+  readonly overdue: Signal<number> = signal(0);
   private readonly contract: C;
   private readonly api: VsCodeApi;
   private readonly pending = new Map<number, Pending>();
@@ -151,7 +157,7 @@ class Connection<C extends PanelContract> implements Bridge<C> {
   ): Promise<Result<C, M>> {
     const schema = this.contract.methods[method]?.result;
     if (schema === undefined) throw new TypeError(`The contract has no method "${method}".`);
-    const { signal: aborted, timeout = REQUEST_TIMEOUT_MS } = options;
+    const { signal: aborted, timeout } = options;
     if (aborted?.aborted) return Promise.reject(cancellation(aborted));
     this.lastId += 1;
     const id = this.lastId;
@@ -163,12 +169,14 @@ class Connection<C extends PanelContract> implements Bridge<C> {
       const onAbort = (): void => {
         if (aborted) giveUp(cancellation(aborted));
       };
+      let isOverdue = false;
       const timer = setTimeout(() => {
-        giveUp(
-          new RequestError(`The extension did not answer "${method}" within ${timeout / 1000} seconds. Try again.`),
-        );
-      }, timeout);
+        isOverdue = timeout === undefined;
+        if (timeout === undefined) this.overdue.value += 1;
+        else giveUp(new RequestError(`It didn't finish within ${timeout / 1000} seconds. Try again.`));
+      }, timeout ?? OVERDUE_MS);
       const settled = (): void => {
+        if (isOverdue) this.overdue.value -= 1;
         clearTimeout(timer);
         aborted?.removeEventListener('abort', onAbort);
         this.pending.delete(id);

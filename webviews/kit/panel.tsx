@@ -58,6 +58,11 @@ export function mountPanel<C extends PanelContract>(contract: C, view: (panel: P
             {bridge.fault.value}
           </div>
         )}
+        {bridge.overdue.value > 0 && (
+          <div class="banner banner-notice" role="status">
+            This is taking longer than usual. If nothing happens, reload the window.
+          </div>
+        )}
         <MissingButtons />
         <ErrorBanner failure={panel.failure} />
         {drawn ?? (

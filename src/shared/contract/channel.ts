@@ -68,6 +68,8 @@ export class Channel<C extends PanelContract> {
   private state: State<C> | undefined;
   private revision = 0;
   private queue: Promise<void> = Promise.resolve();
+  /** A push that is waiting for its turn. */
+  private nextPush: Promise<void> | undefined;
   private disposed = false;
 
   constructor(options: ChannelOptions<C>) {
@@ -86,9 +88,15 @@ export class Channel<C extends PanelContract> {
     return this.shown;
   }
 
-  /** Sends the whole state, after the requests in progress. */
+  /**
+   * Sends the whole state, after the requests in progress. Changes share a push that hasn't begun, so that a click
+   * doesn't wait behind a backlog of equal states.
+   */
   pushState(): Promise<void> {
-    return this.enqueue(async () => this.post(await this.wholeState()));
+    return (this.nextPush ??= this.enqueue(async () => {
+      this.nextPush = undefined;
+      this.post(await this.wholeState());
+    }));
   }
 
   /**

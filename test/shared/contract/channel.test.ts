@@ -140,6 +140,14 @@ describe("a panel's channel", () => {
     ]);
   });
 
+  it('sends one state for changes that come faster than it can send them', async () => {
+    const { channel, sent } = open();
+    await Promise.all([1, 2, 3].map(() => channel.pushState()));
+    assert.equal(sent.length, 1);
+    await channel.pushState();
+    assert.equal(sent.length, 2);
+  });
+
   it('sends only the changes to pages that know the latest state, and all of it to others', async () => {
     const { channel, say, sent, settle } = open();
     const add = async (by: number, knows: number): Promise<void> => {
