@@ -220,7 +220,7 @@ describe('grading', () => {
       () => Promise.resolve(vscode.commands.executeCommand('distributedSystemsMastery.showSolution', item)),
     );
     const editor = vscode.window.activeTextEditor;
-    assert.match(editor?.document.uri.path ?? '', /\/exercises\/double\/solution\/index \(solution\)\.ts$/);
+    assert.match(editor?.document.uri.path ?? '', /^\/double\/Course solution\.ts$/);
     await vscode.commands.executeCommand('type', { text: 'x' });
     assert.equal(editor?.document.isDirty, false);
   });

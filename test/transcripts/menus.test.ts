@@ -154,13 +154,15 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.runsOn('runExercise', second);
     const test = parts.testing.items.all().at(-1);
     for (const command of ['showHint', 'repeatFailingRun'] as const) yield* editor.runsOn(command, test);
+    // Otherwise, it would depend on timing whether debugging has to wait for the recording.
+    await parts.testing.failingRuns.open(parts.testing.failingRuns.latest);
     yield* editor.runsOn('debugFailingRun', childrenOf(test)[0]);
     editor.window.fake.settings.set('distributedSystemsMastery.exerciseLanguage', 'go');
     yield '\nThe learner changes the setting to Go.';
     const hidden = hidePrograms();
     try {
       const inPython = ['Start Again in a New Folder', 'Python', 'Use Python anyway'];
-      for (const origin of ['Open That Exercise First', "Start with the Course's Code"])
+      for (const origin of ['Go to "The first" First', "Start with the Course's Code"])
         yield* editor.runsOn('startExercise', second, ...inPython, origin);
     } finally {
       hidden.restore();

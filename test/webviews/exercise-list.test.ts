@@ -18,6 +18,15 @@ describe('the Coding Exercises page', () => {
     await sees('1 solved');
     assert.match(await page.getByRole('listitem').filter({ hasText: '✓ Solved' }).innerText(), /^Lamport clocks/);
     await audit();
+    const titles = () => page.locator('li button').allInnerTexts();
+    await page.getByRole('textbox').fill(' CLOCKS  lamport');
+    await eventually(async () => assert.ok((await titles()).includes('Lamport clocks') && (await titles()).length < 4));
+    await page.getByLabel('Hide solved').check();
+    await eventually(async () => assert.ok(!(await titles()).includes('Lamport clocks')));
+    await page.getByLabel('Level').selectOption('Coding round');
+    await sees('No exercise matches the filter.');
+    await page.getByRole('textbox').fill('');
+    await page.getByLabel('Level').selectOption('All levels');
     await useByKeyboard(button('Vector clocks'));
     await eventually(() => assert.deepEqual(opened, ['vector-clocks']));
   });

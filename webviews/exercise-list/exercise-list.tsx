@@ -1,13 +1,20 @@
 /** Lists all exercises by module, below the one to go on with. */
+import { useState } from 'preact/hooks';
 import type { ExerciseListContract, ExerciseRow } from '../../src/shared/contract/exercise-list.ts';
 import { Button } from '../kit/button.tsx';
+import { createLookSignals } from '../kit/memory.ts';
 import type { Panel } from '../kit/panel.tsx';
 import { StepBars } from '../kit/step-bars.tsx';
+import { Filter, Filters, matches } from './filters.tsx';
 
 const TICKS: Partial<Record<ExerciseRow['standing'], string>> = { solved: '✓ Solved', passing: '✓ Tests pass' };
 
 export function ExerciseList({ panel }: { readonly panel: Panel<ExerciseListContract> }) {
-  const { languages, next, groups } = panel.state.value;
+  const { languages, next, levels, groups } = panel.state.value;
+  const [filter] = useState(() => createLookSignals(Filter, panel));
+  const shown = groups
+    .map(({ title, rows }) => ({ title, rows: rows.filter((row) => matches(row, title, filter)) }))
+    .filter(({ rows }) => rows.length > 0);
   const open = (id: string): void => void panel.attempt('open', { id });
   const solved = groups.flatMap(({ rows }) => rows).filter(({ standing }) => standing === 'solved').length;
   return (
@@ -43,8 +50,9 @@ export function ExerciseList({ panel }: { readonly panel: Panel<ExerciseListCont
           <Button onClick={() => open(next.id)}>{next.isBegun ? 'Continue' : 'Start'}</Button>
         </section>
       )}
-      {groups.length === 0 && <p>No loaded pack has exercises.</p>}
-      {groups.map(({ title, rows }, index) => (
+      {groups.length === 0 ? <p>No loaded pack has exercises.</p> : <Filters levels={levels} filter={filter} />}
+      <p role="status">{groups.length > 0 && shown.length === 0 && 'No exercise matches the filter.'}</p>
+      {shown.map(({ title, rows }, index) => (
         <section key={index}>
           <h2>{title}</h2>
           <ul>
@@ -59,7 +67,7 @@ export function ExerciseList({ panel }: { readonly panel: Panel<ExerciseListCont
 }
 
 function Row({ row, open }: { readonly row: ExerciseRow; readonly open: (id: string) => void }) {
-  const { id, title, summary, effort, caveat, standing, steps } = row;
+  const { id, title, summary, level, minutes, caveat, standing, steps } = row;
   return (
     <li>
       <div>
@@ -69,7 +77,7 @@ function Row({ row, open }: { readonly row: ExerciseRow; readonly open: (id: str
         <p>{summary}</p>
       </div>
       <div>
-        <p>{effort}</p>
+        <p>{`${level} · ${minutes} min`}</p>
         {caveat && <p class="small">{caveat}</p>}
       </div>
       <span class="exercise-list-standing">

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import type { ExerciseContract, ExerciseState } from '../../src/shared/contract/exercise.ts';
+import { useRef } from 'preact/hooks';
+import type { ActionId, ExerciseContract, ExerciseState } from '../../src/shared/contract/exercise.ts';
 import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';
 
@@ -14,16 +15,17 @@ interface ActionsProps extends PageProps, Pick<ExerciseState, 'actions'> {
 }
 
 export function Actions({ panel, actions, hasPrimary = false, before, children }: ActionsProps) {
+  const row = useRef<HTMLDivElement>(null);
+  const press = (id: ActionId): void => {
+    // Cancel is about to disappear, so Run Tests before it takes the focus.
+    if (id === 'cancel') (row.current?.querySelector(':focus')?.previousElementSibling as HTMLElement | null)?.focus();
+    void panel.attempt('act', { id });
+  };
   return (
-    <div class="exercise-actions">
+    <div ref={row} class="exercise-actions">
       {before}
       {actions.map(({ id, title }, index) => (
-        <Button
-          // Cancel takes the place of Run Tests, and keeps its focus.
-          key={id === 'cancel' ? 'test' : id}
-          appearance={hasPrimary && index === 0 ? 'primary' : 'secondary'}
-          onClick={() => void panel.attempt('act', { id })}
-        >
+        <Button key={id} appearance={hasPrimary && index === 0 ? 'primary' : 'secondary'} onClick={() => press(id)}>
           {title}
         </Button>
       ))}

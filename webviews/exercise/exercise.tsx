@@ -4,6 +4,7 @@ import { Html } from '../kit/html.tsx';
 import { StepBars } from '../kit/step-bars.tsx';
 import { WithCode } from '../kit/with-code.tsx';
 import { Actions, type PageProps } from './actions.tsx';
+import { Comparison, NextQuestions, Restart } from './debrief.tsx';
 import { FailedTest } from './failure.tsx';
 import { HintButton, Hints } from './hints.tsx';
 import { Languages } from './languages.tsx';
@@ -12,14 +13,12 @@ import { Tests } from './tests.tsx';
 
 export function Exercise({ panel }: PageProps) {
   const { title, news, remark, actions, step, count, failure, failureActions, hints } = panel.state.value;
-  const { languages, running, pace, review, comparison, instructions, turn } = panel.state.value;
+  const { languages, running, warning, pace, review, comparison, restart, instructions, turn } = panel.state.value;
   const [isReading, setIsReading] = useState(false);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
     setIsReading(false);
-    // On a busy machine, a request can time out and still take effect.
-    panel.failure.value = null;
-  }, [panel, turn, step?.number]);
+  }, [turn, step?.number]);
   const showsFailure = failure !== null && !isReading;
   return (
     <main class="exercise">
@@ -46,7 +45,7 @@ export function Exercise({ panel }: PageProps) {
           </p>
         </section>
       )}
-      <Actions panel={panel} actions={actions} hasPrimary={!running}>
+      <Actions panel={panel} actions={actions} hasPrimary>
         {languages && <Languages panel={panel} {...languages} />}
         {!showsFailure && !running && <HintButton panel={panel} />}
         {running ? (
@@ -58,24 +57,23 @@ export function Exercise({ panel }: PageProps) {
           count && <span class="exercise-count">{count}</span>
         )}
       </Actions>
+      {warning && (
+        <p class="exercise-warning" role="alert">
+          <WithCode text={warning} />
+        </p>
+      )}
       {showsFailure && (
         <FailedTest key={turn} panel={panel} failure={failure}>
           <Actions panel={panel} actions={failureActions} before={<HintButton panel={panel} />} />
         </FailedTest>
       )}
-      <Hints hints={hints} />
+      <Hints hints={hints} firstNumber={failure?.hint ? 2 : 1} />
       {!isReading && <Tests panel={panel} />}
       {review && <RoundReview panel={panel} {...review} />}
-      {comparison && (
-        <section>
-          <h2>Compare your code</h2>
-          <p>
-            <WithCode text={comparison.approach} />
-          </p>
-          <Actions panel={panel} actions={comparison.actions} />
-        </section>
-      )}
+      {comparison && <Comparison panel={panel} {...comparison} />}
       {review && <FollowUps followUps={review.followUps} />}
+      <NextQuestions panel={panel} />
+      {restart && <Restart panel={panel} {...restart} />}
       <Html class="prose" html={instructions} />
     </main>
   );

@@ -5,16 +5,17 @@ import { WithCode } from '../kit/with-code.tsx';
 import type { PageProps } from './actions.tsx';
 
 export function HintButton({ panel }: PageProps) {
-  const { hints, hintsLeft } = panel.state.value;
+  const { hints, hintsLeft, failure } = panel.state.value;
   if (hints.length + hintsLeft === 0) return null;
   return (
     <Button appearance="secondary" aria-disabled={hintsLeft === 0} onClick={() => void panel.attempt('showHint', null)}>
-      {hintsLeft === 0 ? 'No More Hints' : hints.length === 0 ? 'Hint' : 'Next Hint'}
+      {hintsLeft === 0 ? 'No More Hints' : hints.length === 0 && !failure?.hint ? 'Hint' : 'Another Hint'}
     </Button>
   );
 }
 
-export function Hints({ hints }: { readonly hints: readonly string[] }) {
+/** @param firstNumber is 2 if the failure has come with a hint */
+export function Hints({ hints, firstNumber }: { readonly hints: readonly string[]; readonly firstNumber: number }) {
   const list = useRef<HTMLDivElement>(null);
   const seen = useRef(new Set(hints));
   // A new hint may be below the fold. One that comes back after a run must not scroll the failure away.
@@ -27,7 +28,7 @@ export function Hints({ hints }: { readonly hints: readonly string[] }) {
     <div ref={list} class="exercise-hints" aria-live="polite">
       {hints.map((hint, index) => (
         <p key={hint}>
-          <strong>Hint {index + 1}:</strong> <WithCode text={hint} />
+          <strong>Hint {firstNumber + index}:</strong> <WithCode text={hint} />
         </p>
       ))}
     </div>

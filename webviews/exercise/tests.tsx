@@ -5,24 +5,27 @@ const SIGNS = { passed: '✓', failed: '✗', open: '○' };
 const LABELS = { passed: 'Passed', failed: 'Failed', open: 'Not run' };
 
 export function Tests({ panel }: PageProps) {
-  const { tests } = panel.state.value;
+  const { tests, notRun } = panel.state.value;
   if (tests.length === 0) return null;
   return (
-    <ul class="exercise-tests" aria-label="Tests">
-      {tests.map(({ id, title, state, hasFailure, isShown }) => (
-        <li key={id} aria-current={isShown || undefined}>
-          <span role="img" aria-label={LABELS[state]} data-state={state}>
-            {SIGNS[state]}
-          </span>
-          {hasFailure ? (
-            <button type="button" onClick={() => void panel.attempt('showTest', { id })}>
-              {title}
-            </button>
-          ) : (
-            title
-          )}
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul class="exercise-tests" aria-label="Tests">
+        {tests.map(({ id, title, state, hasFailure, isShown }) => (
+          <li key={id} aria-current={isShown || undefined}>
+            <span role="img" aria-label={LABELS[state]} data-state={state}>
+              {SIGNS[state]}
+            </span>
+            {hasFailure ? (
+              <button type="button" onClick={() => void panel.attempt('showTest', { id })}>
+                {title}
+              </button>
+            ) : (
+              title
+            )}
+          </li>
+        ))}
+      </ul>
+      {notRun && <p class="muted">{notRun}</p>}
+    </>
   );
 }

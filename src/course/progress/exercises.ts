@@ -1,6 +1,14 @@
 /** Where a learner stands among the coding exercises, and which one comes next. */
 import type { Exercise } from '../pack/model.ts';
-import { isSameItem, itemProgress, itemState, type ItemKey, type Progress } from './progress.ts';
+import {
+  interviewDate,
+  isSameItem,
+  itemProgress,
+  itemState,
+  lessonKey,
+  type ItemKey,
+  type Progress,
+} from './progress.ts';
 
 type ExerciseRef = Pick<Exercise, 'packId' | 'topicId' | 'exerciseId'>;
 
@@ -31,7 +39,8 @@ export function findNextExercise(
 
 /**
  * Suggests the unfinished exercise that the learner worked on last, or else the plan's next one, or else the one after
- * their latest solution.
+ * their latest solution. A newcomer gets a beginner's exercise, unless they follow a plan that has one for them: they
+ * have an interview date, or have read the lesson of the planned exercise.
  */
 export function suggestExercise(
   exercises: readonly Exercise[],
@@ -42,9 +51,12 @@ export function suggestExercise(
   const latestFirst = exercises.toSorted((one, other) => changedAt(other) - changedAt(one));
   const findLatest = (state: 'in-progress' | 'done'): Exercise | undefined =>
     latestFirst.find((each) => itemState(progress, exerciseKey(each)) === state);
-  return (
-    findLatest('in-progress') ??
-    exercises.find((each) => planned && isSameItem(exerciseKey(each), planned)) ??
-    findNextExercise(exercises, progress, findLatest('done'))
-  );
+  const solved = findLatest('done');
+  const ofPlan = exercises.find((each) => planned && isSameItem(exerciseKey(each), planned));
+  const followsPlan =
+    ofPlan !== undefined &&
+    (interviewDate(progress) !== undefined || itemState(progress, lessonKey(ofPlan)) === 'done');
+  const forNewcomer =
+    solved || followsPlan ? undefined : exercises.find((each) => each.difficulty === 'beginner' && !each.continues);
+  return findLatest('in-progress') ?? forNewcomer ?? ofPlan ?? findNextExercise(exercises, progress, solved);
 }

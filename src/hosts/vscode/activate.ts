@@ -26,7 +26,7 @@ import { inBackground } from './errors.ts';
 import { ExerciseCopies } from './exercises/copies.ts';
 import { watchJavaCopies } from './exercises/java-watch.ts';
 import { lazyExercises, type Exercises } from './exercises/lazy-actions.ts';
-import { solutionDocuments } from './exercises/solutions.ts';
+import { solutionFiles } from './exercises/solution-files.ts';
 import { watchCopies } from './exercises/whereabouts.ts';
 import { commandHandlers } from './handlers.ts';
 import type { VsCode } from './host.ts';
@@ -88,7 +88,10 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       log.error('The packs could not be read.', messageOf(error)),
     ),
   );
-  const { journal, answers, predictions, pictures, today, drafts, runs, catchUp } = createStorage(vscode, context);
+  const { journal, answers, predictions, pictures, today, drafts, runs, failures, catchUp } = createStorage(
+    vscode,
+    context,
+  );
   disposables.add(course.onDidChange(() => inBackground(vscode, catchUp())));
   const progress = disposables.add(
     new ProgressService(vscode, context.globalState, Date.now, journal, predictions, pictures),
@@ -129,11 +132,23 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
     new AssistantTools({ vscode, extensionUri, extensionId: context.extension.id, runService, course, index, screen }),
   );
   const exercises = disposables.add(
-    lazyExercises({ vscode, extensionUri, log, closed, course, progress, next, copies, testing, globalState }),
+    lazyExercises({
+      vscode,
+      extensionUri,
+      log,
+      closed,
+      course,
+      progress,
+      next,
+      copies,
+      testing,
+      globalState,
+      failures,
+    }),
   );
   disposables.add(watchCopies(vscode, copies, globalState));
   disposables.add(watchJavaCopies(vscode, copies, log));
-  disposables.add(solutionDocuments(vscode, course));
+  disposables.add(solutionFiles(vscode, course));
   disposables.add(vscode.workspace.onDidChangeWorkspaceFolders(() => inBackground(vscode, exercises.resume())));
   inBackground(vscode, exercises.resume());
   const choices = new Choices(vscode, course);

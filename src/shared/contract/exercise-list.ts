@@ -6,8 +6,9 @@ const ExerciseRow = v.object({
   id: v.string(),
   title: v.string(),
   summary: v.string(),
-  /** The difficulty and the time that it takes. */
-  effort: v.string(),
+  /** The difficulty, or that it is a coding round. */
+  level: v.string(),
+  minutes: v.number(),
   /** A warning if the exercise lacks the learner's language. */
   caveat: v.nullable(v.string()),
   /** A class's exercise is only `passing`, because its instructor may run more tests. */
@@ -23,6 +24,8 @@ const ExerciseListState = v.object({
   ),
   /** The exercise to go on with. */
   next: v.nullable(v.object({ id: v.string(), title: v.string(), detail: v.string(), isBegun: v.boolean() })),
+  /** The levels that occur, from the easiest on. */
+  levels: v.array(v.string()),
   groups: v.array(v.object({ title: v.string(), rows: v.array(ExerciseRow) })),
 });
 export type ExerciseListState = v.InferOutput<typeof ExerciseListState>;

@@ -18,6 +18,7 @@ const ActionId = v.picklist([
   'pause',
   'moveOn',
   'again',
+  'otherLanguage',
 ]);
 export type ActionId = v.InferOutput<typeof ActionId>;
 
@@ -69,6 +70,8 @@ const ExerciseState = v.object({
   ),
   /** A run of the tests that hasn't ended. */
   running: v.nullable(v.object({ text: v.string(), ended: v.number(), total: v.number() })),
+  /** Names a method that may be looping, while the tests run. */
+  warning: v.nullable(v.string()),
   pace: v.nullable(Pace),
   /** The review of a coding round that is over. */
   review: v.nullable(Review),
@@ -83,13 +86,26 @@ const ExerciseState = v.object({
   count: v.nullable(v.string()),
   /** The tests of the step, once one of them has a result. */
   tests: v.array(TestRow),
+  /** Says which steps the latest run has left out. */
+  notRun: v.nullable(v.string()),
   failure: v.nullable(Failure),
   /** The buttons below the failure. */
   failureActions: Actions,
   /** The hints that the learner has asked for. */
   hints: v.array(v.string()),
   hintsLeft: v.number(),
-  comparison: v.nullable(v.object({ approach: v.string(), actions: Actions })),
+  /** The course's solution, with its key decisions and its alternatives. */
+  comparison: v.nullable(
+    v.object({
+      decisions: v.array(v.object({ title: v.string(), explanation: v.string() })),
+      approach: v.string(),
+      actions: Actions,
+    }),
+  ),
+  /** The interview questions that follow a solved exercise. */
+  questions: v.array(v.object({ id: v.string(), prompt: v.string() })),
+  /** The ways to solve it again, and what becomes of the learner's code. */
+  restart: v.nullable(v.object({ note: v.string(), actions: Actions })),
   /** The instructions, as sanitized HTML. */
   instructions: v.string(),
   /** A number that changes when the page has something new at its top. */
@@ -103,6 +119,7 @@ export const exerciseContract = {
     act: { params: v.object({ id: ActionId }), result: v.null() },
     chooseLanguage: { params: v.object({ id: v.string() }), result: v.null() },
     showTest: { params: v.object({ id: v.string() }), result: v.null() },
+    openQuestion: { params: v.object({ id: v.string() }), result: v.null() },
     showHint: { params: v.null(), result: v.null() },
     /** Selects the line behind a row of the calls in the editor, or with null, the line of the failure. */
     showCode: { params: v.object({ row: v.nullable(v.number()) }), result: v.null() },

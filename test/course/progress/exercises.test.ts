@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import { exerciseKey, findNextExercise, suggestExercise } from '../../../src/course/progress/exercises.ts';
-import { NO_PROGRESS, recordGrade, recordStart } from '../../../src/course/progress/progress.ts';
+import {
+  lessonKey,
+  setItemDone,
+  NO_PROGRESS,
+  recordGrade,
+  recordStart,
+  withInterview,
+} from '../../../src/course/progress/progress.ts';
 
 const [first, second, third] = ['first', 'second', 'third'].map((exerciseId) => ({
   packId: 'pack',
@@ -21,6 +28,17 @@ describe('the next exercise', () => {
     const sequel = { ...third, continues: first };
     assert.equal(findNextExercise([first, second, sequel], NO_PROGRESS, second), first);
     assert.equal(findNextExercise([first, second, sequel], solve(first), second), sequel);
+  });
+
+  it("is a beginner's for a newcomer, unless they follow a plan that has another", () => {
+    const easy = { ...third, difficulty: 'beginner' };
+    const suggest = (progress, planned = exerciseKey(second)) =>
+      suggestExercise([first, second, easy], progress, planned);
+    const dated = withInterview(NO_PROGRESS, '2030-01-01', 1);
+    assert.equal(suggest(NO_PROGRESS), easy);
+    assert.equal(suggest(dated, null), easy);
+    for (const progress of [dated, setItemDone(NO_PROGRESS, lessonKey(second), true, 1), solve(first)])
+      assert.equal(suggest(progress), second);
   });
 
   it('is suggested only if no other is begun', () => {

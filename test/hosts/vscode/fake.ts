@@ -431,6 +431,7 @@ export function createFake(): Fake {
         receive: (message: unknown) => messages.forEach((listener) => listener(message)),
       },
       reveal: () => undefined,
+      onDidChangeViewState: () => ({ dispose() {} }),
       onDidDispose: (listener: () => void) => {
         closing.add(listener);
         return { dispose: () => closing.delete(listener) };
@@ -572,6 +573,7 @@ export function createFake(): Fake {
         task({ report: no }, new CancellationTokenSource().token),
       showTextDocument: async (document: Fake['documents'][number]) => void documents.push(document),
     },
+    debug: events('onDidChangeActiveStackItem'),
     workspace: {
       isTrusted: true,
 
@@ -599,7 +601,7 @@ export function createFake(): Fake {
           ...Object.fromEntries(kinds.map((kind) => [`onDid${kind}`, on(`${id} ${kind}`)])),
         };
       },
-      registerTextDocumentContentProvider: (scheme: string) => track(`documents of ${scheme}`),
+      registerFileSystemProvider: (scheme: string) => track(`files of ${scheme}`),
       openTextDocument: async (document: Fake['documents'][number]) => document,
       fs: {
         stat: async ({ path }: FakeUri) => {

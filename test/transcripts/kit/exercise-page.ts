@@ -4,7 +4,15 @@ import { describeSequence } from '../../../webviews/simulation/views/sequence/te
 import { factsOfData } from './data.ts';
 
 /** An exercise's page, with its buttons and its diagram in words. */
-export function factsOfExercise({ turn: _, failure, failureActions, tests, comparison, ...page }: ExerciseState) {
+export function factsOfExercise({
+  turn: _,
+  failure,
+  failureActions,
+  tests,
+  comparison,
+  restart,
+  ...page
+}: ExerciseState) {
   return factsOfData({
     ...withButtons(page),
     failure: failure && {
@@ -15,6 +23,7 @@ export function factsOfExercise({ turn: _, failure, failureActions, tests, compa
     },
     tests: tests.map(({ title, state, isShown }) => `${title}: ${state}${isShown ? ', shown' : ''}`),
     comparison: comparison && withButtons(comparison),
+    restart: restart && withButtons(restart),
   });
 }
 

@@ -18,6 +18,7 @@ export const createStorage: typeof inNode.createStorage = (_, { globalState, wor
     today: keptIn(global, 'kept.plan'),
     drafts: keptIn(global, 'kept.drafts'),
     runs: keptIn(workspaceState, 'kept.runs'),
+    failures: keptIn(workspaceState, 'kept.failures'),
     catchUp: async () => undefined,
   };
 };

@@ -18,6 +18,8 @@ export interface Storage {
   readonly drafts: Kept;
   /** Runs that can't be repeated. */
   readonly runs: Kept;
+  /** The latest failing tests of each copy of an exercise. */
+  readonly failures: Kept;
   /** Backs up what has no copy yet. */
   catchUp(): Promise<void>;
 }
@@ -37,6 +39,7 @@ export function createStorage({ env }: VsCode, { globalState, globalStorageUri, 
     pictures: keptFiles(folder, 'pictures'),
     today: keptFiles(folder, 'plan'),
     drafts,
+    failures: keptFiles(folder, 'failures'),
     // Runs are large, and only this workspace's panels show them.
     runs: env.remoteName === undefined ? runs : new BackedUp(runs, workspaceState, 'runs'),
     async catchUp() {

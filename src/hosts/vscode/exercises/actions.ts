@@ -10,21 +10,22 @@ import type { ItemRef, SolutionRef } from '../course/refs.ts';
 import type { GradableCopy } from '../testing/items.ts';
 import type { FailedTest } from '../testing/failing-runs.ts';
 import type { GradedRun } from '../testing/run.ts';
-import { leaveDesk, lendRoomTo, revealPage } from './arrangement.ts';
+import { leaveDesk, lendRoomTo, revealPage, showBesideCode } from './arrangement.ts';
 import { Desk } from './desk.ts';
 import { isSolutionHidden } from './hidden-solutions.ts';
 import type { Page } from './page/page.ts';
 import { RoundPage } from './page/round-page.ts';
 import { StartPage } from './page/start-page.ts';
 import { READING_COLUMN, type ExerciseSubject } from './page/subject.ts';
-import { WorkPage } from './page/work-page.ts';
+import { WorkPage, type WorkServices } from './page/work-page.ts';
 import { inLanguage } from './languages.ts';
+import { restoreFailures, saveFailures } from './last-failures.ts';
 import { loadWording } from './pack-content.ts';
 import { runsOnNodes } from './node-lenses.ts';
 import { openFolderFor, takePending } from './pending-start.ts';
 import type { ActionServices } from './services.ts';
 import { solutionUris } from './solutions.ts';
-import { isComplete, openExercise, startExercise } from './start.ts';
+import { isComplete, openExercise, restartExercise, startExercise } from './start.ts';
 import { applyUpdate, forgetChanges } from './updates.ts';
 import { lastSeenIn } from './whereabouts.ts';
 
@@ -157,9 +158,10 @@ export class ExerciseActions {
    * Shows a solution next to the learner's code. Asks first if the exercise isn't solved yet, because reading the
    * solution spoils it.
    */
-  async showSolution({ found }: GradableCopy): Promise<void> {
+  async showSolution(copy: GradableCopy): Promise<void> {
+    const { found } = copy;
     const { vscode, progress } = this.services;
-    const { packId, topicId, exerciseId, title, approach, language } = found.exercise;
+    const { packId, topicId, exerciseId, title, approach } = found.exercise;
     const ref = { packId, topicId, itemId: exerciseId };
     if (isSolutionHidden(vscode, found.exercise)) {
       void vscode.window.showInformationMessage(
@@ -175,7 +177,7 @@ export class ExerciseActions {
       );
       if ((await vscode.window.showWarningMessage(question, show)) !== show) return;
     }
-    await this.openSolution({ ...ref, isAlternative: false, ...(language !== undefined && { language }) });
+    await this.compare(copy, false);
     if (approach !== undefined) void vscode.window.showInformationMessage((await loadWording(found))(approach));
   }
 
@@ -183,7 +185,7 @@ export class ExerciseActions {
   async follow(graded: GradedRun): Promise<void> {
     const { pages, globalState } = this.services;
     const { copy, isNewlySolved } = graded;
-    await forgetChanges(globalState, copy);
+    await Promise.all([forgetChanges(globalState, copy), saveFailures(this.services, graded)]);
     if (isNewlySolved) await pages.openInBackground({ folder: copy.folder.toString() }, READING_COLUMN);
     this.pageOf(copy)?.follow(graded);
   }
@@ -200,22 +202,28 @@ export class ExerciseActions {
     if (await window.showInformationMessage(changes, l10n.t('Open Exercise'))) await openExercise(this.services, copy);
   }
 
-  async createPage(subject: ExerciseSubject, saved: unknown, webview: vscode.Webview): Promise<Page> {
+  async createPage(subject: ExerciseSubject, webview: vscode.Webview): Promise<Page> {
     const { services } = this;
     const { vscode, copies, progress, globalState } = services;
     if ('folder' in subject) {
       const folder = vscode.Uri.parse(subject.folder);
       const ref = await copies.exerciseAt(vscode.Uri.joinPath(folder, 'README.md'));
       if (!ref) throw this.notAnExercise(folder);
-      const found = inLanguage(await this.find(ref), await copies.languageIn(folder));
+      const original = await this.find(ref);
+      const found = inLanguage(original, await copies.languageIn(folder));
       // A class's update is told as soon as it is found. A release can change every exercise, so each page tells its own.
       if (found.pack.origin.kind === 'built-in') await applyUpdate(services, { folder, found }).catch(() => undefined);
-      return new (found.exercise.round ? RoundPage : WorkPage)(
-        { ...services, runTests: () => this.grade(folder) },
-        { folder, found },
-        webview,
-        saved,
-      );
+      const copy = { folder, found };
+      const work: WorkServices = {
+        ...services,
+        runTests: () => this.grade(folder),
+        showSolution: (isAlternative) => this.compare(copy, isAlternative),
+        restart: (language) => restartExercise(services, original, found.exercise.language, language),
+      };
+      const restored = await restoreFailures(services, copy);
+      const page = new (found.exercise.round ? RoundPage : WorkPage)(work, copy, webview);
+      if (restored) page.follow(restored);
+      return page;
     }
     const found = await this.find(subject);
     if (subject.isPreview) return new StartPage(services, found, webview, { isPreview: true });
@@ -225,11 +233,17 @@ export class ExerciseActions {
     });
   }
 
-  async openSolution(ref: SolutionRef): Promise<void> {
-    const { vscode, course, desk } = this.services;
-    const viewColumn = await desk.chooseColumnForCode();
-    for (const solution of await solutionUris(vscode, course, ref))
-      await vscode.window.showTextDocument(solution, { viewColumn, preview: false });
+  async openSolution(ref: SolutionRef, copy?: GradableCopy): Promise<void> {
+    const { vscode, course } = this.services;
+    await showBesideCode(this.services, await solutionUris(vscode, course, ref), copy);
+  }
+
+  private compare(copy: GradableCopy, isAlternative: boolean): Promise<void> {
+    const { packId, topicId, exerciseId: itemId, language } = copy.found.exercise;
+    return this.openSolution(
+      { packId, topicId, itemId, isAlternative, ...(language !== undefined && { language }) },
+      copy,
+    );
   }
 
   /** A folder only stands for a program if its entry has the usual name. */
@@ -256,10 +270,9 @@ export class ExerciseActions {
     const copy = item && testing.items.copyOf(item);
     if (!item || (copy && !(await isComplete(this.services, copy)))) return;
     if (copy) await revealPage(this.services, copy);
-    // A step's result comes early, so the learner may have changed the code while later tests still run on the old one.
-    await testing.running.cancel(folder);
     const isShownOnPage = copy !== undefined;
-    await testing.run(new vscode.TestRunRequest([item], undefined, undefined, false, isShownOnPage), { isShownOnPage });
+    const request = new vscode.TestRunRequest([item], undefined, undefined, false, isShownOnPage);
+    await testing.running.replace(folder, false, (stop) => testing.run(request, { isShownOnPage, stop }));
   }
 
   private async askForTrust(): Promise<void> {

@@ -4,7 +4,8 @@ import { isInside } from '../../../shared/os/same-file.ts';
 import { columnBeside } from '../columns.ts';
 import { inBackground } from '../errors.ts';
 import type { GradableCopy } from '../testing/items.ts';
-import { SOLUTION_SCHEME } from './solutions.ts';
+import { READING_COLUMN } from './page/subject.ts';
+import { SOLUTION_SCHEME } from './solution-files.ts';
 import { openExercise, type StartServices } from './start.ts';
 
 /** Brings a copy's page into view without covering its code. */
@@ -18,6 +19,35 @@ export async function revealPage(services: StartServices, copy: GradableCopy): P
   await (hasRoom
     ? pages.openInBackground(subject, columnBeside(vscode, code.viewColumn))
     : openExercise(services, copy));
+}
+
+/**
+ * Shows a solution's files beside the learner's code, in columns of the same width. The code gets the wider one back
+ * when the learner returns to the exercise's page.
+ */
+export async function showBesideCode(
+  services: StartServices,
+  files: readonly vscode.Uri[],
+  copy: GradableCopy | undefined,
+): Promise<void> {
+  const { vscode, pages, desk } = services;
+  const { window } = vscode;
+  const findCodeColumn = (): vscode.ViewColumn | undefined =>
+    window.visibleTextEditors.find(({ document }) => copy && isInside(copy.folder, document.uri))?.viewColumn;
+  if (copy && findCodeColumn() === undefined) await openExercise(services, copy);
+  const codeColumn = findCodeColumn() ?? columnBeside(vscode, READING_COLUMN);
+  const viewColumn = columnBeside(vscode, codeColumn);
+  for (const file of files) await window.showTextDocument(file, { viewColumn, preview: false });
+  await desk.share();
+  const page = copy && pages.panelFor({ folder: copy.folder.toString() });
+  // VS Code reports only later that the solution has covered the page.
+  let wasCovered = page?.visible === false;
+  const listener = page?.onDidChangeViewState(() => {
+    wasCovered ||= !page.visible;
+    if (!wasCovered || !page.visible) return;
+    listener?.dispose();
+    inBackground(vscode, desk.widen(codeColumn));
+  });
 }
 
 /** Gives a simulator the wider column until it is covered or closed. */

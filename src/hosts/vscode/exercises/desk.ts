@@ -3,7 +3,6 @@
  * borrows room from the page and the side bars, and gives it back afterward. It leaves any layout alone that the learner
  * has made, and changes no setting.
  */
-import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import type { VsCode } from '../host.ts';
 
@@ -51,10 +50,12 @@ export class Desk {
     });
   }
 
-  /** Chooses the column for other code: beside the learner's own if there is room to read it, or else in front of it. */
-  async chooseColumnForCode(): Promise<vscode.ViewColumn> {
-    const columns = await this.measure();
-    return columns && columns.share < 0.5 && columns.width * columns.share < DESK_WIDTH / 2 ? 2 : 1;
+  /** Gives both columns the same width, for code on either side, and closes as many side bars as that takes. */
+  async share(): Promise<void> {
+    await this.change(async ({ width }) => {
+      await this.closeSideBars(width);
+      await this.divide(0.5);
+    });
   }
 
   /**

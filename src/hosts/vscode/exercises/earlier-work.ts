@@ -48,14 +48,20 @@ export async function chooseOrigin(
       ...(!isSolved && { detail: l10n.t("It hasn't passed all of its tests yet.") }),
       origin: { earlier },
     })),
-    { label: l10n.t('Open That Exercise First'), detail: l10n.t('Nothing is written.') },
+    {
+      label: l10n.t('Go to "{0}" First', title),
+      detail: l10n.t('Solve that exercise, and then come back to build on your own code.'),
+    },
     {
       label: l10n.t("Start with the Course's Code"),
-      detail: l10n.t('It shows a solution of that exercise.'),
+      detail: l10n.t('The starter contains a solution to "{0}", so it gives that exercise away.', title),
       origin: {},
     },
   ];
-  const picked = await window.showQuickPick(items, { title: l10n.t('This exercise builds on "{0}"', title) });
+  const picked = await window.showQuickPick(items, {
+    title: l10n.t('This exercise builds on "{0}"', title),
+    placeHolder: l10n.t('Which code do you want to start from?'),
+  });
   if (picked && !picked.origin) await commands.executeCommand(commandId('openExercise'), ref);
   return picked?.origin;
 }

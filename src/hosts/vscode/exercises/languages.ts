@@ -100,6 +100,21 @@ export async function chooseLanguage(
 }
 
 /**
+ * Chooses a language for another copy of an exercise.
+ * @param earlier the language of the learner's copy, which isn't offered; undefined for TypeScript
+ */
+export async function chooseOtherLanguage(
+  vscode: VsCode,
+  found: FoundExercise,
+  earlier: string | undefined,
+): Promise<FoundExercise | undefined> {
+  const offered = languages.filter(({ id }) => found.exercise.languages.includes(id));
+  const question = vscode.l10n.t('Which language do you want to use this time?');
+  const picked = await pickInstalled(vscode, offered, question, earlier ?? TYPESCRIPT);
+  return picked === undefined ? undefined : inLanguage(found, picked);
+}
+
+/**
  * Asks again if the chosen language can't run here, and says why. A learner who insists gets it anyway. Only that
  * language is checked, because asking a compiler for its version can take seconds.
  */
@@ -107,6 +122,7 @@ async function pickInstalled(
   vscode: VsCode,
   offered: readonly Language[],
   question: string,
+  except?: string,
 ): Promise<string | undefined> {
   const { window, l10n } = vscode;
   const problems = new Map<string, string>();
@@ -120,7 +136,7 @@ async function pickInstalled(
           problems.get(id) ??
           `${l10n.t('Needs {0} {1} or newer.', name, toolchain?.atLeast ?? '')} ${toolchain?.caveat ?? ''}`.trim(),
       })),
-    ];
+    ].filter(({ id }) => id !== except);
     const picked = await window.showQuickPick(items, { title });
     const language = offered.find(({ id }) => id === picked?.id);
     if (!language || problems.has(language.id)) return picked?.id;

@@ -25,7 +25,7 @@ export function lazyExercises(
       drawsDiagrams: false,
       subject: ExerciseSubject,
       choose: async () => void (await vscode.commands.executeCommand('workbench.view.testing.focus')),
-      open: async (...given) => (await load()).createPage(...given),
+      open: async (subject, _, webview) => (await load()).createPage(subject, webview),
     }),
   );
   // Earlier versions showed a failed test in a panel of its own.

@@ -1,21 +1,17 @@
-/**
- * Shows a pack's solutions as virtual documents. Those are read-only, and language servers don't look for their imports,
- * which only resolve in the learner's copy.
- */
+/** Names and reads the files of a pack's solutions. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { LANGUAGES } from '../../../course/pack/exercise-folders.ts';
-import { decode } from '../../../course/pack/files.ts';
 import { inPack } from '../computer.ts';
 import type { FoundExercise } from '../course/catalog.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { SolutionRef } from '../course/refs.ts';
 import type { VsCode } from '../host.ts';
+import { isSolutionHidden } from './hidden-solutions.ts';
 import { inLanguage } from './languages.ts';
 import { listSolutionFiles } from './pack-content.ts';
-
-export const SOLUTION_SCHEME = 'dsim-solution';
+import { SOLUTION_SCHEME } from './solution-files.ts';
 
 const Query = v.object({
   packId: v.string(),
@@ -27,15 +23,16 @@ const Query = v.object({
   file: v.exactOptional(v.string()),
 });
 
-export function solutionDocuments(vscode: VsCode, course: CourseService): vscode.Disposable {
-  return vscode.workspace.registerTextDocumentContentProvider(SOLUTION_SCHEME, {
-    async provideTextDocumentContent({ query }) {
-      const { file, ...ref } = v.parse(Query, JSON.parse(query));
-      const found = await findExercise(vscode, course, ref);
-      const listed = file !== undefined && (await listSolutionFiles(found)).includes(file);
-      return decode(await vscode.workspace.fs.readFile(fileOf(vscode, found, ref, listed ? file : mainFileOf(found))));
-    },
-  });
+/** @throws UserError if the exercise is gone, or its solution has been hidden since the tab was opened */
+export async function readSolution(vscode: VsCode, course: CourseService, uri: vscode.Uri): Promise<Uint8Array> {
+  const query = v.safeParse(v.pipe(v.string(), v.parseJson(), Query), uri.query);
+  if (!query.success) throw vscode.FileSystemError.FileNotFound(uri);
+  const { file, ...ref } = query.output;
+  const found = await findExercise(vscode, course, ref);
+  if (isSolutionHidden(vscode, found.exercise))
+    throw new UserError(vscode.l10n.t('Your instructor has hidden the solution of "{0}".', found.exercise.title));
+  const listed = file !== undefined && (await listSolutionFiles(found)).includes(file);
+  return vscode.workspace.fs.readFile(fileOf(vscode, found, ref, listed ? file : mainFileOf(found)));
 }
 
 /** The files of a solution. The main one comes last, so that it ends up in front. */
@@ -44,13 +41,17 @@ export async function solutionUris(vscode: VsCode, course: CourseService, ref: S
   const main = mainFileOf(found);
   // A second solution only has the files that differ.
   const others = ref.isAlternative ? [] : (await listSolutionFiles(found)).filter((file) => file !== main);
-  return [...others, main].map((file) =>
-    // The name tells the solution's tab from that of the learner's own file.
-    fileOf(vscode, found, ref, file.replace(/\.\w+$/, ref.isAlternative ? ' (alternative)$&' : ' (solution)$&')).with({
+  const title = ref.isAlternative ? vscode.l10n.t('Alternative solution') : vscode.l10n.t('Course solution');
+  return [...others, main].map((file) => {
+    // The name tells the solution's tab from that of the learner's own file, and its extension selects the language.
+    const name = file.replace(/^(?:.*\/)?(.*?)(\.\w+)?$/, (_, stem: string, extension: string = '') =>
+      others.length === 0 ? `${title}${extension}` : `${title} (${stem})${extension}`,
+    );
+    return vscode.Uri.file(`/${ref.itemId}/${name}`).with({
       scheme: SOLUTION_SCHEME,
       query: JSON.stringify(file === main ? ref : { ...ref, file }),
-    }),
-  );
+    });
+  });
 }
 
 async function findExercise(vscode: VsCode, course: CourseService, ref: SolutionRef): Promise<FoundExercise> {

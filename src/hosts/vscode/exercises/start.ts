@@ -11,6 +11,7 @@ import { carriedOver } from '../../../course/grader/carried-over.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
 import { columnBeside } from '../columns.ts';
 import type { FoundExercise } from '../course/catalog.ts';
+import type { Kept } from '../course/kept-files.ts';
 import type { ItemRef } from '../course/refs.ts';
 import type { VsCode } from '../host.ts';
 import { chooseWorkspaceFolder, exists, locateEntry, writeNew } from '../new-files.ts';
@@ -23,7 +24,8 @@ import type { Desk } from './desk.ts';
 import { chooseOrigin, type EarlierWorkServices } from './earlier-work.ts';
 import { READING_COLUMN, type ExerciseSubject } from './page/subject.ts';
 import { MANIFEST_NAME, writeManifest } from './manifest.ts';
-import { chooseLanguage, inLanguage, languageOf } from './languages.ts';
+import { chooseLanguage, chooseOtherLanguage, inLanguage, languageOf } from './languages.ts';
+import { forgetFailures } from './last-failures.ts';
 import { readInstructions, readStarter } from './pack-content.ts';
 import { locateFile, readSources } from './sources.ts';
 import { readSupport } from './support-files.ts';
@@ -41,6 +43,7 @@ export const MARKER_NAME = '.dsim-exercises';
 export interface StartServices extends EarlierWorkServices {
   readonly extensionUri: vscode.Uri;
   readonly globalState: GlobalState;
+  readonly failures: Kept;
   readonly testing: Pick<ExerciseTesting, 'rounds' | 'copyResults'>;
   readonly desk: Desk;
   readonly pages: PanelManager<ExerciseContract, ExerciseSubject>;
@@ -49,26 +52,65 @@ export interface StartServices extends EarlierWorkServices {
 /** The user's choice if the exercise's folder already exists. */
 type Choice = 'open' | 'complete' | 'beside';
 
+interface Target {
+  readonly folder: vscode.Uri;
+  readonly write: boolean;
+  readonly isNew?: boolean;
+  readonly isAgain?: boolean;
+}
+
 /**
  * Starts an exercise by copying it into the workspace.
  * @returns the folder with the exercise; undefined if the user cancelled
  */
 export async function startExercise(services: StartServices, original: FoundExercise): Promise<vscode.Uri | undefined> {
-  const { vscode, copies, progress } = services;
-  const workspaceFolder = await chooseWorkspaceFolder(vscode, {
-    missing: vscode.l10n.t('Exercises are copied into your workspace. Open a folder first.'),
-    which: vscode.l10n.t('Choose a folder for the exercise'),
-  });
-  if (!workspaceFolder) return undefined;
-  const { exerciseId, packId, topicId } = original.exercise;
-  const ref: ItemRef = { packId, topicId, itemId: exerciseId };
-  const parent = await locateEntry(vscode, workspaceFolder.uri, EXERCISES_FOLDER);
-  const target = await chooseTarget(vscode, parent, exerciseId);
+  const { vscode, copies } = services;
+  const parent = await chooseParent(vscode);
+  const target = parent && (await chooseTarget(vscode, parent, original.exercise.exerciseId));
   if (!target) return undefined;
   const found = target.isNew
     ? await chooseLanguage(vscode, original, target.isAgain)
     : inLanguage(original, await copies.languageIn(target.folder));
-  if (!found) return undefined;
+  return found && startIn(services, found, parent, target);
+}
+
+/**
+ * Starts an exercise again in a new folder, so that the learner's earlier code stays.
+ * @param earlier the language of that code; undefined for TypeScript
+ */
+export async function restartExercise(
+  services: StartServices,
+  original: FoundExercise,
+  earlier: string | undefined,
+  language: 'same' | 'other',
+): Promise<void> {
+  const { vscode } = services;
+  const found =
+    language === 'same' ? inLanguage(original, earlier) : await chooseOtherLanguage(vscode, original, earlier);
+  const parent = found && (await chooseParent(vscode));
+  if (!parent) return;
+  const folder = vscode.Uri.joinPath(parent, await unusedName(vscode, parent, original.exercise.exerciseId));
+  await startIn(services, found, parent, { folder, write: true, isNew: true });
+}
+
+/** Finds the folder for exercises, and asks if the workspace has several roots. */
+async function chooseParent(vscode: VsCode): Promise<vscode.Uri | undefined> {
+  const workspaceFolder = await chooseWorkspaceFolder(vscode, {
+    missing: vscode.l10n.t('Exercises are copied into your workspace. Open a folder first.'),
+    which: vscode.l10n.t('Choose a folder for the exercise'),
+  });
+  return workspaceFolder && locateEntry(vscode, workspaceFolder.uri, EXERCISES_FOLDER);
+}
+
+async function startIn(
+  services: StartServices,
+  found: FoundExercise,
+  parent: vscode.Uri,
+  target: Target,
+): Promise<vscode.Uri | undefined> {
+  const { vscode, copies, progress } = services;
+  const { exerciseId, packId, topicId } = found.exercise;
+  const ref: ItemRef = { packId, topicId, itemId: exerciseId };
   const origin = target.isNew ? await chooseOrigin(services, found, (await copies.foldersOf(ref)).length > 0) : {};
   if (!origin) return undefined;
   const { earlier } = origin;
@@ -85,6 +127,7 @@ export async function startExercise(services: StartServices, original: FoundExer
   const copy = { folder: target.folder, found };
   if (target.isNew) {
     await services.testing.copyResults.clear(copy);
+    await forgetFailures(services.failures, copy);
     await services.testing.rounds.update(copy, (_, now) => startRound(now));
   }
   await copies.refresh();
@@ -153,11 +196,7 @@ export function writeMarker(vscode: VsCode, exercisesFolder: vscode.Uri): Promis
   );
 }
 
-async function chooseTarget(
-  vscode: VsCode,
-  parent: vscode.Uri,
-  exerciseId: string,
-): Promise<{ folder: vscode.Uri; write: boolean; isNew?: boolean; isAgain?: boolean } | undefined> {
+async function chooseTarget(vscode: VsCode, parent: vscode.Uri, exerciseId: string): Promise<Target | undefined> {
   const folder = await locateEntry(vscode, parent, exerciseId);
   if (!(await exists(vscode, folder))) return { folder, write: true, isNew: true };
   const beside = await unusedName(vscode, parent, exerciseId);
@@ -183,7 +222,13 @@ async function chooseForExisting(
 ): Promise<Choice | undefined> {
   const items: (vscode.QuickPickItem & { readonly choice: Choice })[] = [
     ...(isExercise
-      ? [{ choice: 'open' as const, label: l10n.t('Open the Existing Files'), detail: l10n.t('Nothing is written.') }]
+      ? [
+          {
+            choice: 'open' as const,
+            label: l10n.t('Open the Existing Files'),
+            detail: l10n.t('You continue where you left off.'),
+          },
+        ]
       : []),
     { choice: 'complete', label: l10n.t('Keep My Files'), detail: l10n.t('Only files that are missing are added.') },
     {

@@ -11,11 +11,11 @@ import { Debounce } from '../debounce.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { ExerciseCopies } from '../exercises/copies.ts';
 import { Rounds } from '../exercises/rounds.ts';
+import { saveSources } from '../exercises/sources.ts';
 import type { GlobalState } from '../exercises/whereabouts.ts';
 import type { VsCode } from '../host.ts';
 import { CodeMarks } from './code-marks.ts';
 import { CopyResults } from './copy-results.ts';
-import { createDebugSetup } from './debug.ts';
 import { ExerciseItems, type GradableCopy } from './items.ts';
 import { FailingRuns } from './failing-runs.ts';
 import { ResultStatus } from './result-status.ts';
@@ -130,7 +130,7 @@ export class ExerciseTesting implements Disposable {
       debug: controller.createRunProfile(
         l10n.t('Debug'),
         TestRunProfileKind.Debug,
-        (request) => this.run(request, { debugging: createDebugSetup(vscode, log) }),
+        async (request) => this.run(request, { debugging: (await import('./debug.ts')).createDebugSetup(vscode, log) }),
         true,
       ),
     };
@@ -160,11 +160,19 @@ export class ExerciseTesting implements Disposable {
     const copy = this.items.copyOf(item);
     if (!copy) return;
     const caseId = this.failingRuns.failedIn(copy, item.id)[0]?.result.id ?? item.id;
-    const only = await this.failingRuns.buildReplayOptions(copy, caseId);
-    await this.running.cancel(copy.folder);
-    await this.run(new vscode.TestRunRequest([item.children.get(caseId) ?? item], undefined, this.profiles.debug), {
-      debugging: createDebugSetup(vscode, log, item),
-      only,
+    await this.running.replace(copy.folder, true, async (stop) => {
+      const { createDebugSetup, cancelOnMovingOn } = await import('./debug.ts');
+      // Saving may format the code, which mustn't count as an edit.
+      await saveSources(vscode, copy.folder);
+      const watching = cancelOnMovingOn(vscode, copy, stop);
+      try {
+        const only = await this.failingRuns.buildReplayOptions(copy, caseId, stop);
+        if (!only || stop.signal.aborted) return;
+        const request = new vscode.TestRunRequest([item.children.get(caseId) ?? item], undefined, this.profiles.debug);
+        await this.run(request, { debugging: createDebugSetup(vscode, log, item), only, stop });
+      } finally {
+        watching.dispose();
+      }
     });
   }
 

@@ -1,12 +1,15 @@
 /** Attaches a debugger of VS Code to the process with the learner's code. */
 import type * as vscode from 'vscode';
 import { messageOf } from '../../../shared/contract/errors.ts';
+import { isInside } from '../../../shared/os/same-file.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { commandId } from '../commands.ts';
 import { requireComputer } from '../computer.ts';
+import { Disposables, type Disposable } from '../disposables.ts';
 import { inBackground } from '../errors.ts';
 import type { VsCode } from '../host.ts';
 import { debuggerFor } from './debuggers.ts';
+import type { GradableCopy } from './items.ts';
 import type { DebugSetup } from './run.ts';
 
 /**
@@ -49,6 +52,42 @@ export function createDebugSetup(vscode: VsCode, log: vscode.LogOutputChannel, f
       },
     };
   };
+}
+
+/**
+ * Cancels a run under the debugger if the learner moves on before its first pause, because a pause takes over the
+ * window. Moving on means editing the code, or bringing a tab to the front that doesn't belong to the exercise.
+ */
+export function cancelOnMovingOn(vscode: VsCode, { folder, found }: GradableCopy, stop: AbortController): Disposable {
+  const { window, workspace, debug, l10n, TabInputText } = vscode;
+  const { title } = found.exercise;
+  const listOtherTabs = (): string[] =>
+    window.tabGroups.all.flatMap(({ activeTab }) => {
+      if (!activeTab) return [];
+      const { input, label } = activeTab;
+      if (input instanceof TabInputText) return isInside(folder, input.uri) ? [] : input.uri.toString();
+      return label === title ? [] : label;
+    });
+  const before = listOtherTabs();
+  const listeners = new Disposables();
+  const cancel = (message: string): void => {
+    listeners.dispose();
+    if (!stop.signal.aborted) void window.showInformationMessage(message);
+    stop.abort();
+  };
+  const lookAtTabs = (): void => {
+    if (listOtherTabs().some((tab) => !before.includes(tab)))
+      cancel(l10n.t('Debugging "{0}" was canceled, because you opened something else before it was ready.', title));
+  };
+  listeners.add(window.tabGroups.onDidChangeTabs(lookAtTabs));
+  listeners.add(
+    workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      if (contentChanges.length > 0 && isInside(folder, document.uri))
+        cancel(l10n.t('Debugging "{0}" was canceled, because you edited the code before it was ready.', title));
+    }),
+  );
+  listeners.add(debug.onDidChangeActiveStackItem((item) => item && 'frameId' in item && listeners.dispose()));
+  return listeners;
 }
 
 /** @param extension the one that is missing, if there is any for the language */

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { digestOf } from '../../../engine/sim/digest.ts';
+import { unlessAborted } from '../../../course/grader/unless-aborted.ts';
 import type { CaseResult, Grader, GradeRequest, RecordOrder } from '../../../course/grader/verdict.ts';
 import { yieldToEventLoop } from '../../../shared/os/platform.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
@@ -182,19 +183,25 @@ export class FailingRuns {
     return this.failures.get(`${folder} ${caseId}`)?.name.code === code;
   }
 
-  /** Options that make the grader repeat exactly this run. */
+  /**
+   * Options that make the grader repeat exactly this run.
+   * @returns undefined if the wait for its recording was canceled
+   */
   async buildReplayOptions(
     copy: GradableCopy,
     caseId: string,
-  ): Promise<Pick<GradeRequest, 'seed' | 'more' | 'replay'>> {
+    stop = new AbortController(),
+  ): Promise<Pick<GradeRequest, 'seed' | 'more' | 'replay'> | undefined> {
     const [failed] = this.failedIn(copy, caseId);
     if (failed && !failed.result.hasRun) return { seed: failed.result.seed, more: failed.more };
     const failure = this.failureOf(copy, caseId);
-    const {
-      run: { schedule },
-      simulation,
-    } = await this.waitFor(failure);
-    return { seed: failure.request.seed, more: failure.request.more, replay: { simulation, schedule } };
+    const wait = (_: unknown, token: vscode.CancellationToken): Promise<Recorded | undefined> => {
+      token.onCancellationRequested(() => stop.abort());
+      return unlessAborted(this.recorded(failure), stop.signal);
+    };
+    const recorded = failure.recorded ?? (await this.showSearch(wait, true));
+    const { seed, more } = failure.request;
+    return recorded && { seed, more, replay: { simulation: recorded.simulation, schedule: recorded.run.schedule } };
   }
 
   /** @throws UserError with a message for users if the run no longer exists */
@@ -204,7 +211,7 @@ export class FailingRuns {
         failure.name.code === name.code && failure.name.folder === name.folder && failure.name.caseId === name.caseId,
     );
     const failure = known ?? (await this.findAgain(name));
-    const { run } = await this.waitFor(failure);
+    const { run } = failure.recorded ?? (await this.showSearch(() => this.recorded(failure)));
     const [{ learnerSimulation }, { openSession }] = await Promise.all([
       import('../../../simulation/sessions/learner/definition.ts'),
       import('../../../simulation/sessions/session.ts'),
@@ -282,13 +289,13 @@ export class FailingRuns {
     return (failure.recording ??= record());
   }
 
-  private async waitFor(failure: Failure): Promise<Recorded> {
-    if (failure.recorded) return failure.recorded;
+  private showSearch<Result>(
+    wait: (progress: unknown, token: vscode.CancellationToken) => Promise<Result>,
+    cancellable = false,
+  ): Thenable<Result> {
     const { window, l10n, ProgressLocation } = this.services.vscode;
-    return window.withProgress(
-      { location: ProgressLocation.Notification, title: l10n.t('Looking for a minimal failing run') },
-      () => this.recorded(failure),
-    );
+    const title = l10n.t('Looking for a minimal failing run');
+    return window.withProgress({ location: ProgressLocation.Notification, title, cancellable }, wait);
   }
 
   private async record({ request }: Failure, record: RecordOrder, signal?: AbortSignal): Promise<Recorded> {

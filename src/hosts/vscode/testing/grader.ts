@@ -11,6 +11,7 @@ export function createEditorGrader(host: VsCode, extensionUri: vscode.Uri, log: 
   return createGrader({
     childScript,
     cores: availableParallelism(),
+    watchesCalls: true,
     chosenToolchains: () => readChosenToolchains(host),
     warn: (message) => log.warn(message),
   });

@@ -26,6 +26,7 @@ import { RunReporter } from './reporter.ts';
 import { buildGradeRequest } from './request.ts';
 import type { ResultStatus } from './result-status.ts';
 import type { RunningTests } from './running.ts';
+import { StepGate } from './step-gate.ts';
 import { StepResult } from './step-result.ts';
 
 export interface RunServices extends AchievementServices {
@@ -49,6 +50,8 @@ export interface GradedRun extends Achievement {
   readonly isUngraded?: boolean;
   /** Whether the code couldn't be compiled or loaded, so that its failure belongs to no test. */
   readonly isLoadError?: boolean;
+  /** The failing step after which the run has stopped, if it has left out later ones. */
+  readonly stoppedAfter?: number | undefined;
 }
 
 /** Options for a run that differs from a plain Run Tests. */
@@ -59,8 +62,13 @@ export interface RunOptions {
   readonly only?: Pick<GradeRequest, 'seed' | 'more' | 'replay'>;
   /** The number of additional seeds to try, instead of those that the cases request. */
   readonly more?: number;
-  /** Whether the exercise's page shows the result, and not VS Code's Test Results. */
+  /**
+   * Whether the exercise's page shows the result, and not VS Code's Test Results. The page shows one step, so the run
+   * ends after the first one that fails.
+   */
   readonly isShownOnPage?: boolean;
+  /** Cancels the run, and identifies it among the running tests. */
+  readonly stop?: AbortController;
 }
 
 /** Additional seeds multiply the time limit by this factor. The learner can cancel the run at any time. */
@@ -125,7 +133,7 @@ async function gradeBatch(
   { exercise: exerciseItem, cases }: Batch,
   copy: GradableCopy,
   endedIds: Set<string>,
-  { debugging, only, more }: RunOptions,
+  { debugging, only, more, isShownOnPage = false, stop = new AbortController() }: RunOptions,
 ): Promise<void> {
   const { vscode, log, copyResults, running, failingRuns, status } = services;
   const { exercise } = copy.found;
@@ -147,12 +155,14 @@ async function gradeBatch(
   const itemsById = new Map(cases.map((item) => [item.id, item]));
   const mode = { isPartialRun: only !== undefined, sources: request.sources };
   const report = new RunReporter(vscode, run, copy, wording, itemsById, endedIds, mode);
-  const stop = new AbortController();
   const before = copyResults.of(copy);
   const stepIds = currentStep(exercise.cases, before)?.caseIds.filter((id) => itemsById.has(id)) ?? [];
   // A coding round runs no tests beyond its current part, so it has nothing to show early.
   const isTracked = !only && more === undefined && !exercise.round;
   const step = isTracked ? new StepResult(ids, stepIds.length > 0 ? stepIds : ids) : undefined;
+  const gate = isTracked && isShownOnPage ? new StepGate(exercise.cases, ids) : undefined;
+  /** The methods that may be looping, by their cases. */
+  const slowMethods = new Map<string | undefined, string | undefined>();
   let startedId: string | undefined;
   const showProgress = (): void => {
     const states = step?.states;
@@ -162,6 +172,8 @@ async function gradeBatch(
       total: cases.length,
       states,
       news: describeAdvance(vscode, copy, before, states),
+      // A later step's case may be running ahead, on code that the learner hasn't written yet.
+      slowMethod: [startedId, ...stepIds].map((id) => slowMethods.get(id)).find(Boolean),
       isReplay: only !== undefined,
       stop,
     });
@@ -175,8 +187,13 @@ async function gradeBatch(
     showProgress();
   };
   const handleEvent = (event: GradeEvent): void => {
+    if (gate?.stop) return;
     report.handleEvent(event);
-    if (event.kind === 'case-ended') handleResult(event.result, event.result.id === startedId, report.printed);
+    if (event.kind === 'case-ended') {
+      handleResult(event.result, event.result.id === startedId, report.printed);
+      // Code that doesn't load fails every case without starting one, and that says nothing about a step.
+      if (event.result.id === startedId) gate?.add(event.result);
+    }
     if (event.kind !== 'case-started') return;
     startedId = event.id;
     showProgress();
@@ -188,7 +205,12 @@ async function gradeBatch(
   disposables.add(run.token.onCancellationRequested(() => stop.abort()));
   try {
     const urgent = step && { cases: stepIds, onResult: handleResult };
-    const options: GradeOptions = { signal: stop.signal, onEvent: handleEvent, urgent };
+    const options: GradeOptions = {
+      signal: gate ? AbortSignal.any([stop.signal, gate.signal]) : stop.signal,
+      onEvent: handleEvent,
+      onSlowCall: (id, method) => (slowMethods.set(id, method), showProgress()),
+      urgent,
+    };
     const finalRequest = { ...request, ...only };
     const debug = await debugging?.(run, copy, request.language, stop);
     // A dry run without the debugger finds the call in which the test fails, so that the debugger can stop in that
@@ -199,6 +221,17 @@ async function gradeBatch(
     const verdict = await grader.grade(finalRequest, debug ? { ...options, debug: { ...debug, stopAt } } : options);
     log.info(`Graded "${exerciseItem.label}": ${verdict.cases.map(({ id, state }) => `${id} ${state}`).join(', ')}.`);
     if (only) return;
+    if (gate?.stop) {
+      const { step: stoppedAfter, unrunIds } = gate.stop;
+      const message = vscode.l10n.t('Not run, because step {0} fails.', stoppedAfter);
+      for (const id of unrunIds) {
+        const result = { id, state: 'skipped', message, durationMs: 0 } as const;
+        report.handleEvent({ kind: 'case-ended', result });
+        failingRuns.ended(copy, request, result);
+      }
+      const results = verdict.cases.filter(({ id }) => !unrunIds.includes(id));
+      return await concludeRun(services, copy, results, { report, itemsById, isRecorded: true, stoppedAfter });
+    }
     const { outcome } = verdict;
     if (outcome.kind === 'cancelled') {
       const states = step?.states;
@@ -223,7 +256,7 @@ async function gradeBatch(
   }
 }
 
-interface Conclusion {
+interface Conclusion extends Pick<GradedRun, 'stoppedAfter'> {
   readonly report: RunReporter;
   readonly itemsById: ReadonlyMap<string, vscode.TestItem>;
   /** Whether the results count for the learner's progress, which those of additional seeds don't. */
@@ -235,7 +268,7 @@ async function concludeRun(
   services: RunServices,
   copy: GradableCopy,
   results: readonly CaseResult[],
-  { report, itemsById, isRecorded }: Conclusion,
+  { report, itemsById, isRecorded, stoppedAfter }: Conclusion,
 ): Promise<void> {
   const { rounds, failingRuns, status } = services;
   const judged = results.filter(({ isUngraded }) => !isUngraded);
@@ -254,7 +287,7 @@ async function concludeRun(
   const round = isRecorded && judged.length === results.length ? rounds.of(copy) : undefined;
   const failedId = round ? (round.failing ?? undefined) : results.find(({ state }) => isFailure(state))?.id;
   if (failedId !== undefined) failingRuns.prepare(copy, failedId);
-  services.announce({ copy, failedId, ...achievement });
+  services.announce({ copy, failedId, stoppedAfter, ...achievement });
 }
 
 /** Groups the requested cases by exercise, in the order of the Testing view. */

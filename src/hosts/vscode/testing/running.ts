@@ -14,6 +14,8 @@ export interface Running {
   readonly states: CaseStates | undefined;
   /** The message that names a step that those results complete. */
   readonly news: string | undefined;
+  /** A method that has been running for seconds without a return. */
+  readonly slowMethod?: string | undefined;
   /** Whether the run only repeats a failure under the debugger, which changes no result. */
   readonly isReplay: boolean;
   readonly stop: AbortController;
@@ -40,8 +42,23 @@ export class RunningTests implements Disposable {
   }
 
   end(stop: AbortController): void {
-    this.runs.delete(stop);
-    this.changed.fire();
+    if (this.runs.delete(stop)) this.changed.fire();
+  }
+
+  /**
+   * Starts work in place of a copy's runs. It counts as running at once, so that the page shows it while it's being
+   * prepared, and a second click replaces it in turn.
+   */
+  async replace(folder: vscode.Uri, isReplay: boolean, work: (stop: AbortController) => Promise<void>): Promise<void> {
+    const stop = new AbortController();
+    const cancelled = this.cancel(folder);
+    this.report(folder, { test: undefined, ended: 0, total: 1, states: undefined, news: undefined, isReplay, stop });
+    try {
+      await cancelled;
+      if (!stop.signal.aborted) await work(stop);
+    } finally {
+      this.end(stop);
+    }
   }
 
   /** Cancels a copy's runs, and waits until they have stored what they know. */

@@ -58,15 +58,12 @@ describe('the desk', () => {
     }
   });
 
-  it('puts a solution beside the code only if there is room to read it', async () => {
-    for (const [width, column] of [
-      [1230, 2],
-      [1980, 1],
-    ]) {
-      const { desk } = createWindow({ width });
-      await desk.widen(2);
-      assert.equal(await desk.chooseColumnForCode(), column);
-    }
+  it('shares the room equally with a solution, and gives it back to the code', async () => {
+    const { desk, layout } = createWindow({ shares: [0.37, 0.63] });
+    await desk.share();
+    assert.partialDeepStrictEqual(layout, { shares: [0.5, 0.5], hasSideBar: false });
+    await desk.widen(2);
+    assert.deepEqual(layout.shares, [0.37, 0.63]);
   });
 
   it('keeps a side bar that the learner has reopened', async () => {

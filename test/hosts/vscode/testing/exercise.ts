@@ -22,6 +22,7 @@ export async function exerciseInTestingView(changes = {}) {
     title: 'Double',
     folder: 'topics/doubling/exercises/double',
     entry: 'index.ts',
+    languages: [],
     cases: [
       { id: 'positive', title: 'Positive' },
       { id: 'negative', title: 'Negative' },
@@ -29,7 +30,7 @@ export async function exerciseInTestingView(changes = {}) {
     limits: { seconds: SECONDS_FOR_A_CASE },
     ...changes,
   };
-  const found = { pack: { root: inProject('test/fixtures/packs/tiny') }, topic: {}, exercise };
+  const found = { pack: { root: inProject('test/fixtures/packs/tiny') }, topic: { questions: [] }, exercise };
   const grader = {
     /** The results that the grader reports from now on. An error as the outcome is thrown after the results. */
     results: [],
@@ -50,7 +51,7 @@ export async function exerciseInTestingView(changes = {}) {
   const onDidChange = () => ({ dispose() {} });
   const copies = [{ folder, manifest: {} }];
   const exercises = [found];
-  const course = { onDidChange, catalog: async () => ({ exercise: () => found, exercises }) };
+  const course = { onDidChange, catalog: async () => ({ exercise: () => found, topic: () => found, exercises }) };
   const progress = new ProgressService(vscode, createMemento());
   const testing = new ExerciseTesting({
     vscode,

@@ -17,6 +17,17 @@ describe('overlapping runs of a copy', () => {
     assert.equal(running.in(folder), newer);
   });
 
+  it('are replaced by only the last of two quick clicks, once they have ended', async () => {
+    const { running, folder, older, newer } = overlap();
+    const started = [];
+    const clicks = [1, 2].map((click) => running.replace(folder, false, async () => void started.push(click)));
+    await setImmediate();
+    assert.deepEqual(started, []);
+    for (const { stop } of [older, newer]) running.end(stop);
+    await Promise.all(clicks);
+    assert.deepEqual([started, running.in(folder)], [[2], undefined]);
+  });
+
   it('count as cancelled only once all have ended', async () => {
     const { running, folder, older, newer } = overlap();
     const cancelled = running.cancel(folder);

@@ -50,6 +50,47 @@ describe('an exercise in steps', () => {
     assert.match(await readInstructions(found), /1\. \*\*Begin\.\*\* Double it\..*crypto\.randomUUID/s);
   });
 
+  describe("in the page's run", () => {
+    async function runOnPage(results, changes = {}) {
+      const view = await exerciseInTestingView({ cases, ...changes });
+      const started = [];
+      view.grader.grade = async (_, { onEvent, signal }) => {
+        const ended = results.map((planned) => {
+          const result = signal.aborted ? { id: planned.id, state: 'skipped', message: 'Canceled.' } : planned;
+          if (!signal.aborted) (started.push(result.id), onEvent({ kind: 'case-started', id: result.id }));
+          onEvent({ kind: 'case-ended', result });
+          return result;
+        });
+        return { cases: ended, outcome: { kind: signal.aborted ? 'cancelled' : 'completed' } };
+      };
+      return { ...view, started, run: await view.runTests({ isShownOnPage: true }) };
+    }
+
+    it('stops after the whole of the first failing step, and records nothing for later ones', async () => {
+      const view = await runOnPage([failed('a'), passed('b'), passed('c')]);
+      assert.deepEqual(view.started, ['a', 'b']);
+      assert.deepEqual(view.testing.copyResults.of(view), { a: 'failed', b: 'passed' });
+      assert.deepEqual(view.run.states, { '1.1 A': 'failed', '1.2 B': 'passed', '2.1 C': 'skipped' });
+      assert.match(view.run.output, /2.1 C: Not run, because step 1 fails\./);
+      assert.match(view.statusBarItem.text, /1 of 2 tests pass/);
+    });
+
+    it('goes on after a step that passes, or whose test has a bug', async () => {
+      for (const first of [passed('a'), failed('a', { isUngraded: true })])
+        assert.deepEqual((await runOnPage([first, passed('b'), failed('c')])).started, ['a', 'b', 'c']);
+    });
+
+    it("doesn't stop early without steps", async () => {
+      const plain = cases.map(({ id, title }) => ({ id, title }));
+      assert.equal((await runOnPage([failed('a'), failed('b'), failed('c')], { cases: plain })).started.length, 3);
+    });
+  });
+
+  it('records every step in a run from the Testing view', async () => {
+    const view = await afterRun(failed('a'), passed('b'), passed('c'));
+    assert.equal(view.testing.copyResults.of(view).c, 'passed');
+  });
+
   it('keeps a step whose first case is hidden', () => {
     assert.deepEqual(keepSteps(cases, cases.slice(1)), [{ ...cases[1], step: cases[0].step }, cases[2]]);
   });

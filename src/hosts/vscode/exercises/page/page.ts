@@ -16,15 +16,18 @@ export type Offer = vscode.Command | { readonly title: string; run(): Promise<vo
 const EMPTY = {
   languages: null,
   running: null,
+  warning: null,
   pace: null,
   review: null,
   news: null,
   remark: null,
   step: null,
   count: null,
+  notRun: null,
   failure: null,
   hintsLeft: 0,
   comparison: null,
+  restart: null,
   turn: 0,
 };
 
@@ -36,6 +39,7 @@ export abstract class Page implements PanelContent<ExerciseContract> {
     act: async ({ id }) => (this.act(id), null),
     chooseLanguage: async ({ id }) => (await this.chooseLanguage?.(id), null),
     showTest: async ({ id }) => (this.showTest?.(id), null),
+    openQuestion: async ({ id }) => (await this.openQuestion?.(id), null),
     showHint: async () => (this.showHint?.(), null),
     showCode: async ({ row }) => (await this.showCode?.(row), null),
   };
@@ -72,6 +76,7 @@ export abstract class Page implements PanelContent<ExerciseContract> {
       failureActions: [],
       tests: [],
       hints: [],
+      questions: [],
       ...(await this.top()),
       instructions,
     };
@@ -90,6 +95,8 @@ export abstract class Page implements PanelContent<ExerciseContract> {
   showHint?(): void;
 
   protected chooseLanguage?(id: string): Promise<void>;
+
+  protected openQuestion?(id: string): Promise<void>;
 
   /** Returns how many parts of a coding round the learner has seen. */
   protected partsSeen?(): number | undefined;

@@ -12,8 +12,8 @@ import { partsOf, reviewOf } from './round-view.ts';
 import { WorkPage, type WorkServices } from './work-page.ts';
 
 export class RoundPage extends WorkPage {
-  constructor(services: WorkServices, copy: GradableCopy, webview: vscode.Webview, saved?: unknown) {
-    super(services, copy, webview, saved);
+  constructor(services: WorkServices, copy: GradableCopy, webview: vscode.Webview) {
+    super(services, copy, webview);
     this.disposables.add(services.testing.rounds.onDidChange(() => this.changed.fire()));
   }
 

@@ -88,7 +88,11 @@ export class StartPage extends Page {
           exercise.round ? l10n.t('Start the Round') : l10n.t('Start Exercise'),
           this.ref,
         ),
-        skip: commandOf('skipStep', l10n.t('Skip'), step.items[0]),
+        skip: commandOf(
+          'skipStep',
+          exercise.round ? l10n.t('Skip This Round') : l10n.t('Skip This Exercise'),
+          step.items[0],
+        ),
       }),
     };
   }

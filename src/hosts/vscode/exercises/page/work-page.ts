@@ -1,15 +1,15 @@
 /** The page beside a learner's code. It follows the latest run of the tests. */
 import type * as vscode from 'vscode';
-import * as v from 'valibot';
 import { evidenceOf } from '../../../../course/grader/account/account.ts';
 import type { Wording } from '../../../../course/grader/languages/wording.ts';
 import { currentStep, labelOfCase, stepsOf, type ExerciseStep } from '../../../../course/pack/exercise-steps.ts';
 import type { ExerciseState, TestRow } from '../../../../shared/contract/exercise.ts';
-import { Failure } from '../../../../shared/contract/failure.ts';
+import type { Failure } from '../../../../shared/contract/failure.ts';
 import { isOnDisk } from '../../../../shared/os/platform.ts';
 import { isInside, isSameFile } from '../../../../shared/os/same-file.ts';
 import { columnBeside } from '../../columns.ts';
-import { commandOf } from '../../commands.ts';
+import { commandId, commandOf } from '../../commands.ts';
+import { inBackground } from '../../errors.ts';
 import type { VsCode } from '../../host.ts';
 import { isFailure, type CaseStates } from '../../testing/copy-results.ts';
 import type { FailedTest } from '../../testing/failing-runs.ts';
@@ -18,6 +18,8 @@ import type { GradedRun } from '../../testing/run.ts';
 import type { Running } from '../../testing/running.ts';
 import type { ActionServices } from '../services.ts';
 import { isSolutionHidden } from '../hidden-solutions.ts';
+import { languageChoice } from '../languages.ts';
+import { listFollowUps } from './follow-ups.ts';
 import { describeFailure, findPlace } from './failure-view.ts';
 import { countHiddenCases } from './hidden-cases.ts';
 import { loadWording } from '../pack-content.ts';
@@ -28,14 +30,14 @@ import { Page, type Offer } from './page.ts';
 
 export interface WorkServices extends ActionServices {
   runTests(): Promise<void>;
+  showSolution(isAlternative: boolean): Promise<void>;
+  /** Starts the exercise again in a new folder. */
+  restart(language: 'same' | 'other'): Promise<void>;
 }
-
-/** The failure that the page has shown, which outlasts a window reload. */
-const Saved = v.object({ ...Failure.entries, caseId: v.optional(v.string()) });
 
 export class WorkPage extends Page {
   readonly folder: vscode.Uri;
-  private readonly runTests: () => Promise<void>;
+  declare protected readonly services: WorkServices;
   protected latest: Omit<GradedRun, 'copy'> = {};
   /** Identifies the last run that the page has seen begin. */
   private lastRun: Running['stop'] | undefined;
@@ -43,19 +45,15 @@ export class WorkPage extends Page {
   /** The test that the learner has picked since that run began. */
   private pickedId: string | undefined;
   private failure: Failure | null = null;
-  /** The failure from before a window reload, until the tests run again. */
-  private restored: v.InferOutput<typeof Saved> | undefined;
   /** The failure whose evidence is marked in the code. */
   private marked: FailedTest | undefined;
   /** The hints that the learner has asked for, by the number of their step. */
   private readonly revealedByStep = new Map<number | undefined, readonly string[]>();
 
-  constructor(services: WorkServices, { folder, found }: GradableCopy, webview: vscode.Webview, saved?: unknown) {
+  constructor(services: WorkServices, { folder, found }: GradableCopy, webview: vscode.Webview) {
     super(services, found, webview);
     const { vscode, progress, testing } = services;
     this.folder = folder;
-    this.runTests = services.runTests;
-    this.restored = v.is(Saved, saved) ? saved : undefined;
     this.disposables.add(progress.onDidChange(() => this.changed.fire()));
     this.disposables.add(testing.running.onDidChange(() => this.followRunning()));
     this.disposables.add(testing.onDidGrade((graded) => isSameFile(graded.copy.folder, folder) && this.follow(graded)));
@@ -83,13 +81,8 @@ export class WorkPage extends Page {
   follow({ copy, ...latest }: GradedRun): void {
     this.found = copy.found;
     this.latest = latest;
-    this.restored = undefined;
     if (latest.failedId === undefined) this.pickedId = undefined;
     this.changed.fire();
-  }
-
-  override restoreData(): unknown {
-    return this.failure && { ...this.failure, caseId: this.shownId };
   }
 
   override showTest(id: string): void {
@@ -103,6 +96,12 @@ export class WorkPage extends Page {
     const next = hints.find((hint) => !revealed.includes(hint));
     if (next !== undefined) this.revealedByStep.set(step?.number, [...revealed, next]);
     this.changed.fire();
+  }
+
+  protected override async openQuestion(id: string): Promise<void> {
+    const { vscode, course } = this.services;
+    if (!listFollowUps(await course.catalog(), this.found).some((each) => each.id === id)) return;
+    inBackground(vscode, vscode.commands.executeCommand(commandId('practice'), { questions: [id] }));
   }
 
   protected override async showCode(row: number | null): Promise<void> {
@@ -123,7 +122,7 @@ export class WorkPage extends Page {
     const { vscode } = this.services;
     const wording = await loadWording(this.found);
     const { failed, turn, remark, hints, revealed, latest } = this;
-    this.failure = failed ? describeFailure(failed, wording) : v.parse(v.nullable(Failure), this.restored ?? null);
+    this.failure = failed ? describeFailure(failed, wording) : null;
     return {
       turn,
       remark,
@@ -133,7 +132,9 @@ export class WorkPage extends Page {
       failure: this.failure,
       failureActions: failed ? this.offerFor(failed) : [],
       tests: this.listTests(),
+      notRun: this.notRun,
       running: this.progress,
+      warning: this.warning,
       ...(await this.standing(wording)),
       ...(latest.isLoadError && {
         count: vscode.l10n.t('No tests ran'),
@@ -152,10 +153,12 @@ export class WorkPage extends Page {
     const { exercise } = this.found;
     const passes = (id: string): boolean => states[id] === 'passed';
     const isSolved = !this.running && !this.failure && exercise.cases.every(({ id }) => passes(id));
-    const play = await offerPlay(services.vscode, this.copy);
+    // During a run, Cancel needs the room.
+    const play = services.testing.running.in(this.folder) ? undefined : await offerPlay(services.vscode, this.copy);
     if (isSolved && this.latest.problem === undefined) {
       const actions = this.offer({ play, next: await offerNext(services, exercise), ...this.testing });
-      return { actions, ...(await this.success(wording)), ...(this.remark && { remark: this.remark }) };
+      const { remark, restart } = this;
+      return { actions, restart, ...(await this.success(wording)), ...(remark && { remark }) };
     }
     const passed = stepIds.filter(passes).length;
     return {
@@ -171,12 +174,15 @@ export class WorkPage extends Page {
     return { number, total: stepsOf(this.found.exercise.cases).length, title, task: wording(task) };
   }
 
-  /** Cancel is an action of its own, so a click that arrives after the run's end doesn't start another. */
-  protected get testing(): { readonly test: Offer } | { readonly cancel: Offer } {
-    const { vscode, testing } = this.services;
-    const running = testing.running.in(this.folder);
-    if (running) return { cancel: { title: vscode.l10n.t('Cancel'), run: async () => running.stop.abort() } };
-    return { test: { title: vscode.l10n.t('Run Tests'), run: this.runTests } };
+  /** Pressing Run Tests during a run starts again. */
+  protected get testing(): { readonly test: Offer; readonly cancel: Offer | undefined } {
+    const { services } = this;
+    const { l10n } = services.vscode;
+    const running = services.testing.running.in(this.folder);
+    return {
+      test: { title: l10n.t('Run Tests'), run: () => services.runTests() },
+      cancel: running && { title: l10n.t('Cancel'), run: async () => running.stop.abort() },
+    };
   }
 
   /** The last step stays until its run has ended, because an earlier test may still fail. */
@@ -213,9 +219,44 @@ export class WorkPage extends Page {
     const { vscode, testing } = this.services;
     const running = testing.running.in(this.folder);
     if (!running) return null;
-    const { test, ended, total } = running;
-    const text = test === undefined ? vscode.l10n.t('Building your code…') : vscode.l10n.t('Running {0}…', test);
-    return { text, ended, total };
+    const { test, ended, total, isReplay } = running;
+    const preparing = isReplay ? vscode.l10n.t('Preparing to debug…') : vscode.l10n.t('Building your code…');
+    return { text: test === undefined ? preparing : vscode.l10n.t('Running {0}…', test), ended, total };
+  }
+
+  private get warning(): string | null {
+    const method = this.running?.slowMethod;
+    if (method === undefined) return null;
+    return this.services.vscode.l10n.t(
+      "`{0}` hasn't returned for several seconds, so it may be in an infinite loop. You can fix it and press Run Tests now.",
+      method,
+    );
+  }
+
+  private get notRun(): string | null {
+    const { l10n } = this.services.vscode;
+    const { stoppedAfter } = this.latest;
+    if (stoppedAfter === undefined || this.running) return null;
+    const last = stepsOf(this.found.exercise.cases).length;
+    return stoppedAfter + 1 === last
+      ? l10n.t("Step {0} wasn't run, because step {1} fails.", last, stoppedAfter)
+      : l10n.t("The steps after step {0} weren't run, because it fails.", stoppedAfter);
+  }
+
+  private get restart(): ExerciseState['restart'] {
+    const { services } = this;
+    const { l10n, workspace } = services.vscode;
+    const hasLanguages = languageChoice(services.vscode, [this.found.exercise]) !== null;
+    return {
+      note: l10n.t(
+        'You get the starter in a new folder. Your code stays in {0}.',
+        workspace.asRelativePath(this.folder),
+      ),
+      actions: this.offer({
+        again: { title: l10n.t('Start Again'), run: () => services.restart('same') },
+        otherLanguage: hasLanguages && { title: l10n.t('Try Another Language…'), run: () => services.restart('other') },
+      }),
+    };
   }
 
   private get states(): CaseStates {
@@ -223,12 +264,13 @@ export class WorkPage extends Page {
   }
 
   private get failed(): FailedTest | undefined {
-    const id = this.pickedId ?? this.latest.failedId ?? this.dueId;
+    // The run that this one has replaced may still report its end.
+    const id = this.pickedId ?? (this.running ? undefined : this.latest.failedId) ?? this.dueId;
     return id === undefined ? undefined : this.findFailure(id);
   }
 
   private get shownId(): string | undefined {
-    return this.latest.isLoadError ? undefined : (this.failed?.result.id ?? this.restored?.caseId);
+    return this.latest.isLoadError ? undefined : this.failed?.result.id;
   }
 
   private get hints(): readonly string[] {
@@ -317,10 +359,11 @@ export class WorkPage extends Page {
     const { exercise } = this.found;
     const { survives = null, files } = exercise;
     const hidden = await countHiddenCases(this.found);
-    const cleared = { tests: [], hints: [], hintsLeft: 0 };
+    const questions = listFollowUps(await this.services.course.catalog(), this.found);
+    const common = { tests: [], hints: [], hintsLeft: 0, questions };
     if (hidden > 0)
       return {
-        ...cleared,
+        ...common,
         news: l10n.t('The visible tests pass.'),
         remark:
           hidden === 1
@@ -328,7 +371,7 @@ export class WorkPage extends Page {
             : l10n.t('{0} more run when you hand in {1}.', hidden, files.join(', ')),
       };
     return {
-      ...cleared,
+      ...common,
       news: l10n.t('Solved. All tests pass.'),
       remark: survives,
       comparison: this.comparison(wording),
@@ -339,15 +382,21 @@ export class WorkPage extends Page {
     const { vscode } = this.services;
     const { l10n } = vscode;
     const { exercise } = this.found;
-    const { approach = '', hasAlternative, language } = exercise;
+    const { approach = '', debrief, hasAlternative, language } = exercise;
     if (isSolutionHidden(vscode, exercise)) return null;
-    const show = (title: string, isAlternative: boolean): vscode.Command =>
-      commandOf('showSolution', title, { ...this.ref, isAlternative, ...(language !== undefined && { language }) });
+    const show = (title: string, isAlternative: boolean): Offer => ({
+      title,
+      run: () => this.services.showSolution(isAlternative),
+    });
     const actions = this.offer({
       solution: show(l10n.t("The Course's Solution"), false),
       alternative: hasAlternative && language === undefined && show(l10n.t('Another Way to Do It'), true),
     });
-    return { approach: wording(approach), actions };
+    const decisions = (debrief?.decisions ?? []).map(({ title, explanation }) => ({
+      title: wording(title),
+      explanation: wording(explanation),
+    }));
+    return { decisions, approach: wording(approach), actions };
   }
 }
 

@@ -27,6 +27,9 @@ export function listExercises(
   return {
     languages,
     next: next ? describeNext(vscode, next, progress) : null,
+    levels: Object.entries(nameLevels(vscode)).flatMap(([level, name]) =>
+      all.some((each) => levelOf(each) === level) ? name : [],
+    ),
     groups: modules
       .filter(({ exercises }) => exercises.length > 0)
       .map(({ title, exercises }) => ({
@@ -36,20 +39,31 @@ export function listExercises(
   };
 }
 
-function describeRow(
-  { l10n }: VsCode,
-  exercise: Exercise,
-  progress: Progress,
-  languageId: string | null | undefined,
-): ExerciseRow {
-  const { title, summary, cases, difficulty, round, languages, isForStudents } = exercise;
-  const key = exerciseKey(exercise);
-  const levels = {
+type Level = Exercise['difficulty'] | 'round';
+
+function levelOf({ difficulty, round }: Exercise): Level {
+  return round ? 'round' : difficulty;
+}
+
+function nameLevels({ l10n }: VsCode): Record<Level, string> {
+  return {
     beginner: l10n.t('Beginner'),
     intermediate: l10n.t('Intermediate'),
     advanced: l10n.t('Advanced'),
     expert: l10n.t('Expert'),
+    round: l10n.t('Coding round'),
   };
+}
+
+function describeRow(
+  vscode: VsCode,
+  exercise: Exercise,
+  progress: Progress,
+  languageId: string | null | undefined,
+): ExerciseRow {
+  const { l10n } = vscode;
+  const { title, summary, cases, languages, isForStudents } = exercise;
+  const key = exerciseKey(exercise);
   const standings = { new: 'new', 'in-progress': 'begun', done: isForStudents ? 'passing' : 'solved' } as const;
   const language = languageId ? languageOf({ language: languageId }) : undefined;
   const step = currentStep(cases, caseStates(progress, key));
@@ -57,7 +71,8 @@ function describeRow(
     id: nameOfExercise(exercise),
     title,
     summary,
-    effort: l10n.t('{0} · {1} min', round ? l10n.t('Coding round') : levels[difficulty], minutesOf(exercise)),
+    level: nameLevels(vscode)[levelOf(exercise)],
+    minutes: minutesOf(exercise),
     caveat: language && !languages.includes(language.id) ? l10n.t('Not in {0}', language.title) : null,
     standing: standings[itemState(progress, key)],
     steps: { done: step ? step.number - 1 : stepsOf(cases).length, total: Math.max(1, stepsOf(cases).length) },

@@ -158,11 +158,89 @@ describe('the page beside the code', () => {
     assert.partialDeepStrictEqual(await page.state(), { hints: ['Add.'], hintsLeft: 1 });
   });
 
-  it('keeps printed lines with their test, also across a reload', async () => {
-    const { page, after } = await opened();
-    await after({ ...passed('a'), prints: 'one' }, failed('b', { prints: 'two' }));
-    const fresh = await opened();
-    assert.deepEqual((await new WorkPage(fresh, fresh, {}, page.restoreData()).state()).failure.printed, ['two']);
+  it('keeps printed lines with their test', async () => {
+    const { after } = await opened();
+    const { failure } = await after({ ...passed('a'), prints: 'one' }, failed('b', { prints: 'two' }));
+    assert.deepEqual(failure.printed, ['two']);
+  });
+
+  it('says which step its run has left out', async () => {
+    const { page, grader, runTests, after } = await opened();
+    grader.results = [failed('a'), failed('b')];
+    await runTests({ isShownOnPage: true });
+    assert.equal((await page.state()).notRun, "Step 2 wasn't run, because step 1 fails.");
+    assert.equal((await after(failed('a'), failed('b'))).notRun, null);
+  });
+
+  it("names a slow method of the running test or the step, but not a later step's, and offers to run again", async () => {
+    const { page, grader, runTests } = await opened();
+    const states = [];
+    grader.grade = async (_, { onEvent, onSlowCall }) => {
+      onEvent({ kind: 'case-started', id: 'a' });
+      for (const call of [
+        ['b', 'Later.run'],
+        ['a', 'Breaker.execute'],
+        ['a', undefined],
+      ]) {
+        onSlowCall(...call);
+        states.push(await page.state());
+      }
+      return { cases: [], outcome: { kind: 'cancelled' } };
+    };
+    await runTests();
+    assert.deepEqual(
+      states.map(({ warning }) => warning?.split(' ')[0]),
+      [undefined, '`Breaker.execute`', undefined],
+    );
+    assert.deepEqual(idsOf(states[1]), ['test', 'cancel']);
+  });
+
+  describe('once it is solved', () => {
+    const spoken = (questionId, more = {}) => ({
+      kind: 'short-answer',
+      questionId,
+      title: `On ${questionId}`,
+      prompt: `Why\n${questionId}?\n`,
+      ...more,
+    });
+    const questions = [
+      { kind: 'choice', questionId: 'quiz' },
+      spoken('extra', { optional: true }),
+      spoken('one'),
+      spoken('two', { prompt: 'Suppose this.\n\nWhat then?' }),
+      spoken('three'),
+      spoken('four'),
+    ];
+    async function solved(changes) {
+      const view = await opened(changes);
+      view.found.topic.questions = questions;
+      return { ...view, state: await view.after(passed('a'), passed('b')) };
+    }
+
+    it("has the solution's decisions, and opens only the questions that the exercise names", async () => {
+      const decisions = [{ title: 'Add', explanation: 'It is exact.' }];
+      const { state, page, executed } = await solved({ debrief: { decisions, followUps: ['doubling/four'] } });
+      assert.deepEqual(state.comparison.decisions, decisions);
+      assert.deepEqual(state.questions, [{ id: 'tiny/doubling/four', prompt: 'Why four?' }]);
+      for (const id of ['tiny/doubling/one', 'tiny/doubling/four']) await page.methods.openQuestion({ id });
+      assert.deepEqual(
+        executed.filter(([command]) => command.endsWith('.practice')),
+        [['distributedSystemsMastery.practice', { questions: ['tiny/doubling/four'] }]],
+      );
+    });
+
+    it("has its topic's first interview questions if it has no debrief", async () => {
+      const { state } = await solved();
+      assert.deepEqual(
+        state.questions.map(({ prompt }) => prompt),
+        ['Why one?', 'On two', 'Why three?'],
+      );
+    });
+
+    it('offers another language only if the exercise has one', async () => {
+      assert.deepEqual(idsOf((await solved()).state.restart), ['again']);
+      assert.deepEqual(idsOf((await solved({ languages: ['go'] })).state.restart), ['again', 'otherLanguage']);
+    });
   });
 
   it('opens the file with the evidence in place of another one, unless that one is being edited', async () => {

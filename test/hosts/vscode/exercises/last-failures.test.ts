@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import { NO_PROGRESS } from '../../../../src/course/progress/progress.ts';
+import { restoreFailures, saveFailures } from '../../../../src/hosts/vscode/exercises/last-failures.ts';
+import { WorkPage } from '../../../../src/hosts/vscode/exercises/page/work-page.ts';
+import { accountWith } from '../../../course/grader/account/support.ts';
+import { createMemento } from '../fake.ts';
+import { exerciseInTestingView, failed, passed } from '../testing/exercise.ts';
+
+const FAILURES = [
+  failed('positive', { prints: 'two', seed: 7, hasRun: true, hint: 'Add.', account: accountWith('It runs.') }),
+  failed('negative', { message: 'Too small.' }),
+];
+
+/** Runs the tests in one window. The second window shares only what is stored. */
+async function reloadAfter(runs, outcome = { kind: 'completed' }) {
+  const stored = new Map();
+  const failures = {
+    get: (key) => JSON.parse(stored.get(key) ?? 'null'),
+    update: async (key, value) => void stored.set(key, JSON.stringify(value)),
+  };
+  const openWindow = async () => {
+    const view = {
+      ...(await exerciseInTestingView({ hints: [], files: ['index.ts'] })),
+      failures,
+      globalState: createMemento(),
+    };
+    return { ...view, page: new WorkPage(view, view, {}) };
+  };
+  const first = await openWindow();
+  let saving;
+  first.testing.onDidGrade((graded) => (saving = saveFailures(first, graded)));
+  for (const results of runs) {
+    Object.assign(first.grader, { results, outcome });
+    await first.runTests();
+    await saving;
+  }
+  const second = await openWindow();
+  await second.progress.update(() => first.progress.current);
+  const restore = async () => {
+    const restored = await restoreFailures(second, second);
+    if (restored) second.page.follow(restored);
+    return second.page.state();
+  };
+  return { first, second, stored, restore };
+}
+
+describe('after a window reload, the last failure', () => {
+  it('has its explanation, its buttons and the other failures', async () => {
+    const { first, second, restore } = await reloadAfter([FAILURES]);
+    const [before, after] = [await first.page.state(), await restore()];
+    assert.equal(after.failure.hint, 'Add.');
+    assert.deepEqual({ ...after, turn: 0 }, { ...before, turn: 0 });
+    assert.equal(second.failingRuns.nameOf(second, 'positive').seed, 7);
+    second.page.showTest('negative');
+    assert.equal((await second.page.state()).failure.heading, 'Too small.');
+  });
+
+  it('may be a syntax error', async () => {
+    const { restore } = await reloadAfter([FAILURES], { kind: 'compile-error', message: 'No.' });
+    assert.partialDeepStrictEqual(await restore(), { count: 'No tests ran', failure: { heading: 'Too small.' } });
+  });
+
+  it('is gone once the tests pass', async () => {
+    const { stored } = await reloadAfter([FAILURES, [passed('positive'), passed('negative')]]);
+    assert.deepEqual([...stored.values()], [undefined]);
+  });
+
+  it('is gone after the progress was reset', async () => {
+    const { second, restore } = await reloadAfter([FAILURES]);
+    await second.progress.update(() => NO_PROGRESS);
+    assert.equal((await restore()).failure, null);
+  });
+
+  for (const field of ['version', 'tests', 'failures'])
+    it(`is ignored if the record has other ${field}`, async () => {
+      const { stored, restore } = await reloadAfter([FAILURES]);
+      for (const [key, text] of stored) stored.set(key, JSON.stringify({ ...JSON.parse(text), [field]: 'other' }));
+      assert.equal((await restore()).failure, null);
+    });
+});
