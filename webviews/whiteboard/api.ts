@@ -34,6 +34,15 @@ export interface Action {
   readonly run: () => void;
 }
 
+/** What a panel keeps beside the drawing, such as its mechanisms. Undo and redo cover both. */
+export interface Attachment {
+  /** The serialized value. A change of it belongs to the latest undo step. */
+  readonly value: string;
+  /** Each new number begins an undo step, for a change that the user makes outside the whiteboard. */
+  readonly step: number;
+  readonly restore: (value: string) => void;
+}
+
 export interface WhiteboardProps {
   readonly drawing: DrawingView;
   /** The whiteboard's name for screen readers. */
@@ -47,6 +56,7 @@ export interface WhiteboardProps {
    * The fields that a test's run reads, which are the only ones offered during the test. By default, all are offered.
    */
   readonly fields?: TestFields | undefined;
+  readonly attachment?: Attachment | undefined;
   /** Names its undo history, which a later page of the panel then continues even if the text has changed since. */
   readonly historyKey?: string | undefined;
   /** The canvas that an automatic layout is chosen for, in place of the real one. It then stays as the board resizes. */

@@ -148,7 +148,7 @@ export interface ArrowArt {
 
 export function ArrowLine({ connector, route, isCut }: ArrowArt) {
   // The cut's mark avoids the middle if a label is there.
-  const cut = route.points[Math.floor(route.points.length / (connector.text === '' ? 2 : 5))]!;
+  const cut = route.points[Math.floor(route.points.length / (connector.caption === '' ? 2 : 5))]!;
   return (
     <g
       class={`art-arrow${connector.waits ? '' : ' art-async'}${connector.isLeftOut ? ' art-unused' : ''}${isCut ? ' art-cut' : ''}`}
@@ -161,7 +161,7 @@ export function ArrowLine({ connector, route, isCut }: ArrowArt) {
 }
 
 export function ArrowLabel({ connector, route: { label } }: ArrowArt) {
-  if (connector.text === '') return null;
+  if (connector.caption === '') return null;
   return (
     <g class="art-label">
       <rect {...label} rx={3} />

@@ -5,7 +5,7 @@ import type { Hop } from './api.ts';
 import { ArrowLine, type ArrowArt } from './art.tsx';
 import { drop, resize } from './commands.ts';
 import { boxTitle } from '../drawing/names.ts';
-import { arrowId, arrowsFor, type Figure } from './figures.ts';
+import { arrowId, arrowsFor, type Connector, type Figure } from './figures.ts';
 import { subjectOf } from './import-review.tsx';
 import { describeInterior } from './interior.tsx';
 import { listEnclosingFrames } from './layout.ts';
@@ -63,7 +63,11 @@ export function createElements(model: Model, prefix: string) {
     );
   });
 
-  const doubtful = computed(() => new Set(drawing.value.board.checks.map(subjectOf)));
+  const doubtful = computed(() => {
+    const { board, boxes } = drawing.value;
+    const asked = model.canEdit.value ? boxes.filter(({ product }) => product) : [];
+    return new Set([...board.checks.map(subjectOf), ...asked.map(({ id }) => id)]);
+  });
 
   /** The figures' looks hold everything that doesn't change during a drag. */
   const looks = computed(() => {
@@ -176,8 +180,8 @@ function createMemoCache<Value>() {
 
 const nameOf = ({ scene }: Model, id: string): string => scene.figure(id)?.text ?? id;
 
-function endOf(model: Model, { to, text, waits }: Hop & { readonly text: string; readonly waits: boolean }): string {
-  const remarks = [text, waits ? '' : 'asynchronous'].filter(Boolean).join(', ');
+function endOf(model: Model, { to, caption, waits }: Connector): string {
+  const remarks = [caption, waits ? '' : 'asynchronous'].filter(Boolean).join(', ');
   return nameOf(model, to) + (remarks && ` (${remarks})`);
 }
 

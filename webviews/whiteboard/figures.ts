@@ -45,7 +45,10 @@ export type Figure = BoxFigure | NoteFigure | FrameFigure;
 
 export interface Connector extends Hop {
   readonly id: string;
+  /** The words of its label, which can be edited. */
   readonly text: string;
+  /** The label, followed by the settings that it doesn't state. */
+  readonly caption: string;
   readonly label: Paragraph;
   readonly waits: boolean;
   readonly isLeftOut: boolean;
@@ -139,13 +142,15 @@ export function buildFigures(
         return { type: 'frame', id, text: title, home: homeOf(id), role, width, height: 2 * TITLE_HEIGHT };
       }),
     ],
-    connectors: drawing.arrows.map(({ from, to, label: text, waits, isLeftOut, pointsBack, isTwoWay }) => {
-      const label = wrapText(text, 'small', LINE_ROOM.label, ruler);
+    connectors: drawing.arrows.map(({ from, to, label: text, settings, waits, isLeftOut, pointsBack, isTwoWay }) => {
+      const caption = [text, settings].filter(Boolean).join(', ');
+      const label = wrapText(caption, 'small', LINE_ROOM.label, ruler);
       return {
         id: arrowId({ from, to }),
         from,
         to,
         text,
+        caption,
         label,
         waits,
         isLeftOut: isLeftOut && !drawing.isWalked,

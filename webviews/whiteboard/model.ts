@@ -33,6 +33,7 @@ const PROPS = Object.keys({
   label: 0,
   apply: 0,
   fields: 0,
+  attachment: 0,
   historyKey: 0,
   layoutRoom: 0,
   fillsCanvas: 0,
@@ -70,6 +71,7 @@ export function createModel(first: WhiteboardProps) {
   );
   const view = createView(scene, first.fillsCanvas);
   const history = createHistory(first.drawing.board.text, first.historyKey);
+  history.attach(first.attachment?.value);
   const chosen = signal<readonly string[]>([]);
   /** The ids of figures and arrows, the latest last. */
   const selection = computed(() => {
@@ -141,17 +143,26 @@ export function createModel(first: WhiteboardProps) {
      */
     change(edits: readonly SingleEdit[], pins = scene.isPinned.value): Promise<DrawingView> {
       const pinning: SingleEdit[] = pins ? [{ action: 'place', places: scene.places() }] : [];
-      return send({ action: 'several', edits: [...pinning, ...edits] }, (text) => history.record(text, false));
+      return send({ action: 'several', edits: [...pinning, ...edits] }, (text) => {
+        history.record(text, false);
+        history.attach(latest.value.attachment?.value);
+      });
     },
     async travel(step: 1 | -1): Promise<void> {
       const to = history.neighbor(step);
-      if (to !== undefined)
-        await send({ action: 'restore', from: drawing.value.board.text, to }, (text) => history.moved(step, text));
+      if (to === undefined) return;
+      const from = drawing.value.board.text;
+      if (to.text === from) history.moved(step, from);
+      else await send({ action: 'restore', from, to: to.text }, (text) => history.moved(step, text));
+      // Restoring the text may have changed the attachment too, so it is restored even if it looks the same.
+      if (to.attached !== undefined) latest.value.attachment?.restore(to.attached);
     },
     update: (next: WhiteboardProps): void =>
       batch(() => {
         const before = latest.value;
         latest.value = next;
+        if (next.attachment?.step !== before.attachment?.step && next.attachment && before.attachment) history.begin();
+        if (next.attachment?.value !== before.attachment?.value && !isSending) history.attach(next.attachment?.value);
         // A drawing that arrives during an edit is ignored, because the edit's own result follows.
         if (next.drawing !== before.drawing && !isSending) {
           history.record(next.drawing.board.text, true);

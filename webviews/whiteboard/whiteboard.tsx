@@ -10,6 +10,7 @@ import { ImportReview } from './import-review.tsx';
 import { Inspector } from './inspector.tsx';
 import { SHORTCUTS } from './keys.ts';
 import type { Model, Prompt } from './model.ts';
+import { ProductQuestion } from './product-question.tsx';
 import { QuickAdd } from './quick-add.tsx';
 import { Tools, Zoom } from './toolbar.tsx';
 
@@ -54,6 +55,7 @@ export function Whiteboard({ model }: { readonly model: Model }) {
         </div>
       )}
       {canEdit && <ImportReview model={model} />}
+      {canEdit && <ProductQuestion model={model} />}
       <div class="board-area">
         <Canvas model={model} beginTyping={beginTyping} />
         {canEdit && model.drawing.value.isBlank && !prompt.value && !model.typing.value && <Welcome model={model} />}

@@ -25,6 +25,8 @@ const BoxView = v.object({
   title: v.optional(text),
   why: text,
   isGuess: flag,
+  /** The product that the label names, with the kinds that it can be, if we read the box as something else. */
+  product: v.optional(v.object({ name: text, kinds: texts })),
   /** Whether the box stands for the users that the drawing lacks. Only an edit of this box writes it into the text. */
   isAssumed: v.optional(flag),
   /** The kinds that it most likely is if we are wrong. */
@@ -44,6 +46,8 @@ const ArrowView = v.object({
   pointsBack: v.optional(flag),
   /** Whether it was drawn with a head at each end. */
   isTwoWay: v.optional(flag),
+  /** The arrow's own settings that its label doesn't state, such as "retry budget". */
+  settings: v.optional(text),
   why: text,
   numbers: v.array(NumberView),
 });

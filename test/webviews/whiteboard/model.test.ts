@@ -31,8 +31,33 @@ describe('the model of the whiteboard', () => {
   it('makes one undo step of typing in the text, under the key of its panel', () => {
     const { model } = openBoard(SHOP, { historyKey: 'panel' });
     for (const text of [`${OTHER}\n`, OTHER]) update(model, { drawing: viewOfDrawing(text) });
-    assert.equal(model.history.neighbor(-1), SHOP);
+    assert.equal(model.history.neighbor(-1).text, SHOP);
     assert.equal(openBoard(OTHER, { historyKey: 'other' }).model.history.canUndo.value, false);
+  });
+
+  it('undoes and redoes a change beside the drawing in its turn, and keeps the edit before it', async () => {
+    const attach = (value, step) => update(model, { attachment: { value, step, restore: (old) => attach(old, step) } });
+    const { model } = openBoard(SHOP, { attachment: { value: 'none', step: 0 } });
+    const stateAfter = async (direction) => {
+      await model.travel(direction);
+      return [textOf(model).includes('Shop'), model.props.value.attachment.value];
+    };
+    await model.change(RENAME);
+    attach('none', 1);
+    attach('bulkhead', 1);
+    assert.deepEqual(await stateAfter(-1), [true, 'none']);
+    assert.deepEqual(await stateAfter(-1), [false, 'none']);
+    assert.deepEqual(await stateAfter(1), [true, 'none']);
+    assert.deepEqual(await stateAfter(1), [true, 'bulkhead']);
+  });
+
+  it('brings back what an edit has overruled beside the drawing', async () => {
+    const attach = (value) => update(model, { attachment: { value, step: 0, restore: attach } });
+    const { model } = openBoard(SHOP, { attachment: { value: 'bulkhead', step: 0 } });
+    await model.change(RENAME);
+    attach('none');
+    await model.travel(-1);
+    assert.deepEqual([textOf(model), model.props.value.attachment.value], [SHOP, 'bulkhead']);
   });
 
   it('sends nothing if there is nothing to undo', async () => {

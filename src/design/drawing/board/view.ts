@@ -2,14 +2,15 @@
 import { listed } from '../../../shared/util/text.ts';
 import type { ArrowView, DesignState, DrawingView, NumberView } from '../../../shared/contract/design.ts';
 import { alternativesTo } from '../reading/doubts.ts';
+import { phrasesIn } from '../reading/label-phrases.ts';
 import { readDesign } from '../reading/read-design.ts';
 import type { ArrowReading, NumberReading, Problem, Reading } from '../reading/reading.ts';
 import { specialTitle } from '../reading/specialties.ts';
-import { formatValue } from '../reading/values.ts';
+import { formatPhrase, formatValue } from '../reading/values.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
-import { requestsOf, type Design } from '../../run/design.ts';
-import { KINDS, NETWORK, settingsOf } from '../../run/kinds.ts';
-import { SETTINGS } from '../../run/settings.ts';
+import { requestsOf, type Arrow, type Design } from '../../run/design.ts';
+import { KINDS, NETWORK, settingsOf, type Kind } from '../../run/kinds.ts';
+import { SETTINGS, type SettingName } from '../../run/settings.ts';
 import { parseBoard, isBlank } from './board.ts';
 
 type ReadingView = Pick<DesignState, 'obstacle' | 'problems' | 'doubts' | 'boxes' | 'arrows' | 'assumptions'>;
@@ -42,7 +43,8 @@ export function viewForChallenges(text: string): DrawingView {
  */
 export function viewOfReading(reading: Reading, firstLine: number): ReadingView {
   const inFile = ({ line, message }: Problem): string => `Line ${firstLine + line + 1}: ${message}`;
-  const boxes = reading.boxes.map(({ id, label, kind = null, why, isGuess, isAssumed, numbers, shardKey = null }) => {
+  const boxes = reading.boxes.map((box) => {
+    const { id, label, kind = null, why, isGuess, isAssumed, product, numbers, shardKey = null } = box;
     const title = specialTitle(kind ?? undefined, label);
     return {
       id,
@@ -52,8 +54,9 @@ export function viewOfReading(reading: Reading, firstLine: number): ReadingView 
       why,
       isGuess,
       ...(isAssumed && { isAssumed }),
+      ...(product && { product: { name: product.name, kinds: [...product.kinds] } }),
       alternatives: [...alternativesTo(kind ?? undefined)],
-      numbers: numbers.map(viewOfNumber),
+      numbers: numbers.map((number) => viewOfNumber(number, box.kind)),
       shardKey,
     };
   });
@@ -67,9 +70,34 @@ export function viewOfReading(reading: Reading, firstLine: number): ReadingView 
   };
 }
 
-function viewOfNumber({ name, value, isStated, source }: NumberReading): NumberView {
+function viewOfNumber({ name, value, isStated, source }: NumberReading, kind?: Kind): NumberView {
   const shown = typeof value === 'boolean' ? value : formatValue(name, value);
-  return { name, label: SETTINGS[name].label, value: shown, isStated, source };
+  const scope = scopeOf(name, kind);
+  return { name, label: SETTINGS[name].label + (scope ? ` (${scope})` : ''), value: shown, isStated, source };
+}
+
+/** What a limit applies to, where the same field is for each server of one kind of box and a total for another. */
+function scopeOf(name: SettingName, kind: Kind | undefined): string | undefined {
+  const behavior = kind && KINDS[kind].behavior;
+  if (name === 'queueLimit') return behavior === 'queue' ? 'total' : 'per server';
+  if (name === 'bulkhead') return 'total';
+  if (name !== 'rateLimit' && name !== 'writeRateLimit') return undefined;
+  return behavior === 'server' ? 'total' : behavior === 'cache' ? 'per server' : 'per partition';
+}
+
+/** A field writes its setting into a comment, which the picture wouldn't show. */
+function tellHiddenSettings(
+  all: readonly ArrowReading[],
+  arrow: Arrow | undefined,
+  numbers: readonly NumberReading[],
+): string {
+  const own = numbers.filter(({ name, isStated }) => isStated && arrow && name in arrow.settings);
+  if (own.length === 0) return '';
+  const labeled = all
+    .filter((each) => each.arrow === arrow)
+    .flatMap(({ label }) => phrasesIn(label, [{ subject: 'arrow' }]).found)
+    .flatMap(({ statement }) => Object.keys(statement.stated));
+  return own.flatMap(({ name, value }) => (labeled.includes(name) ? [] : formatPhrase(name, value))).join(', ');
 }
 
 /** Builds one arrow for each pair of ends. An arrow that carries requests hides one that doesn't. */
@@ -80,6 +108,7 @@ function viewOfArrows(readings: readonly ArrowReading[], boxes: ReadonlySet<stri
     .map(({ arrow, label, why, numbers, via, heads, ...drawn }): ArrowView => {
       const isTurned = via === undefined && arrow?.from === drawn.to && arrow.to === drawn.from;
       const [from, to] = isTurned ? [drawn.to, drawn.from] : [drawn.from, via ?? drawn.to];
+      const settings = tellHiddenSettings(readings, arrow, numbers);
       return {
         from,
         to,
@@ -89,7 +118,8 @@ function viewOfArrows(readings: readonly ArrowReading[], boxes: ReadonlySet<stri
         ...(isTurned && heads === undefined && { pointsBack: true }),
         ...(heads === 'both' && { isTwoWay: true }),
         why,
-        numbers: numbers.map(viewOfNumber),
+        ...(settings !== '' && { settings }),
+        numbers: numbers.map((number) => viewOfNumber(number)),
       };
     })
     .filter(({ from, to }) => from !== to && boxes.has(from) && boxes.has(to));

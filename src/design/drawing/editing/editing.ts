@@ -41,7 +41,7 @@ export function withKind(text: string, id: string, kind: Kind | undefined): stri
   const replacement = kindReplacement(kind, boxIn(text, id)?.kind);
   const plain = withItems(source, [id], [{ ...replacement, phrase: undefined }]);
   const box = boxIn(plain, id);
-  return box?.kind === kind && !box?.isGuess ? plain : withItems(source, [id], [replacement]);
+  return box?.kind === kind && !box?.isGuess && !box?.product ? plain : withItems(source, [id], [replacement]);
 }
 
 /** Changes a setting in the text of a design. Without a value, we assume the setting again. */

@@ -51,6 +51,8 @@ export interface Component {
   readonly kind?: Kind | undefined;
   readonly kindOrigin: Extract<Origin, 'drawn' | 'assumed'>;
   readonly role: Role;
+  /** The product that the label names, while it's open whether the box is that product. */
+  readonly product?: string;
   /** Whether requests enter here, in a drawing that has no clients. */
   readonly isEntry?: true;
   /** The settings that the drawing states. We assume the others. */

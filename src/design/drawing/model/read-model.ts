@@ -73,7 +73,7 @@ export function roleOf(kind: Kind | undefined): Role {
 const BEFORE_DETAILS = /\n|[,:] | ?\(| - /;
 
 function buildComponent(box: BoxReading, reading: Reading, { chart, comments }: Source): Component {
-  const { id, kind, isGuess, numbers } = box;
+  const { id, kind, isGuess, numbers, product } = box;
   const { label, subgraph } = chart.nodes.get(id)!;
   const own = comments.filter((comment) => comment.about === 'box' && comment.id === id);
   const stated = numbers.filter(({ isStated }) => isStated);
@@ -84,6 +84,7 @@ function buildComponent(box: BoxReading, reading: Reading, { chart, comments }: 
     kind,
     kindOrigin: isGuess ? 'assumed' : 'drawn',
     role: roleOf(kind),
+    ...(product && { product: product.name }),
     drawnSettings: Object.fromEntries(stated.map(({ name, value }) => [name, value])),
     words: splitIntoClauses(label, ...itemsIn(own)),
     frames: splitIntoClauses(...subgraphsAround(chart, subgraph).map(({ title }) => title)),

@@ -126,6 +126,10 @@ export function headClue(place: string, text: string, factor: number): readonly 
 }
 
 function clueIn(place: string, text: string, { words, senses }: Term, factor: number): Clue {
-  const written = new RegExp(words.replaceAll(' ', '[^\\p{L}\\p{N}]*'), 'iu').exec(text)?.[0].replace(/\s+/g, ' ');
-  return { senses: scaleSenses(senses, factor), why: `Its ${place} says "${written ?? words}".` };
+  return { senses: scaleSenses(senses, factor), why: `Its ${place} says "${spellingIn(text, words)}".` };
+}
+
+/** A term's words as a text spells them. */
+export function spellingIn(text: string, words: string): string {
+  return new RegExp(words.replaceAll(' ', '[^\\p{L}\\p{N}]*'), 'iu').exec(text)?.[0].replace(/\s+/g, ' ') ?? words;
 }

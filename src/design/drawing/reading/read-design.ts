@@ -16,6 +16,7 @@ import { phrasesIn } from './label-phrases.ts';
 import { keyOf, LabelSettings } from './label-settings.ts';
 import { isOperations, oneLine } from './labels.ts';
 import { missingUsers, withUsersAssumed } from './missing-users.ts';
+import { findOverruledProduct } from './named-product.ts';
 import {
   assumedNumbers,
   assumedShare,
@@ -230,7 +231,7 @@ class Reader {
 
   private box(
     { id, label, mentions }: FlowNode,
-    { kind, why, isGuess }: Role,
+    { kind, why, isGuess, isStated }: Role,
     labels: LabelSettings,
     operations: Operations,
   ): BoxReading {
@@ -247,7 +248,14 @@ class Reader {
     const inLabels = [...labels.about(id), ...saidOfService(label, service)];
     const said = [...inLabels, ...saidInItems(items, kind, numbersWith(usual, inLabels), owner, this.report)];
     const shardKey = said.findLast((each) => each.shardKey)?.shardKey;
-    return { ...box, kind, numbers: numbersWith(usual, said), ...(shardKey && { shardKey }) };
+    const product = isStated ? undefined : findOverruledProduct(label, kind);
+    return {
+      ...box,
+      kind,
+      numbers: numbersWith(usual, said),
+      ...(shardKey && { shardKey }),
+      ...(product && { product }),
+    };
   }
 
   /** Several drawn arrows between two boxes become one. */

@@ -38,6 +38,8 @@ export interface BoxReading {
   readonly why: string;
   /** Whether the box's words leave the kind open, or its place in the drawing speaks against them. */
   readonly isGuess: boolean;
+  /** The product that the label names, if we read the box as something else and no comment has settled that. */
+  readonly product?: NamedProduct;
   /** Whether the box stands for the users that a drawing lacks. It isn't in the text. */
   readonly isAssumed?: true;
   /** The settings that the box's kind uses, the most important first. */
@@ -46,6 +48,12 @@ export interface BoxReading {
   readonly shardKey?: string;
   /** Where the text first names it, from 0. */
   readonly line: number;
+}
+
+export interface NamedProduct {
+  readonly name: string;
+  /** The kinds that the product can be, the likeliest first. */
+  readonly kinds: readonly Kind[];
 }
 
 export interface ArrowReading {

@@ -7,6 +7,19 @@ const viewOf = (...lines) => viewOfReading(readDesign(chart(...lines)), 10);
 const SHOP = 'users[Users] --> api[API] --> db[(MySQL)]';
 
 describe('the view of a reading', () => {
+  it('gives an arrow the settings that its label doesn’t state, but not those of its caller', () => {
+    const text = 'flowchart LR\nu[Users] --> api[API] -->|timeout 1 s| db[(MySQL)]\n%% api: 2 retries';
+    assert.equal(viewOfDrawing(text).arrows[1].settings, undefined);
+    assert.equal(viewOfDrawing(`${text}\n%% api -> db: retry budget`).arrows[1].settings, 'retry budget');
+  });
+
+  it('says whether a limit is per server or a total', () => {
+    const { boxes } = viewOfDrawing('flowchart LR\nu[Users] --> api[API] --> q[SQS] & db[(DynamoDB)]');
+    const labelsOf = (name) => boxes.flatMap(({ numbers }) => numbers.find((each) => each.name === name)?.label ?? []);
+    assert.deepEqual(labelsOf('queueLimit').slice(0, 2), ['Queue limit (per server)', 'Queue limit (total)']);
+    assert.deepEqual([...new Set(labelsOf('rateLimit'))], ['Rate limit (total)', 'Rate limit (per partition)']);
+  });
+
   it('locates a syntax error and a problem in the file, from line 1', () => {
     assert.match(viewOf(SHOP, 'api --> [').obstacle, /^Line 13: (?!Line)/);
     const { obstacle, problems } = viewOf(SHOP, '%% api: 3 zorks');
