@@ -79,6 +79,27 @@ describe('design drills', () => {
     await sees('It holds.');
   });
 
+  it('ask whether a box is the product that it names, run it, and undo a mechanism', async () => {
+    const { page, button, sees, press, audit } = await play('one-counter');
+    await page.locator('[data-box=db]').click();
+    await button('Fix it').click();
+    await button('Change the drawing instead').click();
+    await page.locator('[data-box=api]').click();
+    await page.keyboard.type('Redis stock counter');
+    await press('Enter');
+    await sees('Is “Redis stock counter” Redis itself?');
+    await audit();
+    await useByKeyboard(button('Yes: In-memory store'));
+    await button('Use Redis stock counter').first().click();
+    await page.getByLabel('Add a mechanism').selectOption('breaker');
+    await button('Add').click();
+    await button('Remove').waitFor();
+    await button('Undo').click();
+    await button('Remove').waitFor({ state: 'detached' });
+    await button('Run your design').click();
+    await sees(/^The hot key in Redis stock counter got at most/);
+  });
+
   it('let the learner schedule a race, and type a flow that holds', async () => {
     const { page, button, sees, audit } = await play('same-seat');
     for (const name of ['Ana', 'Ana', 'Ben', 'Ben', 'Ana', 'Ana', 'Ben', 'Ben']) await button(`${name}: Step`).click();

@@ -15,11 +15,16 @@ const STEP_NAMES: Readonly<Record<DrillStep, string>> = { predict: 'Predict', wa
 export function Drill({ panel }: { readonly panel: Panel<DrillContract> }) {
   const controls = useControls(panel);
   const { scenario, problem, title, situation, goal, step, stage, fixes, ending } = controls.state;
+  const { shown, sentence, runCount } = controls.state;
   const task = useRef<HTMLDivElement>(null);
   // The control that led to a step is gone, and would take the focus with it.
   useLayoutEffect(() => {
     task.current!.querySelector<HTMLElement>('[data-step-focus]')?.focus({ preventScroll: true });
   }, [step, fixes === null, ending === null]);
+  // The settings of the learner's own design can push its verdict out of the window.
+  useLayoutEffect(() => {
+    if (shown === 'own' && sentence && !controls.isRunning) task.current!.scrollIntoView({ block: 'nearest' });
+  }, [runCount, controls.isRunning]);
   return (
     <main class="design-drill">
       <header>

@@ -1,7 +1,9 @@
 /** The stage of a load or an incident: the drawing, on which its run plays. */
 import { useEffect, useMemo } from 'preact/hooks';
+import { AS_DRAWN, type Approach } from '../../src/shared/contract/challenge.ts';
 import type { RunStage } from '../../src/shared/contract/drill.ts';
 import type { Playback } from '../../src/shared/contract/live.ts';
+import { useAttachment } from '../drawing/attachment.ts';
 import { usePlayer } from '../drawing/playback-bar.tsx';
 import { Whiteboard, type BoxLoad } from '../drawing/whiteboard.tsx';
 import { GoalReadings, tellSecond } from '../kit/goal-readings.tsx';
@@ -21,6 +23,13 @@ export function Run(props: Controls & { readonly stage: RunStage }) {
     () => stage.playback && focusOnTrouble(stage.playback, state.sentence?.outcome === 'broke'),
     [state.runCount, stage.playback === null, JSON.stringify(state.shown)],
   );
+  const [attachment, beginStep] = useAttachment(settings?.approach ?? AS_DRAWN, (approach) =>
+    move({ kind: 'state', approach }),
+  );
+  const restate = (approach: Approach): void => {
+    beginStep();
+    move({ kind: 'state', approach });
+  };
   const player = useRestingPlayer(playback);
   const { snapshot, second, last, isMoving } = player;
   const isAtWorst = !isMoving && second < last && second === playback?.chain[0]!.second;
@@ -37,6 +46,7 @@ export function Run(props: Controls & { readonly stage: RunStage }) {
         isCompact
         apply={apply}
         fields={settings?.fields}
+        attachment={settings ? attachment : undefined}
         loads={markPick(snapshot?.boxes ?? [], pick)}
         flows={snapshot?.flows}
         playing={snapshot?.boxes.map(({ id }) => id)}
@@ -48,7 +58,7 @@ export function Run(props: Controls & { readonly stage: RunStage }) {
           {isAtWorst && ' (Paused at the worst moment.)'}
         </p>
       )}
-      {settings && <SettingsForm settings={settings} move={move} />}
+      {settings && <SettingsForm settings={settings} move={move} restate={restate} />}
       {basis.length > 0 && (
         <div class="run-bar" role="group" aria-label="Playback">
           {snapshot && (
@@ -70,7 +80,7 @@ export function Run(props: Controls & { readonly stage: RunStage }) {
                 onInput={({ currentTarget }) => player.goTo(currentTarget.valueAsNumber)}
               />
               <span class="factor">{second} s</span>
-              <GoalReadings goals={goals} isResult={isAtWorst} since={playback?.counted?.[0]} />
+              <GoalReadings goals={goals} isResult={isAtWorst} />
             </>
           )}
           <details class="drill-basis">

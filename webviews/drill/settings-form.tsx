@@ -8,9 +8,14 @@ import type { Controls } from './controls.ts';
 type Offer = Settings['mechanisms'][number];
 type Options = Offer['boxes'];
 
-export function SettingsForm({ settings, move }: Pick<Controls, 'move'> & { readonly settings: Settings }) {
+interface SettingsFormProps extends Pick<Controls, 'move'> {
+  readonly settings: Settings;
+  readonly restate: (approach: Approach) => void;
+}
+
+export function SettingsForm({ settings, move, restate }: SettingsFormProps) {
   const { approach, questions, mechanisms: offers } = settings;
-  const state = (changes: Partial<Approach>): void => move({ kind: 'state', approach: { ...approach, ...changes } });
+  const state = (changes: Partial<Approach>): void => restate({ ...approach, ...changes });
   const answer = (id: string, value: string): void => state({ answers: { ...approach.answers, [id]: value } });
   const route = (operation: string, path: string[]): void => state({ paths: { ...approach.paths, [operation]: path } });
   const others = ({ mechanism, box }: AppliedMechanism): AppliedMechanism[] =>
@@ -18,20 +23,33 @@ export function SettingsForm({ settings, move }: Pick<Controls, 'move'> & { read
   return (
     <div class="drill-settings" role="group" aria-label="Your design">
       <div>
-        {questions.map(({ id, text, options, unit, answer: value }) => (
-          <label key={id}>
-            {text}
-            {options.length > 0 ? (
-              <Choice options={options} value={value} onChoose={(chosen) => answer(id, chosen)} />
-            ) : (
-              <input
-                type="text"
-                placeholder={unit}
-                value={value}
-                onChange={({ currentTarget }) => answer(id, currentTarget.value)}
-              />
-            )}
-          </label>
+        {questions.map(({ id, text, options, unit, answer: value, added }) => (
+          <div key={id} class="drill-question">
+            <label>
+              {text}
+              {options.length > 0 ? (
+                <Choice options={options} value={value} onChoose={(chosen) => answer(id, chosen)} />
+              ) : (
+                <input
+                  type="text"
+                  placeholder={unit}
+                  value={value}
+                  onChange={({ currentTarget }) => answer(id, currentTarget.value)}
+                />
+              )}
+            </label>
+            {added.map((box) => (
+              <button
+                key={box.id}
+                type="button"
+                class="link"
+                aria-description={text}
+                onClick={() => answer(id, box.id)}
+              >
+                Use {box.label}
+              </button>
+            ))}
+          </div>
         ))}
         {settings.paths.map(({ operation, options, taken }) => (
           <label key={operation}>

@@ -12,21 +12,19 @@ const MARKS = {
 /** A second of a run for a screen reader. */
 export function tellSecond(second: number, { caption, goals = [] }: Snapshot): string {
   const misses = goals.flatMap(({ subject, text, isMet }) => (isMet === false ? `Missed: ${subject}, ${text}` : []));
-  return [`${second} s${caption && `: ${caption}`}`, ...misses].join('. ');
+  return [`${second} s${caption && `: ${caption.replace(/\.$/, '')}`}`, ...misses].join('. ');
 }
 
 interface GoalReadingsProps {
   readonly goals: readonly GoalReading[];
-  /** The first second that counts. */
-  readonly since?: number | undefined;
   /** Whether these are the goals at the end, although the picture shows an earlier second. */
   readonly isResult?: boolean;
 }
 
-export function GoalReadings({ goals, since = 0, isResult }: GoalReadingsProps) {
+export function GoalReadings({ goals, isResult }: GoalReadingsProps) {
   return (
     <div class="goal-readings" role="group" aria-label={isResult ? 'Result' : 'Goals so far'}>
-      <span aria-hidden="true">{isResult ? 'Result' : since > 0 ? `From ${since} s` : 'So far'}</span>
+      <span aria-hidden="true">{isResult ? 'Result' : 'Goals'}</span>
       <dl>
         {[...groupBy(goals, ({ subject }) => subject)].map(([subject, readings]) => (
           <div key={subject}>

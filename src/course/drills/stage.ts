@@ -36,7 +36,7 @@ function viewOfRun(session: DrillSession, challenge: RunChallenge, trial: Trial 
     event: trial?.playback ? describeEvent(challenge, design) : null,
     pick: shown === 'given' && pick !== trial?.culprit ? pick : null,
     basis: trial ? [trial.fact, ...trial.basis] : [],
-    settings: shown === 'own' && step === 'fix' ? listSettings(challenge, design) : null,
+    settings: shown === 'own' && step === 'fix' ? listSettings(challenge, design, session.designOf('given')) : null,
   };
 }
 

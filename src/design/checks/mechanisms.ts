@@ -3,7 +3,7 @@
  * and what it does there. That is a setting of the run, on the whiteboard as in a challenge, or an `Effect`.
  */
 import { MECHANISM_IDS, type MechanismId } from '../../shared/contract/challenge.ts';
-import { formatNumber } from '../../shared/util/numbers.ts';
+import { counted, formatNumber } from '../../shared/util/numbers.ts';
 import { parseNumber } from '../../shared/util/quantity.ts';
 import { SECOND, type Micros } from '../../engine/sim/time.ts';
 import { affirms, splitIntoClauses } from '../drawing/model/mentions.ts';
@@ -87,6 +87,8 @@ export interface HealthyCalls {
 
 interface Mechanism {
   readonly label: string;
+  /** The mechanism in a sentence, with `#` for its number. */
+  readonly phrase: string;
   /** The label of the list of its boxes. */
   readonly where: string;
   /** A target box, the calls to one, any box on a path, or only those that run the candidate's code. */
@@ -140,6 +142,7 @@ const ON_CALLS = { where: 'On calls to', place: 'call' } as const;
 export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   servers: {
     label: 'Scale out',
+    phrase: '# servers',
     where: 'At',
     place: 'target',
     unit: 'servers or shards',
@@ -152,6 +155,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   },
   split: {
     label: 'Split or copy the hot key',
+    phrase: 'a key split into # parts',
     where: 'In',
     place: 'target',
     unit: 'keys',
@@ -164,6 +168,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   batch: {
     ...ON_CALLS,
     label: 'Batch',
+    phrase: 'batches of #',
     unit: 'requests in one call',
     cost: 'Requests wait for their batch, and a crash affects all of them.',
     words: ['batch', 'batches', 'batched'],
@@ -173,6 +178,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   },
   'local-copy': {
     label: 'In-process cache',
+    phrase: 'an in-process cache',
     where: 'At',
     place: 'code',
     cost: 'Each server can serve stale data until its copy is refreshed.',
@@ -183,6 +189,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   },
   'rate-limit': {
     label: 'Rate limit',
+    phrase: 'a rate limit of # req/s',
     where: 'At',
     place: 'path',
     unit: 'req/s',
@@ -202,6 +209,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   },
   jitter: {
     label: 'Random delay (jitter)',
+    phrase: 'a random delay of up to #',
     where: 'At',
     place: 'code',
     unit: SECONDS,
@@ -213,6 +221,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   },
   priority: {
     label: 'Strict priority',
+    phrase: 'strict priority',
     where: 'At',
     place: 'path',
     cost: 'Low-priority work can starve.',
@@ -226,6 +235,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   timeout: {
     ...ON_CALLS,
     label: 'Timeout',
+    phrase: 'a timeout of #',
     unit: 'ms',
     cost: 'A call that times out may still take effect.',
     setting: 'timeout',
@@ -237,6 +247,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   breaker: {
     ...ON_CALLS,
     label: 'Circuit breaker',
+    phrase: 'a circuit breaker',
     cost: 'An open breaker also rejects calls that would succeed.',
     setting: 'breaker',
     sheds: true,
@@ -244,6 +255,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   bulkhead: {
     ...ON_CALLS,
     label: 'Bulkhead',
+    phrase: 'a bulkhead of #',
     unit: 'concurrent calls in total',
     cost: 'Calls beyond the bulkhead fail, even while threads are idle.',
     words: ['bulkhead'],
@@ -256,6 +268,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   fallback: {
     ...ON_CALLS,
     label: 'Fallback',
+    phrase: 'a fallback',
     cost: 'Users get a degraded answer, from code that rarely runs.',
     words: ['fallback', 'falls back', 'fail open', 'fails open'],
     setting: 'fallback',
@@ -264,6 +277,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   },
   'non-blocking': {
     label: 'Non-blocking I/O',
+    phrase: 'non-blocking I/O',
     where: 'At',
     place: 'code',
     cost: 'Waiting requests still hold memory and sockets, which this run doesn’t limit.',
@@ -325,16 +339,23 @@ export function unitOf(mechanism: MechanismId, { role }: Component): string | un
   return mechanism === 'servers' && role === 'server' ? 'servers' : MECHANISMS[mechanism].unit;
 }
 
-/** A mechanism at a box in words, such as "Timeout on calls to Stripe: 2 s". */
-export function tellUse({ mechanism, box, value }: Use): string {
-  const { label, where } = MECHANISMS[mechanism];
-  const unit = unitOf(mechanism, box);
-  const amount = isDuration(mechanism)
-    ? duration(value)
-    : unit === SECONDS
-      ? duration(value * SECOND)
-      : `${formatNumber(value)} ${mechanism === 'servers' && value === 1 ? 'server' : unit}`;
-  return `${label} ${where.toLowerCase()} ${box.name}${unit === undefined ? '' : `: ${amount}`}`;
+/** A mechanism as a noun phrase, such as "a timeout of 2 s". */
+export function tellMechanism({ mechanism, box, value }: Use): string {
+  const { phrase, unit } = MECHANISMS[mechanism];
+  if (mechanism === 'servers') return countServers(value, box);
+  const time = isDuration(mechanism) ? value : unit === SECONDS ? value * SECOND : undefined;
+  return phrase.replace('#', time === undefined ? formatNumber(value) : duration(time));
+}
+
+/** A mechanism with its place, such as "a timeout of 2 s on calls to Stripe". */
+export function tellUse(use: Use): string {
+  const where = use.mechanism === 'servers' ? 'for' : MECHANISMS[use.mechanism].where.toLowerCase();
+  return `${tellMechanism(use)} ${where} ${use.box.name}`;
+}
+
+/** A store's count can stand for shards or for replicas, and "node" is true of both. */
+export function countServers(count: number, { role }: Component): string {
+  return counted(count, role === 'server' ? 'server' : 'node');
 }
 
 /** What the drawing states for a box, and for the calls of these boxes to it. A number that it leaves out is NaN. */

@@ -27,6 +27,11 @@ export function questionAbout(box: Component): string {
     : QUESTIONS[roleIn(box)](box.name);
 }
 
+/** Points to the whiteboard's question about a box that may be the product which it names. */
+export function askAboutProduct(name: string, product: string): string {
+  return `We can’t tell whether “${name}” is ${product} itself. Answer the question above the drawing.`;
+}
+
 export function unmodeled(box: Component): Unmodeled {
   return { reason: `We can’t simulate ${box.name} in this role.`, question: questionAbout(box) };
 }

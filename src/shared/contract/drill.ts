@@ -42,8 +42,8 @@ const Settings = v.object({
       taken: text,
     }),
   ),
-  /** A question without options takes a number. */
-  questions: v.array(v.object({ id: text, text, options, unit: v.exactOptional(text), answer: text })),
+  /** A question without options takes a number. `added` has the learner's unused boxes that could be its answer. */
+  questions: v.array(v.object({ id: text, text, options, unit: v.exactOptional(text), answer: text, added: options })),
   mechanisms: v.array(
     v.object({ id: v.picklist(MECHANISM_IDS), label: text, where: text, boxes: options, unit: v.exactOptional(text) }),
   ),

@@ -66,6 +66,10 @@ export const Fault = v.picklist(['crash', 'slow', 'empty']);
 export type Fault = v.InferOutput<typeof Fault>;
 
 /** A run, with a snapshot for each second. */
+/** A measured value with its name in a sentence, such as "the backlog at SQS" and "12,000". */
+const Figure = v.object({ name: text, value: text });
+export type Figure = v.InferOutput<typeof Figure>;
+
 export const Playback = v.object({
   /** The cause, what it leads to, and what users notice, each with its boxes and the second that shows it best. */
   chain: v.array(v.object({ text, boxes: v.array(text), second: v.number() })),
@@ -78,5 +82,7 @@ export const Playback = v.object({
   backedUp: v.optional(v.array(text)),
   /** The requests that fail without missing a goal, such as `90% of “pay” requests`. */
   shed: v.optional(text),
+  /** What went wrong in numbers, the most telling first. */
+  figures: v.optional(v.array(Figure)),
 });
 export type Playback = v.InferOutput<typeof Playback>;

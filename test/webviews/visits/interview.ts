@@ -66,7 +66,7 @@ const setup = {
   questions: [{ ...asked, answer: { value: 'B', source: 'candidate' } }],
   paths: [{ operation: 'buy', rate: 9, path: ['F', 'B'], hops: [{ from: 'F', to: 'B', waits: true }] }],
   limits: [{ subject: 'DB', value: '5 updates/s on one key' }],
-  givens: ['From the design: Scale out at DB: 2 shards.'],
+  givens: ['The design has 2 nodes for DB.'],
   mechanisms: [{ id: 'split', label: 'Split the key', where: 'In', boxes, unit: 'keys' }],
 };
 const key = { id: 'key', kind: 'choice', text: 'Which key?', options: [{ id: 'fan', label: 'The fan' }] };

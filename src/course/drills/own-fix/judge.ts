@@ -1,9 +1,11 @@
 /** Judges a learner's own fix of a load or an incident, by its run and by how it differs from the given design. */
+import type { Role } from '../../../shared/contract/conditions.ts';
 import type { Outcome } from '../../../shared/contract/drill.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import { throughputOf } from '../../../design/checks/challenges/calculated.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
+import { askAboutProduct } from '../../../design/checks/unusual-boxes.ts';
 import type { Component } from '../../../design/drawing/model/model.ts';
 import type { DrillDesign } from '../../pack/design-drills/drill.ts';
 import type { Trial } from '../trial.ts';
@@ -24,6 +26,9 @@ export function judgeOwnFix(challenge: RunChallenge, given: Tried, own: Tried): 
     fact: sentences.join(' '),
     ...(headline !== undefined && { headline }),
   });
+  const unclear = after.unmodeled && findUnclearAnswer(after);
+  if (unclear)
+    return conclude('unchecked', 'One question comes first.', [askAboutProduct(unclear.name, unclear.product!)]);
   if (after.unmodeled) return conclude('unchecked', undefined, [after.unmodeled.reason, ...adviseOnKinds(after)]);
   if (!trial.playback) return trial;
   const lost = listed(findLostStores(before, after).map(({ name }) => name));
@@ -42,7 +47,7 @@ export function judgeOwnFix(challenge: RunChallenge, given: Tried, own: Tried): 
   if (trial.playback.seconds.at(-1)!.goals?.every(({ isMet }) => isMet)) return trial;
   const isSame = isSameRun(before, after);
   const idle = tellIdleServers(before, after);
-  const measured = [trial.fact, ...(isSame ? [] : compareRuns([before, given.trial], [after, trial])), ...idle];
+  const measured = [trial.fact, ...(isSame ? [] : compareRuns(given.trial, trial)), ...idle];
   if (isSame && idle.length === 0) {
     const reasons = untested.length > 0 ? untested : ['Nothing that the run reads differs from the original design.'];
     return conclude('unchecked', 'Your change wasn’t tested, so it isn’t a miss.', reasons);
@@ -57,15 +62,21 @@ function findFreedBox(given: Binding, own: Binding): Component | undefined {
   return own.boxes.find((box) => limited.some(({ id }) => id === box.id) && own.targetsAt(box).length === 0);
 }
 
+/** A box that an answer names, but that may be the product in its label instead of what we read. */
+function findUnclearAnswer({ questions, model }: Binding): Component | undefined {
+  return questions.map(({ answer }) => model.components.get(answer?.value ?? '')).find((box) => box?.product);
+}
+
 /** A box that can't run in its role may only have been misread. */
 function adviseOnKinds({ challenge, questions, targets, model }: Binding): readonly string[] {
   return challenge.boxes.flatMap(({ id, by }) => {
     const box = model.components.get(questions.find((question) => question.id === id)?.answer?.value ?? '');
     if (!box || targets.has(id)) return [];
-    const needed = listed(
-      by.map((role) => `“${role}”`),
-      'or',
-    );
-    return `We read it as “${box.role}”, and this role needs ${needed}. If we misread it, select the box and change its Kind.`;
+    const needed = listed(by.map(withArticle), 'or');
+    return `That takes ${needed}, and we read the box as ${withArticle(box.role)}. If that’s wrong, select it and change its kind.`;
   });
+}
+
+function withArticle(role: Role): string {
+  return `${/^[aeiou]/.test(role) ? 'an' : 'a'} ${role === 'cdn' ? 'CDN' : role}`;
 }

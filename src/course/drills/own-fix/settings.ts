@@ -3,12 +3,16 @@ import type { Settings } from '../../../shared/contract/drill.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { buildTestFields } from '../../../design/checks/challenges/fields.ts';
+import { optionFor } from '../../../design/checks/challenges/questions.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
 import type { DrillDesign } from '../../pack/design-drills/drill.ts';
+import { findCandidates } from './added-boxes.ts';
 import { listPathChoices } from './paths.ts';
 
-export function listSettings(challenge: RunChallenge, { text, approach }: DrillDesign): Settings {
+/** @param given the design that the learner began with */
+export function listSettings(challenge: RunChallenge, { text, approach }: DrillDesign, given?: DrillDesign): Settings {
   const binding = new Binding({ text, challenge, variant: 0, approach });
+  const original = given ? new Binding({ ...given, challenge, variant: 0 }) : binding;
   const { questions, mechanisms, givens } = setUpChallenge(binding.input);
   // Behind a queue, a limit applies to every operation that waits there.
   const isQueued = binding.stops.some(({ buffer }) => buffer);
@@ -22,6 +26,9 @@ export function listSettings(challenge: RunChallenge, { text, approach }: DrillD
       text: asked,
       options,
       answer: answer?.value ?? '',
+      added: challenge.boxes
+        .flatMap((target) => (target.id === id ? findCandidates(original, binding, target) : []))
+        .map((box) => optionFor(box, binding.model)),
       ...(unit !== undefined && { unit }),
     })),
     mechanisms: mechanisms.flatMap(({ id, label, where, boxes: all, unit, operation }) => {

@@ -15,8 +15,10 @@ import {
   type Untested,
 } from '../../../design/checks/challenges/untested.ts';
 import { MECHANISMS, tellUse } from '../../../design/checks/mechanisms.ts';
+import { askAboutProduct } from '../../../design/checks/unusual-boxes.ts';
 import { readLabel, relabel } from '../../../design/drawing/editing/field-edits.ts';
 import type { Component } from '../../../design/drawing/model/model.ts';
+import { findAddedBoxes, findCandidates } from './added-boxes.ts';
 
 /** The most characters that an edit accepts for a label. */
 const MAX_LABEL = 200;
@@ -28,7 +30,8 @@ export function isSameRun(one: Binding, other: Binding): boolean {
 export function tellUntestedChanges(given: Binding, own: Binding): readonly string[] {
   const known = findUntested(given);
   const stated = findUntested(own).filter(
-    ({ what, where }) => !known.some((each) => each.what === what && each.where === where),
+    ({ what, where, value }) =>
+      !known.some((each) => each.what === what && each.where === where && each.value === value),
   );
   const reasons = stated.flatMap(({ reason }) => reason || []);
   const all = [...stated, ...findUnreadWords(given, own)];
@@ -96,7 +99,7 @@ function findUnreadWords(given: Binding, own: Binding): readonly Untested[] {
       const isUnread = labels.every(
         (each) => summarize(new Binding({ ...own.input, text: relabel(text, target, each) })) === whole,
       );
-      return isUnread ? { what: part, where: 'in a label' } : [];
+      return isUnread ? { what: `“${part}”`, where: 'in a label' } : [];
     });
   });
 }
@@ -107,16 +110,26 @@ function splitLabel(label: string): string[] {
 
 /** A new box does nothing off the paths. On one, a box without a limit or a mechanism only passes requests on. */
 function tellUnusedBoxes(given: Binding, own: Binding): readonly string[] {
-  const added = [...own.model.components.values()].filter(({ id }) => !given.model.components.has(id));
-  const off = listed(added.filter((box) => !own.boxes.includes(box)).map(({ name }) => name));
+  const added = findAddedBoxes(given, own);
+  const off = added.filter((box) => !own.boxes.includes(box));
   const passive = listed(
     added.filter((box) => own.boxes.includes(box) && !hasEffect(own, box)).map(({ name }) => name),
   );
-  const remedy = 'Beside the drawing, choose the box, path, answer or mechanism that says what you mean.';
   return [
-    ...(off === '' ? [] : [`No tested request depends on ${off}. ${remedy}`]),
+    ...(off.length === 0
+      ? []
+      : [`No tested request depends on ${listed(off.map(({ name }) => name))}.`, adviseOnUnused(given, own, off)]),
     ...(passive === '' ? [] : [`In this test, requests only pass through ${passive}. Select a box to set its limits.`]),
   ];
+}
+
+function adviseOnUnused(given: Binding, own: Binding, unused: readonly Component[]): string {
+  const unclear = unused.find(({ product }) => product);
+  if (unclear) return askAboutProduct(unclear.name, unclear.product!);
+  const [candidate] = own.challenge.boxes.flatMap((target) => findCandidates(given, own, target));
+  return candidate
+    ? `Beside the drawing, click “Use ${candidate.name}” under the job that it takes over, and run again.`
+    : 'Beside the drawing, choose the box, path, answer or mechanism that says what you mean.';
 }
 
 function hasEffect(binding: Binding, box: Component): boolean {
@@ -141,6 +154,6 @@ function tellUnguardedSpike(given: Binding, own: Binding): readonly string[] {
     .filter((guard) => !known.includes(guard))
     .map(
       (guard) =>
-        `${guard}. The run applies that to other requests, but can’t apply it to ${own.challenge.spike!.what}.`,
+        `The design has ${guard}. The run applies that to other requests, but can’t apply it to ${own.challenge.spike!.what}.`,
     );
 }

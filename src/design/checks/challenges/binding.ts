@@ -193,9 +193,9 @@ export class Binding extends Layout {
     if (use.value <= max) return;
     const effect =
       max > 0
-        ? `The most that this challenge allows is ${formatNumber(max)}, so the run uses that.`
-        : 'That doesn’t apply here, so the run leaves it out.';
-    const note = `${tellUse(use)}. ${effect} ${this.explainLimitOn(use.mechanism, use.box)}`.trim();
+        ? `this challenge allows at most ${formatNumber(max)}, so the run uses that`
+        : 'that doesn’t apply here, so the run leaves it out';
+    const note = `The design has ${tellUse(use)}, but ${effect}. ${this.explainLimitOn(use.mechanism, use.box)}`.trim();
     this.notes.push(note);
     this.refusals.set(idOfUse(use.mechanism, use.box.id), note);
   }
@@ -209,7 +209,7 @@ export class Binding extends Layout {
 
   private tellRuledOut(use: Use): string {
     const reason = this.challenge.because[use.mechanism] ?? `This operation can’t do without ${use.box.name}.`;
-    return `${tellUse(use)}. That gives wrong answers here. ${this.numbers.fill(reason)}`;
+    return `With ${tellUse(use)}, users get wrong answers. ${this.numbers.fill(reason)}`;
   }
 
   /** A fallback to another box needs that box, and an arrow to it from the path. */

@@ -1,7 +1,8 @@
 /** The goals that follow from a challenge's numbers and paths, without a run. */
+import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
-import { duration } from '../../report/words.ts';
+import { about, duration } from '../../report/words.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import { drawnConcurrency, type Binding } from './binding.ts';
 import type { Target, Traffic } from './challenge.ts';
@@ -21,20 +22,31 @@ export function findCalculatedFlaws(binding: Binding): readonly string[] {
  */
 export function findOverloads(binding: Binding): readonly Cause[] {
   return binding.boxes.flatMap((box) => {
-    const { unit, keyRate = Infinity } = binding.capacityOf(box);
     const firm = binding.routes.filter(
       (route) =>
         mustKeepUp(binding, box, route.traffic) || isSizedFor(binding, box, route) || isThrottled(binding, box, route),
     );
     const { load, hotLoad } = demandAt(binding, box, firm);
-    const [most, mostHot] = [throughputOf(binding, box), keyRate * (binding.effectAt(box).keys ?? 1)];
+    const [most, mostHot] = [throughputOf(binding, box), keyCeilingOf(binding, box)];
+    if (hotLoad <= mostHot && load <= most) return [];
     // The candidate has to work out how large the overload is.
-    const { name } = binding.bearerOf(box);
-    const what = hotLoad > mostHot && hotLoad / mostHot >= load / most ? `The hot key in ${name}` : name;
-    const also = hotLoad > mostHot && what === name ? ' So did its hot key.' : '';
-    const sentence = `${what} got more ${unit} than it can take.${also}`;
-    return hotLoad > mostHot || load > most ? { box, sentence } : [];
+    const isKey = hotLoad > mostHot && hotLoad / mostHot >= load / most;
+    const limit = tellLimit(binding, box, isKey);
+    const also = hotLoad > mostHot && !isKey ? ' The hot key alone was over its limit, too.' : '';
+    const sentence = `${limit.subject} could take only ${limit.most} ${limit.unit}, and more than that arrived.${also}`;
+    return { box, sentence, hasBacklog: true };
   });
+}
+
+/** A box or its hot key at the start of a sentence, and the most that it takes, such as "500" "updates a second". */
+export function tellLimit(
+  binding: Binding,
+  box: Component,
+  isKey: boolean,
+): Record<'subject' | 'most' | 'unit', string> {
+  const [{ name }, { unit = 'requests' }] = [binding.bearerOf(box), binding.capacityOf(box)];
+  const most = isKey ? keyCeilingOf(binding, box) : ceilingOf(binding, box);
+  return { subject: isKey ? `The hot key in ${name}` : name, most: about(most, 3), unit: `${unit} a second` };
 }
 
 /** Whether all that an operation brings to a box has to be served. With a deadline, what isn't shed can't pile up. */
@@ -68,8 +80,12 @@ export function isCalculable(binding: Binding, box: Component): boolean {
 
 /** The load on a box's hot key, as a share of what its parts can take together. */
 export function heatOf(binding: Binding, box: Component): number {
-  const { keyRate = Infinity } = binding.capacityOf(box);
-  return demandAt(binding, box).hotLoad / (keyRate * (binding.effectAt(box).keys ?? 1));
+  return demandAt(binding, box).hotLoad / keyCeilingOf(binding, box);
+}
+
+/** The units of work a second that all parts of a box's hot key can take. */
+export function keyCeilingOf(binding: Binding, box: Component): number {
+  return (binding.capacityOf(box).keyRate ?? Infinity) * (binding.effectAt(box).keys ?? 1);
 }
 
 export function hasHotKey(binding: Binding): boolean {
@@ -186,8 +202,14 @@ function measureFreshness(binding: Binding): readonly Measurement[] {
     const boxes = cachesOn(binding, route);
     const age = boxes.reduce((sum, box) => sum + (binding.ttls.get(box) ?? 0), binding.numbers.of(lag));
     const allowed = binding.numbers.of(goals.fresh);
-    const sentence = `For “${name}”, a change could take ${duration(age * SECOND)} to show (goal: within ${duration(allowed * SECOND)}).`;
-    const [isMet, text] = [age <= allowed, `up to ${duration(age * SECOND)} stale (calculated)`];
+    const ttls = boxes.map((box) => `${duration((binding.ttls.get(box) ?? 0) * SECOND)} at ${box.name}`);
+    const lags = binding.numbers.of(lag) > 0 ? [`a lag of ${duration(binding.numbers.of(lag) * SECOND)}`] : [];
+    const delays = listed([...(ttls.length > 0 ? [`a TTL of ${listed(ttls)}`] : []), ...lags]);
+    const sentence =
+      age === 0
+        ? `For “${name}”, a change shows at once.`
+        : `With ${delays}, a change could take ${duration(age * SECOND)} to show in “${name}” (goal: within ${duration(allowed * SECOND)}).`;
+    const [isMet, text] = [age <= allowed, age === 0 ? 'never stale' : `up to ${duration(age * SECOND)} stale`];
     const blame = { boxes, label: 'TTL too long' };
     return { isMet, sentence, readings: [{ kind: 'fresh', subject: name, text, isMet, blame }] };
   });

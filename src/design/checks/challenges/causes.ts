@@ -4,13 +4,14 @@ import { greatest } from '../../../shared/util/greatest.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { SATURATED } from '../../report/trial.ts';
-import { duration } from '../../report/words.ts';
+import { about, duration } from '../../report/words.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
-import { heatOf, findOverloads, utilizationOf } from './calculated.ts';
+import { ceilingOf, heatOf, findOverloads, tellLimit, utilizationOf } from './calculated.ts';
 import type { Gauge, Gauges } from './gauges.ts';
 import { leastRateOf, type Cause, type Reading } from './goals.ts';
 import type { Route } from './routes.ts';
+import { drawnShedding } from './shedding.ts';
 import { spikeOf } from './spike.ts';
 
 export function findCauses(binding: Binding, gauges: Gauges, readings: readonly Reading[]): readonly Cause[] {
@@ -35,6 +36,7 @@ export function findCauses(binding: Binding, gauges: Gauges, readings: readonly 
     ...bottlenecks,
     ...bottlenecks.flatMap(({ box }) => sharingAt(binding, box, [...failing, ...late])),
     ...backlogOf(gauges, isExplained ? [] : backlogged),
+    ...fullQueuesOn(binding, gauges, failing),
     ...limits,
     ...late.flatMap((route) => delaysOn(binding, route)),
     ...timeoutsOn(binding, missing('latency'), slow),
@@ -79,13 +81,30 @@ function bottleneckOf(binding: Binding, gauges: Gauges, boxes: readonly Componen
   const saturated = boxes.filter((box) => endOf(box) > 0).toReversed();
   const limited = saturated.filter((box) => gauges.isLimited(box));
   const box = greatest(limited, endOf);
-  if (!box) return saturated.slice(0, 1).map((each) => ({ box: each, sentence: `${each.name} ran out of threads.` }));
+  if (!box)
+    return saturated
+      .slice(0, 1)
+      .map((each) => ({ box: each, sentence: tellThreads(binding, gauges, each), hasBacklog: true }));
   const spike = spikeOf(binding);
   if (spike?.box === box && utilizationOf(binding, box) <= 1) return [{ box, sentence: spike.sentence }];
   const [seconds, end] = [gauges.of(box), endOf(box)];
-  const { name } = binding.bearerOf(box);
-  const what = isHeldByKey(binding, box, seconds[end - 1]!) ? `The hot key in ${name}` : name;
-  return [{ box, sentence: `${what} was at its limit${end < seconds.length ? ` until ${end} s` : ''}.` }];
+  const isKey = isHeldByKey(binding, box, seconds[end - 1]!);
+  const { subject, most, unit } = tellLimit(binding, box, isKey);
+  // A box that has slowed down no longer has its stated rate.
+  const isSlowed = box === binding.struck && binding.challenge.incident!.fault === 'slow';
+  const hasRate = isKey || (!isSlowed && ceilingOf(binding, box) < Infinity);
+  const limit = hasRate ? `the limit of ${most} ${unit}` : 'full capacity';
+  const sentence = `${subject} ran at ${limit}${end < seconds.length ? ` until ${end} s` : ''}.`;
+  return [{ box, sentence, hasBacklog: true }];
+}
+
+/** Says what took the threads of a box that has run out of them. */
+function tellThreads({ struck }: Binding, gauges: Gauges, box: Component): string {
+  const threads = gauges.threadsAt(box);
+  const open = struck ? Math.max(...gauges.of(struck).map((gauge) => gauge.open)) : 0;
+  if (open < threads / 2) return `${box.name} ran out of threads.`;
+  const held = `${open >= SATURATED * threads ? 'all' : 'most of the'} ${formatNumber(threads)}`;
+  return `${box.name} ran out of threads, because calls to ${struck!.name} held ${held}.`;
 }
 
 /** Why a hot key hurts operations that never use it, on a box that has capacity to spare. */
@@ -95,20 +114,32 @@ function sharingAt(binding: Binding, box: Component, hurt: readonly Route[]): re
   const hasBystander = hurt.some(
     ({ traffic, stops }) => binding.numbers.of(traffic.hot ?? 0) === 0 && stops.some((stop) => stop.box === box),
   );
-  const sentence = `Requests that wait for that key hold their connections. In this run, all calls to ${box.name} share one connection pool, so requests for other keys wait too.`;
+  const sentence = 'Requests for that key filled the connection pool, so requests for other keys waited too.';
   return hasBystander ? [{ box, sentence, exhaustsPool: true }] : [];
 }
 
 function backlogOf(gauges: Gauges, boxes: readonly Component[]): readonly Cause[] {
   const longest = (box: Component): number => Math.max(...gauges.of(box).map(({ backlog }) => backlog));
   const box = greatest(boxes, longest);
-  return box && longest(box) > 0 ? [{ box, sentence: `${box.name} filled up faster than it was drained.` }] : [];
+  if (!box || longest(box) === 0) return [];
+  return [{ box, sentence: `Work arrived at ${box.name} faster than it was taken out.`, hasBacklog: true }];
+}
+
+/** A bounded queue turns an overload into errors. */
+function fullQueuesOn(binding: Binding, gauges: Gauges, routes: readonly Route[]): readonly Cause[] {
+  return boxesOn(binding, routes).flatMap((box) => {
+    const [{ queueLimit }, { rejected, timeouts }] = [drawnShedding(binding, box), gauges.of(box).at(-1)!];
+    // If the admitted calls time out, the rejections aren't the problem. Those of a rate limit count at the same box.
+    if (queueLimit === undefined || rejected === 0 || timeouts > 0 || binding.effectAt(box).admits !== undefined)
+      return [];
+    return { box, sentence: `${box.name} hit the queue limit, and rejected ${about(rejected)} requests a second.` };
+  });
 }
 
 function unusedFallback({ uses, struck }: Binding): readonly Cause[] {
   const guards = uses.flatMap(({ mechanism, box }) => (box === struck ? MECHANISMS[mechanism] : []));
   const isUnused = guards.some(({ standsInForBox }) => standsInForBox) && !guards.some(({ sheds }) => sheds);
-  return isUnused ? [{ box: struck!, sentence: 'Its calls have no timeout, so the fallback never starts.' }] : [];
+  return isUnused ? [{ box: struck!, sentence: 'The calls had no timeout, so the fallback never started.' }] : [];
 }
 
 /** A timeout on the box in trouble can be longer than users may wait, or shorter than its calls now take. */
@@ -119,9 +150,11 @@ function timeoutsOn(binding: Binding, slow: readonly Route[], starved: readonly 
   const { box, value } = use;
   const waits = ({ traffic, stops }: Route): boolean =>
     stops.some((stop) => stop.box === box && !stop.buffer) && value >= (numbers.of(traffic.goals.p99!) * SECOND) / 2;
-  if (slow.some(waits)) return [{ box, sentence: `Requests wait for the timeout of ${duration(value)}.` }];
+  if (slow.some(waits)) return [{ box, sentence: `Requests waited for the whole timeout of ${duration(value)}.` }];
   const cutsOff = boxesOn(binding, starved).includes(box);
-  return cutsOff ? [{ box, sentence: `The timeout of ${duration(value)} cuts off its calls.` }] : [];
+  return cutsOff
+    ? [{ box, sentence: `The timeout of ${duration(value)} cut the calls off before they could finish.` }]
+    : [];
 }
 
 /** @param isSlow whether the operation has missed its throughput, and not only its error goal */
@@ -131,7 +164,7 @@ function lowLimitsOn(binding: Binding, { traffic, stops }: Route, isSlow: boolea
     const { admits = Infinity } = binding.effectAt(box, traffic);
     const onlyDelays = traffic.retries === true || buffer !== undefined || stops.some((stop) => stop.buffer === box);
     if (admits >= needed || (onlyDelays && !isSlow)) return [];
-    const sentence = `The rate limit of ${formatNumber(admits)} req/s at ${box.name} is too low.`;
+    const sentence = `The rate limit at ${box.name} let through only ${formatNumber(admits)} req/s, which is too few for “${traffic.name}”.`;
     return { box, sentence, label: 'rate limit too low' };
   });
 }
@@ -143,7 +176,7 @@ function lowLimitsOn(binding: Binding, { traffic, stops }: Route, isSlow: boolea
 function bulkheadsOn(binding: Binding, routes: readonly Route[]): readonly Cause[] {
   const boxes = binding.struck ? [] : boxesOn(binding, routes);
   return binding.uses.flatMap(({ mechanism, box, value }) => {
-    const sentence = `The bulkhead allows only ${formatNumber(value)} calls to ${box.name} at a time.`;
+    const sentence = `The bulkhead allowed only ${formatNumber(value)} calls to ${box.name} at a time, and rejected the rest.`;
     return mechanism === 'bulkhead' && boxes.includes(box) ? { box, sentence, label: 'behind a bulkhead' } : [];
   });
 }
@@ -159,6 +192,6 @@ function delaysOn(binding: Binding, { traffic, stops }: Route): readonly Cause[]
     const [wait, what] = jitter > delay ? [jitter, 'random delay'] : [delay, 'wait for a full batch'];
     if (wait < allowed / 2) return [];
     const time = duration(wait * SECOND);
-    return { box, sentence: `The ${what} at ${box.name} takes up to ${time}.`, label: `delays by up to ${time}` };
+    return { box, sentence: `The ${what} at ${box.name} took up to ${time}.`, label: `delays by up to ${time}` };
   });
 }

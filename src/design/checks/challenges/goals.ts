@@ -1,12 +1,12 @@
 /** The goals of an operation in words, and what a run has measured of them. */
-import type { GoalReading } from '../../../shared/contract/live.ts';
+import type { Figure, GoalReading } from '../../../shared/contract/live.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { experienceOf, oldestIn } from '../../run/measurements.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { formatNumber, percent } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { Span, Trial } from '../../report/trial.ts';
-import { about, duration } from '../../report/words.ts';
+import { about, duration, requestRate } from '../../report/words.ts';
 import { growthOf } from '../../report/backlog.ts';
 import { judge, type ServiceLevel } from '../../run/goals.ts';
 import type { Binding } from './binding.ts';
@@ -22,6 +22,8 @@ export interface Reading extends GoalReading {
   readonly kind: ServiceLevel['kind'] | 'throughput' | 'utilization' | 'capacity' | 'fresh' | 'kept' | 'guard';
   /** The boxes that the playback marks if it's missed. */
   readonly blame?: { readonly boxes: readonly Component[]; readonly label: string };
+  /** The measured value, by which two runs can be compared. */
+  readonly figure?: Figure;
 }
 
 /** A sentence of the result, with the goals that it is about. */
@@ -39,6 +41,8 @@ export interface Cause {
   readonly label?: string;
   /** Whether its box holds all of its callers' connections, so that requests wait in those callers. */
   readonly exhaustsPool?: boolean;
+  /** Whether work piles up at its box, or in front of it. */
+  readonly hasBacklog?: boolean;
 }
 
 const DEADLINE_UNITS = Object.entries({ days: 86_400, hours: 3_600, minutes: 60 });
@@ -71,7 +75,7 @@ interface Judgment {
   readonly isGrowing?: boolean;
 }
 
-const NAMES = { errors: 'errors', latency: 'p99', throughput: 'throughput' };
+const NAMES = { errors: 'error rate', latency: 'p99 latency', throughput: 'throughput', done: 'longest wait' };
 
 /** An operation's goals about many requests, as a drawing would state them. */
 function levelsOf({ name: request, goals }: Traffic, numbers: Numbers): readonly Level[] {
@@ -114,12 +118,10 @@ function tellGoal(goal: Level): string {
  */
 function tellValue(goal: Level, { value, isMet, isGrowing }: Judgment, window: string): [clause: string, text: string] {
   if (goal.kind === 'throughput') {
-    const rate = tellBeside(value, goal.atLeast, (each) => about(each, 3));
+    const rate = tellBeside(value, goal.atLeast, requestRate);
     return [
-      value > 0
-        ? `${isMet ? '' : 'only '}${rate} were completed a second on average${window}`
-        : `none were completed${window}`,
-      `${rate}/s done on average`,
+      value > 0 ? `throughput averaged ${isMet ? '' : 'only '}${rate}${window}` : `no request completed${window}`,
+      `${rate} completed`,
     ];
   }
   if (goal.kind === 'errors') {
@@ -141,6 +143,19 @@ function tellValue(goal: Level, { value, isMet, isGrowing }: Judgment, window: s
   return isMet
     ? [`work was ${tellGoal(goal)}`, tellGoal(goal)]
     : [`work was still pending after ${time}`, `pending after ${time}`];
+}
+
+/** A missed goal after the value that missed it, which has named the metric already. */
+function tellBound(goal: Level): string {
+  if (goal.kind === 'errors') return `below ${percent(goal.below)}`;
+  if (goal.kind === 'latency') return `below ${duration(goal.below)}`;
+  if (goal.kind === 'done' || goal.total) return tellGoal(goal);
+  return `${goal.slack ? 'about' : 'at least'} ${requestRate(goal.atLeast)}`;
+}
+
+function toFigure({ kind }: Level, { name }: Traffic, { value }: Judgment): Figure {
+  const tell = { errors: percent, latency: duration, throughput: requestRate, done: duration }[kind];
+  return { name: `the ${NAMES[kind]} of “${name}”`, value: tell(value) };
 }
 
 export function tellDeadline(seconds: number): string {
@@ -173,7 +188,8 @@ export function measure(binding: Binding, route: Route, trial: Trial, until: num
     const window = binding.challenge.incident ? ` from ${since} s to ${end} s` : '';
     const isWaiting = until < trial.now && experienceOf(trial.users(counted), kindOf(traffic, trial)).requests === 0;
     const heading = { kind: goal.kind, subject: traffic.name };
-    if (isWaiting && goal.kind !== 'done') return { ...heading, clause: '', text: NAMES[goal.kind], isMet: null };
+    const pending = `${NAMES[goal.kind]} ${until <= since ? `counts from ${since} s` : 'not known yet'}`;
+    if (isWaiting && goal.kind !== 'done') return { ...heading, clause: '', text: pending, isMet: null };
     const judgment =
       goal.kind === 'done'
         ? judgeDelay(goal, binding, route, trial, until)
@@ -181,8 +197,9 @@ export function measure(binding: Binding, route: Route, trial: Trial, until: num
     const [seen, text] = tellValue(goal, judgment, window);
     return {
       ...heading,
-      clause: judgment.isMet ? seen : `${seen} (goal: ${tellGoal(goal)})`,
+      clause: judgment.isMet ? seen : `${seen} (goal: ${(judgment.value < Infinity ? tellBound : tellGoal)(goal)})`,
       text,
+      ...(judgment.value < Infinity && { figure: toFigure(goal, traffic, judgment) }),
       isMet: judgment.isMet,
     };
   });

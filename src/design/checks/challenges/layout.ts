@@ -64,7 +64,7 @@ export class Layout {
       buildRoute(each, traffic, this.targets, this.model, { ...approach, paths: merged.paths }),
     );
     if (incident?.fault === 'failover') this.replication = this.asking.askReplication(this.struck!);
-    if (this.replication) this.notes.push(tellReplication(this.replication));
+    if (this.replication) this.notes.push(tellReplication(this.replication, this.struck!));
   }
 
   get questions(): readonly ChallengeQuestion[] {
@@ -232,7 +232,7 @@ const readModelCached = cacheRecent((text) => withoutCounts(readAsDrawn(text)));
 /** Removes the counts from the boxes' names, because a run may have another count than "API x4" says. */
 function withoutCounts(model: DesignModel): DesignModel {
   const renamed = [...model.components].map(
-    ([id, box]) => [id, { ...box, name: box.name.replace(/ [x×] ?\d+$/, '') }] as const,
+    ([id, box]) => [id, { ...box, name: box.name.replace(/ [x×] ?\d+(?= |$)/, '') }] as const,
   );
   return { ...model, components: new Map(renamed) };
 }

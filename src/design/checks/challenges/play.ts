@@ -18,6 +18,9 @@ import type { ChallengeInput } from './challenge.ts';
 import { Gauges } from './gauges.ts';
 import { limitOn, measure, type Measurement, type Reading } from './goals.ts';
 import { MECHANISMS } from '../mechanisms.ts';
+import { applyBackpressure } from './picture/backpressure.ts';
+import { readMetrics } from './picture/metrics.ts';
+import { averageWaves } from './picture/waves.ts';
 import { buildPlayback, tellIncident } from './playback.ts';
 import { Testbed, usersId } from './testbed.ts';
 import { obstacleIn } from './setup.ts';
@@ -26,6 +29,8 @@ import { buildSchedule } from './schedule.ts';
 import { ONSET } from './timeline.ts';
 import { findUntested, tellUntested } from './untested.ts';
 import { measureUtilization } from './utilization.ts';
+import { explainFailure, explainLostWrite } from './verdict/failure.ts';
+import { explainSuccess } from './verdict/success.ts';
 
 /** Simulated requests in a run. Each stands for as many real ones as that takes. */
 const REQUESTS = 12_000;
@@ -33,7 +38,7 @@ const ROUGH_REQUESTS = 3_000;
 /** Requests a second in the run that follows each write. */
 const TRACKED_RATE = 20;
 
-const BACKLOG = 'Its backlog keeps growing, so requests will be late or fail.';
+const BACKLOG = 'At that rate, later requests would be late or fail.';
 
 export function playChallenge(input: ChallengeInput): ChallengeResult {
   const binding = new Binding(input);
@@ -88,11 +93,20 @@ function run(binding: Binding): ChallengeResult {
   const finalReadings = measurements.flatMap(({ readings }) => readings);
   const causes = findCauses(binding, gauges, finalReadings);
   const culprit = held ? undefined : findCulprit(binding, causes, finalReadings);
-  const said = [...causes, ...(held ? measurements : misses)].map(({ sentence }) => sentence);
-  const fact = [tellIncident(binding), ...said].join(' ').trim();
+  const measured = { binding, testbed, trial, gauges, causes, readingsUntil };
+  const metrics = applyBackpressure(averageWaves(readMetrics(measured), measured), measured);
+  const reasons = held ? explainSuccess(measured, metrics) : explainFailure(measured, metrics);
+  // A guard that is too tight is a cause, so it comes before the figures.
+  const isGuard = ({ readings }: Measurement): number => Number(readings[0]!.kind === 'guard');
+  const results = (held ? measurements : misses)
+    .toSorted((one, other) => isGuard(other) - isGuard(one))
+    .map(({ sentence }) => sentence);
+  const fact = [tellIncident(binding), ...reasons, ...results].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
-    return missRate > 0 && missRate < 1 ? `In this run, ${percent(missRate)} of “${name}” missed the cache.` : [];
+    return missRate > 0 && missRate < 1
+      ? `In this run, ${percent(missRate)} of “${name}” requests missed the cache.`
+      : [];
   });
   const sizing = held ? judgeSizing(binding) : undefined;
   return {
@@ -105,12 +119,10 @@ function run(binding: Binding): ChallengeResult {
       ...cached,
       ...tellUntested(findUntested(binding)),
       ...tellRejections(binding),
-      ...(held ? [...tellSaturation(binding, gauges), ...tellFallback(binding), tellBasis(binding)] : []),
+      ...(held ? [...tellSaturation(binding, gauges), tellBasis(binding)] : []),
     ],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
-    ...(!challenge.isRough && {
-      playback: buildPlayback({ binding, testbed, trial, gauges, causes, readingsUntil }, fact),
-    }),
+    ...(!challenge.isRough && { playback: buildPlayback(measured, metrics, fact) }),
   };
 }
 
@@ -132,9 +144,9 @@ function tellRejections(binding: Binding): readonly string[] {
     );
     return [
       retries
-        ? `We assumed that what your rate limit rejects of “${name}” retries with backoff until it gets in.`
-        : `Your rate limit rejects ${percent(share)} of “${name}”.`,
-      ...others.map((each) => `The limit doesn’t count “${each.name}”, which comes on top.`),
+        ? `We assumed that “${name}” requests retry with backoff until your rate limit lets them in.`
+        : `Your rate limit rejects ${percent(share)} of “${name}” requests.`,
+      ...others.map((each) => `“${each.name}” requests don’t count against that limit.`),
     ];
   });
 }
@@ -146,15 +158,9 @@ function tellSaturation(binding: Binding, gauges: Gauges): readonly string[] {
     const isHot = heatOf(binding, box) > 1;
     const isFull = (isHot || utilizationOf(binding, box) > 1) && isSaturated(gauges.of(box).at(-1)!);
     return isFull
-      ? `${isHot ? 'The hot key in ' : ''}${binding.bearerOf(box).name} ran at its limit, so the work that may wait piles up or is shed.`
+      ? `${isHot ? 'The hot key in ' : ''}${binding.bearerOf(box).name} ran at full capacity, so the work that may wait piled up or was shed.`
       : [];
   });
-}
-
-/** Says that a fallback answered. "No request failed" would hide what users got instead. */
-function tellFallback({ uses, struck, hasStandIn }: Binding): readonly string[] {
-  const fallsBack = uses.some(({ mechanism, box }) => box === struck && MECHANISMS[mechanism].standsInForBox);
-  return fallsBack && !hasStandIn ? [`Whenever ${struck!.name} failed or timed out, users got your fallback.`] : [];
 }
 
 /** Says which boxes were tested. A run that holds says nothing beyond what it ran. */
@@ -186,11 +192,15 @@ function trackWrites(binding: Binding): (until: number) => readonly Measurement[
     const blame = { boxes: struck ? [struck] : [], label: text };
     return [{ isMet, sentence, readings: [{ kind: 'kept', subject, text, isMet, blame }] }];
   };
-  const safe = (sentence = 'No confirmed write was lost in this run.') => told(true, sentence, 'no write lost');
+  const because = replication === 'synchronous' ? ', because a replica had each one before it was confirmed' : '';
+  const safe = () => told(true, `No confirmed write was lost${because}.`, 'no write lost');
   if (kept.length === 0) return () => [];
-  if (binding.hasStandIn) return () => safe('What it didn’t take went to the other box.');
+  if (binding.hasStandIn) return () => safe();
   if (replication === 'none')
-    return (until) => (until > ONSET ? told(false, 'It had no replica to take over.', 'no replica') : safe());
+    return (until) =>
+      until > ONSET
+        ? told(false, 'There was no replica to take over, so confirmed writes were lost.', 'no replica')
+        : safe();
   const testbed = new Testbed(binding, true);
   const tracked = new Set(kept.map(usersId));
   const boxes = testbed.design.boxes.map((box) => ({
@@ -200,6 +210,5 @@ function trackWrites(binding: Binding): (until: number) => readonly Measurement[
   const trial = new Trial({ ...testbed.design, boxes }, 1, buildSchedule(binding, testbed));
   const [breach] = trial.runUntil(challenge.seconds).breaches.values();
   const lostAt = breach ? Math.min(trial.now, breach.replay.at / SECOND) : Infinity;
-  const reason = replication === 'asynchronous' ? 'With asynchronous replication, a replica can be behind. ' : '';
-  return (until) => (until >= lostAt ? told(false, `${reason}A confirmed write was lost.`, 'lost a write') : safe());
+  return (until) => (until >= lostAt ? told(false, explainLostWrite(binding, kept), 'lost a write') : safe());
 }

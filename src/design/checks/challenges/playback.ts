@@ -13,20 +13,19 @@ import { arrivalsOf } from './demand.ts';
 import type { Gauge } from './gauges.ts';
 import type { Reading } from './goals.ts';
 import { landWork } from './landing.ts';
-import { applyBackpressure, findBackedUp } from './picture/backpressure.ts';
+import { findBackedUp } from './picture/backpressure.ts';
 import { qualifyReadings, tellErrors, tellShed } from './picture/errors.ts';
 import { countNodes, drawInteriors } from './picture/interiors.ts';
-import { membersOf, NOTICEABLE, readMetrics, type Metrics, type Run } from './picture/metrics.ts';
-import { averageWaves } from './picture/waves.ts';
+import { membersOf, NOTICEABLE, type Metrics, type Run } from './picture/metrics.ts';
 import { faultAt, ONSET, windowOf } from './timeline.ts';
+import { listFigures } from './verdict/figures.ts';
 
 /** More remarks wouldn't fit below a box. The box's details list them all. */
 const MAX_REMARKS = 2;
 
-export function buildPlayback(run: Run, fact: string): Playback {
+export function buildPlayback(run: Run, metrics: Metrics, fact: string): Playback {
   const { binding, trial } = run;
   const { challenge, struck, targets, routes } = binding;
-  const metrics = applyBackpressure(averageWaves(readMetrics(run), run), run);
   const { arrows, errors } = metrics;
   const boxes = [...metrics.boxes.keys()];
   // The boxes of a tier are drawn one by one already.
@@ -66,20 +65,31 @@ export function buildPlayback(run: Run, fact: string): Playback {
   const counted = windowOf(binding);
   const chain = [cause, { text: fact, boxes: [], second: trial.now - 1 }];
   const [backedUp, shed] = [findBackedUp(metrics, run).map(({ id }) => id), tellShed(metrics, run)];
-  return { chain, note: '', seconds, backedUp, ...(shed && { shed }), ...(counted && { counted: [...counted] }) };
+  return {
+    chain,
+    note: '',
+    seconds,
+    backedUp,
+    figures: listFigures(run, metrics),
+    ...(shed && { shed }),
+    ...(counted && { counted: [...counted] }),
+  };
 }
 
 /** What the incident did, as a sentence. Empty for a load. */
 export function tellIncident({ challenge: { incident }, struck, incidentTime, replication }: Binding): string {
   if (!incident || !struck) return '';
-  if (replication === 'none') return `${struck.name} lost its only node.`;
+  if (replication === 'none') return `The only node of ${struck.name} failed.`;
   const time = duration(incidentTime * SECOND);
-  const what = {
-    down: `was down for ${time}`,
-    slow: `took about ${time} for each call`,
-    failover: `lost a node that took writes, and ${incidentTime > 0 ? `a failover took ${time}` : 'the others went on'}`,
+  const sentences = {
+    down: `${struck.name} went down for ${time}.`,
+    slow: `Each call to ${struck.name} took about ${time}.`,
+    failover:
+      incidentTime > 0
+        ? `The primary of ${struck.name} failed, and the failover took ${time}.`
+        : `One replica of ${struck.name} failed, and the others went on.`,
   };
-  return `${struck.name} ${what[incident.fault]}.`;
+  return sentences[incident.fault];
 }
 
 /**

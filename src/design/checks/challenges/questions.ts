@@ -17,7 +17,7 @@ import { affirms, splitIntoClauses } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Choice, Option, Target } from './challenge.ts';
 import { idOfUse, parseAmount, secondsIn, unitOf, type Use } from '../mechanisms.ts';
-import { unmodeled } from '../unusual-boxes.ts';
+import { askAboutProduct, unmodeled } from '../unusual-boxes.ts';
 import { findEligibleBoxes, meets } from './needs.ts';
 import { findPeers } from './peers.ts';
 import { roleIn } from './roles.ts';
@@ -39,9 +39,9 @@ const TTL_WORDS = ['ttl', 'cache*', 'kept', 'in process', 'max age', 'refresh*',
 const OTHER = { id: SOMETHING_ELSE, label: 'Something else' };
 
 /** The candidate's statement on replication, which a run takes on trust. */
-export function tellReplication(replication: Replication): string {
+export function tellReplication(replication: Replication, { name }: Component): string {
   const { label } = REPLICATION.find(({ id }) => id === replication)!;
-  return `The run takes on trust when a write is confirmed: “${label}”.`;
+  return `The run assumes that a write to ${name} is confirmed ${label.toLowerCase()}.`;
 }
 
 /** The id of a race's question about a box whose replicas may or may not be synchronous. */
@@ -234,6 +234,7 @@ export class Questions {
 /** What the candidate should know about how we read a box, before it decides a challenge. */
 function adviceOn(box: Component, { inMemory, instead = [] }: Target, isAble: boolean): string | undefined {
   const remedy = 'If we misread the box, select it on the board and change its kind.';
+  if (box.product) return askAboutProduct(box.name, box.product);
   if (!isAble) return `${unmodeled(box).reason} You’ll explain it in words instead. ${remedy}`;
   const hasLimitsByKind = inMemory !== undefined || instead.length > 0;
   return hasLimitsByKind ? `The kind of box (${roleIn(box)}) decides its limits. ${remedy}` : undefined;

@@ -1,6 +1,7 @@
 /** The way of each operation to the target boxes: the one that the candidate walked, or else the one we propose. */
 import type { Approach, ChallengePath } from '../../../shared/contract/challenge.ts';
 import type { Link } from '../../../shared/util/legs.ts';
+import { listed } from '../../../shared/util/text.ts';
 import { linksIn } from '../paths/paths.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
@@ -69,6 +70,11 @@ export function pathOf({ traffic, visits, hops }: Route<Operation>, rate?: numbe
     hops: hops.map(({ from, to, waits }) => ({ from, to, waits })),
     ...(undrawn && { undrawn: { from: undrawn.from, to: undrawn.to } }),
   };
+}
+
+/** The operations of these routes in a sentence, such as `“hold” and “pay”`. */
+export function nameRoutes(routes: readonly Route[]): string {
+  return listed(routes.map(({ traffic }) => `“${traffic.name}”`));
 }
 
 /** The stops from the start through this one. */

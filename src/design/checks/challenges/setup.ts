@@ -8,19 +8,20 @@ import {
   type ChallengeSetup,
   type MechanismOffer,
 } from '../../../shared/contract/challenge.ts';
-import { formatNumber, percent } from '../../../shared/util/numbers.ts';
+import { percent } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { Binding } from './binding.ts';
 import { isVaried, type ChallengeInput, type Operation, type Target } from './challenge.ts';
 import { tellGoals } from './goals.ts';
 import { describeLimits } from './limits.ts';
-import { MECHANISMS, parseAmount, tellUse, unitOf, type Use } from '../mechanisms.ts';
+import { MECHANISMS, parseAmount, unitOf } from '../mechanisms.ts';
 import { tellTier } from './peers.ts';
 import { optionFor } from './questions.ts';
 import { tellRetries } from './retries.ts';
 import { pathOf, type Route } from './routes.ts';
 import { tellShedding } from './shedding.ts';
 import { tellBurstWindow, tellWindow } from './timeline.ts';
+import { tellUseIn } from './uses.ts';
 
 export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
   const binding = new Binding(input);
@@ -48,7 +49,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
       ...tellRetries(binding),
       ...tellShedding(binding),
       ...tellReadReplicas(binding),
-      ...uses.map((use, index) => `${index === 0 ? 'From the design: ' : ''}${tellOwn(use, binding)}.`),
+      ...(uses.length === 0 ? [] : [`The design has ${listed(uses.map((use) => tellUseIn(binding, use)))}.`]),
     ],
     mechanisms: offersIn(binding),
     ...(obstacle !== undefined && { obstacle }),
@@ -103,20 +104,6 @@ function offersIn(binding: Binding): readonly MechanismOffer[] {
     };
     return boxes.length === 0 ? [] : { id, label, where, boxes, ...details };
   });
-}
-
-/**
- * Describes a mechanism that the design uses. A queue's limit is on what leaves it, and a limit that spares urgent work
- * isn't a total.
- */
-function tellOwn(use: Use, binding: Binding): string {
-  const { mechanism, box, value } = use;
-  const isQueue = binding.stops.some(({ buffer }) => buffer === box);
-  if (isQueue && mechanism === 'rate-limit') return `${box.name} is drained at ${formatNumber(value)} req/s`;
-  const passing = binding.routes.filter(({ stops }) => stops.some((stop) => stop.box === box && !stop.buffer));
-  const limited = passing.filter(({ traffic }) => !binding.isUrgent(traffic)).map(({ traffic }) => `“${traffic.name}”`);
-  const isPartial = MECHANISMS[mechanism].sparesUrgentWork && limited.length > 0 && limited.length < passing.length;
-  return isPartial && !isQueue ? `${tellUse(use)}, only for ${listed(limited)}` : tellUse(use);
 }
 
 function tellReadReplicas(binding: Binding): readonly string[] {

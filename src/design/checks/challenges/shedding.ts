@@ -1,7 +1,8 @@
 /** How a box sheds the requests that wait at it: with a bounded queue, or by dropping those that were abandoned. */
-import { formatNumber } from '../../../shared/util/numbers.ts';
+import { counted, formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import type { Settings } from '../../run/settings.ts';
+import { countServers } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 
 type Shedding = Partial<Pick<Settings, 'queueLimit' | 'deadlines'>>;
@@ -19,19 +20,27 @@ export function sheddingSettingsOf(binding: Binding, box: Component): readonly (
 /** The shedding that the drawing states. Its queue limit is for all servers of the box together. */
 export function drawnShedding(binding: Binding, box: Component): Shedding {
   const names = sheddingSettingsOf(binding, box);
-  const { queueLimit = Infinity, deadlines = false, servers = 1 } = box.drawnSettings;
-  const count = binding.capacityOf(box).servers ?? binding.effectAt(box).servers ?? servers;
+  const { queueLimit = Infinity, deadlines = false } = box.drawnSettings;
+  const count = countLines(binding, box);
   return {
     ...(names.includes('queueLimit') && queueLimit < Infinity && { queueLimit: queueLimit * count }),
     ...(names.includes('deadlines') && deadlines && { deadlines }),
   };
 }
 
+/** A queue's limit is a total. Any other box has a line at each server. */
+function countLines(binding: Binding, box: Component): number {
+  if (box.role === 'queue') return 1;
+  return binding.capacityOf(box).servers ?? binding.effectAt(box).servers ?? box.drawnSettings.servers ?? 1;
+}
+
 export function tellShedding(binding: Binding): readonly string[] {
   return binding.boxes.flatMap((box) => {
     const { queueLimit, deadlines } = drawnShedding(binding, box);
+    const [lines, { queueLimit: drawn = 0 }] = [countLines(binding, box), box.drawnSettings];
+    const each = lines > 1 ? `, or ${formatNumber(drawn)} at each of ${countServers(lines, box)}` : '';
     return [
-      ...(queueLimit === undefined ? [] : [`Queue limit at ${box.name}: ${formatNumber(queueLimit)} in total.`]),
+      ...(queueLimit === undefined ? [] : [`Up to ${counted(queueLimit, 'request')} can wait at ${box.name}${each}.`]),
       ...(deadlines ? [`Abandoned requests are dropped at ${box.name}.`] : []),
     ];
   });

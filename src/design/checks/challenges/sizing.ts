@@ -3,6 +3,7 @@ import type { Sizing } from '../../../shared/contract/challenge.ts';
 import { formatNumber, percent } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { about } from '../../report/words.ts';
+import { countServers } from '../mechanisms.ts';
 import { tellLateness } from './arithmetic.ts';
 import type { Binding } from './binding.ts';
 import { ceilingOf, hasHotKey, isCalculable } from './calculated.ts';
@@ -38,7 +39,7 @@ function judgeFleet(binding: Binding, box: Component, share: number): Sizing {
   const busy = Number((share * servers).toFixed(6));
   const needed = Math.ceil(busy);
   const safe = Math.ceil(needed / (ZONES - 1)) * ZONES;
-  const seen = `${box.name} × ${formatNumber(servers)} runs at ${percent(share)} utilization`;
+  const seen = `With ${countServers(servers, box)}, ${box.name} ran at ${percent(share)} utilization`;
   const left = servers - Math.ceil(servers / ZONES);
   if (left < needed) {
     const after =
@@ -50,7 +51,8 @@ function judgeFleet(binding: Binding, box: Component, share: number): Sizing {
     const followUp = { ask: 'Now you lose a zone. What happens?', answer };
     return { verdict: 'tight', fact: `${seen}, which leaves no room to lose a zone.`, followUp };
   }
-  if (servers <= GENEROUS * needed) return { verdict: 'sound', fact: `${seen}, and can lose one of three zones.` };
+  if (servers <= GENEROUS * needed)
+    return { verdict: 'sound', fact: `${seen}, which leaves room to lose one of three zones.` };
   const fact = `${seen}. That's about ${about(Math.round(servers / needed))} times what the load needs.`;
   // Batches are only full under load, so it's prudent not to count on them.
   const unbatched = Math.ceil(busy / Math.min(1, binding.effectAt(box).work ?? 1));
@@ -60,7 +62,7 @@ function judgeFleet(binding: Binding, box: Component, share: number): Sizing {
 }
 
 function judgeFixed({ name }: Component, share: number): Sizing {
-  const seen = `${name} runs at ${percent(share)} of its capacity`;
+  const seen = `${name} ran at ${percent(share)} of capacity`;
   if (share <= NEARLY_FULL) return { verdict: 'sound', fact: `${seen}.` };
   const followUp = {
     ask: `Now ${name} can take a fifth less. What happens?`,

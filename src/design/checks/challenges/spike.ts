@@ -1,5 +1,6 @@
 /** One large piece of work in a load, such as a celebrity's post. Its box does nothing else until it's done. */
-import { formatNumber } from '../../../shared/util/numbers.ts';
+import { counted } from '../../../shared/util/numbers.ts';
+import { singular } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { duration } from '../../report/words.ts';
@@ -27,8 +28,9 @@ export function spikeOf(binding: Binding): PlacedSpike | undefined {
   const [box, work] = [binding.targets.get(spike.box)!, binding.numbers.of(spike.work)];
   const seconds = work / throughputOf(binding, box);
   if (seconds === 0) return undefined;
-  const amount = `${formatNumber(work)} ${binding.capacityOf(box).unit}`;
+  const { unit = 'requests' } = binding.capacityOf(box);
+  const amount = counted(work, singular(unit), unit);
   const event = `At ${ONSET} s, ${spike.what} caused ${amount}`;
-  const sentence = `${event}, which keep ${binding.bearerOf(box).name} busy for ${duration(seconds * SECOND)}. Everything behind it waits.`;
+  const sentence = `${event}, enough to keep ${binding.bearerOf(box).name} busy for ${duration(seconds * SECOND)}. All other work had to wait behind them.`;
   return { box, work, seconds, event, sentence };
 }

@@ -6,7 +6,7 @@ import { groupBy } from '../../../shared/util/group-by.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { holdsData, type Component } from '../../drawing/model/model.ts';
-import { formatPhrase, type Value } from '../../drawing/reading/values.ts';
+import type { Value } from '../../drawing/reading/values.ts';
 import { CALL_SETTINGS, SETTINGS, type SettingName, type Settings } from '../../run/settings.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
@@ -14,13 +14,32 @@ import { callsOf, listControls, readsDottedArrows, type Call, type Control } fro
 import { tellGivenAt } from './limits.ts';
 
 export interface Untested {
-  /** The name of what wasn't tested, such as "autoscaling". */
+  /** What wasn't tested, as a noun phrase such as "the hit rate". Only the author's own words are in quotes. */
   readonly what: string;
-  /** Its location in the drawing, such as "at Workers". */
+  /** Its location in the drawing, such as "of Workers". */
   readonly where: string;
+  /** The value that the drawing states for a setting. */
+  readonly value?: Value;
   /** Why the challenge leaves it out, if the challenge says so. */
   readonly reason?: string;
 }
+
+/** The settings whose labels don't make a noun phrase with "the". */
+const NOUNS: Partial<Record<SettingName, string>> = {
+  servers: 'the server count',
+  workers: 'the concurrency',
+  blocking: 'the threading model',
+  parallel: 'the parallel calls',
+  deadlines: 'the dropping of abandoned requests',
+  multiZone: 'the spread over zones',
+  oneLoader: 'the request coalescing',
+  replicaReads: 'the replica reads',
+  keySplit: 'the split key',
+  earlyAck: 'the early acknowledgment',
+  durable: 'the durability',
+  maxDeliveries: 'the delivery limit',
+  pool: 'the connection pool',
+};
 
 export function findUntested(binding: Binding): readonly Untested[] {
   const controls = listControls(binding);
@@ -33,7 +52,7 @@ export function findUntested(binding: Binding): readonly Untested[] {
   const named = binding.ignored.map(({ mechanism, box }) => {
     const { label, where } = MECHANISMS[mechanism];
     return {
-      what: label.toLowerCase(),
+      what: `the mechanism “${label}”`,
       where: `${where.toLowerCase()} ${box.name}`,
       reason: binding.explainLimitOn(mechanism, box),
     };
@@ -44,7 +63,7 @@ export function findUntested(binding: Binding): readonly Untested[] {
 /** Says in one sentence what wasn't tested, or nothing if the run has all that the drawing states. */
 export function tellUntested(untested: readonly Untested[]): readonly string[] {
   const places = [...groupBy(untested, ({ where }) => where)].map(
-    ([where, all]) => `${listed([...new Set(all.map(({ what }) => `“${what}”`))])} ${where}`,
+    ([where, all]) => `${listed([...new Set(all.map(({ what }) => what))])} ${where}`,
   );
   return places.length === 0 ? [] : [`Not tested: ${places.join('; ')}.`];
 }
@@ -62,6 +81,9 @@ function findAtBox(binding: Binding, box: Component, controls: readonly Control[
   );
   const isCovered = (name: SettingName, value: Value): boolean => {
     if (given.get(name) === value || (name === 'servers' && hasEnoughServers(binding, box))) return true;
+    // A failover leaves the boxes on the way up, which is what spreading them over zones is for.
+    const isOnWay = binding.challenge.incident?.fault === 'failover' && binding.targetsAt(box).length === 0;
+    if (name === 'multiZone' && isOnWay) return true;
     return (
       isOfCalls(name) || (box === binding.struck && binding.replication !== undefined && isOneStandby(name, value))
     );
@@ -69,8 +91,9 @@ function findAtBox(binding: Binding, box: Component, controls: readonly Control[
   return findUnread(box.drawnSettings, box.id, controls)
     .filter(([name, value]) => !isCovered(name, value))
     .map(([setting, value]) => ({
-      what: formatPhrase(setting, value),
-      where: `at ${box.name}`,
+      what: nameSetting(setting),
+      where: `of ${box.name}`,
+      value,
       reason: explain(binding, setting, box) || (binding.targetsAt(box).length > 0 ? tellGivenAt(binding, box) : ''),
     }));
 }
@@ -86,13 +109,14 @@ function findOnCall(
   const settings = findUnread({ ...caller.drawnSettings, ...arrow?.settings }, target, controls)
     .filter(([name]) => isOfCalls(name) && name !== 'callShare' && name !== 'size')
     .map(([setting, value]) => ({
-      what: formatPhrase(setting, value),
+      what: nameSetting(setting),
       where: `on calls to ${box.name}`,
+      value,
       reason: explain(binding, setting, box),
     }));
   const isQueued = holdsData(caller.role) || box.role === 'queue' || box.role === 'pub/sub';
   const isAwaitedAnyway = arrow?.waits === false && !isQueued && !readsDottedArrows(binding);
-  return [...settings, ...(isAwaitedAnyway ? [{ what: 'not waiting', where: `on calls to ${box.name}` }] : [])];
+  return [...settings, ...(isAwaitedAnyway ? [{ what: 'the dotted arrow', where: `to ${box.name}` }] : [])];
 }
 
 /** A value such as "no retries" is what the run has anyway, so it isn't left out. */
@@ -111,6 +135,10 @@ function explain(binding: Binding, setting: SettingName, box: Component): string
 /** A box that fails over runs with one standby in another zone. */
 function isOneStandby(name: SettingName, value: Value): boolean {
   return name === 'multiZone' || (name === 'replicas' && value === 1);
+}
+
+function nameSetting(name: SettingName): string {
+  return NOUNS[name] ?? `the ${SETTINGS[name].label.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())}`;
 }
 
 function isOfCalls(name: SettingName): boolean {

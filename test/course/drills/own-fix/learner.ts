@@ -91,8 +91,10 @@ export class Learner {
   private describe(target): string {
     const { drawing, settings } = this.state.stage;
     const fields = this.fieldsOf(target).map(({ label, value }) => `${label}: ${value}`);
-    const { label } = [...drawing.boxes, ...drawing.arrows].find((each) => isSameTarget(each.id ?? each, target));
+    const { label, settings: hidden } = [...drawing.boxes, ...drawing.arrows].find((each) =>
+      isSameTarget(each.id ?? each, target),
+    );
     const given = settings.fields.givens.find(({ id }) => id === target)?.text ?? [];
-    return [`“${label}”`, ...fields, given].flat().join(' | ');
+    return [`“${[label, hidden].filter(Boolean).join(', ')}”`, ...fields, given].flat().join(' | ');
   }
 }

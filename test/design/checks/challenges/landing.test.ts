@@ -31,7 +31,7 @@ describe('work that lands on another box', () => {
   it('is blamed on that box, which the picture shows at its limit', () => {
     const result = playChallenge(inputWith(5));
     const { workers, store, inserts } = lastSecondOf(result);
-    assert.match(result.fact, /^MySQL got more inserts than it can take\./);
+    assert.match(result.fact, /^MySQL could take only 200 inserts a second, and more than that arrived\./);
     assert.deepEqual(
       { culprit: result.culprit, utilization: store.utilization, trouble: store.trouble, inserts },
       { culprit: 'db', utilization: 1, trouble: 'at its limit for inserts', inserts: 200 },

@@ -57,7 +57,10 @@ describe('DynamoDB in a load', () => {
   it('throttles a hot key, even for work that may wait', () => {
     const box = { takes: { rate: 10, keyRate: 50 }, allows: { split: 10 } };
     const traffic = { hot: 1, mayWait: true, goals: { rate: 5 } };
-    assert.match(playChallenge(dynamo(box, traffic)).fact, /^The hot key in DynamoDB got more requests/);
+    assert.match(
+      playChallenge(dynamo(box, traffic)).fact,
+      /^The hot key in DynamoDB could take only 50 requests a second/,
+    );
     assert.equal(playChallenge(dynamo(box, traffic, { split: 4 })).outcome, 'held');
   });
 });
@@ -70,7 +73,7 @@ describe('a hot key on a store with capacity to spare', () => {
     const { fact } = playChallenge({ ...input, challenge: { ...input.challenge, traffic } });
     assert.match(
       fact,
-      /all calls to MySQL share one connection pool, so requests for other keys wait too\. For “order”,/,
+      /Requests for that key filled the connection pool, so requests for other keys waited too\. For “order”,/,
     );
   });
 });

@@ -62,7 +62,7 @@ describe('a load on a hot key', () => {
     assert.equal(outcome, 'broke');
     assert.match(
       fact,
-      /^The hot key in PostgreSQL got more requests than it can take\. For “order”, \d+% of requests failed/,
+      /^The hot key in PostgreSQL could take only 10 requests a second, .* For “order”, \d+% of requests failed/,
     );
   });
 
@@ -84,14 +84,14 @@ describe('a load on a hot key', () => {
         { ...hotRow({}), threads: 20, traffic: [traffic('order', 40, ['row'], { hot: 1, goals: { p99: 3 } })] },
         PLAIN,
       ).fact,
-      /^The hot key in PostgreSQL was at its limit\./,
+      /^The hot key in PostgreSQL ran at the limit of 10 requests a second\./,
     ));
 
   it('blames the box where it fills up before its hot key', () => {
     const row = target('row', ['database'], { keyRate: 10, rate: 10, servers: 1 });
     assert.match(
       play(challengeOf([row], [traffic('order', 40, ['row'], { hot: 0.1 })]), PLAIN).fact,
-      /^PostgreSQL got more/,
+      /^PostgreSQL could take only/,
     );
   });
 
@@ -271,7 +271,7 @@ describe('urgent work beside a backlog', () => {
   });
 
   it('counts what is completed, and not what a queue accepts', () => {
-    assert.match(play(challenge, separate, paced('5')).fact, /only 5(\.\d)? were completed a second/);
+    assert.match(play(challenge, separate, paced('5')).fact, /throughput averaged only 5(\.\d)? req\/s/);
   });
 
   it('starts at the clients, although a job is nearer', () => {
@@ -300,13 +300,13 @@ describe('a rate limit beside urgent work', () => {
     const challenge = challengeOf([target('row', ['database'], { rate: 50, servers: 1 })], operations);
     assertOutcome('broke', challenge, PLAIN);
     assertOutcome('held', challenge, PLAIN, using(['rate-limit', 'api', '10']));
-    assert.match(setUp(challenge, PLAIN, using(['rate-limit', 'api', '10'])).givens.join(' '), /only for “campaign”/);
+    assert.match(setUp(challenge, PLAIN, using(['rate-limit', 'api', '10'])).givens.join(' '), /for “campaign” only/);
   });
 
   it('has to leave no overload, however small, unless a guard sheds it', () => {
     const waiting = traffic('import', 300, ['row'], { mayWait: true, goals: { done: 25 } });
     const challenge = challengeOf([target('row', ['database'], { rate: 100, servers: 1 })], [waiting]);
-    assert.match(play(challenge, PLAIN, using(['rate-limit', 'api', '102'])).fact, /more \w+ than it can take/);
+    assert.match(play(challenge, PLAIN, using(['rate-limit', 'api', '102'])).fact, /and more than that arrived/);
     assertOutcome('held', challenge, PLAIN, using(['rate-limit', 'api', '98']));
     assertOutcome('held', challenge, PLAIN, using(['bulkhead', 'db', '20']));
   });
@@ -410,7 +410,7 @@ describe('a slow provider', () => {
     };
     const withBulkhead = (size) => ({ ...waiting('24 s'), ...using(['bulkhead', 'p', size]) });
     assertOutcome('held', paying, inline, withBulkhead('30'));
-    assert.match(play(paying, inline, withBulkhead('20')).fact, /a second on average from 25 s to 85 s/);
+    assert.match(play(paying, inline, withBulkhead('20')).fact, /req\/s from 25 s to 85 s/);
     assertOutcome('broke', paying, inline, withBulkhead('20'));
   });
 
@@ -469,7 +469,7 @@ describe('what a mechanism costs', () => {
       [traffic('order', 40, ['row'], { hot: 1 }), traffic('count', 2, ['row'], { does: 'reads', wholeKey: true })],
     );
     assertOutcome('held', challenge, PLAIN, using(['split', 'db', '8']));
-    assert.match(play(challenge, PLAIN, using(['split', 'db', '50'])).fact, /^PostgreSQL got more requests/);
+    assert.match(play(challenge, PLAIN, using(['split', 'db', '50'])).fact, /^PostgreSQL could take only/);
   });
 
   it('a count of servers has a limit on both sides, and a drawn count can be corrected', () => {
@@ -505,7 +505,7 @@ describe('what a mechanism costs', () => {
       assertOutcome('held', challenge, PLAIN, kept('4 s'));
       assert.match(play(challenge, PLAIN, kept('4 s')).fact, /could take 4 s to show/);
       assert.match(play(challenge, PLAIN, kept('6')).fact, /could take 6 s to show/);
-      assert.match(play(challenge, PLAIN, kept('1')).fact, /got more requests/);
+      assert.match(play(challenge, PLAIN, kept('1')).fact, /and more than that arrived/);
     });
 
     it('has only the time that the lag of a change leaves', () => {
@@ -526,10 +526,7 @@ describe('what a mechanism costs', () => {
     });
 
     it('breaks a challenge that rules it out', () =>
-      assert.match(
-        play({ ...challenge, rulesOut: ['local-copy'] }, PLAIN, kept('4')).fact,
-        /gives wrong answers here/,
-      ));
+      assert.match(play({ ...challenge, rulesOut: ['local-copy'] }, PLAIN, kept('4')).fact, /users get wrong answers/));
   });
 
   it('jitter spreads a burst, and counts toward its deadline', () => {
@@ -573,7 +570,7 @@ describe('a slow call among others', () => {
       ...approach,
       answers: { 'timeout r': 'none' },
     });
-    assert.match(fact, /no timeout, so the fallback never starts/);
+    assert.match(fact, /no timeout, so the fallback never started/);
     assert.equal(playback.seconds.at(-1).boxes.find(({ id }) => id === 'top').text, 'idle');
   });
 
@@ -632,17 +629,19 @@ describe('what the candidate has said', () => {
   });
 
   it('limits only the operation that the limit was set for', () => {
-    const isLimited = (operation) => setUp(challenge, PLAIN, limitFor(operation)).givens.join().includes('Rate limit');
+    const isLimited = (operation) => setUp(challenge, PLAIN, limitFor(operation)).givens.join().includes('rate limit');
     assert.deepEqual(['import', 'hold'].map(isLimited), [true, false]);
   });
 
   it('says how much a limit rejects', () =>
-    assert.ok(play(challenge, PLAIN, limitFor('import')).notes.includes('Your rate limit rejects 83% of “import”.')));
+    assert.ok(
+      play(challenge, PLAIN, limitFor('import')).notes.includes('Your rate limit rejects 83% of “import” requests.'),
+    ));
 
   it('takes no limit from a box that is named for the urgent operation', () => {
     const named = challengeOf([database], [{ ...operations[0], words: ['waiting room'] }, operations[1]]);
     const drawing = PLAIN.replace('API', 'Waiting room, admits 5/s');
-    const isLimited = (each) => setUp(each, drawing).givens.join().includes('Rate limit');
+    const isLimited = (each) => setUp(each, drawing).givens.join().includes('rate limit');
     assert.deepEqual([challenge, named].map(isLimited), [true, false]);
   });
 
@@ -777,7 +776,7 @@ describe('a failover', () => {
   it('takes as long as in the product, whatever the drawing claims of a managed one', () => {
     assert.match(
       play(...on('RDS PostgreSQL, failover 2 s', { meanwhile: true })).fact,
-      /a failover took 60 s\. For “add”, \d+% of/,
+      /the failover took 60 s\. .* until the failover was over\. For “add”, \d+% of/,
     );
     assertOutcome('held', ...on('DynamoDB', { meanwhile: true }));
   });
@@ -789,7 +788,7 @@ describe('a failover', () => {
     );
     const { outcome, playback } = play(...on('PostgreSQL'));
     assert.deepEqual([outcome, playback.counted], ['held', [76, 90]]);
-    assert.equal(playback.seconds[30].caption, 'Now: 100% of “add” times out (outside the counted seconds)');
+    assert.equal(playback.seconds[30].caption, '100% of “add” requests are timing out. Errors only count from 76 s.');
     assert.deepEqual(
       playback.seconds[30].boxes.map(({ trouble }) => trouble?.split(',')[0]),
       [undefined, undefined, 'failing over'],

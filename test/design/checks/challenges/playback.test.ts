@@ -61,22 +61,22 @@ describe('the playback of a challenge', () => {
       uses: [['rate-limit', 'api', '15']],
     });
     assert.deepEqual(boxesIn(last), ['u 40/s', 'api 15/s rejects 25/s', 'db 75% · 15/s']);
-    assert.deepEqual(goalsIn(last), ['✓ 15/s done on average, 63% shed', '✓ 75% utilization']);
-    assert.equal(last.caption, 'Now: 63% of “order” is over the rate limit');
+    assert.deepEqual(goalsIn(last), ['✓ 15 req/s completed, 63% shed', '✓ 75% utilization']);
+    assert.equal(last.caption, '63% of “order” requests are rejected by the rate limit.');
   });
 
   it('marks the cause that the result names', () => {
     const limited = play({ traffic: { goals: { errors: 0.01 } }, uses: [['rate-limit', 'api', '15']] });
-    assert.match(limited.fact, /^The rate limit of 15 req\/s at API is too low\./);
+    assert.match(limited.fact, /^The rate limit at API let through only 15 req\/s/);
     assert.equal(boxesIn(limited.last)[1], 'api 15/s RED rate limit too low rejects 25/s');
     const paced = play({ traffic: { goals: { done: 3 } }, drawing: QUEUED, uses: [['rate-limit', 'q', '15']] });
-    assert.match(paced.fact, /^Kafka filled up faster than it was drained\./);
+    assert.match(paced.fact, /^Work arrived at Kafka faster than it was taken out\. The backlog grew to 7\d0\./);
     assert.match(boxesIn(paced.last).join(), /^u 40\/s,q 40\/s RED 7\d0 queued,w 15\/s,db 15\/s$/);
   });
 
   it('holds up only the hot key’s requests at a box that has no other limit', () => {
     const { fact, last } = play({ box: { takes: { keyRate: 10 } }, traffic: { hot: 0.5, goals: { done: 2 } } });
-    assert.match(fact, /^The hot key in PostgreSQL got more/);
+    assert.match(fact, /^The hot key in PostgreSQL could take only/);
     assert.match(boxesIn(last).at(-1), /^db 100% · 30\/s RED hot key, 300 queued$/);
   });
 
@@ -112,7 +112,10 @@ describe('the playback of a challenge', () => {
   it('tells of no failover where there is no replica', () => {
     const incident = { box: 'store', fault: 'failover', seconds: 5 };
     const { fact, last } = play({ traffic: { goals: { kept: true } }, incident, answers: { replication: 'none' } });
-    assert.equal(fact, 'PostgreSQL lost its only node. It had no replica to take over.');
+    assert.equal(
+      fact,
+      'The only node of PostgreSQL failed. There was no replica to take over, so confirmed writes were lost.',
+    );
     assert.match(boxesIn(last).at(-1), /^db RED down, no replica$/);
   });
 
@@ -176,7 +179,7 @@ describe('the playback of a challenge', () => {
         'u 40/s',
         'api 5% · 40/s rejects 36/s',
         'db 4.1/s RED slow 20 calls open',
-        'Now: 90% of “order” is rejected by the bulkhead',
+        '90% of “order” requests are rejected by the bulkhead.',
       ],
     );
     assert.deepEqual([shed, withBulkhead('300').shed], ['90% of “order” requests', undefined]);

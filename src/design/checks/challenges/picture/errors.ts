@@ -1,12 +1,13 @@
 /** What a playback says about the requests that fail: in its caption, and beside a goal that is met in spite of them. */
 import type { GoalReading } from '../../../../shared/contract/live.ts';
+import { groupBy } from '../../../../shared/util/group-by.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import { meanOf } from '../../../report/trial.ts';
 import { experienceOf } from '../../../run/measurements.ts';
 import type { Binding } from '../binding.ts';
 import { limitOn, type Reading } from '../goals.ts';
-import type { Route } from '../routes.ts';
+import { nameRoutes, type Route } from '../routes.ts';
 import { ONSET, patienceOf, spanOf, steadyFrom } from '../timeline.ts';
 import { NOTICEABLE, type Metrics, type Run } from './metrics.ts';
 import { findFullPool } from './waves.ts';
@@ -18,12 +19,16 @@ const RECENT = 3;
 
 /** The errors of one second, of the operations that have goals. */
 export function tellErrors({ errors }: Metrics, run: Run, at: number): string {
-  const parts = [...errors].flatMap(([route, shares]) =>
+  const failing = [...errors].flatMap(([route, shares]) =>
     shares[at]! < NOTICEABLE || Object.keys(route.traffic.goals).length === 0
       ? []
-      : `${percent(shares[at]!)} of “${route.traffic.name}” ${tellFate(run, route, shares[at]!, at)}`,
+      : { route, share: percent(shares[at]!), fate: tellFate(run, route, shares[at]!, at) },
   );
-  return parts.length === 0 ? '' : `Now: ${parts.join(', ')}`;
+  const sentences = [...groupBy(failing, ({ share, fate }) => share + fate).values()].map((same) => {
+    const names = nameRoutes(same.map(({ route }) => route));
+    return `${same[0]!.share} of ${names} requests ${same[0]!.fate}.`;
+  });
+  return [...sentences, ...new Set(failing.flatMap(({ route }) => tellTiming(run.binding, route, at)))].join(' ');
 }
 
 /** The requests that a design gives up, such as `90% of “pay” requests`. Empty if those are few. */
@@ -48,7 +53,7 @@ export function qualifyReadings(
     if (!route || kind !== 'throughput' || !isMet) return { subject, text, isMet };
     const shares = errors.get(route)!;
     if (shares[at]! > 1 - NOTICEABLE / 2 && isBroken && limitOn(binding, route) === Infinity)
-      return { subject, text: `${text}, but none now`, isMet: null };
+      return { subject, text: `${text}, then stalled`, isMet: null };
     const shed = shedUntil(at + 1, route, shares, binding);
     return {
       subject,
@@ -67,20 +72,26 @@ function shedUntil(until: number, { traffic }: Route, shares: readonly number[],
   return counted.length === 0 ? 0 : meanOf(counted);
 }
 
-/** Says why errors don't count if they don't, and why they outlast a fault. */
 function tellFate(run: Run, route: Route, share: number, at: number): string {
-  const [{ binding }, { traffic }] = [run, route];
-  const { numbers, struck, incidentTime, challenge } = binding;
-  const excess = 1 - limitOn(binding, route) / numbers.of(traffic.rate);
-  if (excess > 0 && share <= excess + 3 * NOTICEABLE) return 'is over the rate limit';
+  const { binding } = run;
+  const excess = 1 - limitOn(binding, route) / binding.numbers.of(route.traffic.rate);
+  if (excess > 0 && share <= excess + 3 * NOTICEABLE) return 'are rejected by the rate limit';
   const pool = findFullPool(run);
-  if (pool?.route === route && pool.rejects) return 'is rejected by the bulkhead';
-  // A box can complete work for users who have given up, so "fails" alone would seem to contradict its rate.
+  if (pool?.route === route && pool.rejects) return 'are rejected by the bulkhead';
+  // A box can complete work for users who have given up, so "failing" alone would seem to contradict its rate.
   const recent = experienceOf(run.trial.users([Math.max(0, at - RECENT), at + 1]), binding.routes.indexOf(route));
-  const fate = recent.unknown > recent.errors * (1 - NOTICEABLE) ? 'times out' : 'fails';
-  if (traffic.goals.errors === undefined) return fate;
+  return recent.unknown > recent.errors * (1 - NOTICEABLE) ? 'are timing out' : 'are failing';
+}
+
+/** Says why errors don't count if they don't, and why they outlast a fault. */
+function tellTiming(binding: Binding, { traffic }: Route, at: number): readonly string[] {
+  const { numbers, incidentTime, challenge } = binding;
+  if (traffic.goals.errors === undefined || !challenge.incident) return [];
   const [since, until] = spanOf(traffic, binding);
-  if (at < since || at >= until) return `${fate} (outside the counted seconds)`;
-  const isOver = struck && challenge.incident!.fault !== 'slow' && at >= ONSET + incidentTime;
-  return isOver && at <= ONSET + incidentTime + patienceOf(traffic, numbers) ? `${fate} (sent during the fault)` : fate;
+  if (at < since) return [`Errors only count from ${since} s.`];
+  if (at >= until) return [`Errors only count until ${until} s.`];
+  const isOver = challenge.incident.fault !== 'slow' && at >= ONSET + incidentTime;
+  return isOver && at <= ONSET + incidentTime + patienceOf(traffic, numbers)
+    ? ['They were sent before the fault ended.']
+    : [];
 }

@@ -16,7 +16,7 @@ export interface Run {
   readonly gauges: Gauges;
   readonly causes: readonly Cause[];
   /** Reads the goals up to a second. They are the same goals in the same order, whatever the second. */
-  readingsUntil(second: number): readonly Reading[];
+  readonly readingsUntil: (second: number) => readonly Reading[];
 }
 
 /** Each series has a value for every second. */

@@ -1,0 +1,130 @@
+/** Says why a run broke: each cause, and what it did to the requests. The numbers are those of the playback. */
+import { greatest } from '../../../../shared/util/greatest.ts';
+import { listed } from '../../../../shared/util/text.ts';
+import type { Component } from '../../../drawing/model/model.ts';
+import { about } from '../../../report/words.ts';
+import type { Binding } from '../binding.ts';
+import { ceilingOf, heatOf, keyCeilingOf } from '../calculated.ts';
+import { demandAt } from '../demand.ts';
+import type { Gauge } from '../gauges.ts';
+import type { Reading } from '../goals.ts';
+import { findBackedUp } from '../picture/backpressure.ts';
+import type { Metrics, Run } from '../picture/metrics.ts';
+import { findFullPool } from '../picture/waves.ts';
+import { nameRoutes, type Route } from '../routes.ts';
+import { drawnShedding } from '../shedding.ts';
+import { findTimeout, passes, tellSeconds } from './waiting.ts';
+
+/** A smaller share of retries doesn't explain an overload. */
+const MIN_RETRIES = 0.1;
+
+export function explainFailure(run: Run, metrics: Metrics): readonly string[] {
+  const { causes } = run;
+  if (causes.length === 0) return explainIncident(run, metrics);
+  const [first, ...others] = causes.map(({ sentence }) => sentence);
+  const { box, hasBacklog } = causes[0]!;
+  return [first!, ...(hasBacklog ? explainBacklog(run, metrics, box) : []), ...others];
+}
+
+/** Names what let a confirmed write get lost, as far as the drawing shows it. */
+export function explainLostWrite({ replication, model }: Binding, kept: readonly Route[]): string {
+  const stops = kept.flatMap((route) => route.stops);
+  const topic = stops.find(({ box }) => box.role === 'pub/sub')?.box;
+  const dotted = stops.find(
+    ({ box, caller, buffer }) =>
+      !buffer && model.connections.some(({ from, to, waits }) => from === caller?.box.id && to === box.id && !waits),
+  );
+  const reasons = [
+    replication === 'asynchronous' && 'With asynchronous replication, the replica was still behind when it took over',
+    dotted && `${dotted.caller!.box.name} confirmed writes without waiting for ${dotted.box.name}`,
+    topic && `${topic.name} didn’t store the messages that no subscriber could take`,
+  ];
+  const reason = reasons.find(Boolean);
+  return reason ? `${reason}, so a confirmed write was lost.` : 'A confirmed write was lost.';
+}
+
+function findMissing({ binding, trial, readingsUntil }: Run, ...kinds: Reading['kind'][]): readonly Route[] {
+  const misses = readingsUntil(trial.now).filter(({ kind, isMet }) => isMet === false && kinds.includes(kind));
+  return binding.routes.filter(({ traffic }) => misses.some(({ subject }) => subject === traffic.name));
+}
+
+function explainBacklog(run: Run, metrics: Metrics, box: Component): readonly string[] {
+  const { binding, gauges } = run;
+  const hurt = findMissing(run, 'errors', 'latency', 'done', 'throughput').filter((route) => passes(route, box));
+  const worst = greatest(gauges.of(box).toReversed(), ({ backlog }) => backlog)!;
+  const isQueue = binding.stops.some(({ buffer }) => buffer === box);
+  const timeout = isQueue ? undefined : findTimeout(binding, box, hurt);
+  const hasPriority = binding.uses.some(({ mechanism }) => mechanism === 'priority');
+  const at = gauges.of(box).indexOf(worst);
+  // If only the hot key has a limit, only its requests wait.
+  const isKeyOnly = ceilingOf(binding, box) === Infinity && heatOf(binding, box) > 0;
+  const wait = worst.backlog / (isKeyOnly ? keyCeilingOf(binding, box) : metrics.boxes.get(box)![at]!.rate);
+  if (!timeout || hasPriority || worst.backlog === 0 || wait === Infinity)
+    return [...tellPiles(run, metrics, box), ...(hasPriority ? [] : tellBlocking(binding, box, hurt))];
+  const queued = `With ${about(worst.backlog)} ${binding.capacityOf(box).unit ?? 'requests'} queued`;
+  const hasTimedOut = worst.timeouts > 0 || hurt.some((route) => metrics.errors.get(route)![at]! > 0);
+  const givesUp =
+    hasTimedOut && wait > timeout.seconds
+      ? `, but ${timeout.caller.name} gave up after ${tellSeconds(timeout.seconds)}`
+      : '';
+  return [
+    `${queued}, a new one faced a wait of ${tellSeconds(wait)}${givesUp}.`,
+    ...tellRetries(worst, demandAt(binding, box).load),
+  ];
+}
+
+function tellRetries({ offered, retries }: Gauge, normal: number): readonly string[] {
+  if (retries < MIN_RETRIES * offered) return [];
+  return [`Retries raised the load from ${about(normal)} to ${about(offered)} a second, which kept the queue full.`];
+}
+
+/** Says how much work waited for a box, at the place where the playback shows it. */
+function tellPiles(run: Run, metrics: Metrics, box: Component): readonly string[] {
+  const holders = findBackedUp(metrics, run);
+  const piles = (holders.length > 0 ? holders : [box]).flatMap((holder) => {
+    const most = Math.max(...metrics.boxes.get(holder)!.map(({ backlog }) => backlog));
+    // A bounded queue is a cause of its own.
+    const isBounded = drawnShedding(run.binding, holder).queueLimit !== undefined;
+    return most > 0 && !isBounded ? `${about(most)}${holder === box ? '' : ` in ${holder.name}`}` : [];
+  });
+  return piles.length > 0 ? [`The backlog grew to ${listed(piles)}.`] : [];
+}
+
+/** Head-of-line blocking: urgent requests wait behind work that could have waited. */
+function tellBlocking(binding: Binding, box: Component, hurt: readonly Route[]): readonly string[] {
+  const urgent = hurt.filter(({ traffic }) => binding.isUrgent(traffic));
+  const bulk = binding.routes.filter((route) => route.traffic.mayWait && passes(route, box));
+  return urgent.length > 0 && bulk.length > 0
+    ? [`Urgent ${nameRoutes(urgent)} requests had to wait behind ${nameRoutes(bulk)} requests.`]
+    : [];
+}
+
+/** No box was saturated, so the goals were missed by the requests that need the box in trouble. */
+function explainIncident(run: Run, metrics: Metrics): readonly string[] {
+  const { binding } = run;
+  const { struck, challenge, incidentTime, replication } = binding;
+  if (!struck) return [];
+  const pool = findFullPool(run);
+  if (pool && findMissing(run, 'throughput').includes(pool.route)) {
+    const calls = `only ${about(pool.size, 3)} of those calls at a time`;
+    return [
+      pool.rejects ? `The bulkhead allowed ${calls}, and rejected the rest.` : `${pool.caller.name} made ${calls}.`,
+    ];
+  }
+  const hurt = findMissing(run, 'errors', 'latency', 'done', 'throughput').filter((route) => passes(route, struck));
+  const waiting = hurt.filter((route) => findTimeout(binding, struck, [route]));
+  const { fault, meanwhile } = challenge.incident!;
+  // Without `meanwhile`, the requests that fail during a failover don't count.
+  if (hurt.length === 0 || (fault === 'failover' && !meanwhile && replication !== 'none')) return [];
+  if (waiting.length === 0) return tellPiles(run, metrics, struck);
+  const { caller, seconds } = findTimeout(binding, struck, waiting)!;
+  const effects = {
+    down: 'they couldn’t succeed during the outage',
+    failover: `they couldn’t succeed ${replication === 'none' ? 'anymore' : 'until the failover was over'}`,
+    slow:
+      seconds < incidentTime
+        ? `they failed when ${caller.name} gave up after ${tellSeconds(seconds)}`
+        : 'they were just as slow',
+  };
+  return [`The ${nameRoutes(waiting)} requests depend on ${struck.name}, so ${effects[fault]}.`];
+}

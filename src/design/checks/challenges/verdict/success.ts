@@ -1,0 +1,177 @@
+/** Says why a run held: what kept an incident from users, and how the busiest box coped with its load. */
+import type { MechanismId } from '../../../../shared/contract/challenge.ts';
+import { greatest } from '../../../../shared/util/greatest.ts';
+import { formatNumber } from '../../../../shared/util/numbers.ts';
+import { capitalized, listed } from '../../../../shared/util/text.ts';
+import type { Component } from '../../../drawing/model/model.ts';
+import { about } from '../../../report/words.ts';
+import { MECHANISMS, tellMechanism, type Use } from '../../mechanisms.ts';
+import type { Binding } from '../binding.ts';
+import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculated.ts';
+import { isHeldByKey, isSaturated } from '../causes.ts';
+import { demandAt } from '../demand.ts';
+import type { Gauge } from '../gauges.ts';
+import type { Metrics, Run } from '../picture/metrics.ts';
+import { drawnRetries } from '../retries.ts';
+import { chainTo, nameRoutes, type Route } from '../routes.ts';
+import { drawnShedding } from '../shedding.ts';
+import { spikeOf } from '../spike.ts';
+import { ONSET } from '../timeline.ts';
+import { tellUseIn } from '../uses.ts';
+import { findTimeout, passes, tellSeconds } from './waiting.ts';
+
+/** The mechanisms that change what reaches a box or its hot key. */
+const LOAD_SHAPERS: readonly MechanismId[] = [
+  'split',
+  'batch',
+  'local-copy',
+  'rate-limit',
+  'jitter',
+  'breaker',
+  'bulkhead',
+];
+
+export function explainSuccess(run: Run, metrics: Metrics): readonly string[] {
+  return [...explainIncident(run, metrics), ...tellSpike(run.binding), ...explainLoad(run, metrics)];
+}
+
+function explainIncident(run: Run, metrics: Metrics): readonly string[] {
+  const { binding } = run;
+  const { struck, routes, uses, standIn, model, challenge, incidentTime } = binding;
+  if (!struck) return [];
+  const buffersOf = (route: Route): readonly Component[] =>
+    route.stops.flatMap(({ box, buffer }) => (box === struck && buffer) || []);
+  const queued = routes.filter((route) => buffersOf(route).length > 0);
+  const apart = routes.filter((route) => !passes(route, struck) && Object.keys(route.traffic.goals).length > 0);
+  const sentences: string[] = [];
+  if (queued.length > 0) {
+    const queues = listed([...new Set(queued.flatMap(buffersOf))].map(({ name }) => name));
+    sentences.push(
+      `The ${nameRoutes(queued)} requests went through ${queues}, so no user had to wait for ${struck.name}.`,
+    );
+  }
+  if (uses.some(({ mechanism, box }) => box === struck && MECHANISMS[mechanism].standsInForBox)) {
+    const other = standIn ? model.components.get(standIn.to)!.name : 'the fallback';
+    sentences.push(`Whenever a call failed or timed out, ${other} answered instead.`);
+  }
+  if (!findTimeout(binding, struck)) {
+    if (queued.length === 0 && apart.length > 0)
+      sentences.push(`The ${nameRoutes(apart)} requests never went there, so they weren’t affected.`);
+    return sentences;
+  }
+  if (challenge.incident!.meanwhile && incidentTime > 0)
+    sentences.push('That was short enough for few requests to fail.');
+  const threads = tellThreads(run, metrics);
+  const isSilent = sentences.length + threads.length === 0 && apart.length > 0;
+  return isSilent ? [`The ${nameRoutes(apart)} requests never went there.`] : [...sentences, ...threads];
+}
+
+/** Says why the callers of the box in trouble didn't run out of threads. */
+function tellThreads({ binding, gauges }: Run, { boxes }: Metrics): readonly string[] {
+  const struck = binding.struck!;
+  const callers = binding.stops.filter(({ box, buffer }) => box === struck && !buffer).flatMap(chainTo);
+  const caller = callers.findLast(({ box }) => binding.threadsAt(box) !== undefined)?.box;
+  if (!caller) return [];
+  const open = about(Math.max(...boxes.get(struck)!.map((gauge) => gauge.open)));
+  if (gauges.threadsAt(caller) === Infinity)
+    return [`With non-blocking I/O, ${caller.name} kept up to ${open} calls open without holding a thread.`];
+  const guards = binding.uses.filter(({ mechanism, box }) => box === struck && MECHANISMS[mechanism].sheds);
+  // A timeout that never fires has saved no thread.
+  const hasFired = gauges.of(struck).some(({ timeouts }) => timeouts > 0);
+  const active = guards.filter(({ mechanism }) => mechanism === 'bulkhead' || hasFired);
+  const threads = formatNumber(gauges.threadsAt(caller));
+  const held = `those calls held at most ${open} of the ${threads} threads of ${caller.name}.`;
+  return [active.length > 0 ? `With ${listed(active.map(tellMechanism))}, ${held}` : capitalized(held)];
+}
+
+function tellSpike(binding: Binding): readonly string[] {
+  const { spike: stated } = binding.challenge;
+  if (!stated) return [];
+  const spike = spikeOf(binding);
+  if (spike) return [`${spike.event}, which took only ${tellSeconds(spike.seconds)}.`];
+  const { unit } = binding.capacityOf(binding.targets.get(stated.box)!);
+  return binding.numbers.of(stated.work) === 0 ? [`In this design, ${stated.what} caused no burst of ${unit}.`] : [];
+}
+
+/** Tells of the box that came nearest to breaking: a saturated one, one with a hot key, or else the busiest. */
+function explainLoad(run: Run, metrics: Metrics): readonly string[] {
+  const { binding, gauges } = run;
+  const peaks = binding.boxes
+    .filter((box) => box !== binding.struck && Math.min(ceilingOf(binding, box), keyCeilingOf(binding, box)) < Infinity)
+    .map((box) => ({ box, peak: findPeak(run, box) }))
+    .filter(({ peak }) => peak.busy > 0);
+  const { box, peak } =
+    peaks.findLast((each) => isSaturated(each.peak)) ??
+    peaks.find((each) => heatOf(binding, each.box) > 0) ??
+    greatest(peaks, (each) => each.peak.busy) ??
+    {};
+  if (!box || !peak) return [];
+  const isKey = isSaturated(peak) ? isHeldByKey(binding, box, peak) : heatOf(binding, box) > 0;
+  const { subject, most, unit } = tellLimit(binding, box, isKey);
+  const protections = listProtections(binding, box, gauges.of(box));
+  const opening =
+    protections === '' ? subject : `With ${protections}, ${isKey ? subject.replace('The', 'the') : subject}`;
+  if (isSaturated(peak))
+    return [
+      `${opening} ran at the limit of ${most} ${unit}${tellCourse(run, metrics, box)}.`,
+      ...tellShortQueue(binding, box),
+    ];
+  const { load, hotLoad } = demandAt(binding, box);
+  const got = peak.rate * (isKey ? hotLoad / load : 1);
+  return [`${opening} got at most ${about(got, 3)} ${unit}, below the limit of ${most}.`];
+}
+
+function findPeak({ binding, gauges }: Run, box: Component): Gauge {
+  const { challenge, uses } = binding;
+  // A token bucket starts full, so the first seconds behind a rate limit aren't typical.
+  const isSteady = challenge.traffic.every(({ seconds }) => seconds === undefined);
+  const settled = challenge.incident ? ONSET : challenge.seconds / 2;
+  const since = isSteady && uses.some(({ mechanism }) => mechanism === 'rate-limit') ? settled : 0;
+  const typical = gauges.of(box).filter((_, at) => at >= since && !(binding.getsSpike(box) && at === ONSET));
+  return greatest(typical, ({ busy }) => busy) ?? gauges.of(box).at(-1)!;
+}
+
+/** Says why a saturated box did no harm, as the end of a sentence. */
+function tellCourse({ binding, gauges }: Run, { boxes }: Metrics, box: Component): string {
+  const end = gauges.of(box).findLastIndex(isSaturated) + 1;
+  if (end < gauges.of(box).length) return `, but had caught up by ${end} s`;
+  if (binding.uses.some(({ mechanism }) => mechanism === 'priority'))
+    return ', but strict priority let the urgent requests go first';
+  const places = binding.stops.flatMap((stop) => (stop.box === box ? chainTo(stop) : []));
+  return places.every((stop) => boxes.get(stop.box)!.at(-1)!.backlog === 0) ? ', but no backlog built up' : '';
+}
+
+/** A bounded queue helps if a call gets through it before its caller gives up. */
+function tellShortQueue(binding: Binding, box: Component): readonly string[] {
+  const [{ queueLimit = Infinity }, timeout] = [drawnShedding(binding, box), findTimeout(binding, box)];
+  const wait =
+    queueLimit / Math.min(ceilingOf(binding, box), heatOf(binding, box) > 1 ? keyCeilingOf(binding, box) : Infinity);
+  if (!timeout || !(wait < timeout.seconds)) return [];
+  return [
+    `Even a full queue meant a wait of only ${tellSeconds(wait)}, within the timeout of ${tellSeconds(timeout.seconds)}.`,
+  ];
+}
+
+/** What stands between the load and a box: the mechanisms on its way, and its limits on retries and queues. */
+function listProtections(binding: Binding, box: Component, seconds: readonly Gauge[]): string {
+  const { challenge, model, stops, uses } = binding;
+  const way = stops.filter((stop) => stop.box === box).flatMap(chainTo);
+  const sent = binding.routes.reduce((sum, { traffic }) => sum + binding.numbers.of(traffic.rate), 0);
+  const isIdle = ({ mechanism, value }: Use): boolean =>
+    !challenge.incident && (mechanism === 'breaker' || (mechanism === 'rate-limit' && value >= sent));
+  const isActive = (use: Use): boolean =>
+    LOAD_SHAPERS.includes(use.mechanism) && !isIdle(use) && way.some((stop) => stop.box === use.box);
+  const calls = challenge.callersRetry
+    ? way.flatMap(({ caller, box: callee }) => (caller ? drawnRetries(caller.box, callee, model) : []))
+    : [];
+  const { queueLimit, deadlines } = drawnShedding(binding, box);
+  const hasShed = seconds.some(({ rejected }) => rejected > 0);
+  const protections = [
+    ...uses.filter(isActive).map((use) => tellUseIn(binding, use, box)),
+    calls.some(({ retryBudget }) => retryBudget) && 'a retry budget',
+    calls.length > 0 && calls.every(({ retries }) => !retries) && 'no retries',
+    hasShed && queueLimit !== undefined && `a queue of at most ${formatNumber(queueLimit)}`,
+    hasShed && deadlines && 'abandoned requests dropped',
+  ];
+  return listed(protections.filter((each) => typeof each === 'string'));
+}

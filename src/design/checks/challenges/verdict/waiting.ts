@@ -1,0 +1,41 @@
+/** Which requests wait for a box, and who gives up on them first. */
+import { SECOND } from '../../../../engine/sim/time.ts';
+import { greatest } from '../../../../shared/util/greatest.ts';
+import type { Component } from '../../../drawing/model/model.ts';
+import { duration } from '../../../report/words.ts';
+import type { Binding } from '../binding.ts';
+import { drawnRetries } from '../retries.ts';
+import { chainTo, type Route, type Stop } from '../routes.ts';
+import { patienceOf } from '../timeline.ts';
+
+export interface Timeout {
+  /** The box that gives up. */
+  readonly caller: Component;
+  readonly seconds: number;
+}
+
+/** The shortest timeout on the way to a box. Undefined if nobody on these routes waits for that box. */
+export function findTimeout(binding: Binding, box: Component, routes = binding.routes): Timeout | undefined {
+  const { challenge, model, uses, numbers } = binding;
+  const ofCall = ({ caller, box: callee }: Stop): readonly Timeout[] => {
+    if (!caller) return [];
+    const added = uses.find((use) => use.mechanism === 'timeout' && use.box === callee)?.value;
+    const timeout = added ?? (challenge.callersRetry ? drawnRetries(caller.box, callee, model).timeout : undefined);
+    return timeout === undefined ? [] : [{ caller: caller.box, seconds: timeout / SECOND }];
+  };
+  const timeouts = routes.flatMap(({ traffic, stops }) => {
+    const stop = stops.find((each) => each.box === box && !each.buffer);
+    return stop
+      ? [...chainTo(stop).flatMap(ofCall), { caller: stops[0]!.box, seconds: patienceOf(traffic, numbers) }]
+      : [];
+  });
+  return greatest(timeouts, ({ seconds }) => -seconds);
+}
+
+export function tellSeconds(seconds: number): string {
+  return duration(seconds * SECOND);
+}
+
+export function passes({ stops }: Route, box: Component): boolean {
+  return stops.some((stop) => stop.box === box);
+}
