@@ -8,7 +8,7 @@ import type { AnsweringPanel } from './answering.ts';
 
 interface WhiteboardProps extends Pick<
   BoardProps,
-  'fields' | 'loads' | 'flows' | 'highlight' | 'playing' | 'onPick' | 'onPathEnd'
+  'fields' | 'attachment' | 'loads' | 'flows' | 'highlight' | 'playing' | 'onPick' | 'onPathEnd'
 > {
   readonly panel: AnsweringPanel;
   readonly design: Signal<string>;

@@ -4,15 +4,15 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
 import { isAbout, type AppliedMechanism, type MechanismOffer } from '../../../src/shared/contract/challenge.ts';
 import { CloseIcon } from '../../kit/icons.tsx';
-import type { ChallengeProps } from './props.ts';
 
-interface MechanismsProps extends Pick<ChallengeProps, 'move'> {
+interface MechanismsProps {
   readonly trial: TrialView;
+  readonly onChange: (mechanisms: AppliedMechanism[]) => void;
   /** Whether the candidate has chosen "Something else". */
   readonly isOther: Signal<boolean>;
 }
 
-export function Mechanisms({ trial, move, isOther }: MechanismsProps) {
+export function Mechanisms({ trial, onChange, isOther }: MechanismsProps) {
   const { mechanisms: offers, questions } = trial.setup;
   /** The extension's list lags behind the keys. */
   const applied = useSignal(trial.mechanisms);
@@ -32,7 +32,7 @@ export function Mechanisms({ trial, move, isOther }: MechanismsProps) {
 
   const apply = (mechanisms: AppliedMechanism[]): void => {
     applied.value = mechanisms;
-    move({ kind: 'apply', mechanisms });
+    onChange(mechanisms);
   };
   const add = ({ id, boxes, operation, value }: MechanismOffer): void => {
     const named = boxes.find((box) => questions.some(({ answer }) => answer?.value === box.id));

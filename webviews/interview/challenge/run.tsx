@@ -2,8 +2,14 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
-import { NO_BOX, SOMETHING_ELSE, type ChallengeQuestion } from '../../../src/shared/contract/challenge.ts';
+import {
+  NO_BOX,
+  SOMETHING_ELSE,
+  type AppliedMechanism,
+  type ChallengeQuestion,
+} from '../../../src/shared/contract/challenge.ts';
 import type { Playback } from '../../../src/shared/contract/live.ts';
+import { useAttachment } from '../../drawing/attachment.ts';
 import { PlaybackBar, usePlayer } from '../../drawing/playback-bar.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Whiteboard } from '../../questions/whiteboard.tsx';
@@ -29,6 +35,14 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
         playing: snapshot.boxes.map(({ id }) => id),
       }
     : { highlight: paths.highlight, onPick: paths.onPick, onPathEnd: paths.onPathEnd };
+  const [attachment, beginStep] = useAttachment(trial.mechanisms, (old) =>
+    move({ kind: 'apply', mechanisms: [...old] }),
+  );
+  const apply = (applied: AppliedMechanism[]): void => {
+    // Adding a mechanism and typing its number are one step, unless a run comes between them.
+    beginStep(`${trial.runs} ${applied.length}`);
+    move({ kind: 'apply', mechanisms: applied });
+  };
   const isOther = useSignal(false);
   const hasHeld = trial.result?.outcome === 'held';
   const isWalk = trial.kind === 'walk';
@@ -65,7 +79,7 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
                     {note}
                   </p>
                 ))}
-              {mechanisms.length > 0 && <Mechanisms trial={trial} move={move} isOther={isOther} />}
+              {mechanisms.length > 0 && <Mechanisms trial={trial} onChange={apply} isOther={isOther} />}
               <Paths trial={trial} paths={paths} />
               {questions.some(isSettled) && (
                 <details class="challenge-settled">
@@ -87,6 +101,7 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
           panel={panel}
           design={design}
           fields={trial.fields}
+          attachment={mechanisms.length > 0 && !hasHeld ? attachment : undefined}
           onFieldSet={(field) => move({ kind: 'draw', field })}
           {...overlay}
         />

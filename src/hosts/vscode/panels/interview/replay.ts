@@ -28,9 +28,12 @@ export async function replayChallenge(
   const setup = trial.setUp(input);
   const [{ situation }, givens] = [setup, tellGivens(setup)];
   const playback = { ...result.playback, note: [...givens, ...result.notes].join(' ') };
-  const title = record.fact.includes(result.fact)
-    ? situation
-    : l10n.t('The challenge has changed since your mock. Today it is: {0}', situation);
+  // The wording of a result differs between releases, so it can't tell whether the challenge has changed.
+  const isSameOutcome = (record.standing === 'unsolved') === (result.outcome !== 'held');
+  const title =
+    isSameOutcome && (record.basis?.[0] ?? situation) === situation
+      ? situation
+      : l10n.t('The challenge has changed since your mock. Today it is: {0}', situation);
   return { kind: 'run', title, drawing: viewForChallenges(input.text), changed: [], playback };
 }
 
