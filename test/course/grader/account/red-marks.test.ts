@@ -14,7 +14,7 @@ import { sourceGrader } from '../support.ts';
 import { findChangedFunctions } from './changed-functions.ts';
 
 /** Most failures have no red mark, so a sample by position alone would hardly ever see one. */
-const isAboutSync = ({ bug }) => /\b(?:never|\w+n.t|without|no) (?:a )?sync/i.test(bug);
+const isAboutSync = ({ name }) => name.includes('sync');
 
 const all = packExercises
   .filter(({ id }) => isReached(import.meta.filename, id))
