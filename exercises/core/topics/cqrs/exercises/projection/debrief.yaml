@@ -1,0 +1,21 @@
+decisions:
+  - title: Commit the offsets atomically with the totals
+    explanation: >-
+      If the offsets were saved first, a crash in between would lose sales, and if the totals were saved first, the
+      replay would count sales twice. Saving both together, and skipping every sale at or below the saved offset, turns
+      at-least-once delivery into exactly-once processing.
+  - title: Measure progress by one offset per partition
+    explanation: >-
+      The log has no order across partitions, and its timestamps come from unsynchronized clocks, so neither a single
+      counter nor a time can say which sales are counted. The same offsets provide read-your-writes consistency. A read
+      waits until the token's partition has reached the token's offset, and reports a stale result if that takes too
+      long.
+  - title: Rebuild on the side, and switch once every partition has caught up
+    explanation: >-
+      Rebuilding in place would show customers totals that start again from zero. The solution builds new totals while
+      the old ones keep following the log, and compares their offsets partition by partition. Nothing waits between the
+      last comparison and the switch, because a sale that was counted in that gap would briefly disappear.
+followUps:
+  - explain-cqrs
+  - replication/handling-replication-lag
+  - messaging/delivery-guarantees
