@@ -1,0 +1,26 @@
+decisions:
+  - title: Make every lease write conditional on the counter
+    explanation: >-
+      Taking a lease, renewing it and saving a checkpoint are all the same compare-and-swap, so only one of two
+      competing workers succeeds. A worker that wakes up from a pause can't overwrite the new owner's checkpoint either.
+      It may still finish its current batch, because the lease table doesn't fence the application.
+  - title: Detect expiry by watching the counter
+    explanation: >-
+      A worker takes over a lease once it has seen the same counter for 10 seconds on its own clock. An expiry time in
+      the lease would require synchronized clocks, and a worker whose clock is ahead would steal healthy leases. Owners
+      renew even when a shard is idle, because they would otherwise look dead.
+  - title: Checkpoint after handling a batch
+    explanation: >-
+      A checkpoint that is saved first would skip the rest of the batch after a crash. Saving it afterward gives you
+      at-least-once processing, so the application has to tolerate duplicates. Each read starts from the saved
+      checkpoint, which limits the repeated work to one batch.
+  - title: Finish all parents before reading a child shard
+    explanation: >-
+      After resharding, a customer's older orders are in a parent and the newer ones in a child, so reading both at once
+      would reorder them. A merged shard has two parents, and both need the checkpoint `SHARD_END`. The solution saves
+      that checkpoint only when Kinesis returns no next iterator, because an empty batch doesn't prove that a shard has
+      ended.
+followUps:
+  - kinesis-inside/sources-of-duplicates
+  - kinesis-inside/grow-an-ordered-log
+  - leases-and-fencing/distributed-locks
