@@ -1,0 +1,25 @@
+decisions:
+  - title: Persist the term and the vote before sending anything that relies on them
+    explanation: >-
+      Two majorities always share a server, so a term has at most one leader as long as no server votes twice. A server
+      that answered before its sync could crash, forget its vote, and vote for a second candidate. The same applies to a
+      candidate's vote for itself, and only a later term clears a vote.
+  - title: Tie each vote to its term, and count each voter once
+    explanation: >-
+      A voter can move to a later term while it waits for the disk, so its reply carries the term of the request. The
+      candidate ignores votes from other terms, and keeps a set of voters instead of a counter. Otherwise, a delayed or
+      duplicated vote could make a leader without a real majority.
+  - title: Compare logs by their last term first, and by length second
+    explanation: >-
+      A committed entry is on a majority, so every winner needs a vote from a server that has it, and that server
+      refuses a candidate who is behind. Length alone is the wrong test, because a deposed leader can have a long log of
+      entries that were never committed. If that server won, it would overwrite committed entries.
+  - title: Draw a new random timeout every time
+    explanation: >-
+      With equal timeouts, servers become candidates together, vote for themselves, and split the vote again and again.
+      A new random timeout usually lets one server ask first. Timing affects only how soon there is a leader, whereas
+      safety rests on the voting rules.
+followUps:
+  - how-raft-works
+  - cluster-size
+  - failure-detection/preventing-split-brain
