@@ -1,15 +1,15 @@
 decisions:
-  - title: Count a request as open until it ends, even with an error
+  - title: Close an open request on both success and failure
     explanation: >-
-      Identical servers differ in how many requests they have in flight, because a slow server accumulates them, so that
-      count steers traffic without any latency measurement. The solution decrements it on both success and failure. If
-      only successes closed a request, each error would make the server look busier forever.
+      A slow server accumulates open requests, so that count steers traffic away from it without any latency
+      measurement. The count has to go down however a request ends. If only successes closed a request, each error would
+      make the server look busier forever.
   - title: Filter by health before comparing load
     explanation: >-
       A server that fails immediately has almost no open requests, so least connections alone would send it most of the
-      traffic. The solution first removes the ejected servers, and picks the least loaded of the rest. It ignores a
-      server's results during the ejection, because a late success would otherwise erase the errors, and a late error
-      would extend the ejection.
+      traffic. The solution first removes the ejected servers, and picks the least loaded of the rest. Results that
+      arrive during an ejection don't affect the server's health, because a late success would otherwise erase the
+      errors, and a late error would extend the ejection.
   - title: Fail open when most servers are ejected
     explanation: >-
       When most servers fail together, the likely cause is a shared dependency, which ejection can't fix. Sending all

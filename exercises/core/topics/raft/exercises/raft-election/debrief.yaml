@@ -1,5 +1,5 @@
 decisions:
-  - title: Persist the term and the vote before sending anything that relies on them
+  - title: Persist each vote with its term before announcing it
     explanation: >-
       Two majorities always share a server, so a term has at most one leader as long as no server votes twice. A server
       that answered before its sync could crash, forget its vote, and vote for a second candidate. The same applies to a
