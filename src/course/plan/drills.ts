@@ -7,8 +7,8 @@ import { isFlowQuestion } from '../pack/flow-questions.ts';
 import type { Pack } from '../pack/model.ts';
 import { daysLater, startOfDay } from '../practice/days.ts';
 import { drillKey } from '../progress/design-drills.ts';
-import { skippedAt } from '../progress/path.ts';
-import { reviewsOf, type Progress } from '../progress/progress.ts';
+import { isCompleted, skippedAt } from '../progress/path.ts';
+import { lessonKey, reviewsOf, type Progress } from '../progress/progress.ts';
 import type { Learner, Plan } from './model.ts';
 import { isDone, isTopicTask, topicOf, type DrillTask, type Task } from './task.ts';
 
@@ -37,7 +37,7 @@ export function addDrills(
   const flaws = listFlawsToPractice(past, progress, packs).flatMap(({ practice, mock }) =>
     practice && 'drillId' in practice && drills.includes(practice) ? { drill: practice, since: mock.at } : [],
   );
-  const lessonDays = new Map(drills.map((drill) => [drill, findLessonDay(drill, days)]));
+  const lessonDays = new Map(drills.map((drill) => [drill, findLessonDay(drill, days, progress)]));
   // A drill whose lesson is past or isn't planned only introduces its problem if no recent lesson has one to offer.
   const rankOf = (drill: DesignDrill): number => (lessonDays.get(drill) === -1 ? days.length : lessonDays.get(drill)!);
   const introductions = drills.toSorted((one, other) => rankOf(one) - rankOf(other));
@@ -66,8 +66,9 @@ function listOffered(progress: Progress, packs: readonly Pack[]): DesignDrill[] 
   return designDrillsOf(packs).filter((drill) => skippedAt(progress, drillKey(drill)) === undefined);
 }
 
-/** Finds the day of a drill's lesson, or else of the visit to that topic. Returns -1 if neither is ahead. */
-function findLessonDay({ packId, lesson }: DesignDrill, days: Plan['days']): number {
+/** Finds the day of a drill's lesson, or else of the visit to that topic. Returns -1 if the drill needn't wait. */
+function findLessonDay({ packId, lesson }: DesignDrill, days: Plan['days'], progress: Progress): number {
+  if (lesson === undefined || isCompleted(progress, lessonKey({ packId, topicId: lesson }))) return -1;
   const teaches = (task: Task): boolean => topicOf(task)?.topicId === lesson && topicOf(task)?.packId === packId;
   const day = days.findIndex((tasks) => tasks.some((task) => task.kind === 'learn' && teaches(task)));
   return day === -1 ? days.findLastIndex((tasks) => tasks.some((task) => task.kind === 'break' && teaches(task))) : day;
