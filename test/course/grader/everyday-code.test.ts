@@ -62,9 +62,9 @@ describe('everyday TypeScript', () => {
         .map(({ from, to, sentence }) => `${participants[from].name} to ${participants[to].name}: ${sentence}`),
       [
         'Caller 1 to a1: a1.f(9) of caller 1 begins.',
-        'a1 to ask(): Your code calls ask(9).',
+        'a1 to ask(): a1 calls ask(9).',
         'Caller 2 to a2: a2.f(1) of caller 2 begins.',
-        "a2 to ask(): Your code calls ask(1), which returns 'ok' after 1 ms.",
+        "a2 to ask(): a2 calls ask(1), which returns 'ok' after 1 ms.",
         "a2 to Caller 2: a2.f(1) of caller 2 returns 'ok'.",
         'ask() to a1: ask(9) fails after 9 ms: late.',
         'a1 to Caller 1: a1.f(9) of caller 1 throws Error: late.',

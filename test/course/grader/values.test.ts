@@ -38,9 +38,9 @@ describe("a learner's value", () => {
   });
 
   it('is named after the smallest type with its fields, unless two fit', () => {
-    const types = ['abc', 'ab', 'ad'].map((name) => ({ name, fields: [...name] }));
+    const types = ['abc', 'ab', 'ad'].map((name) => ({ name, fields: [...name], required: [] }));
     assert.deepEqual(
-      ['b', 'bc', 'a', 'x', ''].map((keys) => findRecordType(types, [...keys])?.name),
+      ['b', 'bc', 'a', 'x', ''].map((keys) => findRecordType(types, [...keys], true)?.name),
       ['ab', 'abc', undefined, undefined, undefined],
     );
   });

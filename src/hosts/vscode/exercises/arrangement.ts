@@ -5,7 +5,7 @@ import { columnBeside } from '../columns.ts';
 import { inBackground } from '../errors.ts';
 import type { GradableCopy } from '../testing/items.ts';
 import { READING_COLUMN } from './page/subject.ts';
-import { SOLUTION_SCHEME } from './solution-files.ts';
+import { SOLUTION_SCHEME } from './solution-scheme.ts';
 import { openExercise, type StartServices } from './start.ts';
 
 /** Brings a copy's page into view without covering its code. */

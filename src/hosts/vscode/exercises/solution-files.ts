@@ -6,8 +6,7 @@ import type * as vscode from 'vscode';
 import type { CourseService } from '../course/course-service.ts';
 import { Disposables } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
-
-export const SOLUTION_SCHEME = 'dsim-solution';
+import { SOLUTION_SCHEME } from './solution-scheme.ts';
 
 export function solutionFiles(vscode: VsCode, course: CourseService): vscode.Disposable {
   const readFile = async (uri: vscode.Uri): Promise<Uint8Array> =>

@@ -11,7 +11,7 @@ import type { VsCode } from '../host.ts';
 import { isSolutionHidden } from './hidden-solutions.ts';
 import { inLanguage } from './languages.ts';
 import { listSolutionFiles } from './pack-content.ts';
-import { SOLUTION_SCHEME } from './solution-files.ts';
+import { SOLUTION_SCHEME } from './solution-scheme.ts';
 
 const Query = v.object({
   packId: v.string(),

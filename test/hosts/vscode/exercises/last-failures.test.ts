@@ -27,7 +27,7 @@ async function reloadAfter(runs, outcome = { kind: 'completed' }) {
     return { ...view, page: new WorkPage(view, view, {}) };
   };
   const first = await openWindow();
-  let saving;
+  let saving = Promise.resolve();
   first.testing.onDidGrade((graded) => (saving = saveFailures(first, graded)));
   for (const results of runs) {
     Object.assign(first.grader, { results, outcome });

@@ -57,7 +57,10 @@ describe('an exercise in steps', () => {
       view.grader.grade = async (_, { onEvent, signal }) => {
         const ended = results.map((planned) => {
           const result = signal.aborted ? { id: planned.id, state: 'skipped', message: 'Canceled.' } : planned;
-          if (!signal.aborted) (started.push(result.id), onEvent({ kind: 'case-started', id: result.id }));
+          if (!signal.aborted) {
+            started.push(result.id);
+            onEvent({ kind: 'case-started', id: result.id });
+          }
           onEvent({ kind: 'case-ended', result });
           return result;
         });

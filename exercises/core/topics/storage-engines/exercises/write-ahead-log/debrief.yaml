@@ -1,5 +1,5 @@
 decisions:
-  - title: Make one checksummed record the unit of atomicity
+  - title: Make one record with a checksum the unit of atomicity
     explanation: >-
       All changes of a write share one record, so recovery applies either all of them or none. With a record per row, a
       crash could leave half of a write. The checksum is needed because a torn record can have the right length, and
