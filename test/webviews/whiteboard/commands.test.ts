@@ -230,7 +230,7 @@ describe('the commands of the whiteboard', () => {
   it('follow a change of the text, which can be undone, and deselect what it removes', async () => {
     const { model, selected } = await after(['api', 'db'], []);
     model.update({ drawing: viewOfDrawing(UNPLACED) });
-    assert.deepEqual([selected(), model.history.neighbor(-1)], [['api'], SHOP]);
+    assert.deepEqual([selected(), model.history.neighbor(-1).text], [['api'], SHOP]);
   });
 
   for (const [selection, command, said] of [

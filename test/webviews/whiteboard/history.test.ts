@@ -6,7 +6,7 @@ import { standInForPage } from './headless.ts';
 function undone(history) {
   const texts = [];
   while (history.canUndo.value) {
-    texts.push(history.neighbor(-1));
+    texts.push(history.neighbor(-1).text);
     history.moved(-1, texts.at(-1));
   }
   return texts;
@@ -31,7 +31,7 @@ describe("the whiteboard's undo history", () => {
     it(`forgets what could be redone after a change from ${isOutside ? 'outside' : 'inside'}`, () => {
       const history = after('abC');
       undone(history);
-      assert.equal(history.neighbor(1), 'b');
+      assert.equal(history.neighbor(1).text, 'b');
       history.record('x', isOutside);
       assert.equal(history.canRedo.value, false);
       assert.deepEqual(undone(history), ['a']);
@@ -41,7 +41,15 @@ describe("the whiteboard's undo history", () => {
     const history = after(['a\n', 'b']);
     history.moved(-1, 'a\r\n');
     history.record('a\r\n', true);
-    assert.equal(history.neighbor(1), 'b');
+    assert.equal(history.neighbor(1).text, 'b');
+  });
+
+  it('has a step for a change of the attachment alone', () => {
+    const history = after('a');
+    history.attach('no mechanism');
+    history.begin();
+    history.attach('a bulkhead');
+    assert.deepEqual(history.neighbor(-1), { text: 'a', attached: 'no mechanism' });
   });
 
   it('keeps the latest 200 texts', () => {
@@ -106,8 +114,8 @@ describe("the whiteboard's undo history", () => {
   it('stores only the nearest steps to redo, too', () => {
     const history = after(['a', 'b', 'c', 'd', 'e'].map((letter) => letter.repeat(40_000)));
     const later = createHistory(undone(history).at(-1), 'panel');
-    for (let step = 0; step < 2; step++) later.moved(1, later.neighbor(1));
-    assert.deepEqual([later.neighbor(-1)[0], later.canRedo.value], ['b', false]);
+    for (let step = 0; step < 2; step++) later.moved(1, later.neighbor(1).text);
+    assert.deepEqual([later.neighbor(-1).text[0], later.canRedo.value], ['b', false]);
   });
 
   it('works if the storage is damaged or full', () => {
