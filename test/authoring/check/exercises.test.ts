@@ -35,7 +35,12 @@ async function checked(changed: Files, more: Partial<Exercise> = {}, toolchain?:
     const cases = ids.map((id) => {
       const [state, file] = sources[0]!.text.split(/\s/)[id === 'one' ? 1 : 2]!.split('@');
       const location = file && { file, line: 7, column: 1 };
-      return { id, message: 'No.', location, ...(state === 'threw' ? { state: 'failed', cause: 'exception' } : { state }) };
+      return {
+        id,
+        message: 'No.',
+        location,
+        ...(state === 'threw' ? { state: 'failed', cause: 'exception' } : { state }),
+      };
     });
     return { outcome: { ...cases[0], kind: cases[0]!.state }, cases } as unknown as Verdict;
   };
