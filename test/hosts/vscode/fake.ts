@@ -547,7 +547,7 @@ export function createFake(): Fake {
         Object.assign(id === 'result' ? statusBarItem : statusBarButton, {
           ...track('status bar item'),
           show: no,
-          hide: () => delete statusBarButton.command,
+          hide: () => (id === 'result' ? delete statusBarItem.text : delete statusBarButton.command),
         }),
       registerWebviewPanelSerializer: (viewType: string, serializer: vscode.WebviewPanelSerializer) => {
         serializers.set(viewType, serializer);

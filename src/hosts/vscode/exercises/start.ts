@@ -44,7 +44,7 @@ export interface StartServices extends EarlierWorkServices {
   readonly extensionUri: vscode.Uri;
   readonly globalState: GlobalState;
   readonly failures: Kept;
-  readonly testing: Pick<ExerciseTesting, 'rounds' | 'copyResults'>;
+  readonly testing: Pick<ExerciseTesting, 'rounds' | 'copyResults' | 'status'>;
   readonly desk: Desk;
   readonly pages: PanelManager<ExerciseContract, ExerciseSubject>;
 }
@@ -126,6 +126,8 @@ async function startIn(
   await progress.update((before, now) => recordStart(before, { kind: 'exercise', ...ref }, now));
   const copy = { folder: target.folder, found };
   if (target.isNew) {
+    // The status bar names only the exercise, so an earlier copy's result would pass for this one's.
+    services.testing.status.clear();
     await services.testing.copyResults.clear(copy);
     await forgetFailures(services.failures, copy);
     await services.testing.rounds.update(copy, (_, now) => startRound(now));

@@ -46,6 +46,11 @@ export class ResultStatus implements Disposable {
     this.show(this.vscode.l10n.t("{0}: the tests can't run", subject), reason);
   }
 
+  clear(): void {
+    this.item?.hide();
+    this.button?.hide();
+  }
+
   dispose(): void {
     this.item?.dispose();
     this.button?.dispose();

@@ -36,6 +36,12 @@ describe('the result in the status bar', () => {
     });
   });
 
+  it('disappears with its button when it is cleared', () => {
+    const { status, statusBarItem, statusBarButton } = afterFailure();
+    status.clear();
+    assert.deepEqual([statusBarItem.text, statusBarButton.command], [undefined, undefined]);
+  });
+
   it('loses the button when the next tests begin', () => {
     const { status, statusBarItem, statusBarButton } = afterFailure();
     status.begin('Counter');
