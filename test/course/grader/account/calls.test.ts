@@ -169,13 +169,39 @@ describe('the account of a test’s calls', () => {
     assert.deepEqual(evidenceOf(account({ event: other, remark: 'A' }, { event: { ...own }, remark: 'B' })), []);
   });
 
-  it('marks the callers of a helper, if that tells two pieces of evidence apart', () => {
+  it('marks the line that sent a request, whichever lines called it', () => {
     const [refund, reserve] = [10, 20].map((caller) => {
       lines = [50, caller, 3];
       return { event: journal.request('call', []), remark: 'sent' };
     });
     const linesOf = (...evidence) => evidenceOf(account(...evidence)).map(({ place }) => place.line);
-    assert.deepEqual([linesOf(refund), linesOf(refund, reserve)], [[50], [10, 20]]);
+    assert.deepEqual([linesOf(refund), linesOf(refund, reserve)], [[50], [50, 50]]);
+  });
+
+  it('gives a request with its response the time of the one that the remark is about', () => {
+    let now = 20;
+    journal = new Journal(() => now, {});
+    const request = journal.request('call', []);
+    now = 30;
+    journal.respond(request, { error: 'broken' });
+    const timeOf = (event) => evidenceOf(account({ event, remark: 'so' }))[0].at;
+    assert.deepEqual([timeOf(request), timeOf(request.end)], [20, 30]);
+  });
+
+  it('marks the sync of a lost write without blame, if the driver has warned about its line', () => {
+    lines = [31];
+    write('limit');
+    lines = [34];
+    journal.observe({ kind: 'sync', promise: 1 });
+    journal.crash();
+    const marksAfterWarningAt = (line) => {
+      const warning = new ErrorValue({ name: 'Warning', message: '', stack: '', instanceOf: [] });
+      const thrown = [new LearnerError(warning, [{ file: 'index.ts', line, column: 1 }])];
+      const failure = Object.assign(new ExpectationError('No.', {}), { thrown });
+      return evidenceOf(accountOfJournal(journal, failure)).map(({ place, finding }) => [place.line, finding]);
+    };
+    assert.deepEqual(marksAfterWarningAt(34), [[34, { remark: 'not awaited', role: 'cause' }]]);
+    assert.deepEqual(marksAfterWarningAt(7), []);
   });
 
   it('tells two syncs apart, and blames only a lost write whose sync never began', () => {
@@ -227,15 +253,15 @@ describe('the account of a test’s calls', () => {
     assert.equal(drawn().at(-1), 'worker1 to list(): list()');
   });
 
-  it('gives each named worker a lane and its own sentences, however many there are', () => {
-    const names = ['ann', 'ben', 'cem', 'dan', 'eve'];
+  it('gives each named worker a lane and its own sentences, under exactly that name', () => {
+    const names = ['Ann', 'Ben', 'Cem', 'w1', 'w2'];
     for (const [id, name] of names.entries()) journal.create('Lease', [new CallbackRef(id, 'send')]).name = name;
     const evidence = names.map((_, id) => ({ event: journal.request('send', [], id), remark: 'sent' }));
     assert.deepEqual(
       drawn(account(...evidence)).flatMap((row) => /^(\w+) to send/.exec(row)?.[1] ?? []),
-      ['Ann', 'Ben', 'Cem', 'Dan', 'Eve'],
+      names,
     );
-    assert.equal(sentences().at(-1), 'Eve calls send().');
+    assert.equal(sentences().at(-1), 'w2 calls send().');
   });
 
   it('holds a lost write at fault only if the test cites it as the cause, and no sync had begun', () => {

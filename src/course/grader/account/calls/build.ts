@@ -1,10 +1,8 @@
 /** Builds the account of a failure on a test's machine, where the test calls the learner's code. */
-import type { Entry } from '../../grading/journal-entry.ts';
 import type { Journal } from '../../grading/journal.ts';
 import type { Sources } from '../../job/sources.ts';
-import type { Location } from '../../verdict.ts';
 import type { Account, AccountEvent, Participant } from '../account.ts';
-import { causeOf, findCitedByRun, findCitedByTest, findTellingFrame } from './evidence.ts';
+import { causeOf, findCitedByRun, findCitedByTest, frameOf, withUnawaitedSyncs } from './evidence.ts';
 import { Lanes } from './lanes.ts';
 import { buildRows, LEFT_OUT, type Row } from './rows.ts';
 import { selectEntries, selectKept, selectShown } from './selection.ts';
@@ -17,8 +15,9 @@ export function buildCallAccount(
   failure: unknown,
   sources: Pick<Sources, 'placeOf' | 'lineAt'>,
 ): Account | undefined {
-  const byTest = findCitedByTest(causeOf(failure), journal.run);
-  const cited = byTest.size > 0 ? byTest : findCitedByRun(causeOf(failure), journal.entries, sources);
+  const cause = causeOf(failure);
+  const byTest = findCitedByTest(cause, journal.run);
+  const cited = withUnawaitedSyncs(byTest.size > 0 ? byTest : findCitedByRun(cause, journal.entries, sources), cause);
   const stretches = selectEntries(journal, cited);
   const lanes = new Lanes(stretches.flat(), journal.severalOf);
   const all = buildRows(stretches, journal.endsAt, cited, lanes);
@@ -28,26 +27,22 @@ export function buildCallAccount(
 
   const endsOf = ({ entries: [entry] }: Row): readonly Participant[] => (entry ? lanes.endsOf(entry) : []);
   const participants = orderLanes(rows.flatMap(endsOf));
-  const evidence = [...cited.keys()].filter((entry) => cited.get(entry));
-  const findPlace = (entry: Entry): Location | undefined => {
-    // An error is at the line that threw it, even in a helper. No runtime reports the line of a call or a `return`.
-    const frame = findTellingFrame(entry, entry.kind !== 'return' && evidence.includes(entry) ? evidence : []);
-    return frame && sources.placeOf(frame);
-  };
   const events = rows.map((row): AccountEvent => {
     const [first, last = first] = row.entries;
     const isShown = shown.has(row) && row !== LEFT_OUT;
     if (!first || !last) return { ...row.words, isShown };
     const [from, to] = endsOf(row).map((end) => participants.findIndex(({ name }) => name === end.name));
     const finding = cited.get(first) ?? cited.get(last);
+    const frame = frameOf(cited.get(first) ? first : last);
     return {
       ...row.words,
       from,
       to,
-      at: first.at,
+      // A remark about a reply needs the reply's time, even if one row also has the request.
+      at: (cited.get(last) ? last : first).at,
       outcome: first.isLost ? 'lost' : last.error === undefined ? undefined : 'error',
       types: first.types,
-      place: findPlace(cited.get(first) ? first : last),
+      place: frame && sources.placeOf(frame),
       finding,
       isShown,
     };

@@ -47,21 +47,26 @@ export function findCitedByRun(failure: unknown, entries: readonly Entry[], sour
 }
 
 /**
- * The innermost line that tells an entry from the other evidence. A helper such as `retry()` sends every request, so
- * two requests differ only in the lines that called it.
+ * Adds the syncs that the cited writes were waiting for, if the driver has warned that nothing awaits them. The failure's
+ * message names their line, so it needs a mark.
  */
-export function findTellingFrame(entry: Entry, evidence: readonly Entry[]): Frame | undefined {
-  const frames = framesOf(entry);
-  const depths = evidence.map(framesOf).map((others) =>
-    frames.findIndex(({ file, line }, depth) => {
-      const other = others[depth];
-      return other !== undefined && (other.file !== file || other.line !== line);
-    }),
-  );
-  return frames[Math.max(0, ...depths)];
+export function withUnawaitedSyncs(cited: Cited, failure: unknown): Cited {
+  const thrown = failure instanceof ExpectationError ? failure.thrown : [];
+  const warned = thrown.find((error) => error.thrown.name === 'Warning')?.frames[0];
+  const all = new Map(cited);
+  for (const { isLost, sync } of cited.keys()) {
+    const frame = sync && frameOf(sync);
+    if (isLost && sync && warned && frame?.file === warned.file && frame.line === warned.line)
+      all.set(sync, { remark: 'not awaited', role: 'cause' });
+  }
+  return all;
 }
 
-/** A response arrives at the line that sent the request. */
-function framesOf({ frames, start }: Entry): readonly Frame[] {
-  return frames.length === 0 && start ? start.frames : frames;
+/**
+ * The line that did what an entry records, even in a helper, because a remark such as "charged the card" isn't true of
+ * the helper's callers. A response arrives at the line that sent the request. No runtime reports the line of a call or a
+ * `return`.
+ */
+export function frameOf({ frames, start }: Entry): Frame | undefined {
+  return frames[0] ?? start?.frames[0];
 }

@@ -1,5 +1,4 @@
 /** Says who takes part in each entry of a journal: callers, the learner's objects, the disk and services. */
-import { capitalized } from '../../../../shared/util/text.ts';
 import type { CallbackOptions } from '../../grading/api.ts';
 import type { Entry } from '../../grading/journal-entry.ts';
 import type { Participant } from '../account.ts';
@@ -36,7 +35,7 @@ export class Lanes {
   /** The subject of a sentence about what the learner's code does. */
   actorOf(entry: Entry): string {
     const { object } = entry;
-    if (object?.name !== undefined) return capitalized(object.name);
+    if (object?.name !== undefined) return object.name;
     return object && this.severalOf.has(object.className) ? this.variableOf(entry)! : 'Your code';
   }
 

@@ -66,7 +66,7 @@ export class Explanation {
     const mark = this.run.marks.get(event);
     const place = this.placeOf(event);
     const method = mark && !place ? this.methodOf(event, mark) : undefined;
-    const isAtFault = mark?.role === 'cause' && event.kind === 'write' && event.isErased && !event.sync;
+    const isAtFault = this.isAtFault(event);
     return {
       ...this.narrate(event),
       at: Math.round(event.time / MILLISECOND),
@@ -93,8 +93,14 @@ export class Explanation {
   /** The line that the run has recorded for an event. An assignment or a message's arrival leaves no such trace. */
   private placeOf(event: RunEvent): CodePlace | undefined {
     const { lines = [] } = event;
-    // A timer's duration is computed where it is set, even if that is a helper.
-    return this.places.lineAmong(event.kind === 'timer' ? lines.slice(0, 1) : lines);
+    // A remark is true of the line that acted, even in a helper. But a shared helper isn't to blame for a missing sync.
+    return this.places.lineAmong(this.isAtFault(event) ? lines : lines.slice(0, 1));
+  }
+
+  private isAtFault(event: RunEvent): boolean {
+    return (
+      this.run.marks.get(event)?.role === 'cause' && event.kind === 'write' && event.isErased === true && !event.sync
+    );
   }
 
   private methodOf(event: RunEvent, { moment }: Mark): string | undefined {
