@@ -98,14 +98,17 @@ export class Database {
     if (last && !this.isNecessary(key, last)) {
       const others = [...this.logs.values()].filter((other) => other !== log);
       const state = last.to > t.now ? 'is still in flight' : `returned ${t.now - last.to} ms ago`;
+      const older = log.reads.slice(0, -1).findLast(({ to }) => to > last.from && to <= t.now);
       t.expect.fail(
         `The cache read "${key}" from the database again, although its last read ${state} and the key hasn’t been written since.`,
         {
           hint: hintForNeedlessRead(log, others, t.now),
           evidence: [
-            ...citeRead(log.reads.slice(0, -1).findLast(({ to }) => to > last.from && to <= t.now)),
+            ...citeRead(older),
+            // This write made the older read stale.
+            ...citeWrite(older && log.writes.findLast(({ to }) => to >= older.from && to <= last.from)),
             ...citeWrite(others.flatMap(({ writes }) => writes).findLast(({ to }) => to >= last.from && to <= t.now)),
-            ...citeRead(last),
+            ...citeRead(last, 'end'),
             cite.failure(event, 'read the key again'),
           ],
         },

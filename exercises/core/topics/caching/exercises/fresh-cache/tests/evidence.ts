@@ -3,11 +3,15 @@ import type { Call, Evidence } from 'dsim/grading';
 import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
 import type { Span } from './diagnosis.ts';
 
-export function citeRead(read: Span | undefined): Evidence[] {
+/** @param marked the end that gets the number, and whose time the picture shows */
+export function citeRead(read: Span | undefined, marked: 'start' | 'end' = 'start'): Evidence[] {
   if (!read) return [];
   const { event, fate, value } = read;
   if (fate !== 'answered' && event?.end) return [cite.plain(event), cite.context(event.end, 'this read failed')];
-  return [cite.context(event, value === null ? 'read a missing key' : `read "${value}"`), cite.plain(event?.end)];
+  const remark = value === null ? 'read a missing key' : `read "${value}"`;
+  return marked === 'end' && event?.end
+    ? [cite.plain(event), cite.context(event.end, remark)]
+    : [cite.context(event, remark), cite.plain(event?.end)];
 }
 
 export function citeWrite(write: Span | undefined): Evidence[] {

@@ -39,6 +39,8 @@ export interface Attempt extends Payment {
 export interface Finding {
   readonly message: string;
   readonly hint: string;
+  /** The attempts that the message refers to, which the picture has to show. */
+  readonly attempts?: readonly Attempt[];
 }
 
 export const MINUTE = 60 * 1000;

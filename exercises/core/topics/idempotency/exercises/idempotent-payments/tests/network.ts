@@ -135,7 +135,10 @@ export class CardNetwork {
     if (actual === times) return;
     const details = { expected: sayTimes(times), actual: sayTimes(actual), evidence: this.citeCard(card) };
     const charge = ledger.attempts.findLast((each) => each.card === card && each.isCharge);
-    if (charge && actual > times) this.fail(explainExtraCharge(ledger, this.requestFor(charge)!), details);
+    if (charge && actual > times) {
+      const finding = explainExtraCharge(ledger, this.requestFor(charge)!);
+      this.fail(finding, { ...details, evidence: [...details.evidence, ...(finding.attempts ?? []).map(citeAttempt)] });
+    }
     this.fail(
       {
         message: `A payment with ${card} was answered without a charge of its own.`,

@@ -28,7 +28,7 @@ function explainUnusedKey(ledger: Ledger, request: Request): Finding {
   if (!old)
     return {
       message: `The first request with the key ${key} got a ${answer?.status}, and the card network wasn’t asked.`,
-      hint: 'Each key is a payment of its own. Keep both the stored record and the in-progress marker under the client’s exact key.',
+      hint: hintForNewKey(ledger, request),
     };
   const message = `${key} was first used ${hours(at - old.since)} ago, so it has expired. But a new payment with it got a ${answer?.status}, and the card network wasn’t asked.`;
   if (at - old.at < DAY)
@@ -47,6 +47,15 @@ function explainUnusedKey(ledger: Ledger, request: Request): Finding {
     message,
     hint: `Does pay() check the age of the record before it replays a stored ${answer?.status}, and is the limit exactly 24 hours?`,
   };
+}
+
+function hintForNewKey({ requests }: Ledger, request: Request): string {
+  if (request.answer?.status === 503)
+    return 'A 503 means that charge() timed out, but charge() was never called. If an error handler returns this 503, print the error that it handles, because your own code may have caused it.';
+  // Keys can only be mixed up once there is another one.
+  return requests.indexOf(request) > 0
+    ? 'Each key is a payment of its own. Keep both the stored record and the in-progress marker under the client’s exact key.'
+    : 'A new key is a new payment, so call charge() and return its outcome.';
 }
 
 function explainMissedMismatch(ledger: Ledger, request: Request, owner: Request): Finding {

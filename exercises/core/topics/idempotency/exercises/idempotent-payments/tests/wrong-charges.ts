@@ -34,8 +34,14 @@ export function explainExtraCharge(ledger: Ledger, request: Request): Finding {
       message: `${twice}. The service had got the card network’s response, but asked again after the network had forgotten it.`,
       hint: 'Does a background retry save and sync its response, and close the payment, just as pay() does?',
     };
-  const { message, hint } = explainSilence(ledger, request, inTime.at(-1)!, first.at + HOUR);
-  return { message: `${twice}, because the card network had forgotten the first charge. ${message}`, hint };
+  const last = inTime.at(-1)!;
+  const next = attempts[attempts.indexOf(last) + 1] ?? second;
+  const { message, hint } = explainSilence(ledger, request, last, next.at);
+  return {
+    message: `${twice}, because the card network had forgotten the first charge. ${message}`,
+    hint,
+    attempts: [last, next],
+  };
 }
 
 export function explainSharedKey(key: string, first: Request, second: Request): Finding {
