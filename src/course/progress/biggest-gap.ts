@@ -3,7 +3,7 @@ import { greatest } from '../../shared/util/greatest.ts';
 import { groupBy } from '../../shared/util/group-by.ts';
 import { listFlawsToPractice, type FlawToPractice } from '../drills/flaws.ts';
 import { playsOf } from '../drills/rotation.ts';
-import { gapsOfMock, type PastInterview } from '../interview/past.ts';
+import { challengesOfMock, gapsOfMock, type PastInterview } from '../interview/past.ts';
 import { STAGE_TOPICS, type PracticedStage } from '../interview/report/gaps.ts';
 import type { DesignDrill } from '../pack/design-drills/drill.ts';
 import { designDrillsOf } from '../pack/design-drills/offered.ts';
@@ -17,7 +17,8 @@ import { lessonKey, questionKey, reviewsOf, type Progress } from './progress.ts'
 import { listMissedChallenges } from './readiness.ts';
 
 export type Evidence =
-  | { readonly kind: 'open flaw' | 'missed challenge'; readonly subject: string }
+  | { readonly kind: 'open flaw'; readonly test: string }
+  | { readonly kind: 'missed challenge'; readonly subject: string }
   | { readonly kind: 'skipped stage'; readonly stage: PracticedStage }
   | { readonly kind: 'missed drill'; readonly drill: DesignDrill }
   | { readonly kind: 'wrong estimates' | 'missed question' };
@@ -73,7 +74,8 @@ function listMockSigns(progress: Progress, past: readonly PastInterview[], packs
   const flaws = listFlawsToPractice(past, progress, packs);
   const ofFlaws = flaws.flatMap(({ mock, challengeId, practice }): Sign[] => {
     const { subject = '', topic } = mock.challenges?.find(({ id }) => id === challengeId) ?? {};
-    const evidence = { kind: 'open flaw', subject } as const;
+    const title = challengesOfMock(mock)?.find(({ id }) => id === challengeId)?.title ?? '';
+    const evidence = { kind: 'open flaw', test: title === '' ? subject : title } as const;
     if (!practice) return unlessPracticed(topic, mock, evidence);
     return [{ subject: 'drillId' in practice ? subjectOfDrill(practice, packs) : practice.topic, evidence, practice }];
   });

@@ -57,7 +57,7 @@ describe('the reducer of an interview', () => {
     assert.deepEqual(await play(MOCK), {
       phases: 'estimates design challenges questions wrap-up review',
       effects: ['keepText', 'keepText', 'keepText', 'keepInterview', 'record'],
-      result: 'Your design held in the only test that ran, but you wrote no API or data model.',
+      result: "Your design held in 1 test, but another didn't run, and you wrote no API or data model.",
     }));
 
   it('gives feedback after each stage of a guided round, and records no result', async () => {

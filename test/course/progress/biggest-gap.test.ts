@@ -42,6 +42,25 @@ describe("a learner's biggest gap", () => {
   it('adds up what a mock and a drill show about one topic', () =>
     assert.equal(gapOf(play(answer(NO_PROGRESS, 'cap', 5, false), false), failed), 'retries: open flaw, missed drill'));
 
+  it('names the test that failed', () => {
+    const titled = mock([{ ...failed.challenges[0], title: 'Everybody retries' }]);
+    const { evidence } = findBiggestGap(NO_PROGRESS, [titled], packs);
+    assert.deepEqual(evidence, [{ kind: 'open flaw', test: 'Everybody retries' }]);
+  });
+
+  it("is the skipped estimates once the same mock's flaw is practiced, or if more speaks against them", () => {
+    const poor = mock(failed.challenges, { asked: [], ended: [{ stage: 'estimates', text: '' }] });
+    const learners = [NO_PROGRESS, play(NO_PROGRESS, true, noon + 1), answer(NO_PROGRESS, 'estimation', 2, false)];
+    assert.deepEqual(
+      learners.map((progress) => gapOf(progress, poor)),
+      [
+        'retries: open flaw',
+        'estimation: skipped stage',
+        'estimation: skipped stage, missed question, missed question',
+      ],
+    );
+  });
+
   it('closes when the drill is solved on a later day', () =>
     assert.equal(gapOf(play(play(NO_PROGRESS, false), true, noon + DAY), failed), undefined));
 

@@ -110,11 +110,19 @@ describe('Home', () => {
       [count, ...note.map(({ label, action }) => action ?? label)],
       ['2 of 2 topics', 'Revisit ', 'openQuestions sample/order/why'],
     );
-    assert.deepEqual(lines((await learner.home()).mistakes)[0], 'Practice: 1 mistake comes back');
+    assert.deepEqual(lines((await learner.home()).mistakes)[0], 'Practice: 1 mistake to review');
     learner.knows = () => true;
     learner.sleep();
     await learner.finishDay();
     assert.deepEqual((await module()).note, []);
+  });
+
+  it('asks nobody to revisit a topic before they have read its lesson', async () => {
+    const learner = await newcomer();
+    learner.challenges = [{ ...learner.challenges[0], standing: 'unsolved' }];
+    learner.knows = () => false;
+    await learner.mockInterview({ packId: 'sample', topicId: 'order', questionId: 'shop' });
+    assert.doesNotMatch(standingInWords((await learner.home()).standing).join(), /Revisit/);
   });
 
   it('names the gap that a mock has shown, and practices it, even without a date', async () => {

@@ -1,4 +1,6 @@
 /** What mattered most in a mock, in the one sentence that its review, Home and the lists share. */
+import type { Outcome } from '../../../shared/contract/report.ts';
+import { counted } from '../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../shared/util/text.ts';
 import { findGaps, type Gap, type MockRecord, type PracticedStage } from './gaps.ts';
 import { isTest, outcomeOf } from './outcome.ts';
@@ -20,9 +22,13 @@ export function headlineOf(record: MockRecord): string {
     const named = gaps.filter(({ kind }) => SERIOUS.has(kind) || kind === 'unwritten stages').slice(0, 2);
     return capitalized(named.map(describeGap).join(', and '));
   }
-  const held = describeHeld(record);
-  const clauses = [held ?? 'Nothing was tested', ...gaps.slice(0, 1).map(describeGap)];
-  return clauses.join(held ? ', but ' : ', and ');
+  const outcomes = record.challenges.filter(isTest).map(outcomeOf);
+  const held = describeHeld(outcomes);
+  const caveats = gaps.slice(0, 1).map(describeGap);
+  if (held === undefined) return ['Nothing was tested', ...caveats].join(', and ');
+  const unrun = outcomes.filter((outcome) => outcome === 'not tested').length;
+  if (unrun > 0) caveats.unshift(`${unrun === 1 ? 'another' : `${unrun} others`} didn't run`);
+  return caveats.length === 0 ? held : `${held}, but ${caveats.join(', and ')}`;
 }
 
 /** A gap as a clause, such as "you skipped the estimates". */
@@ -48,13 +54,12 @@ export function describeGap(gap: Gap): string {
   }
 }
 
-function describeHeld({ challenges }: MockRecord): string | undefined {
-  const outcomes = challenges.filter(isTest).map(outcomeOf);
+function describeHeld(outcomes: readonly Outcome[]): string | undefined {
   const fixes = outcomes.filter((outcome) => outcome === 'broke, then held').length;
   const held = outcomes.filter((outcome) => outcome === 'held').length + fixes;
   if (held === 0) return undefined;
   const subject = fixes === 0 ? 'Your design' : `After ${fixes === 1 ? 'a fix' : `${fixes} fixes`}, your design`;
-  return `${subject} held in ${share(held, held, 'test')}${held < outcomes.length ? ' that ran' : ''}`;
+  return `${subject} held in ${held < outcomes.length ? counted(held, 'test') : share(held, held, 'test')}`;
 }
 
 function share(count: number, total: number, noun: string): string {

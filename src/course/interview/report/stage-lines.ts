@@ -13,6 +13,8 @@ type Line = Omit<StageLine, 'name'>;
 
 const MINUTE = 60_000;
 const SKIPPED: Line = { tone: 'failed', facts: ['Skipped'] };
+/** The candidate may have said it aloud, so it earns nothing and costs nothing. */
+const UNWRITTEN: Line = { tone: 'unchecked', facts: ['Nothing written'] };
 
 export function listStageLines(interview: Interview): StageLine[] {
   const { stages, state } = interview;
@@ -26,9 +28,7 @@ export function listStageLines(interview: Interview): StageLine[] {
     Design: describeDesign(interview),
     Tests: describeTests(interview),
     'Deep dives': describeDives(interview),
-    'Wrap-up': unlessSkipped('wrap-up', () =>
-      absenceOf('wrap-up', record) ? { tone: 'unchecked', facts: ['Nothing written'] } : describeWords(interview),
-    ),
+    'Wrap-up': unlessSkipped('wrap-up', () => (absenceOf('wrap-up', record) ? UNWRITTEN : describeWords(interview))),
   };
   return Object.entries(lines).flatMap(([name, line]) => (line ? { name, ...line } : []));
 }
@@ -47,7 +47,8 @@ function describeQuestions({ facts, unasked, forgotten }: Stages): Line {
   if (key.length === 0) return { tone: 'unchecked', facts: ['Not checked'] };
   const asked = key.filter((fact) => !unasked.includes(fact)).length;
   // A fact that the candidate has stated, or may have asked for in other words, earns nothing and costs nothing.
-  const tone = 2 * asked >= key.length ? 'good' : 2 * forgotten.length <= key.length ? 'unchecked' : 'mixed';
+  const shortfall = asked === 0 ? 'failed' : 'mixed';
+  const tone = 2 * asked >= key.length ? 'good' : 2 * forgotten.length <= key.length ? 'unchecked' : shortfall;
   return { tone, facts: [`${asked} of ${counted(key.length, 'key question')}`] };
 }
 
@@ -71,7 +72,7 @@ function describeEstimates({ answers, state: { review } }: Interview): Line {
 
 function describeApiAndData(interview: Interview, record: MockRecord): Line {
   const [api, data] = [absenceOf('api', record), absenceOf('data-model', record)];
-  if (api && data) return api === 'skipped' ? SKIPPED : { tone: 'mixed', facts: ['Nothing written'] };
+  if (api && data) return api === 'skipped' ? SKIPPED : UNWRITTEN;
   if (!api && !data) return describeWords(interview);
   return { tone: 'mixed', facts: [api ? 'No API' : 'No data model'] };
 }
@@ -98,7 +99,8 @@ function describeTests({ challenges }: Interview): Line {
   });
   if (results.includes('still breaks') || results.every((each) => each === 'skipped')) return { tone: 'failed', facts };
   if (results.includes('skipped') || results.includes('broke, then held')) return { tone: 'mixed', facts };
-  return { tone: results.includes('held') ? 'good' : 'unchecked', facts };
+  if (!results.includes('held')) return { tone: 'unchecked', facts };
+  return { tone: results.includes('not tested') ? 'mixed' : 'good', facts };
 }
 
 function describeDives({ challenges }: Interview): Line | undefined {

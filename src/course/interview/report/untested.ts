@@ -21,20 +21,18 @@ export function tellUntested(records: readonly ChallengeRecord[], planned: reado
       return challenge?.traffic.map(({ name }) => name) ?? title;
     });
   const incidents = runs.filter(({ kind }) => kind === 'incident');
-  const untested = [
-    besides('load', operations),
-    besides(
-      'outages and slowdowns',
-      incidents.map(({ title }) => title),
-    ),
-    besides(
-      'races',
-      races.map(({ title }) => title),
-    ),
+  const kinds = { load: operations, outages: incidents, races };
+  const untested = Object.entries(kinds).flatMap(([kind, { length }]) => (length === 0 ? kind : []));
+  const tested = [
+    ...(operations.length > 0 ? [`the load of ${listed([...new Set(operations)].map(quoted))}`] : []),
+    ...[...incidents, ...races].map(({ title }) => quoted(title)),
   ];
-  return { title: capitalized(untested.join('; ')), reason: 'No run in this interview covered them.' };
+  return {
+    title: untested.length > 0 ? capitalized(listed(untested)) : 'Everything else',
+    reason: `This interview only tested ${tested.join(', and ')}.`,
+  };
 }
 
-function besides(what: string, tested: readonly string[]): string {
-  return tested.length === 0 ? what : `${what} other than ${listed([...new Set(tested)].map((each) => `“${each}”`))}`;
+function quoted(name: string): string {
+  return `“${name}”`;
 }

@@ -84,14 +84,14 @@ function labelTask(vscode: VsCode, progress: Progress, task: Task): TaskLabel {
       return line(l10n.t('Check'), commandOf('practice', l10n.t('Quick Check'), { check: true }));
     case 'review':
       return {
-        ...line(l10n.t('Review'), commandOf('practice', l10n.t('Review'))),
+        ...line(l10n.t('Review'), commandOf('practice', l10n.t('Review questions'))),
         label: l10n.t('What you missed, and what is due'),
       };
     case 'revisit': {
       const { title, packId, topicId } = task.topic;
       return line(
         l10n.t('Review'),
-        commandOf('practice', l10n.t('{0}, weak in your last mock', title), { packId, topicId }),
+        commandOf('practice', l10n.t('{0}, weak in an earlier mock', title), { packId, topicId }),
       );
     }
     case 'assessment': {

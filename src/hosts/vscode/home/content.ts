@@ -134,8 +134,7 @@ function menuLines({ l10n }: VsCode, hasDate: boolean): Line[] {
 function mistakeLines({ l10n }: VsCode, open: number, returning: number): Line[] {
   const practice = {
     label: l10n.t('Practice'),
-    detail:
-      returning === 1 ? l10n.t('1 mistake comes back') : l10n.t('{0} mistakes come back, a few in each set', returning),
+    detail: returning === 1 ? l10n.t('1 mistake to review') : l10n.t('{0} mistakes to review', returning),
     command: commandOf('practice', ''),
   };
   const page = {

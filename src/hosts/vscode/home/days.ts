@@ -63,12 +63,13 @@ export async function buildToday(
     buildRow({ ...line, minutes: 0, isDone: true }, actions, false),
   );
   const isExtra = (line: PlanLine): boolean => line.isDone && agenda.plan.doneAhead.includes(line.task);
+  const listed = lines.filter((line) => !isExtra(line));
   const rows = lines
     .toSorted((one, other) => Number(isExtra(one)) - Number(isExtra(other)))
     .map((line) => buildRow(line, actions, line === next));
   return {
     title: isDayDone ? l10n.t("You're done for today") : formatTodayTitle(vscode, subjects),
-    detail: isDayDone ? upcomingText : formatTimeLeft(vscode, lines),
+    detail: isDayDone ? upcomingText : formatTimeLeft(vscode, listed),
     motif: motifOf(subjects[0], day.packs),
     rows: [...rows, ...finished],
     next: command ? actions.command(command) : null,

@@ -1,11 +1,13 @@
 /** A line of "Where you stand" for each module: how many of the plan's topics are completed, and what to do next. */
 import { topicOf, type Task } from '../../../course/plan/task.ts';
+import { isCompleted } from '../../../course/progress/path.ts';
+import { lessonKey } from '../../../course/progress/progress.ts';
 import { shortTitle } from '../course/plan-lines.ts';
 import type { VsCode } from '../host.ts';
 import type { PathView } from './path.ts';
 import { noteOn, noteOnNext, type Candidate, type Row } from './standing-row.ts';
 
-export function listModuleRows(vscode: VsCode, { packs, agenda }: Candidate, path: PathView): Row[] {
+export function listModuleRows(vscode: VsCode, { packs, progress, agenda }: Candidate, path: PathView): Row[] {
   const { l10n } = vscode;
   return packs
     .flatMap(({ modules }) => modules)
@@ -16,8 +18,10 @@ export function listModuleRows(vscode: VsCode, { packs, agenda }: Candidate, pat
         topics.length,
       ];
       if (of === 0) return [];
+      // A mock or the Quick Check can leave a miss in a topic that the learner has yet to study.
       const missed = topics
         .filter((each) => each.missed > 0)
+        .filter(({ topic }) => topic.lesson === null || isCompleted(progress, lessonKey(topic)))
         .map(({ topic }) => ({ label: shortTitle(topic), command: path.commandToRevisit(topic) }));
       const isInModule = (task: Task): boolean =>
         task.kind !== 'say' && topics.some(({ topic }) => topic === topicOf(task));

@@ -169,7 +169,9 @@ function technical(vscode: VsCode, { packs, progress, agenda }: Candidate): Row 
     command: commandOf('interviewQuestions', '', { learnFirst: true }),
   };
   const missed = commandOf('interviewQuestions', '', { kind: 'question', result: 'missed' });
-  return describeAnswers(vscode, title, listLatestResults(progress, all), unanswered, missed);
+  const row = describeAnswers(vscode, title, listLatestResults(progress, all), unanswered, missed);
+  // The course's target leaves out these answers, in the same words.
+  return row && { ...row, count: l10n.t('{0} of {1} by your own marks', row.done, row.of) };
 }
 
 function troubleshooting(vscode: VsCode, { packs, progress }: Candidate): Row | undefined {

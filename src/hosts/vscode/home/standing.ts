@@ -112,7 +112,7 @@ function describeBiggestGap(vscode: VsCode, candidate: Candidate): { gap: string
 function describeEvidence({ l10n }: VsCode, evidence: Evidence, all: readonly Evidence[]): string {
   switch (evidence.kind) {
     case 'open flaw':
-      return l10n.t("your design failed a mock's test on “{0}”", evidence.subject);
+      return l10n.t('your design failed the test “{0}” in a mock', evidence.test);
     case 'missed challenge':
       return l10n.t("you missed a mock's challenge on “{0}” at the first try", evidence.subject);
     case 'skipped stage':

@@ -15,7 +15,10 @@ describe('the headline of a mock', () => {
   for (const [headline, state] of [
     ['Your design held in both tests', { challenges: [HELD, HELD] }],
     ['After a fix, your design held in the only test', { challenges: [FIXED] }],
-    ['Your design held in the only test that ran', { challenges: [HELD, { ...HELD, standing: 'not checked' }] }],
+    [
+      "Your design held in 1 test, but another didn't run",
+      { challenges: [HELD, { ...HELD, standing: 'not checked' }] },
+    ],
     ['Your design failed 2 of 3 tests', { challenges: [BROKEN, HELD, BROKEN] }],
     ['Your architecture has a flaw', { challenges: [{ ...BROKEN, kind: 'boxes' }] }],
     ['You skipped 1 of 2 tests', { challenges: [HELD, SKIPPED] }],

@@ -34,7 +34,27 @@ describe("the lines for a mock's stages", () => {
 
   it('tell a skipped stage from one that may have been said aloud', async () => {
     const lineIn = async (isSpoken) => told((await finish({ text: '', isSpoken })).interview())['API and data'];
-    assert.deepEqual([await lineIn(true), await lineIn(false)], ['failed: Skipped', 'mixed: Nothing written']);
+    assert.deepEqual([await lineIn(true), await lineIn(false)], ['failed: Skipped', 'unchecked: Nothing written']);
+  });
+
+  it('are green for the tests only if all of them ran', async () => {
+    const interview = (await finish()).interview();
+    const lineAfter = (...standings) =>
+      told(interview.with({ challenges: standings.map((standing) => ({ kind: 'load', standing })) })).Tests;
+    assert.deepEqual(
+      [lineAfter('held'), lineAfter('held', 'not checked')],
+      ['good: 1 held', 'mixed: 1 held,1 not tested'],
+    );
+  });
+
+  it('give no partial credit for asking none of the key questions', async () => {
+    const interview = (await finish()).interview();
+    const value = [{ essential: true }];
+    const stages = Object.create(interview.stages, { facts: { value }, unasked: { value }, forgotten: { value } });
+    assert.equal(
+      told(Object.create(interview, { stages: { value: stages } })).Requirements,
+      'failed: 0 of 1 key question',
+    );
   });
 
   it('stand under the headline that the lists show, and the practice for its first gap', async () => {

@@ -14,18 +14,18 @@ describe('what a review says was never tested', () => {
     assert.match(
       tellUntested([{ id: 'noon', kind: 'incident', title: 'Outage', run: {} }], [{ ...PLANNED[0], kind: 'incident' }])
         .title,
-      /^Load;/,
+      /^Load and races$/,
     ));
 
   it('is all but the operations and races that ran', () =>
-    assert.equal(
+    assert.deepEqual(
       tellUntested(
         [
           { id: 'noon', kind: 'load', run: {} },
           { kind: 'race', title: 'Last seat', flow: {} },
         ],
         PLANNED,
-      ).title,
-      'Load other than “order” and “view”; outages and slowdowns; races other than “Last seat”',
+      ),
+      { title: 'Outages', reason: 'This interview only tested the load of “order” and “view”, and “Last seat”.' },
     ));
 });

@@ -60,7 +60,7 @@ function explainIncident(run: Run, metrics: Metrics): readonly string[] {
     return sentences;
   }
   if (challenge.incident!.meanwhile && incidentTime > 0)
-    sentences.push('That was short enough for few requests to fail.');
+    sentences.push('Because the interruption was brief, few requests failed.');
   const threads = tellThreads(run, metrics);
   const isSilent = sentences.length + threads.length === 0 && apart.length > 0;
   return isSilent ? [`The ${nameRoutes(apart)} requests never went there.`] : [...sentences, ...threads];

@@ -32,10 +32,12 @@ export async function drillContent(
   const changed = disposables.add(new vscode.EventEmitter<void>());
   // Earlier versions recorded a drill only at its end, so a restored attempt may have a result that was never recorded.
   let isRecorded = hasResult(session.attempt) && drillStanding(progress.current, drill) !== 'new';
-  /** A drill of today's plan leads on to the plan, and any other one to a further drill. */
+  /** A drill of today's plan leads on to the plan, and any other one to the drill that the list suggests. */
   const findFollowing = async (): Promise<DesignDrill | 'plan' | undefined> => {
     if (!isFinished(session.attempt)) return undefined;
     if (await next.taskWith(drillKey(drill))) return 'plan';
+    const planned = await next.findPlanned('drill');
+    if (planned?.kind === 'drill' && planned.drill !== drill) return planned.drill;
     return suggestDrill(designDrillsOf(packs), progress.current, progress.clock());
   };
   const state = async (): Promise<DrillState> => {

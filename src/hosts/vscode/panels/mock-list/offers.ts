@@ -27,7 +27,8 @@ export function nextOffers({ vscode, progress, written, work }: MockListServices
   const all = topics.map(({ topic }) => topic);
   const fitting =
     plannedScenario(progress.current, packs, past) ?? fittingScenario(progress.current, all, assessments, past);
-  const resumed = listUnfinished(work, catalog).map(({ subject, title, at }) => ({
+  const unfinished = listUnfinished(work, catalog);
+  const resumed = unfinished.map(({ subject, title, at }) => ({
     label: resumeInWords(vscode, title),
     detail: dateOf(vscode, at),
     ref: subject,
@@ -35,6 +36,14 @@ export function nextOffers({ vscode, progress, written, work }: MockListServices
   if (!fitting) return resumed;
   const { topic, question } = fitting;
   const scenario = { packId: topic.packId, topicId: topic.topicId, questionId: question.questionId };
+  // Opening a scenario resumes its unfinished mock, which already has a button.
+  const isBegun = unfinished.some(
+    ({ subject: { scenario: begun } }) =>
+      begun?.packId === scenario.packId &&
+      begun.topicId === scenario.topicId &&
+      begun.questionId === scenario.questionId,
+  );
+  if (isBegun) return resumed;
   const suggested = { label: l10n.t('Start: {0}', titleOf(question)), detail: l10n.t('A good fit for you') };
   return [...resumed, { ...suggested, ref: { interview: 'design', scenario } }];
 }
