@@ -146,7 +146,7 @@ describe('a failure in the Testing view', function () {
     if (!(await exists(entry()))) await run('startExercise', DOUBLE);
   });
 
-  it('has a diff of the expected and the actual value, at the function that returned it', async () => {
+  it('has a diff of the expected and the actual value, below the code, because no line is at fault', async () => {
     const graded = await grade('// Adds two.', 'export function double(value: number) {', '  return value + 2;', '}');
     assert.deepEqual(statesOf(graded), { positive: 'passed', negative: 'failed' });
     const message = graded.results.get('negative')!.message!;
@@ -154,8 +154,8 @@ describe('a failure in the Testing view', function () {
       { text: message.message, expected: message.expectedOutput, actual: message.actualOutput },
       { text: 'Minus three is doubled.', expected: '-6', actual: '-1' },
     );
-    assert.deepEqual(placeOf(message), { file: entry().fsPath, line: 2 });
-    assert.deepEqual(stackOf(message), [{ label: '1. double(-3) returns -1.', line: 2 }]);
+    assert.deepEqual(placeOf(message), { file: entry().fsPath, line: 5 });
+    assert.deepEqual(stackOf(message), [{ label: '1. double(-3) returns -1.', line: undefined }]);
   });
 
   it("has the stack of an exception, at the learner's line that threw it", async () => {
