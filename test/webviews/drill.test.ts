@@ -97,7 +97,10 @@ describe('design drills', () => {
     await button('Undo').click();
     await button('Remove').waitFor({ state: 'detached' });
     await button('Run your design').click();
-    await sees(/^The hot key in Redis stock counter got at most/);
+    await page
+      .getByText(/The hot key in Redis stock counter got at most/)
+      .filter({ visible: true })
+      .waitFor();
   });
 
   it('let the learner schedule a race, and type a flow that holds', async () => {

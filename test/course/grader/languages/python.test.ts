@@ -292,7 +292,7 @@ class Box:
     assert.equal(resultOf(await grade(text, cases), 'hashes').message, '');
   });
 
-  it('shows the run that fails, with the line that led to the write', async () => {
+  it('shows the run that fails, with the line that wrote', async () => {
     const text = `class Ticker:
     def __init__(self, context):
         self.context = context
@@ -326,7 +326,7 @@ class Box:
     );
     assert.deepEqual(
       runs.map(({ failure }) => failure?.evidence?.map(({ place }) => place)),
-      [[{ file: 'solution.py', line: 10, column: 9 }]],
+      [[{ file: 'solution.py', line: 13, column: 9 }]],
     );
   });
 
