@@ -100,6 +100,7 @@ describe('design drills', () => {
     await page
       .getByText(/The hot key in Redis stock counter got at most/)
       .filter({ visible: true })
+      .first()
       .waitFor();
   });
 

@@ -96,7 +96,7 @@ describe('the documentation of exercises’ tests', () => {
     const { events } = (await grade('mutants/never-syncs')).account;
     assert.deepEqual(
       events.flatMap(({ finding }) => finding?.remark ?? []),
-      ['never reached the disk', 'confirmed too early'],
+      ['never reached the disk', 'confirmed the add'],
     );
   });
 
