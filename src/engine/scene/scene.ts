@@ -95,6 +95,8 @@ export interface Experiment {
   readonly win: Puzzle['win'];
   /** How long `win` has to hold without a break. */
   readonly lasting: Micros;
+  /** How long the run goes on after `win` until the picture shows the result. The tick and the pause wait for that. */
+  readonly pauseAfter?: Micros;
   readonly solution: Pick<Move, 'parameters' | 'body'> | null;
 }
 

@@ -254,6 +254,8 @@ export const simulationContract = {
     seek: { params: SeekTarget, result: SimulationView },
     /** Seeks during playback. Other panels follow only as long as this one leads them. */
     playOn: { params: SeekTarget, result: SimulationView },
+    /** Seeks during a simulator's playback, but no further than the moment that proves an experiment. */
+    playToProof: { params: v.object({ target: SeekTarget, experiment: v.string() }), result: SimulationView },
     /** Acts at the cursor. If the branch already continues from there, this begins a new branch. */
     act: { params: Action, result: SimulationView },
     /** Like `act`, but with the ids of the comparison's other side. Either way, both sides get the action. */

@@ -17,6 +17,20 @@ export const CueView = v.object({
 });
 export type CueView = v.InferOutput<typeof CueView>;
 
+/** The moment that proves an experiment, and the nodes to mark there. */
+const FindingView = v.object({
+  time: v.number(),
+  /** The step, if the moment is one. Others may follow it at the same instant. */
+  step: v.nullable(v.number()),
+  nodes: v.array(v.number()),
+  isOnTwin: v.boolean(),
+});
+
+/** The target of a seek to a finding. */
+export function momentOf({ time, step }: v.InferOutput<typeof FindingView>): { step: number } | { time: number } {
+  return step === null ? { time } : { step };
+}
+
 export const ExperimentView = v.object({
   id: v.string(),
   preset: v.number(),
@@ -43,7 +57,7 @@ export const ExperimentView = v.object({
   /** Whether the learner has made this run or an earlier one show it. */
   isDone: v.boolean(),
   /** Where this run has shown it, up to the cursor. */
-  finding: v.nullable(v.object({ time: v.number(), nodes: v.array(v.number()), isOnTwin: v.boolean() })),
+  finding: v.nullable(FindingView),
 });
 export type ExperimentView = v.InferOutput<typeof ExperimentView>;
 

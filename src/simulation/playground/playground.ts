@@ -7,12 +7,21 @@ import type { Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { NO_ELEMENTS } from '../../shared/contract/elements.ts';
 import { isSameRun, type PlayInput, type PlayView, type Ruling } from '../../shared/contract/playground.ts';
-import type { Action, Demonstration, SceneView, SimulationView, TwinView } from '../../shared/contract/simulation.ts';
+import type {
+  Action,
+  Demonstration,
+  SceneView,
+  SeekTarget,
+  SimulationView,
+  TwinView,
+} from '../../shared/contract/simulation.ts';
+import { momentOf } from '../../shared/contract/simulator.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { hasVariations } from '../scenario/controls.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { resumeSession, type Session } from '../sessions/session.ts';
 import { describeSimulator } from '../simulators/experiments.ts';
+import { nextProofTime } from '../simulators/proof.ts';
 import { findComparisonEnd, solve } from '../simulators/solution.ts';
 import { actedBefore, record, repeat } from './acted.ts';
 import { waitForRelease } from './levels/held.ts';
@@ -104,13 +113,16 @@ export class Playground {
     if (variant) await this.load(variant, [], variant.to);
   }
 
-  /** Adds the controls and the twin to a view of the session. */
+  /** Adds the controls and the twin to a view of the session, unless it has them already. */
   async complete(view: SimulationView): Promise<SimulationView> {
+    if (view.play) return view;
     if (this.runKey !== computeRunKey(view)) [this.isDetached, this.twin, this.acted] = [true, undefined, []];
     const { puzzleEnd, twin } = this;
     const other = await twin?.follow(this.session);
     const end = view.cursor.time < puzzleEnd ? puzzleEnd : Infinity;
-    const nextTime = Math.min(view.nextTime ?? Infinity, other?.nextTime ?? Infinity, end);
+    const sides = [{ session: this.session, view }, twin && other && { session: twin, view: other }] as const;
+    const proofTime = nextProofTime(this.script.presets[this.playView.input.preset]!, ...sides);
+    const nextTime = Math.min(view.nextTime ?? Infinity, other?.nextTime ?? Infinity, end, proofTime);
     const undoes = this.acted.findLast(({ isSkipped }) => !isSkipped)?.name;
     return {
       ...view,
@@ -118,12 +130,7 @@ export class Playground {
         ...this.playView,
         input: this.save().input,
         ...(this.script.isLive && {
-          simulator: describeSimulator(
-            this.script,
-            this.playView,
-            { session: this.session, view },
-            twin && other && { session: twin, view: other },
-          ),
+          simulator: describeSimulator(this.script, this.playView, ...sides),
         }),
       },
       ...(other && { twin: toTwinView(other) }),
@@ -140,6 +147,8 @@ export class Playground {
   methods(completeView: (view: Promise<SimulationView>) => Promise<SimulationView>) {
     const viewAfter = (change: Promise<unknown>) => completeView(change.then(() => this.session.snapshot()));
     return {
+      playToProof: ({ target, experiment }: { readonly target: SeekTarget; readonly experiment: string }) =>
+        completeView(this.playToProof(target, experiment)),
       act: (action: Action) => viewAfter(this.act(action, this.session, this.twin)),
       actOnTwin: (action: Action) => viewAfter(this.act(action, this.twin, this.session)),
       actTogether: ({ actions, isOnTwin }: { readonly actions: readonly Action[]; readonly isOnTwin: boolean }) =>
@@ -152,6 +161,13 @@ export class Playground {
       showView: ({ name }: { readonly name: string }) =>
         viewAfter(Promise.all([this.session.showView(name), this.twin?.showView(name)])),
     };
+  }
+
+  /** One frame of fast playback covers many steps. Those after the proof must not be shown, or tick anything. */
+  private async playToProof(target: SeekTarget, experiment: string): Promise<SimulationView> {
+    const view = await this.complete(await this.session.seek(target));
+    const finding = view.play!.simulator?.experiments.find(({ id }) => id === experiment)?.finding;
+    return finding ? this.session.seek(momentOf(finding)) : view;
   }
 
   /**

@@ -15,6 +15,7 @@ export function createSessionHandlers(
   return {
     seek: (target) => completeView(session.seek(target)),
     playOn: (target) => completeView(session.seek(target)),
+    playToProof: rejectWithoutControls,
     act: (action) => completeView(session.act(action)),
     actOnTwin: rejectWithoutControls,
     actTogether: ({ actions }) => completeView(actInOrder(actions, (action) => session.act(action))),

@@ -5,7 +5,8 @@ import type { Action, SimulationView } from '../../shared/contract/simulation.ts
 import { UserError } from '../../shared/util/user-error.ts';
 import { initialInput, playVariant, loadSetup, type Script } from '../playground/variants.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
-import { breakpointIn, findingIn } from './experiments.ts';
+import { breakpointIn } from './experiments.ts';
+import { findingIn } from './proof.ts';
 import { openAfterPrelude, PATIENCE_SECONDS, solve } from './solution.ts';
 
 /** The range of a person's time for a click, in seconds. */

@@ -1,5 +1,5 @@
 /** Connects a simulator's experiments with the sessions that may show them. */
-import { ExperimentMonitor, type Finding } from '../../engine/scene/experiment-monitor.ts';
+import { ExperimentMonitor } from '../../engine/scene/experiment-monitor.ts';
 import type { Experiment, NodeSet, Scene, Statement } from '../../engine/scene/scene.ts';
 import { namesOf, type Labels } from '../../engine/sim/names.ts';
 import type { Micros } from '../../engine/sim/time.ts';
@@ -8,16 +8,10 @@ import type { ExperimentView, SimulatorView } from '../../shared/contract/simula
 import { buildStage } from '../catalog/system.ts';
 import type { Script } from '../playground/variants.ts';
 import type { Session } from '../sessions/session.ts';
-import { answeredAt } from './comparison.ts';
 import { findClickCue, findSettingCue, type Side } from './cues.ts';
+import { findProof } from './proof.ts';
 
 type Solution = NonNullable<ExperimentView['solution']>;
-
-/** Returns where a session's run has shown an experiment. What lies after its cursor doesn't count yet. */
-export function findingIn({ monitored: { monitor, step } }: Session, id: string): Finding | undefined {
-  const finding = monitor instanceof ExperimentMonitor ? monitor.findingOf(id) : undefined;
-  return finding && finding.step <= step ? finding : undefined;
-}
 
 /** Returns when a session's run has reached an experiment's breakpoint, up to its cursor. */
 export function breakpointIn({ monitored: { monitor, step } }: Session, id: string): Micros | null {
@@ -35,14 +29,14 @@ export function describeSimulator(
   const { preset: shown, shownUntil = -1 } = play.input;
   const scene = presets[shown]!;
   const { presentation, otherViews = [], buttons = [] } = scene;
-  const findingOf = ({ id, nodes }: Experiment): ExperimentView['finding'] => {
-    const ofOwn = findingIn(own.session, id);
-    const found = ofOwn ?? (twin && findingIn(twin.session, id));
-    if (!found) return null;
-    const other = ofOwn ? twin : own;
-    const time = answeredAt(other?.view.elements.operations ?? [], found.time, own.session.definition.pace);
-    const marked = nodes.length > 0 ? locate(nodes, scene, ofOwn ? own : twin!) : [...found.nodes];
-    return time <= own.view.cursor.time ? { time, nodes: marked, isOnTwin: !ofOwn } : null;
+  const findingOf = (experiment: Experiment): ExperimentView['finding'] => {
+    const proof = findProof(experiment, scene, own, twin);
+    if (!proof || proof.time > own.view.cursor.time) return null;
+    const { nodes } = experiment;
+    return {
+      ...proof,
+      nodes: nodes.length > 0 ? locate(nodes, scene, proof.isOnTwin ? twin! : own) : [...proof.nodes],
+    };
   };
   const cueOf = (experiment: Experiment): ExperimentView['cue'] =>
     findSettingCue(experiment, scene, play) ??

@@ -16,7 +16,7 @@ import { initialInput, playVariant, loadSetup, type Script } from '../playground
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { resumeSession, type Session } from '../sessions/session.ts';
 import { answeredAt, MAX_WAIT_SECONDS } from './comparison.ts';
-import { findingIn } from './experiments.ts';
+import { findingIn, visibleAt } from './proof.ts';
 
 /** How long a solution may take, and its result after that, in seconds at the simulation's pace. */
 export const PATIENCE_SECONDS = 90;
@@ -83,7 +83,7 @@ export async function solve(
   }
   const finding = await awaitFinding(session, id, clicks.at(-1)?.at ?? from, pace);
   if (!finding) throw new UserError('Its solution doesn’t lead to its "win".');
-  const to = Math.max(from, finding.time);
+  const to = visibleAt(finding, experiment, from);
   await session.moveTo(to);
   return { input, clicks, acted, from, to, session };
 }

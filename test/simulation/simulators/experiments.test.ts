@@ -42,7 +42,9 @@ describe('an experiment', () => {
     await session.moveTo(SECOND / 2);
     assert.equal(await finding(), null);
     await session.moveTo(2 * SECOND);
-    assert.deepEqual(await finding(), { time: SECOND, nodes: [1], isOnTwin: false });
+    const { step, ...found } = await finding();
+    assert.deepEqual(found, { time: SECOND, nodes: [1], isOnTwin: false });
+    assert.equal((await session.seek({ step })).now[0].kind, 'crash');
     await undo();
     assert.equal(await finding(), null);
   });

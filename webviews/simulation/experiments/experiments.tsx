@@ -6,8 +6,9 @@ import { MenuButton } from '../../kit/menu-button.tsx';
 import { Task } from '../player/task.tsx';
 import { Turn } from '../player/turn.tsx';
 import { waysTo } from '../scene/onward.tsx';
+import { isAtProof, ownExperiments } from './current.ts';
 import { RequestButtons } from './requests.tsx';
-import { currentExperiment, ownExperiments, restartExperiment, selectExperiment } from './selection.ts';
+import { restartExperiment, selectExperiment } from './selection.ts';
 import { showMe } from './show-me.ts';
 
 /**
@@ -20,8 +21,8 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
   const { play, undoes } = model.view.value;
   const { simulator, presets, input, tip } = play!;
   const { experiments, onward } = simulator!;
-  const own = ownExperiments(model);
-  const current = currentExperiment(model);
+  const own = ownExperiments(model.view.value);
+  const current = model.experiment.value;
   const chosen = model.chosenExperiment.value;
   const unread = useUnread(model, own, current, current?.id === chosen?.id);
   const isWaiting = useBreakpoint(model, current);
@@ -51,7 +52,7 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
   const way = leadsOn ? ways.shift() : undefined;
   // The same button serves every state, so that it keeps the focus.
   const forward = isWatched ? (
-    <Turn label="Try it yourself" isPrimary onClick={() => restartExperiment(model)} />
+    <Turn label="Try it yourself" isPrimary onClick={() => restartExperiment(model, id)} />
   ) : way ? (
     <Turn label={way.label} isPrimary={!model.walkthrough.hasMore.value} onClick={way.run} />
   ) : finding && next ? (
@@ -71,6 +72,7 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
         buttons={
           <>
             <RequestButtons model={model} />
+            {finding && !isShowing && <ProofButton model={model} experiment={current} />}
             {forward}
             <MenuButton label="Other ways on" class="turn" items={ways} />
           </>
@@ -85,6 +87,14 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
       </Task>
     </section>
   );
+}
+
+/** Plays on from the moment that the explanation describes, and afterward leads back to it. */
+function ProofButton({ model, experiment }: { readonly model: SimulationModel; readonly experiment: ExperimentView }) {
+  const view = model.view.value;
+  if (model.playback.playing.value || !isAtProof(view, experiment))
+    return <Turn label="Show result" onClick={() => model.proofPause.show(experiment.id)} />;
+  return view.nextTime === null ? null : <Turn label="Keep playing" onClick={() => model.togglePlaying()} />;
 }
 
 /** Stops the time when it passes the experiment's breakpoint. @returns whether it stands there */

@@ -3,17 +3,16 @@ import type { CueView } from '../../../src/shared/contract/simulator.ts';
 import type { SimulationModel } from '../model/model.ts';
 import type { AwaitedTarget } from '../views/targets.ts';
 import { isAtOpening } from './opening.ts';
-import { currentExperiment } from './selection.ts';
 
 /** Whether the headline leads on, because the experiment is shown, or is a task of the plan that is done. */
 function isLeadingOn(model: SimulationModel): boolean {
-  const { finding, isDone } = currentExperiment(model) ?? {};
+  const { finding, isDone } = model.experiment.value ?? {};
   return Boolean(finding ?? (isDone && model.view.value.play!.simulator!.onward.some(({ to }) => to === 'next')));
 }
 
 /** The click that the task asks for now. */
 export function findDueCue(model: SimulationModel): CueView | undefined {
-  const { cue, breakpoint } = currentExperiment(model) ?? {};
+  const { cue, breakpoint } = model.experiment.value ?? {};
   if (!cue || isLeadingOn(model) || model.walkthrough.hasMore.value || model.demonstration.isShowing.value)
     return undefined;
   const { time } = model.view.value.cursor;
@@ -42,6 +41,6 @@ export function findAwaitedTarget(model: SimulationModel): AwaitedTarget | undef
 export function findAwaitedPlayback(model: SimulationModel): 'play' | 'step' | undefined {
   if (model.walkthrough.hasMore.value) return 'step';
   if (isLeadingOn(model) || findDueCue(model) || model.demonstration.isShowing.value) return undefined;
-  if (currentExperiment(model)?.solution === null) return undefined;
+  if (model.experiment.value?.solution === null) return undefined;
   return isAtOpening(model.view.value) ? 'play' : 'step';
 }

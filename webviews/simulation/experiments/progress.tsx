@@ -1,10 +1,10 @@
 /** A bar for each of a simulator's experiments, in all of its presets, and the menu that chooses one. */
 import { MenuButton } from '../../kit/menu-button.tsx';
 import type { SimulationModel } from '../model/model.ts';
-import { currentExperiment, selectExperiment } from './selection.ts';
+import { selectExperiment } from './selection.ts';
 
 export function ExperimentProgress({ model }: { readonly model: SimulationModel }) {
-  const current = currentExperiment(model);
+  const current = model.experiment.value;
   if (!current) return null;
   const { experiments } = model.view.value.play!.simulator!;
   const items = experiments.map((each, index) => ({

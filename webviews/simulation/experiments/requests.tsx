@@ -4,13 +4,12 @@ import { useMemo } from 'preact/hooks';
 import type { SimulationModel } from '../model/model.ts';
 import { Turn } from '../player/turn.tsx';
 import { buttonFor, findDueCue } from './next-action.ts';
-import { currentExperiment } from './selection.ts';
 
 export function RequestButtons({ model }: { readonly model: SimulationModel }) {
   const { nodes, play } = model.view.value;
   const labels = useMemo((): string[] => [], [play!.input.preset]);
   const awaited = useComputed(() => buttonFor(model, findDueCue(model))).value;
-  const experiment = currentExperiment(model);
+  const experiment = model.experiment.value;
   // Half a window only has room for the task's next request. The nodes' menus have them all.
   const only = model.isNarrow.value && experiment?.solution ? buttonFor(model, experiment.cue) : undefined;
   return (

@@ -36,8 +36,7 @@ export async function showMe(model: SimulationModel, id: string): Promise<void> 
   if (demonstration && !signal.aborted) await travelTo(model, demonstration.to);
   if (signal.aborted) return;
   end();
-  // Rates are measured over a second, so they only show the result a little later.
-  if (model.view.value.main?.kind === 'traffic') model.playback.play();
+  model.proofPause.show(id);
 }
 
 function begin(model: SimulationModel, id: string): Promise<Demonstration | null> {

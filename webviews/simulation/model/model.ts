@@ -28,11 +28,13 @@ import { Choices } from './choices.ts';
 import { Dialogs } from './dialogs.ts';
 import { Investigations } from './investigations.ts';
 import { Predictions } from './predictions.ts';
+import { ProofPause } from './proof-pause.ts';
 import { Walkthrough } from './walkthrough.ts';
 import { Sharing } from './sharing.ts';
 import type { ModelCore } from './core.ts';
 import { Draft } from './drafts.ts';
 import { isAtOpening } from '../experiments/opening.ts';
+import { findCurrentExperiment, isAtProof } from '../experiments/current.ts';
 import { EventPages } from '../events/event-pages.ts';
 import { Finder } from '../events/finder.ts';
 import { lookOf, type Look, type LookSignals } from './look.ts';
@@ -119,10 +121,15 @@ export class SimulationModel implements ModelCore {
   });
   /** The experiment that the learner chose last, and whether choosing it restarted the run. */
   readonly chosenExperiment = signal<{ readonly id: string; readonly hasRestarted: boolean } | null>(null);
+  /** The experiment in a simulator's headline. */
+  readonly experiment = computed(() =>
+    findCurrentExperiment(this.view.value, this.look.experiment.value, this.chosenExperiment.value?.id),
+  );
   /** The number of unanswered requests that replace the run. */
   private readonly pendingReruns = signal(0);
   readonly isChoosing = computed(() => this.pendingReruns.value > 0);
   readonly playback: Playback;
+  readonly proofPause: ProofPause;
   readonly narrator: Narrator;
   readonly events: EventPages;
   /** Goes to the next event of a kind or node. */
@@ -222,6 +229,15 @@ export class SimulationModel implements ModelCore {
       nameOf: (node) => this.nameOf(node),
       say: (text) => (this.notice.value = text),
     });
+    this.proofPause = new ProofPause({
+      view: this.view,
+      panel,
+      queue: this.queue,
+      playback: this.playback,
+      current: () => this.experiment.value,
+      makeCurrent: (id) => (this.look.experiment.value = id),
+      isShowing: () => this.demonstration.isShowing.value,
+    });
     let before = panel.state.value;
     effect(() => {
       const after = panel.state.value;
@@ -240,6 +256,7 @@ export class SimulationModel implements ModelCore {
    */
   begin(): void {
     const { play, undoes } = this.view.value;
+    if (isAtProof(this.view.value, this.experiment.value)) return;
     if (this.isLive.value) return this.resume();
     if (this.isFigure || !this.isWide.value || this.look.hasPaired.value || !play?.sides.length || play.puzzle) return;
     this.look.hasPaired.value = true;
@@ -247,7 +264,7 @@ export class SimulationModel implements ModelCore {
   }
 
   /** Lets a simulator run, unless the learner has paused it or has a task to read first. */
-  private resume(): void {
+  resume(): void {
     if (!this.look.isPaused.value && !isAtOpening(this.view.value)) this.playback.play();
   }
 
@@ -630,7 +647,14 @@ export class SimulationModel implements ModelCore {
   }
 
   private playOn(target: SeekTarget): Promise<boolean> {
-    return this.queue.add(async () => (await this.panel.attempt('playOn', target)) !== null);
+    return this.queue.add(async () => {
+      // Only `playOn` takes synchronized panels along.
+      const experiment = this.view.value.companions ? undefined : this.proofPause.awaited;
+      const view = await (experiment === undefined
+        ? this.panel.attempt('playOn', target)
+        : this.panel.attempt('playToProof', { target, experiment }));
+      return view !== null;
+    });
   }
 
   private seek(target: () => SeekTarget): Promise<boolean> {

@@ -8,7 +8,6 @@ import type { Dial } from '../../../src/shared/contract/offers.ts';
 import type { ExperimentView } from '../../../src/shared/contract/simulator.ts';
 import { derived } from '../../kit/parts.ts';
 import { findDueCue } from '../experiments/next-action.ts';
-import { currentExperiment } from '../experiments/selection.ts';
 import type { SimulationModel } from '../model/model.ts';
 
 type Solution = NonNullable<ExperimentView['solution']>;
@@ -18,7 +17,7 @@ type Solution = NonNullable<ExperimentView['solution']>;
  * matter.
  */
 function solutionOf(model: SimulationModel): Solution | undefined {
-  return currentExperiment(model)?.solution ?? undefined;
+  return model.experiment.value?.solution ?? undefined;
 }
 
 export function hasHiddenSettings(model: SimulationModel): boolean {

@@ -1,6 +1,5 @@
 /** Says that the run is stuck, why, and what would help. */
 import { WarningIcon } from '../../kit/icons.tsx';
-import { currentExperiment } from '../experiments/selection.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { PreventButton } from './violation-ways.tsx';
 
@@ -13,7 +12,7 @@ export function Stuck({ model }: { readonly model: SimulationModel }) {
   // A simulator's picture already shows who waits, and needs the room.
   const isBrief = model.isLive.value && !model.look.tools.value;
   // The remedy would contradict the task of an experiment that is under way.
-  const isTask = currentExperiment(model)?.finding === null;
+  const isTask = model.experiment.value?.finding === null;
   return (
     <div class="stuck" role="status">
       {stuck && isBrief && !isTask && (

@@ -41,6 +41,7 @@ function compileExperiment(experiment: ast.Experiment, place: Place): Experiment
   const { clauses } = experiment;
   const hint = onlyOne(clauses.filter(ast.isHint), '"hint"', problems);
   const breakpoint = onlyOne(clauses.filter(ast.isBreakpoint), '"pause when"', problems);
+  const pauseAfter = onlyOne(clauses.filter(ast.isPauseAfter), '"pause after"', problems);
   const unless = onlyOne(clauses.filter(ast.isUnless), '"unless"', problems);
   const win = onlyOne(clauses.filter(ast.isWin), '"win"', problems);
   const moral = onlyOne(clauses.filter(ast.isMoral), '"because"', problems);
@@ -64,6 +65,7 @@ function compileExperiment(experiment: ast.Experiment, place: Place): Experiment
     unless: unless ? compileCondition(unless.condition, place) : null,
     win: win ? compileWin(win, inside) : { kind: 'violation', property: '' },
     lasting: win?.lasting === undefined ? 0 : compileDuration(win, 'lasting', win.lasting, place),
+    ...(pauseAfter && { pauseAfter: compileDuration(pauseAfter, 'time', pauseAfter.time, place) }),
     solution: solution
       ? {
           parameters: compileChanges(solution, place),

@@ -146,6 +146,10 @@ const CONSTRUCTS: Readonly<Record<string, readonly [form: string, meaning: strin
     'pause when CONDITION',
     'Stops the time for an experiment’s next click, when the condition first holds.',
   ],
+  PauseAfter: [
+    'pause after 2s',
+    'Lets the run go on this long after an experiment’s "win", before the tick and the pause on its result.',
+  ],
   Unless: ['unless CONDITION', 'Sets an experiment back to its beginning whenever the condition holds.'],
   Demonstration: [
     'solution set PARAMETER VALUE { STATEMENTS }',

@@ -110,10 +110,13 @@ Experiment:
     'experiment' name=Word title=TEXT ('at' nodes=NodeSet)? ('with' parameters+=Parameter (',' parameters+=Parameter)*)? '{' clauses+=ExperimentClause* '}';
 
 ExperimentClause:
-    Hint | Breakpoint | Milestone | Unless | Win | Moral | Demonstration;
+    Hint | Breakpoint | PauseAfter | Milestone | Unless | Win | Moral | Demonstration;
 
 Breakpoint:
     'pause' 'when' condition=Condition;
+
+PauseAfter:
+    'pause' 'after' time=DURATION;
 
 Milestone:
     'after' condition=Condition ('as' name=Name)?;

@@ -144,7 +144,9 @@ function firstKeywords(node: AstNode): ReadonlySet<string> {
 
 function findUniqueKeywords(words: ReadonlySet<string>): ReadonlySet<string> {
   // Puzzles and experiments have "when" and "finally" only in the middle of a line, where no part is expected.
-  const rules = dsim.Grammar.rules.filter(({ name }) => !['Move', 'Win', 'NearMiss', 'Breakpoint'].includes(name));
+  const rules = dsim.Grammar.rules.filter(
+    ({ name }) => !['Move', 'Win', 'NearMiss', 'Breakpoint', 'PauseAfter'].includes(name),
+  );
   const all = rules.flatMap((rule) => streamKeywords(rule).toArray());
   return new Set([...words].filter((word) => all.filter((each) => each === word).length === 1));
 }

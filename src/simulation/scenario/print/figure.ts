@@ -58,6 +58,7 @@ export function writeExperiment(experiment: Experiment, setting: Setting): reado
     ...milestones.map(({ condition, as }) => `after ${writeCondition(condition, setting)}${writeAs(as, setting)}`),
     ...(unless ? [`unless ${writeCondition(unless, setting)}`] : []),
     writeWin(win, setting) + (lasting > 0 ? ` for ${writeDuration(lasting)}` : ''),
+    ...(experiment.pauseAfter === undefined ? [] : [`pause after ${writeDuration(experiment.pauseAfter)}`]),
     `because ${writeText(explanation)}`,
     ...(solution ? block(`solution${writeChanges(solution, setting)}`, writeStatements(solution.body, setting)) : []),
   ]);

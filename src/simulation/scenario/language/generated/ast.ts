@@ -986,7 +986,7 @@ export function isExperiment(item: unknown): item is Experiment {
     return reflection.isInstance(item, Experiment.$type);
 }
 
-export type ExperimentClause = Breakpoint | Demonstration | Hint | Milestone | Moral | Unless | Win;
+export type ExperimentClause = Breakpoint | Demonstration | Hint | Milestone | Moral | PauseAfter | Unless | Win;
 
 export const ExperimentClause = {
     $type: 'ExperimentClause'
@@ -1772,6 +1772,21 @@ export function isPartition(item: unknown): item is Partition {
     return reflection.isInstance(item, Partition.$type);
 }
 
+export interface PauseAfter extends langium.AstNode {
+    readonly $container: Experiment;
+    readonly $type: 'PauseAfter';
+    time: string;
+}
+
+export const PauseAfter = {
+    $type: 'PauseAfter',
+    time: 'time'
+} as const;
+
+export function isPauseAfter(item: unknown): item is PauseAfter {
+    return reflection.isInstance(item, PauseAfter.$type);
+}
+
 /** The nodes of a field, as in "term of n1". A "that" needs brackets here; otherwise it would include what follows. */
 export interface Pick extends langium.AstNode {
     readonly $container: Allow | Button | ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | Experiment | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
@@ -2524,6 +2539,7 @@ export type DsimAstType = {
     Parameter: Parameter
     Part: Part
     Partition: Partition
+    PauseAfter: PauseAfter
     Pick: Pick
     Plot: Plot
     Predicate: Predicate
@@ -3805,6 +3821,15 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                 }
             },
             superTypes: [Action.$type]
+        },
+        PauseAfter: {
+            name: PauseAfter.$type,
+            properties: {
+                time: {
+                    name: PauseAfter.time
+                }
+            },
+            superTypes: [ExperimentClause.$type]
         },
         Pick: {
             name: Pick.$type,
