@@ -1,5 +1,5 @@
 /** Shows two- and three-phase commit: the coordinators above their participants, beside what each has logged. */
-import type { Cell, NetworkView } from '../../../shared/contract/views/network.ts';
+import type { Cell, NetworkTable, NetworkView } from '../../../shared/contract/views/network.ts';
 import type { TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
 import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-commit/messages.ts';
 import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
@@ -21,6 +21,8 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
   readonly coordinators: number;
   /** Draws a node's precommit. Only a protocol with a phase between the vote and the decision provides this. */
   drawPrecommit?(node: Node<Message>, subject: Subject): Cell | null;
+  /** A table that takes the place of the nodes' records, if the protocol has one for this transaction. */
+  replaceTable?(records: NetworkTable, subject: Subject): NetworkTable | undefined;
   /** What a coordinator that restarts without a record answers, if it answers at once. */
   readonly presumption?: string;
   /** The participant that has taken the coordinator's place, if one has. */
@@ -65,6 +67,7 @@ export function drawCoordinatedNetwork<Message extends CommitMessage>(
   const isAbove = ({ id }: Node<Message>): boolean =>
     id < coordinators ||
     (id === successor && participants.length > 1 && nodes[subject!.coordinator]!.status === 'crashed');
+  const records = drawCoordinatedTable(moment, subject, coordinators, drawPrecommit);
   return buildNetworkView<Message>(moment, {
     words,
     recalled: subject && options.recall?.(subject),
@@ -92,7 +95,7 @@ export function drawCoordinatedNetwork<Message extends CommitMessage>(
         ? { from: node.id, to: findSubject(moment, lock)!.coordinator }
         : [];
     }),
-    table: drawCoordinatedTable(moment, subject, coordinators, drawPrecommit),
+    table: (subject && options.replaceTable?.(records, subject)) ?? records,
     reasoning:
       lockOut ??
       (subject && (options.explainTrouble(subject) ?? explainPhases(subject, drawPrecommit !== undefined, moment))),
