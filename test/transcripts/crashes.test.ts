@@ -1,8 +1,10 @@
 /** In every simulator, each kind of node is crashed and restarted. The transcript has what the player says meanwhile. */
+import { formatTime } from '../../src/simulation/catalog/kit/format.ts';
 import { chooseSentence } from '../../webviews/simulation/player/choose-sentence.ts';
 import { openPlayer } from '../harness/player.ts';
 import { liveScriptOf, SIMULATORS } from '../harness/simulators.ts';
 import { offersOf } from '../simulation/playground/monkey/screen.ts';
+import { joined } from './kit/facts.ts';
 import { transcripts } from './kit/transcript.ts';
 
 /** The sentence is read this many seconds of playback after a click: while its effect unfolds, and once it has settled. */
@@ -19,9 +21,13 @@ async function* click(player, { label, action }, seconds = SECONDS) {
     // The player stops just after a run's last step.
     const isPlaying = played.nextTime !== null;
     const view = isPlaying ? played : await player.seek({ time: played.head.time + 1 });
-    const { title, rule } = chooseSentence(view, { isPlaying });
-    if (`${title} ${rule}` !== previous) yield `    after ${second} s: ${title} ${rule}`.trimEnd();
-    previous = `${title} ${rule}`;
+    const { time, title, rule, situation } = chooseSentence(view, { isPlaying });
+    const text = joined(
+      [time !== undefined && `[${formatTime(time)}]`, title, rule, situation && `Now: ${situation}`],
+      ' ',
+    );
+    if (text !== previous) yield `    after ${second} s: ${text}`;
+    previous = text;
   }
 }
 

@@ -5,11 +5,15 @@ import { Remark } from './views/tone.ts';
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** What happened in a step, and the rule that caused it. */
+/** What happened in a step and the rule that caused it, or else how things stand. */
 export const Sentence = v.object({
   step: index,
+  /** When the event happened. A statement of how things stand has no time. */
+  time: v.exactOptional(index),
   title: v.string(),
   rule: v.string(),
+  /** How things stand after the event, in a run that has come to rest during a fault. */
+  situation: v.exactOptional(v.string()),
   reference: v.nullable(Reference),
 });
 export type Sentence = v.InferOutput<typeof Sentence>;

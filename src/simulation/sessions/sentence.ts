@@ -1,4 +1,7 @@
-/** Chooses and builds the sentence under a run's picture. */
+/**
+ * Chooses and builds the sentence under a run's picture. There are two kinds. An event's sentence carries its time, so
+ * it stays true. The situation is computed from the present state, and follows once the latest event has been read.
+ */
 import type { GroupView } from '../../shared/contract/elements.ts';
 import type { Sentence, Telling } from '../../shared/contract/steps.ts';
 import type { MainView } from '../../shared/contract/views/main-view.ts';
@@ -8,7 +11,7 @@ import type { NodeId } from '../../engine/sim/process.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { TraceEvent } from '../../engine/sim/trace.ts';
 import type { NarratedStep, Narration, PicturedMoment } from '../catalog/kit/definition.ts';
-import { isNotableStep } from '../catalog/kit/routine.ts';
+import { isNotableStep, isRetry } from '../catalog/kit/routine.ts';
 import type { Position } from './cursor.ts';
 import { findDrawnNodes, isHiddenStep } from './hidden-nodes.ts';
 import { findMilestones, isNamedFault, pickForTimeline } from './milestones.ts';
@@ -16,7 +19,7 @@ import { narratePartition } from './partition.ts';
 import { findStepUnderWay, type NarratedRun } from './under-way.ts';
 import { narrateEvent } from './view.ts';
 
-/** A step's sentence stays for this many seconds of playback, before the situation may replace it. */
+/** An event's sentence stays for this many seconds of playback, before the situation follows it. */
 const READING_SECONDS = 4;
 
 interface SentenceInput extends NarratedRun, Pick<NarratedStep<unknown>, 'simulatorAt'> {
@@ -43,62 +46,42 @@ export function narrateMoment(
   );
   const milestones = pickForTimeline(nearbyMilestones, step, definition.pace);
   if (step === 0) return { now: null, latest: null, milestones };
-  const narrateSituation = (): Sentence | null => toSentence(step, definition.situation?.(moment()));
-  if (definition.prefersSituation) {
-    const latest = narrateSituation();
-    const isQuiet = isBetweenSteps || trace.eventsOf(step).every((event) => definition.isRoutine?.(event));
-    return { now: isQuiet ? latest : narrateStep(run, step), latest, milestones };
-  }
-  const stepUnderWay = findStepUnderWay(
-    run,
-    step,
-    time,
-    nearbyMilestones.findLast((each) => each.step <= step)?.step ?? 0,
-  );
-  const aftermath = run.isAtRest && narrateAftermath(run, isBetweenSteps ? stepUnderWay : step, moment());
-  if (aftermath) return { now: aftermath, latest: aftermath, milestones };
-  const isOver =
-    stepUnderWay === 0 ||
-    time - trace.timeOf(stepUnderWay) >= READING_SECONDS * definition.pace ||
-    pickEvents(run, stepUnderWay).some((event) => definition.isOutdated?.(event, moment()));
-  const situation = isOver ? narrateSituation() : null;
+  const present = moment();
+  const situation = toSentence(step, definition.situation?.(present));
+  const stepUnderWay = definition.prefersSituation
+    ? 0
+    : findStepUnderWay({ ...run, skipsRetries: situation !== null }, step, time, nearbyMilestones);
+  // No time passes in a run at rest, so what a fault means is told beside the last event.
+  const aftermath = run.isAtRest && situation && hasFault(present) ? `${situation.title} ${situation.rule}` : undefined;
+  const isRead = stepUnderWay === 0 || (!aftermath && time - trace.timeOf(stepUnderWay) >= READING_SECONDS * definition.pace);
+  const tell = (told: number): Sentence => ({ ...narrateStep(run, told), ...(aftermath && { situation: aftermath }) });
   const latest =
-    situation ?? (stepUnderWay > 0 ? narrateStep(run, stepUnderWay) : toSentence(step, definition.opening));
+    (isRead && situation) || (stepUnderWay > 0 ? tell(stepUnderWay) : toSentence(step, definition.opening));
   if (isHiddenStep(trace, step, hidden)) return { now: latest, isRoutine: true, latest, milestones };
   const isRoutine = latest !== null && !isNotableStep(definition, trace, step);
   // Pausing usually lands on a routine step, such as a heartbeat. The sentence then stays with the operation under way,
   // unless the cursor is exactly on a routine step at a later instant.
   const isQuiet = isBetweenSteps
-    ? isRoutine || situation !== null
+    ? isRoutine || (situation !== null && (isRead || isRetry(definition, trace, step)))
     : isRoutine && stepUnderWay > 0 && trace.timeOf(stepUnderWay) === trace.timeOf(step);
-  return { now: isQuiet ? latest : narrateStep(run, step), isRoutine, latest, milestones };
+  return { now: isQuiet ? latest : tell(step), isRoutine, latest, milestones };
 }
 
-/**
- * Tells the last step of a run that has come to rest while a node is down. What that outage means replaces the step's
- * rule, unless the step has reached a milestone of the protocol.
- */
-function narrateAftermath(run: SentenceInput, step: number, moment: PicturedMoment<unknown>): Sentence | null {
-  const { definition } = run;
-  if (step === 0 || moment.simulator.nodes.every(({ status }) => status === 'up')) return null;
-  const event = pickEvents(run, step).at(-1)!;
-  if (event.kind === 'note' && definition.milestone?.(event, moment.nameOf)) return null;
-  const situation = toSentence(step, definition.situation?.(moment));
-  if (!situation || definition.isOutdated?.(event, moment)) return situation;
-  return { ...narrateStep(run, step)!, rule: `${situation.title} ${situation.rule}`, reference: situation.reference };
-}
+const hasFault = ({ simulator: { nodes, network } }: PicturedMoment<unknown>): boolean =>
+  nodes.some(({ status }) => status !== 'up') || network.cuts().length > 0;
 
-function narrateStep(run: SentenceInput, step: number): Sentence | null {
+function narrateStep(run: SentenceInput, step: number): Sentence {
   const { definition, system, trace, main, groups, simulatorAt } = run;
   const nameOf = namesOf(system);
   const whole = definition.narrateStep?.({ trace, step, nameOf, simulatorAt });
-  if (whole) return toSentence(step, whole);
+  const time = trace.timeOf(step);
+  if (whole) return toSentence(step, { ...whole, time })!;
   const narrations = pickEvents(run, step).map((event) => {
     if (event.kind !== 'partition') return narrateEvent(definition, event, nameOf, trace);
     const drawn = new Set(main && findDrawnNodes(main));
     return narratePartition(event.payload as NodeId[][], { nameOf, nodeCount: system.nodes.length, groups, drawn });
   });
-  return toSentence(step, { ...narrations.at(-1)!, title: narrations.map(({ title }) => title).join('. ') });
+  return toSentence(step, { ...narrations.at(-1)!, title: narrations.map(({ title }) => title).join('. '), time })!;
 }
 
 /**
@@ -126,5 +109,6 @@ function pickEvents({ definition, system, trace }: SentenceInput, step: number):
 
 function toSentence(step: number, narration: Narration | undefined): Sentence | null {
   if (!narration) return null;
-  return { step, title: `${narration.title}.`, rule: narration.explanation, reference: narration.reference };
+  const { title, explanation: rule, reference, time } = narration;
+  return { step, title: `${title}.`, rule, reference, ...(time !== undefined && { time }) };
 }

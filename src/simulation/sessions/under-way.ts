@@ -1,9 +1,10 @@
 /** Picks the step to narrate during playback. Steps come too fast to read, so it picks the operation under way. */
+import type { Milestone } from '../../shared/contract/steps.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import { MILLISECOND, type Micros } from '../../engine/sim/time.ts';
 import { isOfMessage, type Envelope, type TraceEvent, type TraceView } from '../../engine/sim/trace.ts';
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';
-import { isNotableStep } from '../catalog/kit/routine.ts';
+import { isNotableStep, isRetry } from '../catalog/kit/routine.ts';
 import { isHiddenStep } from './hidden-nodes.ts';
 
 /**
@@ -24,17 +25,25 @@ export interface NarratedRun {
  * Finds the step that began the operation under way at `step`, or that ended the last operation. Returns 0 if there is
  * none. A broadcast and its answers are one operation, so "n1 replicates x=2" stays while the followers store and
  * confirm the entry.
- * @param milestoneStep the step of the latest milestone, such as a crash or an election, which is always worth
- * narrating
+ * @param run `skipsRetries` leaves out polling and retries, because there is something better to say
+ * @param milestones such as crashes and elections. The latest one is always worth narrating, unless it's routine.
  */
-export function findStepUnderWay(run: NarratedRun, step: number, time: Micros, milestoneStep: number): number {
-  const { definition, trace, hidden } = run;
+export function findStepUnderWay(
+  run: NarratedRun & { readonly skipsRetries: boolean },
+  step: number,
+  time: Micros,
+  milestones: readonly Milestone[],
+): number {
+  const { definition, trace, hidden, skipsRetries } = run;
+  const isNews = (told: number): boolean => !trace.eventsOf(told).every((event) => definition.isRoutine?.(event));
+  const milestoneStep = milestones.findLast((each) => each.step <= step && isNews(each.step))?.step ?? 0;
   // A milestone's sentence stays for one second of playback, unless the learner has acted since.
   const isFresh = milestoneStep > 0 && time - trace.timeOf(milestoneStep) < definition.pace;
   if (isFresh && (trace.inputsUntil(step).at(-1)?.id ?? -1) < trace.eventsUntil(milestoneStep)) return milestoneStep;
   let found: { readonly step: number; readonly operation: number } | undefined;
   for (const candidate of listCandidates(run, step).filter((each) => each > milestoneStep)) {
     if (isHiddenStep(trace, candidate, hidden) || !isNotableStep(definition, trace, candidate)) continue;
+    if (skipsRetries && isRetry(definition, trace, candidate)) continue;
     const events = trace.eventsOf(candidate);
     const broadcast = findBroadcast(trace, events);
     if (broadcast !== undefined && isSilent(events)) continue;

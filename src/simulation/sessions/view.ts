@@ -30,7 +30,7 @@ import { NOT_STARTED } from '../catalog/kit/fields.ts';
 import { formatTime } from '../catalog/kit/format.ts';
 import type { Branch } from './branches.ts';
 import { withPast } from './chart-past.ts';
-import { narrateFault } from './faults.ts';
+import { narrateFault, narrateLateArrival } from './faults.ts';
 import { messagesInFlight, messagesLost, viewMessage } from './in-flight.ts';
 import { describeQuality } from './link-quality.ts';
 import { drawMainView, computeElements, getMoment, type PicturedRun } from './picture.ts';
@@ -67,7 +67,7 @@ type RunView = Pick<
 export function describeRun(
   definition: SimulationDefinition<unknown>,
   branch: Branch & PicturedRun,
-  { step, time }: { readonly step: number; readonly time: Micros },
+  step: number,
   commands: readonly Command[],
   quietUntil?: Micros,
 ): RunView {
@@ -128,32 +128,14 @@ export function describeRun(
       .changedLinks()
       .map(({ from, to }) => ({ from, to, label: describeQuality(simulator.network.link(from, to).quality) })),
     majorities: definition.majorities?.(moment) ?? null,
-    now: describeStep(definition, system, trace, events, moment, time > simulator.now),
+    now: events.map((event) => ({
+      ...describeEvent(definition, system, trace, event.id),
+      ...(definition.isRoutine?.(event) && { isRoutine: true }),
+    })),
     properties: describeProperties(definition.watched(values), branch, step, simulator.now, quietUntil),
     violations: describeViolations(definition.watched(values), run),
     stuck: definition.stuck?.(moment) ?? null,
   };
-}
-
-/**
- * Describes the events of the current step. If none is notable, a simulation may prefer to describe its state.
- * @param isBetweenSteps whether the time on screen lies after this step and before the next
- */
-function describeStep(
-  definition: SimulationDefinition<unknown>,
-  system: System<unknown>,
-  trace: TraceView,
-  events: readonly TraceEvent[],
-  moment: PicturedMoment<unknown>,
-  isBetweenSteps: boolean,
-): EventView[] {
-  const { isRoutine, situation, prefersSituation } = definition;
-  const describe = ({ id }: TraceEvent): EventView => describeEvent(definition, system, trace, id);
-  if (!prefersSituation)
-    return events.map((event) => ({ ...describe(event), ...(isRoutine?.(event) && { isRoutine: true }) }));
-  const notable = events.filter((event) => !isBetweenSteps && !isRoutine?.(event));
-  if (!events[0] || notable.length > 0) return notable.map(describe);
-  return [{ ...describe(events[0]), ...situation?.(moment) }];
 }
 
 export function describeEvent(
@@ -181,10 +163,9 @@ export function narrateEvent(
   nameOf: NameOf,
   trace: TraceView,
 ): Narration {
-  const narration =
-    definition.narrate(event, nameOf) ??
-    narrateFault(event, nameOf, (message) => definition.describeMessage(message, nameOf));
-  return { ...narration, ...definition.observe?.(event, nameOf, trace) };
+  const describe = (message: unknown) => definition.describeMessage(message, nameOf);
+  const narration = definition.narrate(event, nameOf, trace) ?? narrateFault(event, nameOf, describe);
+  return narrateLateArrival(event, narration, { trace, nameOf, describe }) ?? narration;
 }
 
 /** Describes the message that an event is about, or returns null if the event has no message. */

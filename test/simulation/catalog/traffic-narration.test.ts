@@ -1,4 +1,4 @@
-/** The sentences about traffic and streams follow the outcome of an event, and end when they stop being true. */
+/** The sentences about traffic and streams follow the outcome of an event, and give way to the situation. */
 import assert from 'node:assert/strict';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { learnerAfter, STEADY, viewAfter } from './sessions.ts';
@@ -14,7 +14,7 @@ describe('the sentences about traffic and streams', () => {
   it('end a stampede when the database has caught up', async () => {
     const values = { keys: 1, lifetime: 5_000_000 };
     assert.match(await sentenceAfter('caching', values, 'go 5.2'), /^Cache stampede/);
-    assert.match(await sentenceAfter('caching', values, 'go 7'), /^Reads hit the cache/);
+    assert.match(await sentenceAfter('caching', values, 'go 9.5'), /^Reads hit the cache/);
   });
 
   it('name the record that an unclean election loses, then and afterward', async () => {

@@ -5,6 +5,7 @@ import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile
 import { liveScript } from '../../../src/simulation/simulators/script.ts';
 import { openPlayer } from '../../harness/player.ts';
 import { createSession } from '../../harness/sessions.ts';
+import { learnerAfter, STEADY, viewAfter } from '../catalog/sessions.ts';
 
 const FORWARD = { skip: 'forward', limit: 60_000_000 };
 const BACK = { skip: 'back', limit: 0 };
@@ -121,14 +122,64 @@ describe('the end of a sentence', () => {
     assert.equal(await titleAfter(5, { situation }), 'Two servers are up.');
   });
 
-  it('comes at once if it is outdated', async () =>
-    assert.equal(
-      await titleAfter(1, { situation, isOutdated: ({ kind }) => kind === 'crash' }),
-      'Two servers are up.',
-    ));
-
   it('waits while there is nothing better to say', async () =>
     assert.equal(await titleAfter(5, { situation: () => undefined }), 'n3 crashes.'));
+});
+
+describe('the two kinds of sentence', () => {
+  const tellAfter = async (type, values, deeds) => (await viewAfter(type, { ...STEADY, ...values }, deeds)).telling;
+
+  it('gives an event its time, and the situation none', async () => {
+    const crash = 'go 1; crash p1';
+    assert.equal((await tellAfter('lamport-clocks', {}, crash)).now.time, 1_000_000);
+    const { title, time } = (await tellAfter('kafka', { records: 0 }, 'go 0.1; crash b3; go 9')).latest;
+    assert.deepEqual([title, time], ['b1 leads, with 2 of 3 replicas in sync.', undefined]);
+  });
+
+  it('keeps an event’s reason beside an unrelated outage', async () => {
+    const deeds = 'go 0.6; tell c1 withdraw A 60; go 1.3; crash view; go 1.4; tell c1 withdraw A 60; go 2';
+    const { now } = await tellAfter('event-sourcing', { clients: 1, requests: 0 }, deeds);
+    assert.match(now.title, /declined/);
+    assert.doesNotMatch(now.rule, /is down/);
+    assert.match(now.situation, /^view is down/);
+  });
+
+  it('doesn’t let a crashed node act through a message that was in flight', async () => {
+    const values = { records: 0, latencyMin: 30_000, latencyMax: 30_000 };
+    const learner = await learnerAfter('kafka', values, 'go 1.41; crash b1; go 1.8');
+    const titles = (await learner.session.events(0, learner.view.head.eventCount))
+      .filter(({ time, kind }) => time > 1_410_000 && kind === 'deliver')
+      .map(({ title }) => title);
+    assert.deepEqual(
+      titles.filter((title) => title.startsWith('b1 ')),
+      [],
+    );
+    assert.ok(titles.includes('controller gets “heartbeat”, which b1 sent before it crashed'));
+  });
+
+  for (const [polling, type, values, deeds, expected] of [
+    ['a client that polls for a lock', 'lease', {}, 'go 0.1; crash lock; tell c1 work', /^lock is down, so no lease/],
+    [
+      'a producer’s retries',
+      'messaging',
+      { orders: 0 },
+      'go 0.1; crash queue; tell producer order A',
+      /^queue is down\./,
+    ],
+    [
+      'a producer that looks for a leader',
+      'kafka',
+      { records: 0 },
+      'go 0.1; crash b1; crash b2; crash b3; tell producer send',
+      /is offline/,
+    ],
+    ['a client’s failing reads', 'hash-ring', { replicas: 1 }, 'go 0.1; crash n1', /^n1 is down, so \d+ keys/],
+  ])
+    it(`isn’t taken over by ${polling as string}`, async () => {
+      const { session } = await learnerAfter(type, values, deeds);
+      for (let time = 5_000_000; time < 7_000_000; time += 70_000)
+        assert.match((await session.seek({ time })).telling.latest.title, expected);
+    });
 });
 
 describe('a scene that leaves nodes out', () => {

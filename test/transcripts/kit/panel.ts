@@ -45,7 +45,12 @@ export class Player {
 
 function describeSentence(view: SimulationView): Fact {
   const sentence = chooseSentence(view);
-  return ['sentence', sentence ? joined([sentence.title, sentence.rule], ' — ') : NOTHING_YET];
+  return [
+    'sentence',
+    sentence
+      ? joined([sentence.title, sentence.rule, sentence.situation && `Now: ${sentence.situation}`], ' — ')
+      : NOTHING_YET,
+  ];
 }
 
 /** The panel with Details open: every event of the step, the picture, and what each node waits for. */

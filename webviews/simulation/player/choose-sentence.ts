@@ -20,6 +20,12 @@ export function chooseSentence(
 function readSentence({ telling, now: [event] }: SimulationView): Sentence | null {
   if (telling) return telling.now;
   return event
-    ? { step: event.step, title: `${event.title}.`, rule: event.explanation, reference: event.reference }
+    ? {
+        step: event.step,
+        time: event.time,
+        title: `${event.title}.`,
+        rule: event.explanation,
+        reference: event.reference,
+      }
     : null;
 }

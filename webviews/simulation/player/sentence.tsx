@@ -1,8 +1,9 @@
-/** Shows the sentence under the picture, which says what happened in this step and which rule caused it. */
+/** Shows the sentence under the picture, which tells an event with its time and its cause, or how things stand. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Sentence } from '../../../src/shared/contract/steps.ts';
 import { describeReference } from '../events/source.tsx';
 import type { SimulationModel } from '../model/model.ts';
+import { formatMoment } from '../time.ts';
 import { chooseSentence, NOTHING_YET } from './choose-sentence.ts';
 
 /** While the run plays, a sentence stays this long, unless the learner acts or a milestone is reached. */
@@ -16,14 +17,21 @@ export function StepSentence({ model }: { readonly model: SimulationModel }) {
   const wanted = chooseSentence(view, { isPlaying, showsDetails: model.look.tools.value });
   const stepSentence = useHeldSentence(wanted, isPlaying, `${branch} ${milestone}`);
   const sentence = model.walkthrough.sentence.value ?? stepSentence;
+  const { time, situation } = stepSentence ?? {};
   const source = model.look.tools.value && stepSentence?.reference;
   return (
     <section class="sentence" aria-label="This step" tabIndex={0} data-first-focus={model.isFigure ? undefined : true}>
+      {time !== undefined && <span class="sentence-time">{formatMoment(time)}</span>}
       <p class="sentence-title">{sentence?.title ?? NOTHING_YET}</p>
       <p class="muted">
         {sentence?.rule ?? (isPlaying ? '' : 'Press Play to start the run, or Step to see one event at a time.')}
         {source && ` (${describeReference(source)})`}
       </p>
+      {situation && (
+        <p class="muted">
+          <strong>Now:</strong> {situation}
+        </p>
+      )}
     </section>
   );
 }

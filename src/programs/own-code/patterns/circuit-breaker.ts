@@ -110,9 +110,9 @@ export const CIRCUIT_BREAKER: Pattern<CallsMessage, Input, 'admitted'> = {
   simulation: {
     ...callsSimulation,
     views: { traffic: drawTraffic },
-    narrate(event, nameOf) {
+    narrate(event, nameOf, trace) {
       const observed = event.kind === 'note' ? OBSERVATIONS[(event.payload as BreakerNote).note] : undefined;
-      return observed === undefined ? callsSimulation.narrate(event, nameOf) : told(observed);
+      return observed === undefined ? callsSimulation.narrate(event, nameOf, trace) : told(observed);
     },
   },
   node: SERVICE,

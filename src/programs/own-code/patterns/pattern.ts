@@ -73,7 +73,7 @@ export function definitionWithCode<Message, Input, Output>(
     },
     nameTimer: (name, nameOf) =>
       name.startsWith('#') ? undefined : base.nameTimer ? base.nameTimer(name, nameOf) : name,
-    narrate(event, nameOf) {
+    narrate(event, nameOf, trace) {
       const {
         note,
         property,
@@ -82,7 +82,7 @@ export function definitionWithCode<Message, Input, Output>(
       if (note === 'log') return told(`Your code prints: ${text}`);
       // The panel shows the message for as long as the run goes on.
       if (note === 'mistake') return told(headlineOf(own.find(({ id }) => id === property) ?? NO_ERRORS));
-      return narrateTimer(event, nameOf) ?? base.narrate(event, nameOf);
+      return narrateTimer(event, nameOf) ?? base.narrate(event, nameOf, trace);
     },
   };
 }

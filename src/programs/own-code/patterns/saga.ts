@@ -199,15 +199,14 @@ export const SAGA: Pattern<SagaMessage, Input, Output> = {
         stock: (context, options) => new KeyedStock(context, options),
         shipping: (context) => new KeyedShipping(context),
       }),
-    narrate(event, nameOf) {
+    narrate(event, nameOf, trace) {
+      if (event.node !== ORCHESTRATOR) return sagaSimulation.narrate(event, nameOf, trace);
       const narration = sagaSimulation.narrate(event, nameOf);
-      if (event.node !== ORCHESTRATOR) return narration;
       // The explanations say what the reference would do next.
       return event.kind === 'timer'
         ? told('A call of your code gets no answer in time')
         : narration && told(narration.title);
     },
-    observe: (event, ...rest) => (event.node === ORCHESTRATOR ? undefined : sagaSimulation.observe?.(event, ...rest)),
   },
   node: ORCHESTRATOR,
   drive,

@@ -11,7 +11,7 @@ import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfBalancing } from './elements.ts';
 import { offersOfBalancing } from './offers.ts';
 import { BALANCING_PARAMETERS, balancingParameters } from './parameters.ts';
-import { isOutdatedInBalancing, situationOfBalancing } from './situation.ts';
+import { situationOfBalancing } from './situation.ts';
 import { BALANCING_VIEWS } from './traffic.ts';
 import { describeBalancingNode } from './view.ts';
 import { BALANCING_WORDS } from './words.ts';
@@ -31,7 +31,6 @@ export const balancingSimulation = defineSimulation<BalancingMessage>({
   icons: { lb: ['balancer', 'balancer'], s: ['service', 'server'] },
   views: BALANCING_VIEWS,
   situation: situationOfBalancing,
-  isOutdated: isOutdatedInBalancing,
   describeNode: describeBalancingNode,
   elements: elementsOfBalancing,
   leavesOut: [

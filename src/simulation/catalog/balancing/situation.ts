@@ -1,15 +1,14 @@
 /** Says which server is in trouble, and what the load balancer does about it. */
 import { counted } from '../../../shared/util/numbers.ts';
 import { Balancer } from '../../../engine/models/balancing/balancer.ts';
-import type { BalancingMessage, BalancingNote } from '../../../engine/models/balancing/messages.ts';
+import type { BalancingMessage } from '../../../engine/models/balancing/messages.ts';
 import type { Policy } from '../../../engine/models/balancing/policies.ts';
 import { BalancedServer } from '../../../engine/models/balancing/server.ts';
 import { CHECKS_IN_A_ROW, TIMEOUT } from '../../../engine/models/balancing/settings.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { describeOutage } from '../kit/outages.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 
 type Moment = PicturedMoment<BalancingMessage>;
 
@@ -37,11 +36,6 @@ export function situationOfBalancing(moment: Moment): Narration | undefined {
   );
   const { life } = balancers[0]!;
   return trouble ?? (life instanceof Balancer ? explainLoad(moment, life) : undefined);
-}
-
-/** A collapse is only a symptom, and the situation names its cause. */
-export function isOutdatedInBalancing(event: TraceEvent): boolean {
-  return noteOf<BalancingNote>(event)?.note === 'collapsed';
 }
 
 function explainChecks(moment: Moment, id: NodeId, { state }: Balancer): Narration | undefined {

@@ -202,8 +202,4 @@ export const BALANCING_WORDS = wordsFrom<BalancingMessage, BalancingNote>({
     },
   },
   commanded: tellCommand,
-  opening: [
-    'Requests are spread over the servers',
-    'A load balancer picks a server for each request. A request waits in that server’s queue until a worker is free.',
-  ],
 });

@@ -13,7 +13,7 @@ import { offersOfCaching } from './offers.ts';
 import { CACHING_PARAMETERS, cachingParameters } from './parameters.ts';
 import { CACHING_PREVENTION } from './prevention.ts';
 import { drawCachingSequence } from './sequence.ts';
-import { isOutdatedInCaching, situationOfCaching } from './situation.ts';
+import { situationOfCaching } from './situation.ts';
 import { queriesOfCaching, drawCachingTraffic } from './traffic.ts';
 import { describeCachingNode } from './view.ts';
 import { CACHING_WORDS } from './words.ts';
@@ -34,7 +34,6 @@ export const cachingSimulation = defineSimulation<CachingMessage>({
   isProp: ({ kind }) => kind === 'client',
   nameTimer: (name) => (name === 'cache-timeout' ? undefined : name),
   situation: situationOfCaching,
-  isOutdated: isOutdatedInCaching,
   describeNode: describeCachingNode,
   elements: elementsOfCaching,
   leavesOut: [

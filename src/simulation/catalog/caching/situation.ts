@@ -1,14 +1,13 @@
 /** Says how the cache and the database are coping. */
 import { Cache } from '../../../engine/models/caching/cache.ts';
 import { Database } from '../../../engine/models/caching/database.ts';
-import type { CachingMessage, CachingNote } from '../../../engine/models/caching/messages.ts';
+import type { CachingMessage } from '../../../engine/models/caching/messages.ts';
 import { CACHE, DATABASE } from '../../../engine/models/caching/system.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { describeOutage } from '../kit/outages.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 import { USERS, WEB_SERVERS } from './elements.ts';
 import { ratesAt } from './rates.ts';
 import { isBehind, servedWithin } from './traffic.ts';
@@ -22,14 +21,6 @@ const STEADY_LOAD = 10;
 
 export function situationOfCaching(moment: Moment): Narration | undefined {
   return explainOutage(moment) ?? explainLoad(moment);
-}
-
-/** During an outage, the situation tells both the cause and the symptom, which are separate events. */
-export function isOutdatedInCaching(event: TraceEvent, moment: Moment): boolean {
-  if (event.kind === 'crash' && event.node === CACHE) return ratesAt(moment).timeouts > 0;
-  const note = noteOf<CachingNote>(event)?.note;
-  if (note !== 'stampede' && note !== 'collapsed') return false;
-  return explainOutage(moment) !== undefined || (note === 'stampede' && !isBehind(moment));
 }
 
 function explainOutage(moment: Moment): Narration | undefined {

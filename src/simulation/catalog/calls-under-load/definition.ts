@@ -11,7 +11,7 @@ import { defineSimulation, type Values } from '../kit/definition.ts';
 import { elementsOfCalls } from './elements.ts';
 import { offersOfCalls } from './offers.ts';
 import { WORKERS, CALLS_PARAMETERS, callsParameters } from './parameters.ts';
-import { isOutdatedInCalls, situationOfCalls } from './situation.ts';
+import { situationOfCalls } from './situation.ts';
 import { drawCallsTraffic } from './traffic.ts';
 import { describeCallsNode } from './view.ts';
 import { CALLS_WORDS } from './words.ts';
@@ -32,7 +32,6 @@ export const callsSimulation = defineSimulation<CallsMessage>({
   views: { traffic: drawCallsTraffic },
   isProp: ({ kind }) => kind === 'client',
   situation: situationOfCalls,
-  isOutdated: isOutdatedInCalls,
   describeNode: describeCallsNode,
   elements: elementsOfCalls,
   leavesOut: [

@@ -2,16 +2,15 @@
 import { counted } from '../../../shared/util/numbers.ts';
 import { CallingClients } from '../../../engine/models/calls-under-load/clients.ts';
 import { Dependency } from '../../../engine/models/calls-under-load/dependency.ts';
-import type { CallsMessage, CallsNote } from '../../../engine/models/calls-under-load/messages.ts';
+import type { CallsMessage } from '../../../engine/models/calls-under-load/messages.ts';
 import { QueueingService } from '../../../engine/models/calls-under-load/service.ts';
 import { CLIENTS, DEPENDENCY, SERVICE } from '../../../engine/models/calls-under-load/system.ts';
 import { formatDuration } from '../../../engine/sim/time.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { describeOutage } from '../kit/outages.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 import { measureRates } from './rates.ts';
-import { hasBreaker, roleOf, type Caller } from './view.ts';
+import { hasBreaker, type Caller } from './view.ts';
 import { METASTABLE, STABILITY } from './words.ts';
 
 type Moment = PicturedMoment<CallsMessage>;
@@ -32,12 +31,6 @@ export function situationOfCalls(moment: Moment): Narration | undefined {
   if (outage) return toNarration(outage, 'No call gets an answer, so each attempt waits for its timeout and fails.');
   if (!(service instanceof QueueingService)) return undefined;
   return explainDependency(moment, service) ?? explainLoad(moment, service, clients);
-}
-
-/** A collapse is only a symptom, and the situation names its cause. Load shedding ends without a note. */
-export function isOutdatedInCalls(event: TraceEvent, { simulator }: Moment): boolean {
-  const note = noteOf<CallsNote>(event)?.note;
-  return note === 'collapsed' || (note === 'shedding' && roleOf(simulator.nodes[SERVICE]!) !== 'shedding');
 }
 
 const isTripped = (caller: Caller): boolean => hasBreaker(caller) && caller.breaker.state.condition.kind !== 'closed';

@@ -18,10 +18,6 @@ export const CALLS_WORDS = wordsFrom<CallsMessage, CallsNote>({
   roles: ROLES,
   roleOf,
   fields: CALLS_FIELDS,
-  opening: [
-    'Requests flow from the clients through the services',
-    'A service’s worker stays busy for as long as it waits for a dependency.',
-  ],
   messages: {
     calls: {
       title: 'calls',

@@ -26,7 +26,7 @@ import { zoneGroups } from '../kit/zoned-service.ts';
 import { architectureOfDynamo } from './architecture.ts';
 import { drawDynamoDashboard } from './dashboard.ts';
 import { INSIDE_PARAMETERS, insideParameters } from './parameters.ts';
-import { describeSituation, isOutdated } from './situation.ts';
+import { describeSituation } from './situation.ts';
 import { describeNode } from './view.ts';
 import { INSIDE_WORDS } from './words.ts';
 
@@ -45,7 +45,6 @@ export const dynamoInsideSimulation = defineSimulation<InsideMessage>({
   ...watchedFor<InsideMessage>({ properties: Object.values(INSIDE_PROPERTIES), monitor: () => new InsideSafety() }),
   ...INSIDE_WORDS,
   situation: describeSituation,
-  isOutdated,
   icons: { a: 'database', b: 'database', c: 'database', router: 'balancer', metadata: 'cache', fleet: 'database' },
   defaultView: 'architecture',
   views: { architecture: architectureOfDynamo, dashboard: drawDynamoDashboard },

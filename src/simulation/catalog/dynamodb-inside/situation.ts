@@ -11,26 +11,15 @@ import {
 import type { InsideMessage, InsideNote } from '../../../engine/protocols/dynamodb-inside/messages.ts';
 import { Metadata } from '../../../engine/protocols/dynamodb-inside/metadata.ts';
 import { StorageFleet } from '../../../engine/protocols/dynamodb-inside/storage-fleet.ts';
-import { StorageNode } from '../../../engine/protocols/dynamodb-inside/storage-node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 import { countFaulty, describeFaults } from '../kit/zoned-faults.ts';
 import { findLeadership, listMembers } from './phases.ts';
 import { roleOf } from './view.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
-
-export function isOutdated(event: TraceEvent, { simulator: { nodes } }: Moment): boolean {
-  const note = noteOf<InsideNote>(event)?.note;
-  const life = note && nodes[event.node!]!.life;
-  if (life instanceof Metadata) return note === 'overloaded' && life.share === 1;
-  if (!(life instanceof StorageNode)) return false;
-  if (note === 'takes-over') return !life.hasTree;
-  return note === 'misses-leader' && (!life.member.isMember || life.member.paxos.state.leader !== null);
-}
 
 export function describeSituation(moment: Moment): Narration | undefined {
   const trouble = describeLeadership(moment) ?? describeOverload(moment);

@@ -10,7 +10,7 @@ import { watchedFor } from '../kit/watching.ts';
 import { elementsOfDynamo } from './elements.ts';
 import { offersOfDynamo } from './offers.ts';
 import { DYNAMO_PARAMETERS, dynamoParameters } from './parameters.ts';
-import { describeSituation, isOutdated } from './situation.ts';
+import { describeSituation } from './situation.ts';
 import { drawDynamoTraffic } from './traffic.ts';
 import { describeDynamoNode, standingOfDynamo } from './view.ts';
 import { DYNAMO_WORDS } from './words.ts';
@@ -40,7 +40,6 @@ export const dynamoSimulation = defineSimulation<DynamoMessage>({
   }),
   ...DYNAMO_WORDS,
   situation: describeSituation,
-  isOutdated,
   icons: { router: 'balancer', storage: 'database' },
   views: { traffic: drawDynamoTraffic },
   describeNode: describeDynamoNode,

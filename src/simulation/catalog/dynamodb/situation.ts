@@ -1,10 +1,9 @@
 /** Says how the table stands, from the same second that its picture shows. */
 import { budgetOf, unitsOf } from '../../../engine/protocols/dynamodb/capacity.ts';
-import type { DynamoMessage, DynamoNote } from '../../../engine/protocols/dynamodb/messages.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
+import type { DynamoMessage } from '../../../engine/protocols/dynamodb/messages.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 import { describeFaults } from '../kit/zoned-faults.ts';
 import { secondsOfClients } from './elements.ts';
 import { dynamoParameters } from './parameters.ts';
@@ -14,11 +13,6 @@ type Moment = PicturedMoment<DynamoMessage>;
 
 /** Clients are staggered, so the latest second that all of them have finished may be the one before their last. */
 const findLatestSecond = ({ simulator }: Moment) => secondsOfClients(simulator.nodes, 2).at(-1);
-
-export function isOutdated(event: TraceEvent, moment: Moment): boolean {
-  const note = noteOf<DynamoNote>(event);
-  return note?.note === 'throttled' && findLatestSecond(moment)?.reason !== note.reason;
-}
 
 export function describeSituation(moment: Moment): Narration | undefined {
   const second = findLatestSecond(moment);

@@ -17,7 +17,7 @@ import { ringElements } from './elements.ts';
 import { logOfRing } from './log.ts';
 import { RING_PARAMETERS, ringParameters } from './parameters.ts';
 import { drawRing } from './ring.ts';
-import { isOutdatedInRing, situationOfRing } from './situation.ts';
+import { situationOfRing } from './situation.ts';
 import { copies, describeNode } from './view.ts';
 import { RING_WORDS } from './words.ts';
 
@@ -38,7 +38,6 @@ export const hashRingSimulation = defineSimulation<RingMessage>({
   describeNode,
   standing,
   situation: situationOfRing,
-  isOutdated: isOutdatedInRing,
   isProp: ({ kind }) => kind === 'client',
   leavesOut: [
     'Writes: clients only read. A real store also has to bring the writes of a change’s last moments to the new owners.',

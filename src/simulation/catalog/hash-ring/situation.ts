@@ -1,9 +1,8 @@
 /** Says how a ring stands: what a change waits for, and which keys can't be read. */
 import { counted } from '../../../shared/util/numbers.ts';
-import type { RingMessage, RingNote } from '../../../engine/protocols/hash-ring/messages.ts';
+import type { RingMessage } from '../../../engine/protocols/hash-ring/messages.ts';
 import { KEYS, keysOf, ownersOf } from '../../../engine/protocols/hash-ring/ring.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import { isOfMessage, type TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, RunMoment } from '../kit/definition.ts';
 import { inWords, whole } from '../kit/format.ts';
 import { findOutage } from '../kit/outages.ts';
@@ -16,12 +15,6 @@ export function situationOfRing(moment: Moment): Narration {
   const rings = ringsOf(moment);
   if (rings.next) return describeChange(moment, rings.next.members);
   return describeOutage(moment, rings) ?? describePlacement(rings);
-}
-
-/** A failed read is over at once, and so is a retry. What lasts is the outage behind them. */
-export function isOutdatedInRing({ kind, payload }: TraceEvent, moment: Moment): boolean {
-  if (kind === 'note') return (payload as RingNote).note === 'unreadable';
-  return (kind === 'timer' || isOfMessage(kind)) && findObstacle(moment) !== undefined;
 }
 
 function describeChange(moment: Moment, members: readonly NodeId[]): Narration {

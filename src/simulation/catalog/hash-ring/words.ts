@@ -159,7 +159,7 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
     'keys-lost': () => ({ text: 'keys lost', tone: 'bad' }),
     unreadable: () => ({ text: 'read fails', tone: 'bad' }),
   },
-  routine: { messages: ['read', 'value', 'which-ring'], timers: ['read', 'next'] },
+  routine: { messages: ['read', 'value', 'which-ring'], timers: ['read', 'next'], notes: ['unreadable'] },
   timers: {
     next: {
       meaning: 'The client reads the next key.',

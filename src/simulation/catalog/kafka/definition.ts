@@ -12,7 +12,7 @@ import { requestsOf } from '../kit/offers.ts';
 import { drawReplicas } from './log.ts';
 import { KAFKA_PARAMETERS, kafkaSettings, recordsToSend, SEND } from './parameters.ts';
 import { KAFKA_PREVENTION } from './prevention.ts';
-import { isOutdatedInKafka, situationOfKafka } from './situation.ts';
+import { situationOfKafka } from './situation.ts';
 import { describeKafkaNode, kafkaElements, standingOfKafka } from './view.ts';
 import { KAFKA_WORDS } from './words.ts';
 
@@ -50,7 +50,6 @@ export const kafkaSimulation = defineSimulation<KafkaMessage>({
   defaultView: 'log',
   views: { log: drawReplicas },
   situation: situationOfKafka,
-  isOutdated: isOutdatedInKafka,
   describeNode: describeKafkaNode,
   nameTimer: (name, { command }) => (name === 'heartbeat' || name.startsWith('lag') ? undefined : command(name)),
   standing: standingOfKafka,

@@ -10,7 +10,6 @@ import {
   type Metadata,
 } from '../../../engine/protocols/kafka/messages.ts';
 import { acknowledgedIn } from '../../../engine/protocols/kafka/producer.ts';
-import type { Envelope, TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
@@ -24,13 +23,6 @@ type Moment = PicturedMoment<KafkaMessage>;
 
 export function situationOfKafka(moment: Moment): Narration {
   return explainOutage(moment) ?? explainLoss(moment) ?? explainReplication(moment);
-}
-
-/** Metadata and retries only follow from an outage or an election, and would hide what it has cost. */
-export function isOutdatedInKafka({ kind, payload }: TraceEvent): boolean {
-  if (kind !== 'deliver' && kind !== 'refused' && kind !== 'blocked') return false;
-  const { type } = (payload as Envelope<KafkaMessage>).message;
-  return type === 'metadata' || type === 'find-leader';
 }
 
 const metadataAt = ({ simulator }: Moment): Metadata => metadataIn(simulator.nodes[CONTROLLER]!.disk);

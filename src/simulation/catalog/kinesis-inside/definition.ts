@@ -26,7 +26,7 @@ import { watchedFor } from '../kit/watching.ts';
 import { scheduleRepeatedly, zoneGroups } from '../kit/zoned-service.ts';
 import { streamArchitecture } from './architecture.ts';
 import { STREAM_PARAMETERS, streamSettings } from './parameters.ts';
-import { describeSituation, isOutdated } from './situation.ts';
+import { describeSituation } from './situation.ts';
 import { describeStreamNode } from './view.ts';
 import { STREAM_WORDS } from './words.ts';
 
@@ -47,7 +47,6 @@ function commandsOf(node: NodeId): readonly string[] {
 export const kinesisInsideSimulation = defineSimulation<StreamMessage>({
   ...STREAM_WORDS,
   situation: describeSituation,
-  isOutdated,
   ...watchedFor<StreamMessage>({
     properties: [STREAM_PROPERTIES.durable, STREAM_PROPERTIES.ordered],
     monitor: () => new StreamSafety(),

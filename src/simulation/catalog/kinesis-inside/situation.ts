@@ -9,22 +9,17 @@ import {
   SHARD_MAP,
   STORAGE_NODES,
 } from '../../../engine/protocols/kinesis-inside/fleet.ts';
-import type { StreamMessage, StreamNote } from '../../../engine/protocols/kinesis-inside/messages.ts';
+import type { StreamMessage } from '../../../engine/protocols/kinesis-inside/messages.ts';
 import { StorageNode } from '../../../engine/protocols/kinesis-inside/storage-node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 import { countFaulty, describeFaults } from '../kit/zoned-faults.ts';
 import { findLeaders } from './leaders.ts';
 import { readStream } from './shards.ts';
 import { duplicatesIn } from './view.ts';
 
 type Moment = PicturedMoment<StreamMessage>;
-
-export function isOutdated(event: TraceEvent, moment: Moment): boolean {
-  return noteOf<StreamNote>(event)?.note === 'elected' && findActingLeader(moment) !== event.node;
-}
 
 export function describeSituation(moment: Moment): Narration | undefined {
   const faults = describeFaults(moment);

@@ -16,7 +16,7 @@ import { drawWrites } from './log-writes.ts';
 import { offersOfKinesis } from './offers.ts';
 import { KINESIS_PARAMETERS, kinesisParameters } from './parameters.ts';
 import { KINESIS_PREVENTION } from './prevention.ts';
-import { describeSituation, isOutdated } from './situation.ts';
+import { describeSituation } from './situation.ts';
 import { describeKinesisNode, standingOfKinesis } from './view.ts';
 import { KINESIS_WORDS } from './words.ts';
 
@@ -45,7 +45,6 @@ export const kinesisSimulation = defineSimulation<KinesisMessage>({
   }),
   ...KINESIS_WORDS,
   situation: describeSituation,
-  isOutdated,
   icons: { stream: 'log', leases: 'lock', results: 'database', a: 'worker', b: 'worker' },
   views: { writes: drawWrites, order: drawOrder, workers: drawWorkers, dashboard: drawKinesisDashboard },
   hasView: (name, values) => name !== 'dashboard' || kinesisParameters(values).frontEnds > 0,

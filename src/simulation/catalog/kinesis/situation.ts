@@ -1,22 +1,14 @@
 /** Says how the stream stands: how many records it takes, and what becomes of the others. */
 import { counted } from '../../../shared/util/numbers.ts';
-import type { KinesisNote } from '../../../engine/protocols/kinesis/messages.ts';
 import { Producer } from '../../../engine/protocols/kinesis/producer.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { describeOutage } from '../kit/outages.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 import { describeFaults } from '../kit/zoned-faults.ts';
 import { findNode, type KinesisMoment } from './batches.ts';
 import { kinesisParameters } from './parameters.ts';
 import { measurePuts } from './puts.ts';
-
-export function isOutdated(event: TraceEvent, moment: KinesisMoment): boolean {
-  const note = noteOf<KinesisNote>(event)?.note;
-  if (note !== 'refused' && note !== 'accepted-again') return false;
-  return measurePuts(moment).accepted === 0;
-}
 
 export function describeSituation(moment: KinesisMoment): Narration | undefined {
   const { retries, frontEnds } = kinesisParameters(moment.values);

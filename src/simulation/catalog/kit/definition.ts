@@ -67,6 +67,8 @@ export interface Narration {
   /** What happened and why, in a sentence or two. */
   readonly explanation: string;
   readonly reference: Reference | null;
+  /** When it happened, if a `situation` tells an event, such as the end of a request. */
+  readonly time?: Micros;
 }
 
 export type { NameOf };
@@ -272,12 +274,14 @@ export interface SimulationDefinition<Message> {
   describeMessage(message: Message, nameOf: NameOf): MessageDescription;
   /** The types of answers, each with the type of its request; null if there are several. */
   readonly answers: Readonly<Record<string, string | null>>;
-  /** Explains an event. If undefined, the general descriptions of faults and messages are used. */
-  narrate(event: TraceEvent, nameOf: NameOf): Narration | undefined;
+  /**
+   * Explains an event by what was true at its time. If undefined, the general descriptions of faults and messages are
+   * used.
+   * @param trace lets the words follow what came of the event in this run. Without it, they hold in any run.
+   */
+  narrate(event: TraceEvent, nameOf: NameOf, trace?: TraceView): Narration | undefined;
   /** Tells a whole step by what it changed, for code that records no notes. If undefined, its events are told. */
   narrateStep?(step: NarratedStep<Message>): Narration | undefined;
-  /** What the trace shows of an event that `narrate` can only explain in general. It replaces those words. */
-  observe?(event: TraceEvent, nameOf: NameOf, trace: TraceView): Partial<Narration> | undefined;
   /** Whether an event only keeps the books. The panel tells it on request. */
   isRoutine?(event: TraceEvent): boolean;
   /**
@@ -292,12 +296,10 @@ export interface SimulationDefinition<Message> {
   /** Says what the system is doing, in a run that has had only routine traffic so far. */
   readonly opening?: Narration;
   /**
-   * Says how things stand. It replaces a step's sentence that has had time to be read, or that is outdated.
+   * Says how things stand, from the present state alone. It follows an event's sentence that has had time to be read.
    * @returns undefined if the step's sentence is still the best thing to read
    */
   situation?(moment: PicturedMoment<Message>): Narration | undefined;
-  /** Whether the words of an earlier event have stopped being true. `situation` then takes over at once. */
-  isOutdated?(event: TraceEvent, moment: PicturedMoment<Message>): boolean;
   /** Whether events are too many to follow. A step is then only told while the run is paused exactly on it. */
   readonly prefersSituation?: true;
   /** Explains what a node is waiting for, in sentences. */

@@ -111,8 +111,12 @@ export interface Entries<
   };
   /** The entries of the timers, keyed by the first word of their names. */
   readonly timers?: Readonly<Record<string, TimerEntry<Step>>>;
-  /** Background traffic and its timers. Timers and syncs without an explanation of their own are routine, too. */
-  readonly routine?: { readonly messages?: readonly Message['type'][]; readonly timers?: readonly string[] };
+  /** Background traffic, with its timers and notes. Timers and syncs without an explanation of their own are routine, too. */
+  readonly routine?: {
+    readonly messages?: readonly Message['type'][];
+    readonly timers?: readonly string[];
+    readonly notes?: readonly Note['note'][];
+  };
   /** Whether a note of its receiver makes a message too late to matter, as winning an election does a vote. */
   isSettledBy?(note: Note, message: Message): boolean;
   /** Explains a sync of the disk; left out if the general description is enough. */
@@ -129,7 +133,6 @@ type Words<Message> = Pick<
   | 'describeMessage'
   | 'answers'
   | 'narrate'
-  | 'observe'
   | 'isRoutine'
   | 'isRoutineMessage'
   | 'isSettledBy'
@@ -172,11 +175,38 @@ export function wordsFrom<Message extends { readonly type: string }, Note extend
   const tell = (told: Told | undefined): Narration | undefined =>
     told && { title: told[0], explanation: told[1], reference: told[2] ?? source };
 
+  const explain = ({ kind, node: id, payload }: TraceEvent, nameOf: NameOf): Narration | undefined => {
+    const node = nameOf(id);
+    switch (kind) {
+      case 'note': {
+        const note = payload as Note;
+        return tell(notes[note.note]!.happens(note, node, nameOf, id!));
+      }
+      case 'timer': {
+        const [timer = '', of = ''] = String(payload).split(' ');
+        return tell(timers[timer]?.fires?.(node, nameOf.word(of), nameOf, id!));
+      }
+      case 'send':
+      case 'deliver': {
+        const { from, to, message } = payload as Envelope<Message>;
+        const [sender, receiver] = [nameOf(from), nameOf(to)];
+        const arrival = { message, sender, receiver, from, to };
+        const entry = messages[message.type]!;
+        if (kind === 'send') return tell(entry.leaves?.(arrival));
+        return tell([entry.headline(arrival, nameOf), ...entry.arrives(arrival, nameOf)]);
+      }
+      case 'sync':
+        return tell(syncs?.(node, id!, nameOf));
+      case 'command':
+        return tell(commanded?.(String(payload), node, nameOf, id!));
+      default:
+        return undefined;
+    }
+  };
   const observe = (event: TraceEvent, nameOf: NameOf, trace: TraceView): Observed => {
     if (event.kind === 'note') {
       const note = event.payload as Note;
-      // A learner's code on one of the nodes adds notes that the dictionary lacks, such as what it prints or throws.
-      return notes[note.note]?.observed?.(note, nameOf(event.node), new StepRecord(trace, event), nameOf);
+      return notes[note.note]!.observed?.(note, nameOf(event.node), new StepRecord(trace, event), nameOf);
     }
     if (event.kind === 'timer') {
       const [timer = '', of = ''] = String(event.payload).split(' ');
@@ -190,51 +220,23 @@ export function wordsFrom<Message extends { readonly type: string }, Note extend
     return step?.isComplete ? observed!(arrival, step, nameOf) : undefined;
   };
   return {
-    ...([...Object.values(messages), ...Object.values(notes), ...Object.values(timers)].some(
-      ({ observed }) => observed,
-    ) && {
-      observe(event, nameOf, trace) {
-        const observed = observe(event, nameOf, trace);
-        if (typeof observed === 'string') return { explanation: observed };
-        return observed && { title: observed[0], explanation: observed[1] };
-      },
-    }),
     describeMessage,
     answers: Object.fromEntries(
       Object.entries(messages).flatMap(([type, { answers }]) =>
         answers === undefined ? [] : [[titleOf(type), answers === null ? null : titleOf(answers)]],
       ),
     ),
-    narrate({ kind, node: id, payload }, nameOf) {
-      const node = nameOf(id);
-      switch (kind) {
-        case 'note': {
-          const note = payload as Note;
-          return tell(notes[note.note]!.happens(note, node, nameOf, id!));
-        }
-        case 'timer': {
-          const [timer = '', of = ''] = String(payload).split(' ');
-          return tell(timers[timer]?.fires?.(node, nameOf.word(of), nameOf, id!));
-        }
-        case 'send':
-        case 'deliver': {
-          const { from, to, message } = payload as Envelope<Message>;
-          const [sender, receiver] = [nameOf(from), nameOf(to)];
-          const arrival = { message, sender, receiver, from, to };
-          const entry = messages[message.type]!;
-          if (kind === 'send') return tell(entry.leaves?.(arrival));
-          return tell([entry.headline(arrival, nameOf), ...entry.arrives(arrival, nameOf)]);
-        }
-        case 'sync':
-          return tell(syncs?.(node, id!, nameOf));
-        case 'command':
-          return tell(commanded?.(String(payload), node, nameOf, id!));
-        default:
-          return undefined;
-      }
+    narrate(event, nameOf, trace) {
+      const general = explain(event, nameOf);
+      const observed = trace && observe(event, nameOf, trace);
+      if (typeof observed === 'string') return general && { ...general, explanation: observed };
+      return observed
+        ? { title: observed[0], explanation: observed[1], reference: general?.reference ?? null }
+        : general;
     },
     isRoutine({ kind, payload }) {
       if (kind === 'sync') return !syncs;
+      if (kind === 'note') return routine.notes?.includes((payload as Note).note) ?? false;
       if (kind === 'send' || kind === 'deliver')
         return routine.messages?.includes((payload as Envelope<Message>).message.type) ?? false;
       if (kind !== 'timer') return false;

@@ -1,5 +1,5 @@
 /** Tells the events that a learner should see from those that only keep a system going, such as heartbeats. */
-import type { Envelope, TraceEvent, TraceView } from '../../../engine/sim/trace.ts';
+import { isOfMessage, type Envelope, type TraceEvent, type TraceView } from '../../../engine/sim/trace.ts';
 import type { SimulationDefinition } from './definition.ts';
 
 export type RoutineRules<Message = unknown> = Pick<
@@ -55,6 +55,29 @@ export function isNotableStep(rules: RoutineRules, trace: TraceView, step: numbe
         return index === 0;
     }
   });
+}
+
+/**
+ * Whether a step is part of polling or of repeated retries: its chain of causes has come to the same timer or message
+ * twice, and no note says that anything was achieved.
+ */
+export function isRetry(rules: RoutineRules, trace: TraceView, step: number): boolean {
+  const triggers = new Set<string>();
+  for (let at = step; triggers.size < MAX_STEPS_BACK;) {
+    const events = trace.eventsOf(at);
+    const first = events[0]!;
+    if (first.cause === null || events.some(({ kind }) => kind === 'note')) return false;
+    // An answer to background traffic is only notable if it brings something new, as when a poll finds an order.
+    if (first.kind === 'deliver' && rules.isRoutine?.(first)) return false;
+    const trigger = JSON.stringify([
+      first.node,
+      isOfMessage(first.kind) ? (first.payload as Envelope).message : first.payload,
+    ]);
+    if (triggers.has(trigger)) return true;
+    triggers.add(trigger);
+    at = trace.stepOf(first.cause);
+  }
+  return false;
 }
 
 /** Whether a step only repeats a recent one: another copy gets the same answer, or a crashed node misses one more. */

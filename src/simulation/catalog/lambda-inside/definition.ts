@@ -26,7 +26,7 @@ import { watchedFor } from '../kit/watching.ts';
 import { scheduleRepeatedly, zoneGroups } from '../kit/zoned-service.ts';
 import { invokeArchitecture } from './architecture.ts';
 import { INVOKE_PARAMETERS, invokeSettings } from './parameters.ts';
-import { describeSituation, isOutdated } from './situation.ts';
+import { describeSituation } from './situation.ts';
 import { describeInvokeNode } from './view.ts';
 import { INVOKE_WORDS } from './words.ts';
 
@@ -44,7 +44,7 @@ const LINKS = [
 export const lambdaInsideSimulation = defineSimulation<InvokeMessage>({
   ...INVOKE_WORDS,
   situation: describeSituation,
-  isOutdated,
+  prefersSituation: true,
   ...watchedFor<InvokeMessage>({
     properties: [INVOKE_PROPERTIES.exclusive],
     monitor: () => new InvokeSafety(),

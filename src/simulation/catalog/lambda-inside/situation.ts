@@ -15,23 +15,16 @@ import {
 import type { InvokeMessage } from '../../../engine/protocols/lambda-inside/messages.ts';
 import { Worker } from '../../../engine/protocols/lambda-inside/worker.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
+import type { Micros } from '../../../engine/sim/time.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { toNarration } from '../kit/situation.ts';
 import { countFaulty, describeFaults } from '../kit/zoned-faults.ts';
-import { hasStage, scanOrders, type Order } from './orders.ts';
+import { hasStage, scanOrders, type Order, type Stage } from './orders.ts';
 import { invokeSettings } from './parameters.ts';
 import { ENDINGS, explainResult } from './results.ts';
 import { INVOKE_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<InvokeMessage>;
-
-/** These clicks keep their own sentences, because they leave no fault for the situation to name. */
-const TRACELESS: readonly TraceEvent['kind'][] = ['restart', 'resume', 'heal', 'mend', 'drop'];
-
-export function isOutdated({ kind }: TraceEvent): boolean {
-  return !TRACELESS.includes(kind);
-}
 
 export function describeSituation(moment: Moment): Narration {
   const order = [...scanOrders(moment).values()].at(-1);
@@ -41,10 +34,9 @@ export function describeSituation(moment: Moment): Narration {
   if (order?.end && isOrderNewer) {
     const title = `Order ${order.number} ${ENDINGS[order.end.outcome]}`;
     const isFailure = order.end.outcome === 'error' || order.end.outcome === 'function-error';
-    return toNarration(
-      title,
-      faults && isFailure ? `${faults}. ${explainFaults(moment)}` : explainResult(order.number, moment),
-    );
+    // No fault has come or gone since the order ended, so the present ones are those that it met.
+    const reason = faults && isFailure ? `${faults}. ${explainFaults(moment)}` : explainResult(order.number, moment);
+    return toEvent(order.end.at, title, reason);
   }
   if (order && !order.end && (!faults || order.stages.at(-1)!.from >= changedAt)) return describeStage(order, moment);
   if (faults) return toNarration(faults, explainFaults(moment));
@@ -69,21 +61,36 @@ function describeStage(order: Order, { nameOf, trace, step }: Moment): Narration
     .inputsUntil(step)
     .find(({ kind, node, time }) => kind === 'crash' && node === worker && time >= from);
   if (crash)
-    return toNarration(`${nameOf(crash.node)} lost its microVMs in the crash`, `${shop} is still waiting for ${name}.`);
-  if (order.payment !== undefined && (isCold || isRetry)) return INVOKE_WORDS.narrate(trace.at(order.payment), nameOf)!;
+    return toEvent(
+      crash.time,
+      `${nameOf(crash.node)} loses its microVMs in a crash`,
+      `${shop} is still waiting for ${name}.`,
+    );
+  if (order.payment !== undefined && (isCold || isRetry)) {
+    const payment = trace.at(order.payment);
+    return { ...INVOKE_WORDS.narrate(payment, nameOf)!, time: payment.time };
+  }
+  const startOf = (kind: Stage['kind']): Micros => order.stages.find((stage) => stage.kind === kind)?.from ?? from;
   if (isCold)
-    return toNarration(
+    return toEvent(
+      startOf('starting'),
       `Cold start: ${name} needs a new microVM`,
       'The code has to load and initialize before the handler runs.',
     );
-  if (isRetry) return toNarration(`${shop} retries ${name}`, 'It can’t tell whether the handler ran.');
+  if (isRetry) return toEvent(startOf('routing'), `${shop} retries ${name}`, 'It can’t tell whether the handler ran.');
   return worker === undefined
-    ? toNarration(`${shop} invokes the function`, `Order ${order.number} needs an idle microVM.`)
-    : toNarration(
+    ? toEvent(from, `${shop} invokes the function`, `Order ${order.number} needs an idle microVM.`)
+    : toEvent(
+        startOf('running'),
         `Warm start: an idle microVM has taken ${name}`,
         'Its code is already loaded, so the handler starts at once.',
       );
 }
+
+const toEvent = (time: Micros, title: string, explanation: string): Narration => ({
+  ...toNarration(title, explanation),
+  time,
+});
 
 /** Explains the gravest of the faults. */
 function explainFaults(moment: Moment): string {

@@ -14,7 +14,7 @@ import { requestsOf } from '../kit/offers.ts';
 import { LEASE_PARAMETERS, LEASE_SEARCH, leaseFlaw, leaseParameters, piecesOfWork } from './parameters.ts';
 import { predictLease } from './predictions.ts';
 import { LEASE_PREVENTION } from './prevention.ts';
-import { isPolling, situationOfLease } from './situation.ts';
+import { situationOfLease } from './situation.ts';
 import { standingOfLease, stuckLease } from './standing.ts';
 import { drawLeaseBoard } from './board.ts';
 import { drawLeaseSequence } from './sequence.ts';
@@ -63,7 +63,6 @@ export const leaseSimulation = defineSimulation<LeaseMessage>({
   icons: { lock: 'lock', store: 'database' },
   views: { lease: drawLeaseBoard, sequence: drawLeaseSequence },
   situation: situationOfLease,
-  isOutdated: isPolling,
   describeNode: describeLeaseNode,
   standing: standingOfLease,
   stuck: stuckLease,

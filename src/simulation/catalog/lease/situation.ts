@@ -3,7 +3,6 @@ import { LeaseClient } from '../../../engine/protocols/lease/client.ts';
 import { LockService } from '../../../engine/protocols/lease/lock-service.ts';
 import type { LeaseMessage } from '../../../engine/protocols/lease/messages.ts';
 import { LOCK_SERVICE, STORE } from '../../../engine/protocols/lease/system.ts';
-import type { Envelope, TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, TracedMoment } from '../kit/definition.ts';
 import { findOutage } from '../kit/outages.ts';
 import { toNarration } from '../kit/situation.ts';
@@ -42,13 +41,6 @@ export function situationOfLease(moment: Moment): Narration | undefined {
       ? `${outage.clause}, but the service can’t tell. Without a release, the lock is free again when the lease expires.`
       : 'No other client gets the lock until it is released, or the lease expires.',
   );
-}
-
-/** A waiting client asks so often that its requests would hide why it has to wait. */
-export function isPolling({ kind, payload }: TraceEvent): boolean {
-  return kind === 'deliver' || kind === 'refused'
-    ? (payload as Envelope<LeaseMessage>).message.type === 'request'
-    : kind === 'timer' && payload === 'retry';
 }
 
 function describeFreeLock(moment: Moment): Narration {

@@ -11,7 +11,7 @@ import { drawMessagingBoard } from './board.ts';
 import { MESSAGING_PARAMETERS, messagingParameters, messagingSchedule } from './parameters.ts';
 import { MESSAGING_PREVENTION } from './prevention.ts';
 import { drawMessagingSequence } from './sequence.ts';
-import { isOutdatedInMessaging, situationOfMessaging } from './situation.ts';
+import { situationOfMessaging } from './situation.ts';
 import { describeMessagingNode, messagingElements, standingOfMessaging } from './view.ts';
 import { MESSAGING_WORDS } from './words.ts';
 
@@ -42,7 +42,6 @@ export const messagingSimulation = defineSimulation<MessagingMessage>({
   // `log` is the picture's released name.
   views: { broker: drawMessagingBoard, log: drawMessagingBoard, sequence: drawMessagingSequence },
   situation: situationOfMessaging,
-  isOutdated: isOutdatedInMessaging,
   describeNode: describeMessagingNode,
   standing: standingOfMessaging,
   elements: messagingElements,

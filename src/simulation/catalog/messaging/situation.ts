@@ -6,7 +6,6 @@ import type { MessagingMessage, OrderId } from '../../../engine/protocols/messag
 import { ordersIn } from '../../../engine/protocols/messaging/producer.ts';
 import { listLostOrders, listWaitingOrders } from '../../../engine/protocols/messaging/properties.ts';
 import { layOutNodes, PRODUCER, type Places } from '../../../engine/protocols/messaging/system.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { describeOutage } from '../kit/outages.ts';
 import { toNarration } from '../kit/situation.ts';
@@ -25,12 +24,6 @@ export function situationOfMessaging(moment: Moment): Narration {
     explainAbsence(moment, places) ??
     summarizeOrders(moment, places)
   );
-}
-
-/** Retries repeat for as long as an outage lasts, and the situation says why. */
-export function isOutdatedInMessaging({ kind }: TraceEvent, moment: Moment): boolean {
-  const isRetry = kind === 'timer' || kind === 'refused' || kind === 'blocked';
-  return isRetry && explainBlockage(moment, layOutNodes(messagingParameters(moment.values))) !== undefined;
 }
 
 function explainBlockage(moment: Moment, { brokers, consumers, database }: Places): Narration | undefined {

@@ -16,7 +16,7 @@ import { offersOfMigration } from './offers.ts';
 import { MIGRATION_PARAMETERS, migrationParameters } from './parameters.ts';
 import { MIGRATION_PREVENTION } from './prevention.ts';
 import { drawMigrationSequence } from './sequence.ts';
-import { isOutdatedInMigration, situationOfMigration } from './situation.ts';
+import { situationOfMigration } from './situation.ts';
 import { describeMigrationNode } from './view.ts';
 import { MIGRATION_WORDS } from './words.ts';
 
@@ -38,7 +38,6 @@ export const migrationSimulation = defineSimulation<MigrationMessage>({
   views: { log: drawMigrationBoard, sequence: drawMigrationSequence },
   isProp: ({ id }) => id === CUSTOMERS,
   situation: situationOfMigration,
-  isOutdated: isOutdatedInMigration,
   describeNode: describeMigrationNode,
   elements: elementsOfMigration,
   leavesOut: [

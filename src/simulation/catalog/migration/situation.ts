@@ -1,14 +1,13 @@
 /** Says how far the two tables agree, and what an outage does to them. */
 import { counted } from '../../../shared/util/numbers.ts';
 import { Application } from '../../../engine/models/migration/application.ts';
-import type { MigrationMessage, MigrationNote } from '../../../engine/models/migration/messages.ts';
+import type { MigrationMessage } from '../../../engine/models/migration/messages.ts';
 import type { Release } from '../../../engine/models/migration/releases.ts';
 import { BACKFILL, CUSTOMERS, keysOf, SERVERS, TABLES } from '../../../engine/models/migration/system.ts';
 import { isDropped, rowsIn } from '../../../engine/models/migration/table.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { describeOutage } from '../kit/outages.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 import { diskOf, isStale, waitingIn } from './board.ts';
 
 type Moment = PicturedMoment<MigrationMessage>;
@@ -17,14 +16,6 @@ const TABLE_NAMES = ['new', 'old'] as const;
 
 export function situationOfMigration(moment: Moment): Narration {
   return explainTableOutage(moment) ?? explainWriterOutage(moment) ?? compareTables(moment);
-}
-
-/** A customer's next change repairs an overwritten row, and a backfill achieves nothing without its tables. */
-export function isOutdatedInMigration(event: TraceEvent, moment: Moment): boolean {
-  const note = noteOf<MigrationNote>(event);
-  if (note?.note === 'copied') return explainTableOutage(moment) !== undefined;
-  if (note?.note !== 'overwritten') return false;
-  return rowsIn(moment.simulator.nodes[event.node!]!.disk)[note.key]?.version !== note.by;
 }
 
 function listReleases({ simulator }: Moment): Release[] {

@@ -307,8 +307,4 @@ export const MIGRATION_WORDS = wordsFrom<MigrationMessage, MigrationNote>({
       off: 'Any copy replaces the row, so the last write wins.',
     }),
   }),
-  opening: [
-    'The servers handle the customers’ reads and writes',
-    'Each server’s release decides which table it reads, and which tables it writes.',
-  ],
 });

@@ -11,7 +11,7 @@ import { elementsOfOutage } from './elements.ts';
 import { offersOfOutage } from './offers.ts';
 import { OUTAGE_PARAMETERS, outageParameters } from './parameters.ts';
 import { drawEnactors } from './sequence.ts';
-import { isOutdatedInOutage, situationOfOutage } from './situation.ts';
+import { situationOfOutage } from './situation.ts';
 import { drawHostLeases, drawOutageTraffic } from './traffic.ts';
 import { describeOutageNode } from './view.ts';
 import { OUTAGE_WORDS } from './words.ts';
@@ -40,7 +40,6 @@ export const outageSimulation = defineSimulation<OutageMessage>({
   // These parts only show what the outage does to them.
   isProp: ({ id }) => id === PARTS.applications || id === PARTS.database || id === PARTS.balancer,
   situation: situationOfOutage,
-  isOutdated: isOutdatedInOutage,
   describeNode: describeOutageNode,
   elements: elementsOfOutage,
   leavesOut: LEAVES_OUT,

@@ -2,14 +2,13 @@
 import { counted } from '../../../shared/util/numbers.ts';
 import { HostManager } from '../../../engine/protocols/regional-outage/host-manager.ts';
 import { LoadBalancer } from '../../../engine/protocols/regional-outage/load-balancer.ts';
-import type { OutageMessage, OutageNote } from '../../../engine/protocols/regional-outage/messages.ts';
+import type { OutageMessage } from '../../../engine/protocols/regional-outage/messages.ts';
 import { endpointIn, type Endpoint } from '../../../engine/protocols/regional-outage/name-service.ts';
 import { HOSTS } from '../../../engine/protocols/regional-outage/state-checks.ts';
 import { PARTS } from '../../../engine/protocols/regional-outage/system.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { describeOutage } from '../kit/outages.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 import { leasedBy } from './view.ts';
 import { DYNAMODB, EC2, NLB } from './words.ts';
 
@@ -17,13 +16,6 @@ type Moment = PicturedMoment<OutageMessage>;
 
 export function situationOfOutage(moment: Moment): Narration {
   return explainRecord(moment) ?? explainAftermath(moment) ?? explainAutomation(moment);
-}
-
-/** The next plan and a zone's return are no milestones, but each ends what one has said. */
-export function isOutdatedInOutage(event: TraceEvent, moment: Moment): boolean {
-  const note = noteOf<OutageNote>(event);
-  if (note?.note === 'zone-removed') return !listRemovedZones(moment).includes(note.zone - 1);
-  return note?.note === 'applied' && note.plan !== endpointAt(moment).plan;
 }
 
 const endpointAt = ({ simulator }: Moment): Endpoint => endpointIn(simulator.nodes[PARTS.names]!.disk);

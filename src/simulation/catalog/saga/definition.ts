@@ -16,7 +16,7 @@ import { ledgersOfSaga } from './ledgers.ts';
 import { offersOfSaga } from './offers.ts';
 import { nodesOf, SAGA_PARAMETERS, sagaFlaw, sagaParameters, sagaSchedule } from './parameters.ts';
 import { drawSagaSequence } from './sequence.ts';
-import { isOfAnotherOrder, situationOfSaga } from './situation.ts';
+import { situationOfSaga } from './situation.ts';
 import { describeSagaNode, standingOfSaga } from './view.ts';
 import { SAGA_WORDS } from './words.ts';
 
@@ -83,7 +83,6 @@ export const sagaSimulation = defineSimulation<SagaMessage>({
   icons: { orchestrator: 'worker' },
   views: { steps: drawSagaBoard, sequence: drawSagaSequence, ledgers: ledgersOfSaga },
   situation: situationOfSaga,
-  isOutdated: isOfAnotherOrder,
   describeNode: describeSagaNode,
   nameTimer(name, nameOf) {
     const [timer, order] = name.split(' ');

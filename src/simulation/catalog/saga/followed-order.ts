@@ -9,8 +9,12 @@ export function findFollowedOrder(moment: TracedMoment<SagaMessage>): OrderId {
   return scan(moment).order;
 }
 
-export function readOrderId({ kind, payload }: TraceEvent): OrderId | undefined {
-  if (isOfMessage(kind)) return (payload as Envelope<SagaMessage>).message.order;
+function readOrderId({ kind, payload }: TraceEvent): OrderId | undefined {
+  if (isOfMessage(kind)) {
+    const { type, order } = (payload as Envelope<SagaMessage>).message;
+    // A receipt is routine and has no sentence, so the board doesn't turn to its order either.
+    return type === 'accepted' ? undefined : order;
+  }
   if (kind === 'timer') return /^(?:answer|accepted) (.+)/.exec(String(payload))?.[1];
   return kind === 'note' ? (payload as { readonly order?: OrderId }).order : undefined;
 }

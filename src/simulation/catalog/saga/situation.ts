@@ -4,12 +4,11 @@ import type { SagaMessage, SagaNote } from '../../../engine/protocols/saga/messa
 import { Orchestrator } from '../../../engine/protocols/saga/orchestrator.ts';
 import { theOrder } from '../../../engine/protocols/saga/order-names.ts';
 import { ORCHESTRATOR } from '../../../engine/protocols/saga/system.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, TracedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { findOutage } from '../kit/outages.ts';
 import { toNarration } from '../kit/situation.ts';
-import { findFollowedOrder, readOrderId } from './followed-order.ts';
+import { findFollowedOrder } from './followed-order.ts';
 import { OUTCOMES } from './outcomes.ts';
 import { findMismatches } from './sequence.ts';
 
@@ -22,11 +21,6 @@ export function situationOfSaga(moment: Moment): Narration {
     `${outage.clause}, so no order gets its next step`,
     'What the services have done stays committed. Only the orchestrator can finish a saga, or compensate it.',
   );
-}
-
-export function isOfAnotherOrder(event: TraceEvent, moment: Moment): boolean {
-  const order = readOrderId(event);
-  return order !== undefined && order !== findFollowedOrder(moment);
 }
 
 function describeOrder(moment: Moment): Narration {

@@ -11,7 +11,7 @@ import { elementsOfStream } from './elements.ts';
 import { offersOfStream } from './offers.ts';
 import { STREAM_PARAMETERS, streamParameters } from './parameters.ts';
 import { STREAM_PREVENTION } from './prevention.ts';
-import { isOutdatedInStream, situationOfStream } from './situation.ts';
+import { situationOfStream } from './situation.ts';
 import { describeStreamNode, standingOfStream } from './view.ts';
 import { drawWindows } from './windows.ts';
 import { STREAM_WORDS } from './words.ts';
@@ -31,7 +31,6 @@ export const streamSimulation = defineSimulation<StreamMessage>({
   defaultView: 'windows',
   views: { windows: drawWindows, counts: (moment) => drawWindows(moment, false) },
   situation: situationOfStream,
-  isOutdated: isOutdatedInStream,
   describeNode: describeStreamNode,
   standing: standingOfStream,
   elements: elementsOfStream,

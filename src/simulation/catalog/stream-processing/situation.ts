@@ -1,10 +1,9 @@
 /** Says where clicks are held up, or else how the job counts them. */
-import type { StreamMessage, StreamNote } from '../../../engine/models/stream-processing/messages.ts';
+import type { StreamMessage } from '../../../engine/models/stream-processing/messages.ts';
 import { BILL, JOB, LOG, PHONES } from '../../../engine/models/stream-processing/system.ts';
-import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { describeOutage } from '../kit/outages.ts';
-import { noteOf, toNarration } from '../kit/situation.ts';
+import { toNarration } from '../kit/situation.ts';
 import { streamParameters } from './parameters.ts';
 import { standingOfStream } from './view.ts';
 
@@ -26,11 +25,6 @@ export function situationOfStream(moment: Moment): Narration {
           'A click counts in the window in which the job reads it, whenever it happened.',
         ))
   );
-}
-
-/** Windows may keep closing during an outage, but the outage matters more. */
-export function isOutdatedInStream(event: TraceEvent, moment: Moment): boolean {
-  return noteOf<StreamNote>(event)?.note === 'result' && explainOutage(moment) !== undefined;
 }
 
 function explainOutage(moment: Moment): Narration | undefined {

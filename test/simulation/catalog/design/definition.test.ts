@@ -31,11 +31,8 @@ describe('the simulation of a design', () => {
 
   it('tells the situation between two steps, with the labels of the boxes', async () => {
     const session = await crashed();
-    const { now } = await session.seek({ time: 3 * SECOND + 500 });
-    assert.deepEqual(
-      now.map(({ explanation }) => explanation),
-      ['PostgreSQL is down.'],
-    );
+    const { telling } = await session.seek({ time: 3 * SECOND + 500 });
+    assert.equal(telling.now.rule, 'PostgreSQL is down.');
   });
 
   it('tells of a box that has lost servers or is slow, even if every box has headroom', async () => {
@@ -44,18 +41,15 @@ describe('the simulation of a design', () => {
       action: { kind: 'command', node: 1, command },
     }));
     const session = await restoreSession(savedDesign(SHOP, { values: { load: 50 }, schedule, at: 3 * SECOND }));
-    const { now } = await session.seek({ time: 3 * SECOND + 500 });
-    assert.deepEqual(
-      now.map(({ explanation }) => explanation),
-      ['API: 1 of 8 down, 2× slower.'],
-    );
+    const { telling } = await session.seek({ time: 3 * SECOND + 500 });
+    assert.equal(telling.now.rule, 'API: 1 of 8 down, 2× slower.');
   });
 
   it('says that a box is down once it has lost all its servers', async () => {
     const schedule = [{ at: SECOND, action: { kind: 'command', node: 1, command: 'lose 8' } }];
     const session = await restoreSession(savedDesign(SHOP, { values: { load: 50 }, schedule, at: 3 * SECOND }));
-    const { now } = await session.seek({ time: 3 * SECOND + 500 });
-    assert.match(now[0].explanation, /^API is down\./);
+    const { telling } = await session.seek({ time: 3 * SECOND + 500 });
+    assert.match(telling.now.rule, /^API is down\./);
   });
 
   it('shows on the drawing how many servers a box has now, and how many of them are down', async () => {

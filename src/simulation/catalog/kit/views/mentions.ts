@@ -10,7 +10,7 @@ import {
 import type { SimulationDefinition, TracedMoment } from '../definition.ts';
 import { isRoutineLoss, isRoutineMessage, isNotableStep, type RoutineRules } from '../routine.ts';
 
-export type Narrator<Message> = RoutineRules<Message> & Pick<SimulationDefinition<Message>, 'narrate' | 'observe'>;
+export type Narrator<Message> = RoutineRules<Message> & Pick<SimulationDefinition<Message>, 'narrate'>;
 
 interface Scan {
   /** How many events have been read. */
@@ -65,9 +65,9 @@ function findNamed<Message>(
     const isLoss = kind === 'lose' || kind === 'blocked' || kind === 'refused';
     return isLoss && isRoutineLoss(words, trace, envelope) ? undefined : [envelope.from, envelope.to];
   }
-  const narration = words.narrate(event, nameOf);
+  const narration = words.narrate(event, nameOf, trace);
   if (!narration) return undefined;
-  const { title, explanation } = { ...narration, ...words.observe?.(event, nameOf, trace) };
+  const { title, explanation } = narration;
   // In the middle of a sentence, "Shard map" is "the shard map".
   const sentence = `${title}. ${explanation}`
     .toLowerCase()
