@@ -2,6 +2,7 @@
  * Runs the parts of a request on several cores. The caller asks for one part after another, and gets the events of each
  * as if it had run only then. So a verdict depends neither on the number of cores nor on which process is faster.
  */
+import { setTimeout } from 'node:timers/promises';
 import { truncateTexts } from './truncate.ts';
 import type { EventSink } from './verdict-builder.ts';
 import type { GradeEvent, GradeOptions, GradingOutcome, Urgent } from './verdict.ts';
@@ -19,6 +20,12 @@ interface StartedPart {
   readonly want: () => void;
 }
 
+/**
+ * How long the earlier steps wait for the urgent parts at most, in milliseconds. If all cases hang, the learner would
+ * otherwise wait for two time limits.
+ */
+const HEAD_START_MS = 5_000;
+
 export class ParallelRunner {
   private readonly run: Run;
   private readonly urgent: Urgent | undefined;
@@ -27,10 +34,21 @@ export class ParallelRunner {
   private readonly sinks = new Map<Part, EventSink>();
   private readonly stopping = new AbortController();
   private readonly signal: AbortSignal;
-  private readonly otherCores: readonly Promise<void>[];
+  private readonly workers: Promise<void>[];
+  /** Settles when the caller's core is free for the parts in their order. */
+  private readonly headStart: Promise<unknown> | undefined;
 
-  /** Starts working ahead on all cores but one, which is kept for the part that the caller asks for. */
-  constructor(parts: readonly Part[], cores: number, { signal, urgent }: GradeOptions, run: Run) {
+  /**
+   * Starts working ahead on all cores but one, which is kept for the part that the caller asks for. If there are more
+   * urgent parts than other cores, that core takes its share of them first.
+   */
+  constructor(
+    parts: readonly Part[],
+    cores: number,
+    { signal, urgent }: GradeOptions,
+    run: Run,
+    headStartMs = HEAD_START_MS,
+  ) {
     this.run = run;
     this.urgent = urgent;
     this.waiting = parts.slice(1);
@@ -38,11 +56,17 @@ export class ParallelRunner {
     this.signal.addEventListener('abort', () => {
       for (const { want } of this.started.values()) want();
     });
-    this.otherCores = Array.from({ length: cores - 1 }, () => this.workAhead());
+    this.workers = Array.from({ length: cores - 1 }, () => this.workAhead());
+    if (!this.hasUrgentWork || this.isUrgent(parts[0]!)) return;
+    const isOver = setTimeout(headStartMs, undefined, { signal: this.signal }).catch(() => undefined);
+    const work = this.workOnUrgentParts();
+    this.workers.push(work);
+    this.headStart = Promise.race([work, isOver]);
   }
 
   /** Runs a part and sends its events to the sink. If the part has already started, its buffered events come first. */
-  follow(part: Part, sink: EventSink): Promise<GradingOutcome> {
+  async follow(part: Part, sink: EventSink): Promise<GradingOutcome> {
+    if (this.headStart) await this.headStart;
     const started = this.started.get(part);
     if (!started) {
       if (this.waiting[0] === part) this.waiting.shift();
@@ -66,28 +90,40 @@ export class ParallelRunner {
   /** Cancels the parts that the caller hasn't asked for, and waits for their end. */
   async stop(): Promise<void> {
     this.stopping.abort();
-    await Promise.all(this.otherCores);
+    await Promise.all(this.workers);
   }
 
   private async workAhead(): Promise<void> {
     while (this.hasWork) await this.runAhead();
   }
 
+  private async workOnUrgentParts(): Promise<void> {
+    while (this.hasUrgentWork) await this.runAhead();
+  }
+
   private get hasWork(): boolean {
     return this.waiting.length > 0 && !this.signal.aborted;
   }
 
+  private get hasUrgentWork(): boolean {
+    return this.hasWork && this.waiting.some((part) => this.isUrgent(part));
+  }
+
+  private isUrgent(part: Part): boolean {
+    return part.some((id) => this.urgent?.cases.includes(id));
+  }
+
   /** Runs an urgent part, or else the last one, because an exercise has its longest cases at the end. */
   private async runAhead(): Promise<void> {
-    const isUrgent = (id: string): boolean => this.urgent?.cases.includes(id) ?? false;
-    const urgentIndex = this.waiting.findIndex((each) => each.some(isUrgent));
+    const urgentIndex = this.waiting.findIndex((each) => this.isUrgent(each));
     const part = urgentIndex < 0 ? this.waiting.pop()! : this.waiting.splice(urgentIndex, 1)[0]!;
     const events: GradeEvent[] = [];
     const handleEvent = (event: GradeEvent): void => {
       const sink = this.sinks.get(part);
       if (sink) return sink.handleEvent(event);
       events.push(event);
-      if (event.kind === 'case-ended' && isUrgent(event.result.id)) this.urgent?.onResult(truncateTexts(event.result));
+      if (event.kind === 'case-ended' && this.isUrgent([event.result.id]))
+        this.urgent?.onResult(truncateTexts(event.result));
     };
     let want!: () => void;
     const wanted = new Promise<void>((resolve) => (want = resolve));

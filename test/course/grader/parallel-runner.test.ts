@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as laterTimer } from 'node:timers/promises';
 import { runParts } from '../../../src/course/grader/run-cases.ts';
 import { splitIntoParts, ParallelRunner } from '../../../src/course/grader/parallel-runner.ts';
 import type { GradeOptions, GradingOutcome } from '../../../src/course/grader/verdict.ts';
@@ -7,12 +7,12 @@ import type { GradeOptions, GradingOutcome } from '../../../src/course/grader/ve
 const COMPLETED: GradingOutcome = { kind: 'completed' };
 
 /** Runs the cases a to d, each as a part that prints while it loads, and ends when the test says so. */
-function running(cores: number, options: GradeOptions = {}, follow = 'follow') {
+function running(cores: number, options: GradeOptions = {}, follow = 'follow', headStartMs?: number) {
   const parts = [...'abcd'].map((id) => [id]);
   const begun: string[] = [];
   const heard: string[] = [];
   const ends = new Map<string, (outcome: GradingOutcome) => void>();
-  const sideBySide = new ParallelRunner(parts, cores, options, async ([id], sink, signal) => {
+  const run = async ([id], sink, signal) => {
     begun.push(id);
     sink.handleEvent({ kind: 'output', text: 'loaded' });
     sink.handleEvent({ kind: 'case-started', id });
@@ -22,7 +22,8 @@ function running(cores: number, options: GradeOptions = {}, follow = 'follow') {
     });
     sink.handleEvent({ kind: 'case-ended', result: { id, state: 'passed', message: '', durationMs: 0 } });
     return outcome;
-  });
+  };
+  const sideBySide = new ParallelRunner(parts, cores, options, run, headStartMs);
   const handleEvent = (event) => event.kind !== 'case-started' && heard.push(event.text ?? event.result.id);
   const outcome = runParts(parts, { handleEvent }, (part, sink) => sideBySide[follow](part, sink));
   const end = async (ids: string, how = COMPLETED) => {
@@ -82,6 +83,29 @@ describe('parts that run side by side', () => {
     assert.deepEqual({ early, heard }, { early: ['b', 'c'], heard: ['loaded'] });
     await end('a');
     assert.deepEqual({ outcome: await outcome, heard }, { outcome: COMPLETED, heard: ['loaded', ...'abcd'] });
+  });
+
+  it('give every core to urgent cases before the earlier ones begin', async () => {
+    const { begun, end, outcome } = running(2, { urgent: { cases: ['c', 'd'], onResult() {} } });
+    await nextTurn();
+    assert.deepEqual(begun, ['c', 'd']);
+    await end('dcab');
+    assert.deepEqual({ outcome: await outcome, begun }, { outcome: COMPLETED, begun: [...'cdab'] });
+  });
+
+  it("don't keep the first step waiting for other cases of its own", async () => {
+    const { begun, end, outcome } = running(2, { urgent: { cases: ['a', 'b', 'c'], onResult() {} } });
+    assert.deepEqual(begun.toSorted(), ['a', 'b']);
+    await end('bcda');
+    assert.deepEqual(await outcome, COMPLETED);
+  });
+
+  it('begin the earlier cases after the head start, even if the urgent ones hang', async () => {
+    const timedOut: GradingOutcome = { kind: 'timed-out', message: 'too long' };
+    const { begun, end, outcome } = running(2, { urgent: { cases: ['c', 'd'], onResult() {} } }, 'follow', 0);
+    await laterTimer();
+    await end('a', timedOut);
+    assert.deepEqual({ outcome: await outcome, begun }, { outcome: timedOut, begun: [...'cda'] });
   });
 
   it("share the first half of an exercise's cases, up to an urgent one", () => {
