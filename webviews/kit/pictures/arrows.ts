@@ -53,6 +53,12 @@ export function pointOn(line: Line, share: number, aside = 0): Point {
   return end;
 }
 
+/** The beginning of a straight or bent line, up to a share of its way. */
+export function cutLine(line: Line, share: number): Line {
+  const { start, bend } = line;
+  return { start, end: pointOn(line, share), ...(bend && { bend: interpolatePoint(start, bend, share) }) };
+}
+
 export function traceLine({ start, end, bend, corners = [] }: Line): string {
   if (bend) return `M${formatPoint(start)}Q${formatPoint(bend)} ${formatPoint(end)}`;
   const turns = corners.map((corner, index) =>

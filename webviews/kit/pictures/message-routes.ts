@@ -1,15 +1,7 @@
 /** Leads each message along its line, and finds a place for its capsule. */
 import type { Flight } from '../../../src/shared/contract/views/network.ts';
-import { LABEL_HEIGHT, LABEL_STEP, listLegs, placeOnLine, pointOn, type Line } from './arrows.ts';
-import {
-  interpolatePoint,
-  centerRectAt,
-  overlaps,
-  clipSegment,
-  crossProduct,
-  type Rect,
-  type Size,
-} from './geometry.ts';
+import { cutLine, LABEL_HEIGHT, LABEL_STEP, listLegs, placeOnLine, type Line } from './arrows.ts';
+import { centerRectAt, overlaps, clipSegment, crossProduct, type Rect, type Size } from './geometry.ts';
 import type { Measure } from './text.ts';
 
 export interface Route extends Line {
@@ -118,13 +110,13 @@ function chooseSides(
   return isShort && flight.weight === 'current' ? BESIDE_SHORT_LINE : [];
 }
 
-function stopAt(line: Line, divider: Line): Line {
-  const { start, end, bend } = line;
+/** Ends a line where it crosses a divider. One that doesn't cross it is returned as it is. */
+export function stopAt(line: Line, divider: Line): Line {
+  const { start, end } = line;
   const [from, to] = [start, end].map((point) => crossProduct(divider.start, divider.end, point));
   if (from! * to! >= 0 || crossProduct(start, end, divider.start) * crossProduct(start, end, divider.end) > 0)
     return line;
-  const share = from! / (from! - to!);
-  return { start, end: pointOn(line, share), ...(bend && { bend: interpolatePoint(start, bend, share) }) };
+  return cutLine(line, from! / (from! - to!));
 }
 
 function crosses(box: Rect, lines: readonly Line[]): boolean {

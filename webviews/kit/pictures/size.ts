@@ -1,11 +1,12 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
+import type { Size } from './geometry.ts';
 
-/** The size of an element in pixels, kept up to date. */
-export function useSize(element: { readonly current: HTMLElement | null }): {
-  readonly width: number;
-  readonly height: number;
-} {
-  const [size, setSize] = useState({ width: 640, height: 460 });
+/** The size of an element in pixels, kept up to date. @param initial stands for it until it has been measured */
+export function useSize(
+  element: { readonly current: HTMLElement | null },
+  initial: Size = { width: 640, height: 460 },
+): Size {
+  const [size, setSize] = useState(initial);
   useLayoutEffect(() => {
     const target = element.current;
     if (target === null) return undefined;

@@ -165,6 +165,37 @@ export type Quorum = v.InferOutput<typeof Quorum>;
 
 const direction = { from: index, to: index };
 
+/** A message of a story. A `missing` one was waited for in vain, and so has no ID. */
+const StoryArrow = v.object({
+  id: v.exactOptional(index),
+  ...direction,
+  fate: v.picklist(['in flight', 'arrived', 'lost', 'missing']),
+});
+export type StoryArrow = v.InferOutput<typeof StoryArrow>;
+
+/** A numbered step. Its text is its line in the key. */
+const StoryStep = v.object({
+  ...Remark.entries,
+  /** A word or two, which stand for the text where room is short. */
+  label: v.string(),
+  /** Which of its messages were lost, in words. */
+  loss: v.exactOptional(v.string()),
+  arrows: v.array(StoryArrow),
+  /** The node that carries the number of a step without messages, such as a timeout. */
+  node: v.exactOptional(index),
+  /** Whether its arrows are thick, and carry the label. */
+  isBold: v.exactOptional(v.boolean()),
+});
+export type StoryStep = v.InferOutput<typeof StoryStep>;
+
+/** The nodes that an operation has counted, of `total` possible ones. It can go on once they are as many as it `needs`. */
+const Majority = v.object({ nodes: v.array(index), total: index, needs: index, text: v.string() });
+export type Majority = v.InferOutput<typeof Majority>;
+
+/** The decisive messages of the latest operation, such as a write or an election. They stay until the next one. */
+const Story = v.object({ title: v.string(), steps: v.array(StoryStep), majority: v.exactOptional(Majority) });
+export type Story = v.InferOutput<typeof Story>;
+
 export const NetworkView = v.object({
   kind: v.literal('network'),
   /** The time of the step. Its messages stand out until the clock moves on. */
@@ -181,6 +212,7 @@ export const NetworkView = v.object({
   /** Who can't go on without whom. */
   waits: v.exactOptional(v.array(v.object(direction))),
   flights: v.array(Flight),
+  story: v.exactOptional(Story),
   cuts: v.array(v.object(direction)),
   /** Links with something to say, such as a changed latency or their traffic. */
   links: v.array(v.object({ ...direction, label: v.string(), isFaulty: v.boolean() })),

@@ -8,6 +8,7 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { findCrash, notesUntil } from '../kit/notes.ts';
 import { buildNetworkView, remark, type NetworkOptions, type NodeLook, type Reasoning } from '../kit/views/network.ts';
+import type { Story } from '../kit/views/story.ts';
 import { countVotes } from './answers.ts';
 import { explainLockOut } from './blocking.ts';
 import { drawCoordinatedTable, drawCoordinatorDecision } from './coordinated-table.ts';
@@ -31,6 +32,8 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
   explainTrouble(subject: Subject): Reasoning | undefined;
   /** What a participant knows besides its locks. */
   describeKnowledge(participant: Node<Message>, subject: Subject | undefined): NonNullable<NodeLook['fields']>[number];
+  /** The story of a transaction, whose messages stay in the picture. */
+  tell?(subject: Subject): Story;
   /** The earlier messages that the step rests on. */
   recall?(subject: Subject): NetworkOptions<Message>['recalled'];
   isBlocked(participant: Node<Message>, transaction: TransactionId): boolean;
@@ -46,7 +49,8 @@ export function drawCoordinatedNetwork<Message extends CommitMessage>(
   const participants = nodes.slice(coordinators);
   // A crashed participant's lock would keep an old transaction on screen while the sentence tells a new one.
   const running = participants.filter(({ status }) => status !== 'crashed');
-  const subject = findSubject(moment, running.map(findLock).find(Boolean) ?? findLatestNews(moment));
+  const latest = findSubject(moment, findLatestNews(moment));
+  const subject = findSubject(moment, running.map(findLock).find(Boolean) ?? latest?.transaction);
   const successor = subject && options.findSuccessor?.(subject);
   const lockOut = explainLockOut(moment);
   // An abort is no failure, unless another node has committed.
@@ -70,6 +74,7 @@ export function drawCoordinatedNetwork<Message extends CommitMessage>(
   const records = drawCoordinatedTable(moment, subject, coordinators, drawPrecommit);
   return buildNetworkView<Message>(moment, {
     words,
+    story: latest && options.tell?.(latest),
     recalled: subject && options.recall?.(subject),
     isObsolete({ from, to, message }) {
       if (message.type === 'vote') return findDecision(findSubject(moment, message.transaction)!, to) === 'abort';

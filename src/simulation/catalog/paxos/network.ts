@@ -6,18 +6,18 @@ import { ensembleOf, rolesByName } from '../../../engine/protocols/paxos/ensembl
 import type { AcceptorRecord, PaxosMessage, PaxosNote, Promised } from '../../../engine/protocols/paxos/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Envelope } from '../../../engine/sim/trace.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { arrivalAt, listDeliveredTo, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
+import { arrivalAt, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
 import { buildNetworkView, remark, buildTally, type NodeLook } from '../kit/views/network.ts';
 import { hueOfValue, named } from './ballots.ts';
 import { findChoices, type Choice } from './choices.ts';
 import { stateOf, type NodeState } from './node-state.ts';
-import { findRefusal, type Refusal } from './overtaking.ts';
+import { findRefusal } from './overtaking.ts';
 import { findQuorums } from './quorums.ts';
 import { explainPaxos } from './reasoning.ts';
+import { tellBallot } from './story.ts';
 import { PAXOS_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<PaxosMessage>;
@@ -55,7 +55,7 @@ export function drawPaxosNetwork(moment: Moment): NetworkView {
     labelOf,
     hueOf: (message) => ('ballot' in message ? message.ballot : undefined),
     isRefusal: ({ type }) => type === 'refused',
-    recalled: refusal && findRacingRequests(refusal, notes, moment),
+    story: tellBallot(acceptors.length, moment),
     isObsolete: ({ from, to, message }) =>
       // A refusal is the story of one acceptor, and the other messages would cross it.
       (refusal !== undefined && !(from === refusal.node && message.type === 'refused')) ||
@@ -71,21 +71,6 @@ export function drawPaxosNetwork(moment: Moment): NetworkView {
       { sign: 'open', text: 'promised' },
     ],
   });
-}
-
-/** The request that bound an acceptor to the higher ballot, and the one that it then refused. */
-function findRacingRequests(
-  { node: acceptor, event, note: { ballot, promised } }: Refusal,
-  notes: Notes,
-  moment: Moment,
-): Envelope<PaxosMessage>[] {
-  const began = notes.find(({ note }) => note.note === 'prepares' && note.ballot === promised);
-  const received = began ? listDeliveredTo(moment, acceptor, began.event, event - began.event) : [];
-  const requestsOf = (wanted: number): Envelope<PaxosMessage>[] =>
-    received.filter(
-      ({ message }) => (message.type === 'prepare' || message.type === 'accept') && message.ballot === wanted,
-    );
-  return [...requestsOf(promised).slice(0, 1), ...requestsOf(ballot).slice(-1)];
 }
 
 /** A request of a ballot that has been refused already, on its way to an acceptor that will refuse it too. */

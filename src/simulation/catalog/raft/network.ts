@@ -19,6 +19,7 @@ import { abbreviateCommand, abbreviateEntry, formatResult } from './format.ts';
 import { isStaleLeader, findLeader } from './history.ts';
 import { drawLogTable, isResent } from './log-table.ts';
 import { explainRaft } from './reasoning.ts';
+import { tellRaft } from './story.ts';
 import { termOn } from './view.ts';
 import { RAFT_WORDS } from './words.ts';
 
@@ -73,7 +74,7 @@ export function drawRaftNetwork(moment: Moment): NetworkView {
         ? { from: id, to: life.state.server }
         : [],
     ),
-    recalled: findWinningVotes(moment),
+    story: tellRaft(moment),
     // The table of logs is left out if there is no client and no entry, because the run then only shows elections.
     ...(moment.simulator.nodes.some(({ kind, disk }) => kind === 'client' || disk.log.length > 0) && { table }),
     reasoning: explainRaft(moment),
@@ -81,20 +82,14 @@ export function drawRaftNetwork(moment: Moment): NetworkView {
   });
 }
 
-/** Finds the votes that made a candidate the leader in this step. Returns undefined if no server has won in it. */
-function findWinningVotes(moment: Moment): Envelope<RaftMessage>[] | undefined {
-  const { leader: won } = notesOfStep<RaftNote>(moment);
-  return won && findVoteReplies(actorAt(moment)!.id, won.term, true, moment);
-}
-
-/** Finds the granted or the refused votes that have reached a candidate in its latest election. */
-function findVoteReplies(candidate: number, term: number, isGranted: boolean, moment: Moment): Envelope<RaftMessage>[] {
+/** Finds the refusals that have reached a candidate in its latest election. */
+function findRefusals(candidate: number, term: number, moment: Moment): Envelope<RaftMessage>[] {
   const election = notesUntil<RaftNote>(moment).findLast(
     ({ node, note }) => node === candidate && note.note === 'election',
   );
   const received = election ? listDeliveredTo(moment, candidate, election.event, MAX_EVENTS_OF_ELECTION) : [];
   return received.filter(
-    ({ message }) => message.type === 'RequestVoteReply' && message.term === term && message.voteGranted === isGranted,
+    ({ message }) => message.type === 'RequestVoteReply' && message.term === term && !message.voteGranted,
   );
 }
 
@@ -137,7 +132,7 @@ function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
 }
 
 function countRefusals({ context, state, elections }: RaftServer, { yes }: Tally, moment: Moment): Partial<Tally> {
-  const refusers = findVoteReplies(context.node, state.currentTerm, false, moment).map(({ from }) => from);
+  const refusers = findRefusals(context.node, state.currentTerm, moment).map(({ from }) => from);
   const no = new Set(refusers.filter((server) => !elections.state.votes.includes(server))).size;
   return no > 0 && state.role === 'candidate' ? { no, text: `${counted(yes, 'vote')}, ${no} refused` } : {};
 }

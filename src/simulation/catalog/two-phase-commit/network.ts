@@ -16,6 +16,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { findCrash } from '../kit/notes.ts';
 import { check, say, type NodeLook, type Reasoning } from '../kit/views/network.ts';
 import { twoPhaseFlaw, twoPhaseParameters } from './parameters.ts';
+import { tellTransaction } from './story.ts';
 import { TWO_PHASE_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<TwoPhaseMessage>;
@@ -27,6 +28,7 @@ export function drawTwoPhaseNetwork(moment: Moment): NetworkView {
     coordinators: twoPhaseParameters(moment.values).coordinators,
     presumption,
     describeKnowledge,
+    tell: (subject) => tellTransaction(subject, moment),
     explainTrouble: (subject) =>
       explainSplit(subject, moment.nameOf) ??
       (isOrphaned(subject, moment) ? TWO_PASTS : explainRecovery(subject, presumption, moment)),

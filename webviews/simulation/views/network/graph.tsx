@@ -18,6 +18,8 @@ import { hueOf } from '../../../kit/pictures/tones.tsx';
 import { layOutQuorumFrames, QUORUM_LANE, chooseQuorumSide } from './quorums.ts';
 import { listSides, divideIntoRegions, type Region } from './regions.ts';
 import { areasOf, routeFlights } from './routes.ts';
+import { layOutStory, listUntoldFlights } from './story-layout.ts';
+import { StoryArrows, StoryNumbers } from './story.tsx';
 import { areCrowded } from '../../../kit/pictures/message-routes.ts';
 import { Capsules, Wires } from '../../../kit/pictures/messages.tsx';
 import { Arrow } from '../../../kit/pictures/arrow.tsx';
@@ -80,17 +82,27 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
   const taken = [...fixed, ...areasOf(figures)];
   const verdicts = placeHeadings(sides, islands, { slots: layout.slots, taken, room: size, measure });
   const obstacles = [...fixed, ...verdicts.map(({ box }) => box)];
+  const stage = { room: size, obstacles, dividers, measure };
+  const hasRows = view.tiers.length > 1;
+  // Most steps change neither the story nor what it has to keep clear of.
+  const story = useMemo(
+    () => layOutStory(view.story, figures, stage, hasRows),
+    [view.story, layout, islands, view.story && JSON.stringify([obstacles, areasOf(figures)])],
+  );
+  // A quorum's frame already shows a majority.
+  const counted = quorumFrames.length > 0 ? [] : (view.story?.majority?.nodes ?? []);
+  const numbers = story.numbers.map(({ box }) => box);
   const routes = routeFlights(
-    view.flights,
+    listUntoldFlights(view),
     figures,
-    { room: size, obstacles, dividers, measure },
-    view.tiers.length > 1,
+    { ...stage, obstacles: [...obstacles, ...numbers] },
+    hasRows,
   );
   const links = layOutLinks(
     view,
     isPartitioned,
     figures,
-    [...headings, ...verdicts.map(({ box }) => box), ...routes.flatMap(({ capsule }) => capsule ?? [])],
+    [...headings, ...numbers, ...verdicts.map(({ box }) => box), ...routes.flatMap(({ capsule }) => capsule ?? [])],
     size,
     measure,
   );
@@ -123,6 +135,7 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
             data-kind={link.kind}
           />
         ))}
+        <StoryArrows lines={story.lines} />
         <Wires routes={routes} time={time} />
       </svg>
       {quorumFrames.map(({ quorum: { text, hue }, label, align }, index) => (
@@ -142,7 +155,13 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
       ))}
       <Gaps scissors={scissors} setNearCut={setNearCut} />
       {[...figures].map(([node, figure]) => (
-        <NodeFigure key={node} figure={figure} time={time} isNearCut={nearCut.includes(node)} />
+        <NodeFigure
+          key={node}
+          figure={figure}
+          time={time}
+          isNearCut={nearCut.includes(node)}
+          isCounted={counted.includes(node)}
+        />
       ))}
       {links.map(
         ({ key: id, kind, label, text }) =>
@@ -152,6 +171,7 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
             </span>
           ),
       )}
+      <StoryNumbers numbers={story.numbers} />
       <Capsules routes={routes} />
     </div>
   );

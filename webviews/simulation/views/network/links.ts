@@ -18,7 +18,7 @@ interface Link extends Line {
 
 /** The cuts of a partition are left out, because its outlines stand for them. */
 export function layOutLinks(
-  { cuts, links, waits = [], flights }: NetworkView,
+  { cuts, links, waits = [], flights, story }: NetworkView,
   isPartitioned: boolean,
   figures: ReadonlyMap<number, Figure>,
   obstacles: readonly Rect[],
@@ -27,6 +27,9 @@ export function layOutLinks(
 ): Link[] {
   const isBusy = (node: number): boolean =>
     flights.some(({ from, to, weight }) => weight !== 'routine' && (from === node || to === node));
+  const arrows = story?.steps.flatMap((step) => step.arrows) ?? [];
+  const isTold = (ends: readonly number[]): boolean =>
+    arrows.some(({ from, to }) => ends.includes(from) && ends.includes(to));
   const all = [
     ...(isPartitioned ? [] : cuts.map((cut) => ({ ...cut, kind: 'cut' as const, text: '✕ cut' }))),
     ...links.map(({ from, to, label, isFaulty }) => ({
@@ -35,7 +38,9 @@ export function layOutLinks(
       kind: isFaulty ? ('changed' as const) : ('traffic' as const),
       text: label,
     })),
-    ...waits.filter(({ from }) => !isBusy(from)).map((wait) => ({ ...wait, kind: 'wait' as const, text: 'waiting' })),
+    ...waits
+      .filter(({ from, to }) => !isBusy(from) && !isTold([from, to]))
+      .map((wait) => ({ ...wait, kind: 'wait' as const, text: 'waiting' })),
   ];
   const taken = [...obstacles, ...areasOf(figures)];
   return all.flatMap(({ from, to, kind, text }, index): Link | [] => {

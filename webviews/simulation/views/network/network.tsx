@@ -8,6 +8,7 @@ import type { ViewProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
 import { Graph } from './graph.tsx';
 import { Checks, CloseUp, LinesShown } from './reasoning.tsx';
+import { StoryKey } from './story.tsx';
 import { fitTable, hasRoomForCloseUp, measureTable } from './table-layout.ts';
 import { Legend, Table } from './table.tsx';
 
@@ -20,7 +21,9 @@ const PADDING = 16;
 export function Network({ view, time }: ViewProps<NetworkView>) {
   const frame = useRef<HTMLDivElement>(null);
   const { width } = useSize(frame);
-  const { table, reasoning, legend } = view;
+  const key = useRef<HTMLDivElement>(null);
+  const keySize = useSize(key, { width: 0, height: 0 });
+  const { table, reasoning, legend, story } = view;
   const linesShown = useContext(LinesShown).value;
   const sideWidth = Math.min(MAX_TABLE_WIDTH, width * TABLE_WIDTH_SHARE);
   // Fitting the table means measuring its text, so the result is reused while the table and the width stay the same.
@@ -35,9 +38,12 @@ export function Network({ view, time }: ViewProps<NetworkView>) {
       ref={frame}
       class="picture-sheet network"
       data-beside={fitsBeside || undefined}
-      style={{ '--side': `${sideWidth}px` }}
+      style={{ '--side': `${sideWidth}px`, '--key': `${keySize.height}px` }}
     >
       <Graph view={highlightReply(view, linesShown)} time={time} measure={measureSmall} />
+      <div ref={key} class="network-key">
+        {story && <StoryKey story={story} />}
+      </div>
       {(table || legend.length > 0) && (
         <div class="network-side">
           {fittedTable && <Table table={fittedTable} />}

@@ -14,15 +14,20 @@ interface NodeProps {
   readonly time: ReadonlySignal<number>;
   /** Whether the scissors under the pointer would cut it off. */
   readonly isNearCut: boolean;
+  /** Whether the story's majority counts it. */
+  readonly isCounted: boolean;
 }
 
 /** A disc that is narrower than this many pixels only has room for the node's name. */
 const MIN_WIDTH_FOR_DETAIL = 50;
 
+/** In a narrower disc, a detail in the usual type would run into the timer's ring. */
+const MIN_WIDTH_FOR_FULL_SIZE = 60;
+
 /** The component is memoized because most steps change only one node. */
 export const NodeFigure = memo(DrawnNode);
 
-function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time, isNearCut }: NodeProps) {
+function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time, isNearCut, isCounted }: NodeProps) {
   const { name, detail, status, rank, hue, timer, isRacing, fields = [] } = node;
   // A card has the tone of a caption that warns, or that confirms what the card stores.
   const isNotable =
@@ -52,11 +57,12 @@ function DrawnNode({ figure: { node, isDisc, body, label, caption, tally }, time
         data-node={node.node}
         data-tone={isToned ? caption?.tone : undefined}
         data-idle={status !== 'up' || undefined}
+        data-counted={isCounted || undefined}
         data-near-cut={isNearCut || undefined}
         {...attributes}
       >
         {isDisc && timer && status === 'up' && <TimerArc timer={timer} time={time} />}
-        <span class="network-name">
+        <span class="network-name" data-tight={(isDisc && body.width < MIN_WIDTH_FOR_FULL_SIZE) || undefined}>
           <strong>{name}</strong>
           {detail && body.width >= MIN_WIDTH_FOR_DETAIL && <small>{detail}</small>}
         </span>

@@ -26,7 +26,7 @@ const FAN = { pull: 0.25, width: 0.3, height: 0.45 };
 const MAX_INSIDE = 0.48;
 
 /** Cards of one row are too close for a line between them, so it rises toward the middle of the picture. */
-function arcBetween(from: Figure, to: Figure, { height }: Size): Line | undefined {
+function arcBetween(from: Figure, to: Figure, { height }: Size, aside: number): Line | undefined {
   if (from.isDisc || to.isDisc || from.body.y !== to.body.y) return undefined;
   const [one, other] = [centerOf(from.body), centerOf(to.body)];
   const up = one.y > height / 2 ? -1 : 1;
@@ -35,7 +35,8 @@ function arcBetween(from: Figure, to: Figure, { height }: Size): Line | undefine
   const inset = Math.sign(other.x - one.x) * (one.x < other.x ? LANE : 4 * LANE);
   const start = { x: one.x + inset, y: edgeOf(from) };
   const end = { x: other.x - inset, y: edgeOf(to) };
-  const rise = ARC.least + Math.abs(end.x - start.x) * (one.x < other.x ? ARC.rightward : ARC.leftward);
+  const rise =
+    ARC.least + 3 * (aside - LANE) + Math.abs(end.x - start.x) * (one.x < other.x ? ARC.rightward : ARC.leftward);
   return { start, end, bend: { x: (start.x + end.x) / 2, y: start.y + up * rise } };
 }
 
@@ -70,6 +71,11 @@ export function areasOf(figures: ReadonlyMap<number, Figure>): Rect[] {
   return [...figures.values()].flatMap(({ body, label }) => (label ? [body, label] : body));
 }
 
+/** @param rows the picture's size if the nodes stand in rows, and false if they stand in a ring */
+export function routeBetween(from: Figure, to: Figure, rows: Size | false, aside = LANE): Line {
+  return (rows ? arcBetween(from, to, rows, aside) : undefined) ?? lineBetween(from, to, aside);
+}
+
 /** @param hasRows whether the nodes stand in rows, and not in a ring */
 export function routeFlights(
   flights: readonly Flight[],
@@ -77,9 +83,7 @@ export function routeFlights(
   stage: Stage,
   hasRows: boolean,
 ): Route[] {
-  const lineOf = (flight: Flight): Line => {
-    const [from, to] = [figures.get(flight.from)!, figures.get(flight.to)!];
-    return (hasRows ? arcBetween(from, to, stage.room) : undefined) ?? lineBetween(from, to);
-  };
+  const lineOf = ({ from, to }: Flight): Line =>
+    routeBetween(figures.get(from)!, figures.get(to)!, hasRows && stage.room);
   return routeMessages(flights, lineOf, { ...stage, obstacles: [...stage.obstacles, ...areasOf(figures)] });
 }

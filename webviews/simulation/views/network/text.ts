@@ -4,6 +4,7 @@ import type {
   NetworkTable,
   NetworkView,
   Reasoning,
+  Story,
   Strip,
 } from '../../../../src/shared/contract/views/network.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
@@ -38,6 +39,7 @@ export function describeNetwork(view: NetworkView): readonly string[] {
       ([to, same]) => `waiting for ${nameOf(to)}: ${same.map(({ from }) => nameOf(from)).join(', ')}`,
     ),
     ...[...flights].map(([what, same]) => `${what} to ${same.map(({ to }) => nameOf(to)).join(', ')}`),
+    ...(view.story ? describeStory(view.story, nameOf) : []),
     ...(view.table ? describeTable(view.table) : []),
     ...(view.reasoning ? [describeReasoning(view.reasoning)] : []),
   ];
@@ -49,6 +51,15 @@ function describeNode({ name, status, detail, caption, tally, fields = [] }: Net
   );
   const parts = [status !== 'up' && status, caption?.text, detail, ...stored, status !== 'crashed' && tally?.text];
   return `${name}: ${parts.filter(Boolean).join('; ') || 'idle'}`;
+}
+
+function describeStory({ title, steps, majority }: Story, nameOf: (node: number) => string): string[] {
+  const lines = steps.map(({ text, loss, arrows }, index) => {
+    const underWay = arrows.filter(({ fate }) => fate === 'in flight').length;
+    const remarks = [loss, underWay > 0 && `${underWay} in flight`].filter(Boolean);
+    return `${title}, step ${index + 1}: ${text}${remarks.length > 0 ? ` (${remarks.join('; ')})` : ''}`;
+  });
+  return majority ? [...lines, `${majority.text} (${majority.nodes.map(nameOf).join(', ') || 'none'})`] : lines;
 }
 
 function describeTable({ title, columns, rows }: NetworkTable): string[] {

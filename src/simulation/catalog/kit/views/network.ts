@@ -18,6 +18,7 @@ import { emptyRow, EVENT_CODES, EVENT_KINDS, type Envelope, type EventKind } fro
 import { maxFlights } from '../../../../shared/util/max-flights.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { isRoutineLoss, isRoutineMessage, type RoutineRules } from '../routine.ts';
+import { buildStory, type Story } from './story.ts';
 
 export type NodeLook = Omit<NetworkNode, 'node' | 'name' | 'kind' | 'status'>;
 
@@ -37,6 +38,8 @@ export interface NetworkOptions<Message> extends Partial<
   /** The simulation's dictionary, which says which messages are routine, such as heartbeats. */
   readonly words: RoutineRules<Message>;
   readonly reasoning?: Reasoning | undefined;
+  /** The latest operation, whose decisive messages stay in the picture. */
+  readonly story?: Story | undefined;
   /** Earlier messages that the step rests on, such as the votes of a majority. They are drawn again. */
   readonly recalled?: readonly (Envelope<Message> & { readonly isLost?: boolean })[] | undefined;
   /** Describes how a node is drawn. Returning undefined leaves the node out of the picture. */
@@ -78,6 +81,8 @@ export function buildNetworkView<Message>(
   const isDrawn = ({ from, to }: { readonly from: number; readonly to: number }): boolean =>
     from !== to && [from, to].every((id) => nodes.some(({ node }) => node === id));
   const changed = simulator.network.changedLinks().filter(isDrawn);
+  const drawn = nodes.map(({ node }) => node);
+  const story = options.story && buildStory(options.story, drawn, nameOf);
   return {
     kind: 'network',
     time: simulator.now,
@@ -88,6 +93,7 @@ export function buildNetworkView<Message>(
     ...(quorums && { quorums }),
     ...(waits && { waits }),
     flights: addRecalledFlights(listFlights(moment, options), options).filter(isDrawn),
+    ...(story && { story }),
     cuts: simulator.network.cuts().filter(isDrawn),
     // A degraded link is only marked if some other link is normal, since marking all of them would show nothing.
     links:

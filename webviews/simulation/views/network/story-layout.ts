@@ -1,0 +1,138 @@
+/** Places a story's arrows and their numbers. Steps that take the same way share a line, which carries each number. */
+import type {
+  Flight,
+  NetworkView,
+  Story,
+  StoryArrow,
+  StoryStep,
+} from '../../../../src/shared/contract/views/network.ts';
+import type { Tone } from '../../../../src/shared/contract/views/tone.ts';
+import { groupBy } from '../../../../src/shared/util/group-by.ts';
+import { cutLine, measureLine, pointOn, type Line } from '../../../kit/pictures/arrows.ts';
+import { centerRectAt, clipSegment, type Rect } from '../../../kit/pictures/geometry.ts';
+import { placeLabel, type Candidate } from '../../../kit/pictures/labels.ts';
+import { stopAt, type Stage } from '../../../kit/pictures/message-routes.ts';
+import type { Figure } from './figures.ts';
+import { areasOf, LANE, routeBetween } from './routes.ts';
+
+interface Look {
+  readonly key: string;
+  readonly tone: Tone;
+  readonly fate: StoryArrow['fate'];
+}
+
+export interface StoryLine extends Look, Line {
+  readonly isBold: boolean;
+}
+
+export interface StoryNumber extends Look {
+  readonly text: string;
+  readonly box: Rect;
+}
+
+export interface StoryLayout {
+  readonly lines: readonly StoryLine[];
+  readonly numbers: readonly StoryNumber[];
+}
+
+type Numbered = StoryArrow & { readonly step: StoryStep; readonly number: number };
+
+/** The diameter of a number. It must match steps.css. */
+const SIZE = 18;
+const LABEL_PADDING = 18;
+/** Which messages share a line. The first is the one along which live messages travel. */
+const LANES = [['arrived', 'in flight'], ['lost'], ['missing']];
+/** How much of its way a message that never arrives is drawn. */
+const REACH = { lost: 0.8, missing: 0.45 };
+/** The numbers of a link stand this many pixels apart, but take at most this share of it. */
+const SPREAD = { pixels: 34, share: 0.6 };
+/** A number moves this many pixels along its line before it covers another line, or stands beside its own. */
+const COST = { crossing: 40, aside: 60 };
+const SEARCH_STEP = 5;
+
+export function layOutStory(
+  story: Story | undefined,
+  figures: ReadonlyMap<number, Figure>,
+  { room, obstacles, dividers = [], measure }: Stage,
+  hasRows: boolean,
+): StoryLayout {
+  const steps = story?.steps ?? [];
+  const arrows = steps.flatMap((step, index) => step.arrows.map((arrow) => ({ ...arrow, step, number: index + 1 })));
+  const lineOf = new Map<Numbered, StoryLine>();
+  for (const [direction, sameWay] of groupBy(arrows, ({ from, to }) => `${from} ${to}`)) {
+    const lanes = LANES.map((fates) => sameWay.filter(({ fate }) => fates.includes(fate)));
+    for (const [lane, same] of lanes.filter(({ length }) => length > 0).entries()) {
+      const { from, to, fate, step } = same.findLast((each) => each.fate === 'arrived') ?? same.at(-1)!;
+      const whole = routeBetween(figures.get(from)!, figures.get(to)!, hasRows && room, LANE * (1 + 2 * lane));
+      const line: StoryLine = {
+        ...shorten(whole, fate, dividers),
+        key: `${direction} ${lane}`,
+        tone: step.tone,
+        fate,
+        isBold: same.some((each) => each.step.isBold),
+      };
+      for (const arrow of same) lineOf.set(arrow, line);
+    }
+  }
+  const lines = [...new Set(lineOf.values())];
+  const numbers = numberNodes(steps, figures);
+  const taken = [...obstacles, ...areasOf(figures), ...numbers.map(({ box }) => box)];
+  for (const link of groupBy(arrows, ({ from, to }) => [from, to].sort((one, other) => one - other).join()).values()) {
+    const others = lines.filter((line) => !line.bend && link.every((arrow) => lineOf.get(arrow) !== line));
+    const penalty = (box: Rect): number =>
+      others.some(({ start, end }) => clipSegment(box, start, end)) ? COST.crossing : 0;
+    for (const [index, arrow] of link.entries()) {
+      const { from, to, fate, step, number } = arrow;
+      const line = lineOf.get(arrow)!;
+      const text = step.isBold ? `${number}. ${step.label}` : String(number);
+      // A link's numbers ascend from the node that spoke first.
+      const gap = Math.min(SPREAD.pixels / measureLine(line), SPREAD.share / link.length);
+      const offset = (index - (link.length - 1) / 2) * gap * (from === link[0]!.from ? 1 : -1);
+      const candidates = listPlaces(line, 0.5 + offset, step.isBold ? measure(text) + LABEL_PADDING : SIZE);
+      const box = placeLabel(candidates, { taken, room, penalty })?.boxes[0];
+      if (!box) continue;
+      taken.push(box);
+      numbers.push({ key: `${number} ${from} ${to} ${fate}`, text, tone: step.tone, fate, box });
+    }
+  }
+  return { lines, numbers };
+}
+
+/** Leaves out the lost messages that the story already draws. */
+export function listUntoldFlights({ flights, story }: NetworkView): readonly Flight[] {
+  const losses = story?.steps.flatMap(({ arrows }) => arrows.filter(({ fate }) => fate === 'lost')) ?? [];
+  return flights.filter(({ id, fate }) => fate !== 'lost' || losses.every((loss) => loss.id !== id));
+}
+
+/** A message that a partition has blocked ends there. */
+function shorten(whole: Line, fate: StoryArrow['fate'], dividers: readonly Line[]): Line {
+  if (fate !== 'lost' && fate !== 'missing') return whole;
+  const blocked = fate === 'lost' ? dividers.reduce(stopAt, whole) : whole;
+  return blocked === whole ? cutLine(whole, REACH[fate]) : blocked;
+}
+
+/** The numbers of steps without messages stand in a column at their node's upper right corner. */
+function numberNodes(steps: readonly StoryStep[], figures: ReadonlyMap<number, Figure>): StoryNumber[] {
+  return steps.flatMap(({ node, tone }, index): StoryNumber | [] => {
+    if (node === undefined) return [];
+    const { body, isDisc } = figures.get(node)!;
+    const above = steps.slice(0, index).filter((step) => step.node === node).length;
+    const center = { x: body.x + body.width - 2, y: body.y + (isDisc ? SIZE / 2 : 4) + above * (SIZE + 2) };
+    const box = centerRectAt(center, { width: SIZE, height: SIZE });
+    return { key: String(index), text: String(index + 1), tone, fate: 'arrived', box };
+  });
+}
+
+function listPlaces(line: Line, wanted: number, width: number): Candidate[] {
+  const length = measureLine(line);
+  // The arrowhead stays clear, if the line is long enough for that.
+  const last = Math.max(length / 2, length - SIZE);
+  const places: Candidate[] = [];
+  for (let gone = Math.min(last, SIZE / 2); gone <= last; gone += SEARCH_STEP)
+    for (const aside of [0, SIZE / 2, -SIZE / 2, SIZE])
+      places.push({
+        boxes: [centerRectAt(pointOn(line, gone / (length || 1), aside), { width, height: SIZE })],
+        cost: Math.abs(gone - wanted * length) + (Math.abs(aside) / SIZE) * 2 * COST.aside,
+      });
+  return places.sort((one, other) => one.cost - other.cost);
+}

@@ -1,0 +1,61 @@
+/** Draws a story: its arrows and their numbers among the nodes, and the key that says what each number stands for. */
+import type { Story } from '../../../../src/shared/contract/views/network.ts';
+import { memo } from '../../../kit/memo.tsx';
+import { Arrow } from '../../../kit/pictures/arrow.tsx';
+import { styleOf } from '../../../kit/pictures/geometry.ts';
+import { StepLine, StepNumber } from '../../../kit/pictures/steps.tsx';
+import { TallySlots } from './parts.tsx';
+import type { StoryLayout } from './story-layout.ts';
+
+const TIPS = { 'in flight': 'head', arrived: 'head', lost: 'cross', missing: 'none' } as const;
+
+export const StoryArrows = memo(({ lines }: Pick<StoryLayout, 'lines'>) => (
+  <g>
+    {lines.map((line) => (
+      <Arrow
+        key={line.key}
+        class="story-arrow"
+        line={line}
+        tip={TIPS[line.fate]}
+        headSize={line.isBold ? 14 : 9}
+        data-tone={line.tone}
+        data-story={line.fate}
+        data-bold={line.isBold || undefined}
+      >
+        {line.fate === 'missing' && <circle cx={line.end.x} cy={line.end.y} r={4.5} />}
+      </Arrow>
+    ))}
+  </g>
+));
+
+export const StoryNumbers = memo(({ numbers }: Pick<StoryLayout, 'numbers'>) => (
+  <>
+    {numbers.map(({ key, text, tone, fate, box }) => (
+      <StepNumber key={key} tone={tone} data-story={fate} style={styleOf(box)}>
+        {text}
+      </StepNumber>
+    ))}
+  </>
+));
+
+/** A step has both its text and its label, and story.css shows the one that has room. */
+export const StoryKey = memo(({ story: { title, steps, majority } }: { readonly story: Story }) => (
+  <div class="story-key">
+    <strong>{title}</strong>
+    <ol>
+      {steps.map(({ text, label, tone, loss }, index) => (
+        <StepLine key={index} number={index + 1} tone={tone}>
+          <span class="story-text">{text}</span>
+          <span class="story-label">{label}</span>
+          {loss && (
+            <span class="story-loss">
+              {' ✕'}
+              <span class="story-text">{`\u00A0${loss}`}</span>
+            </span>
+          )}
+        </StepLine>
+      ))}
+    </ol>
+    {majority && <TallySlots tally={{ ...majority, yes: majority.nodes.length, no: 0 }} />}
+  </div>
+));
