@@ -207,14 +207,18 @@ describe('the board of DynamoDB’s transactions', () => {
     `system dynamodb-transactions { ${EVEN} } until ${until} view items
       at 1ms { app1 does "transact put seat ana" wait 5ms app2 does "transact put seat ben" ${later} }`;
 
+  it('opens on the free seat', async () => {
+    assert.match(await wordsAfter(racing('2ms')), /^seat: free$/m);
+  });
+
   it('keeps the refused transaction beside the one that got the item', async () => {
     assert.match(
       await wordsAfter(racing('30ms')),
-      /^seat: held by T1, pending: ana$[^]*T1 to leader3: ✓ prepared\n.*T2 to leader3: ✗ conflict$/m,
+      /^seat: held by T1, pending: ana$[^]*T1 to leader3: ✓ prepared\nleader3 to .*T2: ✗ held by T1$/m,
     );
     assert.match(
       await wordsAfter(racing('1s')),
-      /^app2: ✗ transaction canceled$[^]*^seat = ana: ✓ committed$[^]*T1 to leader3: ✓ committed\n.*T2 to leader3: ✗ conflict$/m,
+      /^app2: ✗ transaction canceled$[^]*^seat = ana: ✓ committed$[^]*T1 to leader3: ✓ committed\nleader3 to .*T2: ✗ was held by T1$/m,
     );
   });
 

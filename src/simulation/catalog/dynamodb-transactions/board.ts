@@ -9,18 +9,20 @@ import { Application } from '../../../engine/protocols/dynamodb-transactions/cli
 import { nameOf as nameOfCall } from '../../../engine/protocols/dynamodb-transactions/commands.ts';
 import { FrontEnd } from '../../../engine/protocols/dynamodb-transactions/front-end.ts';
 import { itemsOn, pendingOn } from '../../../engine/protocols/dynamodb-transactions/item-leader.ts';
-import type { TransactionMessage } from '../../../engine/protocols/dynamodb-transactions/messages.ts';
+import { leaderOf, type TransactionMessage } from '../../../engine/protocols/dynamodb-transactions/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { arrow, boardView, boldArrow, filledGrid, idOf, inGrid, nodeCard, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
+import { OFFERED_ITEMS } from './offers.ts';
 import { findRoutedRequest, findRouterClient, requestsAt, type Progress, type Request } from './requests.ts';
 import { isLeader } from './view.ts';
 import { TRANSACTION_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<TransactionMessage>;
 type Part = Node<TransactionMessage>;
+type Flight = BoardView['flights'][number];
 
 type Layout = Required<Pick<BoardView, 'cards' | 'grid' | 'narrowGrid' | 'arrows'>>;
 
@@ -47,6 +49,8 @@ const ARROWS: Readonly<Record<Progress, Remark>> = {
   InternalServerError: remark('✗ error', 'bad'),
 };
 
+const isRefusal = (progress: Progress): boolean => ARROWS[progress].tone === 'bad';
+
 export function drawItemsBoard(moment: Moment): BoardView {
   const { nodes } = moment.simulator;
   const clients = nodes.filter(({ kind }) => kind === 'client');
@@ -65,14 +69,14 @@ export function drawItemsBoard(moment: Moment): BoardView {
   const layout: Layout = {
     cards: [
       ...clients.map((client) => clientCard(moment, client)),
-      nodeCard(moment, coordinator.id, { covers: ['corner', 'foot'] }),
+      nodeCard(moment, coordinator.id, { covers: [idOf(coordinator.id), 'foot'] }),
       ...sides.flatMap((side) => side.map((lane) => laneCard(moment, coordinator, lane, side.length > 1))),
       ...leaders.flatMap((leader) => leaderCards(moment, leader)),
     ],
     ...layOutGrids(clients, coordinator, sides, leaders),
     arrows: [
       ...clients.map(({ id }) => arrow(idOf(id), idOf(coordinator.id))),
-      ...lanes.flatMap((lane) => laneArrows(lane, leaders)),
+      ...lanes.flatMap((lane) => laneArrows(moment, lane, leaders)),
     ],
   };
   const view = boardView(moment, {
@@ -86,7 +90,7 @@ export function drawItemsBoard(moment: Moment): BoardView {
   });
   return {
     ...view,
-    flights: view.flights.filter(({ label }) => label !== '').map((flight) => moveIntoLane(moment, flight, lanes)),
+    flights: view.flights.filter(({ label }) => label !== '').flatMap((flight) => moveIntoLane(moment, flight, lanes)),
   };
 }
 
@@ -112,7 +116,7 @@ function withRouter(moment: Moment, layout: Layout): Layout {
     cards: [...layout.cards, nodeCard(moment, router.id, { lines })],
     grid: widen(layout.grid),
     narrowGrid: widen(layout.narrowGrid),
-    arrows: [...layout.arrows, arrow(idOf(client), id), ...(request ? laneArrows({ id, request }, []) : [])],
+    arrows: [...layout.arrows, arrow(idOf(client), id), ...(request ? laneArrows(moment, { id, request }, []) : [])],
   };
 }
 
@@ -122,13 +126,18 @@ function lanesOf(side: number, requests: readonly Request[]): Lane[] {
   return own.length > 0 ? own.map((request) => ({ id: `task${request.task}`, request })) : [{ id: `side${side}` }];
 }
 
-/** A lane's arrow shows a leader's answer as soon as it's given, so the message that carries it is only a dot. */
-function moveIntoLane({ trace }: Moment, flight: BoardView['flights'][number], lanes: readonly Lane[]): typeof flight {
+/**
+ * A lane's arrow shows a leader's answer as soon as it's given. So the message that carries it is only a dot, and the
+ * request that has just been refused makes way for it.
+ */
+function moveIntoLane({ trace }: Moment, flight: Flight, lanes: readonly Lane[]): Flight | [] {
   const { from, to, message } = trace.at(flight.id).payload as Envelope<TransactionMessage>;
   const lane = lanes.find(
     ({ request }) => 'task' in message && request?.task === message.task && [from, to].includes(request.frontEnd),
   );
   if (!lane) return flight;
+  const progress = lane.request!.leaders.get(to);
+  if (flight.fate === 'arrived' && progress && isRefusal(progress)) return [];
   const isAnswer = ['prepared', 'carried-out', 'finished'].includes(message.type);
   const isQuiet = isAnswer && flight.fate === 'in flight' && !flight.isDelayed;
   return { ...flight, part: lane.id, ...(isQuiet && { weight: 'routine' }) };
@@ -147,7 +156,8 @@ function layOutGrids(
     others.length > 1
       ? [...spanning(others[1]!, half), '.', ...spanning(others[0]!, half)]
       : spanning(others[0]!, 2 * half + 1);
-  const title = ['corner', ...spanning(idOf(coordinator.id), 3), '.'];
+  // The title stands in the one corner that neither a request nor its refusal crosses.
+  const title = idOf(coordinator.id);
   const lanes = [...left, '.', ...right];
   const foot = [...spanning('.', 4), 'foot'];
   const grid: Grid = filledGrid(
@@ -155,7 +165,7 @@ function layOutGrids(
     [
       [23, '.', '.', ...spanning(top, 5)],
       [13],
-      [5, '.', '.', ...title],
+      [5, '.', '.', title],
       [17, first, '.', ...lanes, '.', second],
       [1, '.', '.', ...foot],
       [13],
@@ -167,7 +177,7 @@ function layOutGrids(
     [
       [24, first, ...spanning(top, 3), second],
       [12],
-      [5, ...title],
+      [5, title],
       [15, ...lanes],
       [1, ...foot],
       [12],
@@ -215,18 +225,29 @@ function stateOf({ task, leaders, commits, result }: Request, { life }: Part, is
   if (commits !== undefined) return commits ? remark('✓ committing', 'good') : remark('✗ canceling', 'bad');
   if (!(life instanceof FrontEnd && life.state.tasks[task])) return remark('interrupted', 'warning');
   if (!isTransaction) return remark('in progress', 'active');
-  const isRefused = [...leaders.values()].some((progress) => ARROWS[progress].tone === 'bad');
+  const isRefused = [...leaders.values()].some(isRefusal);
   return isRefused ? remark('✗ refused', 'bad') : remark('preparing', 'active');
 }
 
-function laneArrows({ id, request }: Lane, leaders: readonly Part[]): BoardArrow[] {
+/** A refused request bounces off its partition: one arrow leads there, and another brings the reason back. */
+function laneArrows({ simulator }: Moment, { id, request }: Lane, leaders: readonly Part[]): BoardArrow[] {
   if (!request) return leaders.map((leader) => arrow(id, idOf(leader.id)));
-  return Array.from(request.leaders, ([leader, progress]) => {
+  const { call, task, holders } = request;
+  return [...request.leaders].flatMap(([leader, progress]) => {
     const { text, tone } = ARROWS[progress];
-    return tone === 'plain'
-      ? arrow(id, idOf(leader), tone, text, true)
-      : boldArrow(id, idOf(leader), tone, text, tone === 'bad');
+    if (tone === 'plain') return arrow(id, idOf(leader), tone, text, true);
+    if (!isRefusal(progress)) return boldArrow(id, idOf(leader), tone, text);
+    const { op } = call.actions[0]!;
+    const asked = call.mode === 'transaction' && op === 'put' ? `prepare T${task}` : op;
+    const reason = describeHold(holders.get(leader), simulator.nodes[leader]!) ?? text;
+    return [arrow(id, idOf(leader), 'plain', asked), boldArrow(idOf(leader), id, tone, reason)];
   });
+}
+
+function describeHold(holder: number | undefined, { disk }: Part): string | undefined {
+  if (holder === undefined) return undefined;
+  const isHeld = Object.values(pendingOn(disk)).some(({ task }) => task === holder);
+  return `✗ ${isHeld ? '' : 'was '}held by T${holder}`;
 }
 
 function keysOn({ disk }: Part): string[] {
@@ -250,10 +271,19 @@ function leaderCards(moment: Moment, leader: Part): Card[] {
         }
       : { ...cell(index), title, tone: 'good', lines: [remark('✓ committed')] };
   });
-  if (cells.length === 0) cells.push({ ...cell(0), title: '', isIdle: true, lines: [remark('no items')] });
+  if (cells.length === 0) cells.push({ ...cell(0), ...describeEmptyPartition(moment, leader) });
   const grid = filledGrid(
     cells.map(() => 1),
     [[1, ...cells.map(({ id }) => id)]],
   );
   return [nodeCard(moment, leader.id, { content: inGrid(grid) }), ...cells];
+}
+
+/** An empty partition shows the offered item that belongs there, so that the picture opens on what is at stake. */
+function describeEmptyPartition({ simulator, nameOf }: Moment, { id }: Part): Pick<Card, 'title' | 'lines' | 'isIdle'> {
+  const leaders = simulator.nodes.filter(isLeader).map((leader) => leader.id);
+  const [key, state] = Object.entries(OFFERED_ITEMS).find(([each]) => leaderOf(each, leaders) === id) ?? [];
+  return key && state
+    ? { title: nameOf.word(key), lines: [remark(state)] }
+    : { title: '', isIdle: true, lines: [remark('no items')] };
 }

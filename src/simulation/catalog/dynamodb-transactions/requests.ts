@@ -4,6 +4,7 @@ import type {
   ItemResult,
   Reason,
   TransactionMessage,
+  TransactionNote,
 } from '../../../engine/protocols/dynamodb-transactions/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { EVENT_CODES } from '../../../engine/sim/trace.ts';
@@ -21,6 +22,8 @@ export interface Request {
   readonly serial: number;
   readonly call: Call;
   readonly leaders: Map<NodeId, Progress>;
+  /** For each leader that has refused it because an item was held, the transaction that held the item then. */
+  readonly holders: Map<NodeId, number>;
   /** A write transaction's decision. */
   commits?: boolean;
   /** The request's result, which is set once the front end has answered the application. */
@@ -29,6 +32,10 @@ export interface Request {
 
 interface State {
   requests: Request[];
+  /** The transaction that has prepared each item last. */
+  readonly preparedBy: Map<string, number>;
+  /** The message that has arrived last, and the first item that its receiver found held. */
+  arrival?: { readonly message: TransactionMessage; heldKey?: string };
   routerClient?: NodeId;
   routedTask?: number;
   /** A duplicated request is two tasks with one number, and a response doesn't say which of them it ends. */
@@ -59,14 +66,19 @@ export function findRoutedRequest(moment: TracedMoment<TransactionMessage>): Req
 }
 
 const scan = scanner(
-  (): State => ({ requests: [] }),
+  (): State => ({ requests: [], preparedBy: new Map() }),
   (state, row, _, trace) => {
     if (row.code === EVENT_CODES.send)
       return recordSending(state, row.detail as TransactionMessage, row.node, row.target);
+    if (row.code === EVENT_CODES.note) {
+      const note = row.detail as TransactionNote;
+      if (note.note === 'refused' && note.isHeld && state.arrival) state.arrival.heldKey ??= note.key;
+    }
     if (row.code !== EVENT_CODES.deliver) return;
     const frontEnd = row.node;
     trace.read(row.cause, row);
     const message = row.detail as TransactionMessage;
+    state.arrival = { message };
     if ('task' in message) state.latestTask = message.task;
     if (message.type === 'request')
       state.received = { frontEnd, client: row.node, serial: message.serial, call: message.call };
@@ -77,6 +89,7 @@ function recordSending(state: State, message: TransactionMessage, from: NodeId, 
   if (message.type === 'request' && message.call.mode !== 'transaction') state.routerClient = from;
   if (message.type === 'request' || message.type === 'consumed') return;
   if (message.type === 'carry-out' && !message.isTransaction) state.routedTask = message.task;
+  if (message.type === 'prepared') recordHolds(state, message.outcomes);
   if (state.received) begin(state, state.received, 'task' in message ? message.task : undefined);
   const fitting = state.requests.filter(({ frontEnd, task, client, serial, result }) =>
     message.type === 'response'
@@ -97,6 +110,8 @@ function recordSending(state: State, message: TransactionMessage, from: NodeId, 
       if (leaders.get(from) !== 'asked') return;
       const reason = reasonIn(message.outcomes);
       leaders.set(from, reason !== 'None' ? reason : message.type === 'prepared' ? 'prepared' : 'carried out');
+      const heldKey = reason === 'TransactionConflict' ? state.arrival?.heldKey : undefined;
+      if (heldKey !== undefined) request.holders.set(from, state.preparedBy.get(heldKey)!);
       return;
     }
     case 'finish':
@@ -113,12 +128,18 @@ function recordSending(state: State, message: TransactionMessage, from: NodeId, 
   }
 }
 
+function recordHolds({ arrival, preparedBy }: State, outcomes: readonly ItemResult[]): void {
+  if (arrival?.message.type !== 'prepare') return;
+  const { actions, task } = arrival.message;
+  for (const [index, { key }] of actions.entries()) if (outcomes[index]!.reason === 'None') preparedBy.set(key, task);
+}
+
 /** @param task undefined for a throttled request, which reaches no leader */
 function begin(state: State, received: NonNullable<State['received']>, task: number | undefined): void {
   const own = state.requests.filter(({ client }) => client === received.client);
   const kept = own.filter(({ result }) => !result).slice(1 - KEPT_PER_CLIENT);
   state.requests = state.requests.filter((request) => !own.includes(request) || kept.includes(request));
-  if (task !== undefined) state.requests.push({ ...received, task, leaders: new Map() });
+  if (task !== undefined) state.requests.push({ ...received, task, leaders: new Map(), holders: new Map() });
   state.received = undefined;
 }
 

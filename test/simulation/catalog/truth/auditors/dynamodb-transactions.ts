@@ -74,11 +74,24 @@ function listRules(ledger) {
     [
       /^✗ (conflict|condition failed)$/,
       ([{ from, to }], reason) =>
-        !hasCommitted(parseTask(from), parseCardId(to)) &&
-        listAnswers(parseTask(from), parseCardId(to)).some(({ outcomes }) =>
+        !hasCommitted(parseTask(to), parseCardId(from)) &&
+        listAnswers(parseTask(to), parseCardId(from)).some(({ outcomes }) =>
           outcomes.some((each) => each.reason === REASONS[reason]),
         ),
     ],
+    [
+      /^✗ (was )?held by T(\d+)$/,
+      ([{ from, to }], was, holder) => {
+        const findOwn = (type) =>
+          ledger.listSent(type).filter((each) => each.task === Number(holder) && each.from === parseCardId(from));
+        const refusal = listAnswers(parseTask(to), parseCardId(from)).find((each) => !isAccepted(each));
+        const holds = findOwn('prepared').filter(({ outcomes }) => outcomes.some(({ reason }) => reason === 'None'));
+        const isHeldAt = (event) =>
+          holds.some(({ id }) => id < event && !findOwn('finished').some((end) => end.id > id && end.id < event));
+        return isHeldAt(refusal.id) && isHeldAt(Infinity) === !was;
+      },
+    ],
+    [/^(?:free|not paid)$/, ([, { title }]) => ledger.listNotes('wrote').every(({ key }) => key !== title)],
     [/: ✓ commit(?:ted|ting)$/, ([, { id }]) => isCommitted(ledger, parseTask(id))],
     [/: ✓ done$/, ([, { id }]) => listAnswers(parseTask(id)).some(isAccepted)],
     [/: ✗ (?:canceled|canceling|failed)$/, ([, { id }]) => hasFailed(parseTask(id))],
