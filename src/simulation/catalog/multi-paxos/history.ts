@@ -20,10 +20,7 @@ import { scanner } from '../kit/scan.ts';
 
 type Moment = TracedMoment<MultiPaxosMessage>;
 
-export interface Takeover {
-  readonly ballot: Ballot;
-  readonly leader: NodeId;
-}
+export type Takeover = Extract<MultiPaxosNote, { readonly note: 'took-over' }> & { readonly leader: NodeId };
 
 interface Proposal {
   readonly ballot: Ballot;
@@ -32,18 +29,18 @@ interface Proposal {
 }
 
 interface History {
-  findHighestTakeover: Takeover | undefined;
+  highestTakeover: Takeover | undefined;
   readonly proposals: Map<Slot, Proposal[]>;
   readonly promises: Map<NodeId, Ballot>;
 }
 
 const readHistory = scanner(
-  (): History => ({ findHighestTakeover: undefined, proposals: new Map(), promises: new Map() }),
+  (): History => ({ highestTakeover: undefined, proposals: new Map(), promises: new Map() }),
   (history, { code, node, detail }) => {
     if (code !== EVENT_CODES.note) return;
     const note = detail as MultiPaxosNote;
-    if (note.note === 'took-over' && note.ballot >= (history.findHighestTakeover?.ballot ?? 0))
-      history.findHighestTakeover = { ballot: note.ballot, leader: node };
+    if (note.note === 'took-over' && note.ballot >= (history.highestTakeover?.ballot ?? 0))
+      history.highestTakeover = { ...note, leader: node };
     if (note.note === 'campaign' || note.note === 'promised' || note.note === 'accepted')
       history.promises.set(node, Math.max(note.ballot, history.promises.get(node) ?? 0));
     if (note.note !== 'accepted') return;
@@ -57,7 +54,7 @@ const readHistory = scanner(
 
 /** The highest ballot that has got a majority of promises. Its server is the leader, as long as it leads. */
 export function findHighestTakeover(moment: Moment): Takeover | undefined {
-  return readHistory(moment).findHighestTakeover;
+  return readHistory(moment).highestTakeover;
 }
 
 /** Whether a server still acts as the leader, although a higher ballot has taken over. */
@@ -77,8 +74,12 @@ export function describeRole(node: Node<MultiPaxosMessage>, { state }: MultiPaxo
 /** A value is chosen once a majority has accepted it in one ballot, whatever a server believes. */
 export function isChosen(slot: Slot, value: Value, moment: Moment): boolean {
   const needs = majority(moment.simulator.nodes.filter(({ kind }) => kind === 'server').length);
-  const proposals = readHistory(moment).proposals.get(slot) ?? [];
-  return proposals.some((each) => each.acceptors.size >= needs && sameValue(each.value, value));
+  return listProposals(slot, moment).some((each) => each.acceptors.size >= needs && sameValue(each.value, value));
+}
+
+/** The proposals for a slot that at least one server has accepted. */
+export function listProposals(slot: Slot, moment: Moment): readonly Proposal[] {
+  return readHistory(moment).proposals.get(slot) ?? [];
 }
 
 /** The highest ballot that a server has promised or accepted in, whether or not it remembers that. */

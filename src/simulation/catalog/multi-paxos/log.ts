@@ -3,7 +3,7 @@ import type { LogClient, LogRecord, LogRow, LogView } from '../../../shared/cont
 import { formatKeyValue } from '../../../engine/protocols/key-value/commands.ts';
 import type { MultiPaxosMessage, MultiPaxosNote, Slot } from '../../../engine/protocols/multi-paxos/messages.ts';
 import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
-import { SlotLog } from '../../../engine/protocols/multi-paxos/log.ts';
+import type { SlotLog } from '../../../engine/protocols/multi-paxos/log.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
@@ -12,7 +12,9 @@ import { logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
 import { listCalls } from '../raft/calls.ts';
 import { formatValue } from './format.ts';
 import { describeRole, isChosen } from './history.ts';
+import { insertPromises, markDisplaced } from './log-takeover.ts';
 import { describeCall, isAbandoned } from './requests.ts';
+import { readSlotLog } from './slots.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
 
@@ -21,11 +23,21 @@ const MAX_REQUESTS = 2;
 const CHOSEN_HUE = 1;
 
 export function logOfMultiPaxos(moment: Moment): LogView {
-  const rows = moment.simulator.nodes.filter(({ kind }) => kind === 'server').map((node) => rowOf(node, moment));
+  const servers = moment.simulator.nodes.filter(({ kind }) => kind === 'server');
+  const last = Math.max(...servers.map((node) => readSlotLog(node)?.last ?? 0));
+  const first = Math.max(1, last - MAX_SLOTS + 1);
+  const { rows, arrows } = insertPromises(
+    servers.map((node) => rowOf(node, first, moment)),
+    first,
+    moment,
+  );
   return logView({
     rows,
     clients: drawClients(moment),
-    arrows: copiesInFlight(moment, rows, (message) => (message.type === 'Accept' ? [message.slot - 1] : [])),
+    arrows: [
+      ...arrows,
+      ...copiesInFlight(moment, rows, (message) => (message.type === 'Accept' ? [message.slot - 1] : [])),
+    ],
     width: MAX_SLOTS,
     axis: 'Slot',
     headingOf: (column) => String(column + 1),
@@ -33,18 +45,19 @@ export function logOfMultiPaxos(moment: Moment): LogView {
   });
 }
 
-function rowOf(node: Node<MultiPaxosMessage>, moment: Moment): LogRow {
-  const { life, disk } = node;
-  if (!(life instanceof MultiPaxosServer)) {
-    const log = new SlotLog(disk);
-    return nodeRow(moment, node, { records: log.recover() === null ? recordsOf(log, moment) : [] });
-  }
+/** @param first the first slot that the picture shows */
+function rowOf(node: Node<MultiPaxosMessage>, first: Slot, moment: Moment): LogRow {
+  const { life } = node;
+  const log = readSlotLog(node);
+  const slots = log && { records: recordsOf(log, moment), markers: markDisplaced(log.from(first), moment) };
+  if (!(life instanceof MultiPaxosServer)) return nodeRow(moment, node, slots);
   const role = describeRole(node, life, moment);
+  const { executed } = life.replica.state;
   return nodeRow(moment, node, {
+    ...slots,
     status: role === 'leader' ? logLabel(`leader, ballot ${life.ballot}`, 'active') : logLabel(role),
     isSource: role === 'leader',
-    records: recordsOf(life.log, moment),
-    result: logLabel(String(life.replica.state.executed), 'plain', 'executed'),
+    result: logLabel(String(executed), 'plain', 'executed'),
   });
 }
 

@@ -14,7 +14,10 @@ export const AUDITORS = [
     ],
     start(values) {
       const run = new MultiPaxosRun(values.nodes);
-      return { read: (event) => run.read(event), check: ({ view }) => check(run, view) };
+      return {
+        read: (event) => run.read(event),
+        check: ({ view }) => (view.main.kind === 'log' ? checkLog(run, view) : check(run, view)),
+      };
     },
   },
 ];
@@ -77,7 +80,7 @@ class MultiPaxosRun {
       case 'campaign':
         return Object.assign(server, { role: 'candidate', ballot, promises: new Map([[id, []]]) });
       case 'took-over':
-        if (ballot >= this.latest.ballot) this.latest = { ballot, id };
+        if (ballot >= this.latest.ballot) this.latest = { ballot, id, promises: server.promises };
         server.promises.set(id, [...server.slots.values()]);
         return Object.assign(server, { role: 'leader', confirmed: new Map() });
       case 'preempted':
@@ -117,6 +120,38 @@ function* check(run, view) {
   yield* judgeClaims(view, rulesOf(run, view));
 }
 
+function* checkLog(run, view) {
+  const { rows, columns, arrows } = view.main;
+  const slotAt = (column) => Number(columns[column]);
+  const abbreviate = (text) => text.replace(/^set (\S+) /, '$1=').replace(/^(\w+ \S+) .*/, '$1');
+  const reportsIn = (column) => [...run.latest.promises.values()].flat().filter(({ slot }) => slot === slotAt(column));
+  for (const [index, { name, node, status, records, markers }] of rows.entries()) {
+    for (const { column, text, detail } of records) {
+      const place = `${name} shows ${text} in slot ${slotAt(column)}`;
+      if (detail === '✓ chosen' && !run.isChosen(slotAt(column), abbreviate(text))) yield `${place} as chosen`;
+      if (node !== undefined) continue;
+      const isReported = reportsIn(column).some((report) => text === 'a value' || report.text === abbreviate(text));
+      if (text === 'nothing' ? reportsIn(column).length > 0 : !isReported) yield `${place}, unlike the promises`;
+      if (
+        !arrows.some(
+          (arrow) => arrow.from === index && arrow.column === column && rows[arrow.to].node === run.latest.id,
+        )
+      )
+        yield `${place}, without an arrow to the leader`;
+    }
+    if (
+      node === undefined &&
+      !namesIn(view).lists(status.text.replace('from ', ''), new Set(run.latest.promises.keys()))
+    )
+      yield `${name} didn't come ${status.text}`;
+    for (const { from, text } of markers.filter((marker) => marker.text.startsWith('superseded'))) {
+      const own = run.servers[node].slots.get(slotAt(from));
+      const isRival = (key) => key.startsWith(`${own.slot} `) && Number(key.split(' ')[1]) > own.ballot;
+      if (![...run.acceptors.keys()].some(isRival)) yield `${name} shows “${text}”, but no later ballot has that slot`;
+    }
+  }
+}
+
 function* checkServer(run, node) {
   const { role, ballot, promises } = run.servers[node.node];
   const expected = role === 'leader' ? (ballot < run.latest.ballot ? '★ stale leader' : '★ leader') : role;
@@ -130,7 +165,7 @@ function rulesOf(run, view) {
   const { idOf, lists } = namesIn(view);
   const { node, notes, highest } = run.step;
   const actor = run.servers[node];
-  const confirmers = () => actor.confirmed.get(notes.chosen.slot);
+  const listAcceptors = () => actor.confirmed.get(notes.chosen.slot);
   const reports = () => [...actor.promises.values()].flat();
   const slotsIn = (text) =>
     String(text)
@@ -160,9 +195,9 @@ function rulesOf(run, view) {
     [/^✗ It had promised #(\d+), which is higher/, (ballot) => highest === ballot && ballot > run.step.message.ballot],
     [/^✓ It remembers its promise of #(\d+)/, (ballot) => ballot >= highest && ballot === notes.recovered.promised],
     [/^✗ It has forgotten its promise of #(\d+)/, (ballot) => ballot === highest && ballot > notes.recovered.promised],
-    [/^✓ (.+?)(?: \(\d.*)? accepted it$/, (names) => lists(names, confirmers()) && run.isMajority(confirmers())],
-    [/^✗ Only (.+) \(\d.* accepted it$/, (names) => lists(names, confirmers()) && !run.isMajority(confirmers())],
-    [/knows that .+ is chosen in slot/, () => run.isMajority(confirmers())],
+    [/^✓ (.+?)(?: \(\d.*)? accepted it$/, (names) => lists(names, listAcceptors()) && run.isMajority(listAcceptors())],
+    [/^✗ Only (.+) \(\d.* accepted it$/, (names) => lists(names, listAcceptors()) && !run.isMajority(listAcceptors())],
+    [/knows that .+ is chosen in slot/, () => run.isMajority(listAcceptors())],
     [
       /^✓ No slot before it is open/,
       () => Array.from({ length: notes.chosen.slot - 1 }).every((_, offset) => run.chosen.has(offset + 1)),
