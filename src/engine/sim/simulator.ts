@@ -233,6 +233,11 @@ export class Simulator<Message = unknown> {
     return this.scheduleIndex;
   }
 
+  /** The scheduled actions that have been performed or skipped. */
+  get pastActions(): Schedule {
+    return this.schedule.slice(0, this.scheduleIndex);
+  }
+
   // Nodes call the following methods to send messages, set timers and record events.
 
   send(from: NodeId, to: NodeId, message: Message): void {

@@ -3,6 +3,7 @@ import type { NetworkView } from '../../../shared/contract/views/network.ts';
 import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-commit/messages.ts';
 import { drawCoordinatedNetwork } from '../atomic-commitment/coordinated-network.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { compareWithTwoPhase } from './comparison.ts';
 import { threePhaseParameters } from './parameters.ts';
 import { drawPrecommit, recallPrecommits } from './precommits.ts';
 import { explainTermination, explainThreePhaseSplit, findTakeover } from './termination.ts';
@@ -13,6 +14,7 @@ export function drawThreePhaseNetwork(moment: PicturedMoment<ThreePhaseMessage>)
     words: THREE_PHASE_WORDS,
     coordinators: threePhaseParameters(moment.values).coordinators,
     drawPrecommit: (node, subject) => drawPrecommit(node, subject, moment),
+    replaceTable: (table, subject) => findTakeover(subject) && compareWithTwoPhase(table, subject, moment),
     findSuccessor: (subject) => findTakeover(subject)?.node,
     explainTrouble: (subject) => explainThreePhaseSplit(subject, moment) ?? explainTermination(subject, moment),
     describeKnowledge: (node, subject) => ({

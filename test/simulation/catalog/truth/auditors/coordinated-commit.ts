@@ -75,9 +75,9 @@ function listRecordRules({ nodes, rounds, subject, round }) {
     ],
     [/^decision: (commit|abort)/, ({ node, detail }, decision) => hasDecided(node, detail, decision)],
     [/^caption: presumes abort$/, ({ node, detail }) => !hasDecided(node, detail, 'commit')],
-    [/^table, Decision: (commit|abort)/, ({ node }, decision) => hasDecided(node, subject, decision)],
+    [/^table, (?:Decision|Three-phase): (commit|abort)/, ({ node }, decision) => hasDecided(node, subject, decision)],
     [/^table, Decision: (?:forgotten|none)/, ({ node }) => nodes.list('decided', subject, node).length === 0],
-    [/^table, Decision: in doubt/, ({ node }) => nodes.isInDoubt(node, subject)],
+    [/^table, (?:Decision|Three-phase): in doubt/, ({ node }) => nodes.isInDoubt(node, subject)],
     [/^table, Vote: yes$/, ({ node }) => nodes.hasLogged(node, subject, 'yes')],
     [/^table, Vote: no$/, ({ node }) => nodes.hasVoted(node, subject, 'no')],
     [

@@ -1,0 +1,95 @@
+/** Runs two-phase commit under the same commands and faults, and sets its outcome beside that of three-phase commit. */
+import type { Cell, NetworkTable, TableRow } from '../../../shared/contract/views/network.ts';
+import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-commit/messages.ts';
+import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
+import { twoPhaseSystem } from '../../../engine/protocols/two-phase-commit/system.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { Action, Schedule, ScheduledAction } from '../../../engine/sim/schedule.ts';
+import { Simulator } from '../../../engine/sim/simulator.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import { drawDecision, findLock, readDecision, readStanding } from '../atomic-commitment/records.ts';
+import type { Subject } from '../atomic-commitment/subject.ts';
+import { formatNodes } from '../atomic-commitment/words.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { remark } from '../kit/views/network.ts';
+import { threePhaseParameters } from './parameters.ts';
+
+type Moment = PicturedMoment<ThreePhaseMessage>;
+
+/** These actions name a message or a timer, and the other protocol has different ones. */
+const UNTRANSFERABLE: ReadonlySet<Action['kind']> = new Set(['drop', 'copy', 'deliver', 'delay', 'fire']);
+
+/** A participant counts as blocked if it still holds its lock this long after the last action, and many timeouts. */
+const MIN_SETTLING_TIME = 10 * SECOND;
+const SETTLING_ROUNDS = 30;
+
+/** Every frame asks, but the outcome only changes with an action. It's stored under the last one. */
+const runs = new WeakMap<ScheduledAction, { readonly key: string; readonly simulator: Simulator<TwoPhaseMessage> }>();
+
+/**
+ * Compares the decisions in a table of three-phase commit with what two-phase commit comes to if nothing else happens.
+ * @returns undefined if the transaction has met a fault that can't be repeated there
+ */
+export function compareWithTwoPhase(own: NetworkTable, subject: Subject, moment: Moment): NetworkTable | undefined {
+  const { simulator, trace, nameOf } = moment;
+  const { transaction, participants, began } = subject;
+  const actions = simulator.pastActions;
+  const { time } = trace.at(began);
+  if (actions.some(({ at, action }) => at >= time && UNTRANSFERABLE.has(action.kind))) return undefined;
+  const nodes = runTwoPhase(actions, moment)?.nodes;
+  if (!nodes) return undefined;
+  const blocked = participants.filter((id) => isBlocked(nodes[id]!, transaction));
+  const rows = own.rows.map(({ name, node, cells }): TableRow => ({
+    name,
+    node: node!,
+    cells: [cells.at(-1)!, drawOutcome(nodes[node!]!, transaction)],
+  }));
+  const verdict =
+    blocked.length > 0
+      ? remark(`With the same faults, 2PC blocks ${formatNodes(blocked, nameOf)}`, 'warning')
+      : remark('With the same faults, 2PC blocks nobody');
+  return {
+    title: `Outcome of ${transaction}`,
+    columns: ['Three-phase', 'Two-phase'],
+    isLog: false,
+    rows: [...rows, { name: '', cells: [], verdict }],
+  };
+}
+
+function isBlocked(participant: Node<TwoPhaseMessage>, transaction: string): boolean {
+  return participant.status === 'up' && findLock(participant) === transaction;
+}
+
+/** With presumed abort, a coordinator keeps no record of a finished transaction, so it may have nothing to show. */
+function drawOutcome(node: Node<TwoPhaseMessage>, transaction: string): Cell | null {
+  const decision = readDecision(readStanding(node, transaction));
+  if (decision) return drawDecision(decision);
+  if (isBlocked(node, transaction)) return { ...remark('blocked', 'warning'), isLock: true };
+  return { ...remark(node.status === 'up' ? 'no record' : node.status), isOpen: true };
+}
+
+/** Returns undefined for the small system of a search, which the parameters don't describe. */
+function runTwoPhase(actions: Schedule, { simulator, values }: Moment): Simulator<TwoPhaseMessage> | undefined {
+  const last = actions.at(-1)!;
+  const key = JSON.stringify([actions.length, values]);
+  const known = runs.get(last);
+  if (known?.key === key) return known.simulator;
+  const parameters = threePhaseParameters(values);
+  const round = 2 * parameters.maximumDelay + 1;
+  const timeouts = { voteTimeout: round, acknowledgementTimeout: round, inquiryTimeout: 3 * round };
+  const system = twoPhaseSystem({ ...parameters, ...timeouts, cooperative: false, loss: 0, duplication: 0 });
+  if (system.nodes.length !== simulator.nodes.length) return undefined;
+  const twin = new Simulator({ system, seed: values['seed'] ?? 0, schedule: transfer(actions) });
+  const end = last.at + Math.max(MIN_SETTLING_TIME, SETTLING_ROUNDS * round);
+  while (twin.advance(end));
+  runs.set(last, { key, simulator: twin });
+  return twin;
+}
+
+/** An action that came between two events of one instant comes right after that instant, whose events differ there. */
+function transfer(actions: Schedule): Schedule {
+  let time = 0;
+  return actions
+    .filter(({ action }) => !UNTRANSFERABLE.has(action.kind))
+    .map(({ at, after, action }) => ({ at: (time = Math.max(time, after === undefined ? at : at + 1)), action }));
+}
