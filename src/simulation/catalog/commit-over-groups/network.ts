@@ -9,16 +9,14 @@ import { findNarratedSubject, type Subject } from '../atomic-commitment/subject.
 import type { PicturedMoment } from '../kit/definition.ts';
 import { buildNetworkView, remark, drawTimer, type NodeLook } from '../kit/views/network.ts';
 import { isResent } from '../raft/log-table.ts';
-import { explainInheritance, findDecisionMessage, findFailover, recapFailover } from './failover.ts';
 import { layoutOf } from './layout.ts';
 import { actsAsLeader, isLeader, listElections } from './leaders.ts';
 import { drawRecords, readCommitted, readLogged } from './records.ts';
+import { tellGroups } from './story.ts';
 import { GROUP_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<GroupMessage>;
 type Member = Node<GroupMessage>;
-
-const isAck = ({ type }: GroupMessage): boolean => type === 'AppendEntriesReply' || type === 'acknowledgement';
 
 export function drawGroupsNetwork(moment: Moment): NetworkView {
   const { simulator, nameOf } = moment;
@@ -47,16 +45,12 @@ export function drawGroupsNetwork(moment: Moment): NetworkView {
       ),
     };
   };
-  const failover = subject && findFailover(subject, moment);
-  const told = failover && findDecisionMessage(failover, subject, moment);
   const view = buildNetworkView(moment, {
     words: GROUP_WORDS,
     describeNode: (node) => describeMember(node, groupOf(node.id, layout), subject, moment),
-    recalled: told && [told],
-    // Acks would only distract from the decision.
-    labelOf: (message) => (told && isAck(message) ? undefined : labelMessage(message)),
+    labelOf: labelMessage,
     isMinor: ({ type }) => type === 'AppendEntriesReply',
-    isObsolete: ({ to, message }) => isRedundant(message, nodes[to]!),
+    isObsolete: ({ to, message }) => message.type === 'acknowledgement' || isRedundant(message, nodes[to]!),
     groups: groupsOf(layout).map((group) => ({
       name: `Raft group ${groupName(group)}`,
       note: describeGroup(group),
@@ -67,9 +61,7 @@ export function drawGroupsNetwork(moment: Moment): NetworkView {
       { sign: 'timer', text: 'election timer' },
       { sign: 'open', text: 'not committed yet' },
     ],
-    reasoning:
-      failover &&
-      (told ? recapFailover(failover, subject, told.from, moment) : explainInheritance(failover, subject, moment)),
+    story: subject && tellGroups(subject, moment),
   });
   // The arrow to a group's leader stands for the copies that its followers ignore.
   const isSpareCopy = ({ from, to, weight }: Flight): boolean =>

@@ -22,6 +22,7 @@ import { describeRole, findHighestTakeover } from './history.ts';
 import { explainMultiPaxos, slotsOfStep } from './reasoning.ts';
 import { captionCall, isAbandoned } from './requests.ts';
 import { readSlotLog, drawSlot } from './slots.ts';
+import { tellMultiPaxos } from './story.ts';
 import { findReports } from './takeover.ts';
 import { MULTI_PAXOS_WORDS } from './words.ts';
 
@@ -49,6 +50,7 @@ export function drawMultiPaxosNetwork(moment: Moment): NetworkView {
     isMinor: ({ type }) => type === 'Accepted',
     voters: { nodes: servers.map(({ id }) => id), noun: 'servers' },
     table: drawSlotTable(servers, logs, moment),
+    story: tellMultiPaxos(moment),
     reasoning: explainMultiPaxos(moment),
     legend: [
       { sign: 'tag', tag: '✓', text: 'known to be chosen' },

@@ -13,6 +13,7 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { buildNetworkView, remark, buildTally, type NodeLook } from '../kit/views/network.ts';
 import { explainBallots, findLeader, type Leader } from './leader.ts';
 import { paxosCommitParameters } from './parameters.ts';
+import { tellPaxosCommit } from './story.ts';
 import { drawVote, Votes, VOTES, type NoteNamed } from './votes.ts';
 import { PAXOS_COMMIT_WORDS } from './words.ts';
 
@@ -77,6 +78,7 @@ export function drawPaxosCommitNetwork(moment: Moment): NetworkView {
       isLog: false,
       rows: managers.map(drawRow),
     },
+    story: subject && tellPaxosCommit(subject, moment),
     reasoning: subject && (explainSplit(subject, nameOf) ?? explainBallots(subject, leader, votes, moment)),
   });
 }

@@ -1,13 +1,14 @@
 /** Runs two-phase commit under the same commands and faults, and sets its outcome beside that of three-phase commit. */
 import type { Cell, NetworkTable, TableRow } from '../../../shared/contract/views/network.ts';
+import type { Decision, TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
 import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-commit/messages.ts';
-import type { TwoPhaseMessage } from '../../../engine/protocols/two-phase-commit/messages.ts';
+import type { TwoPhaseMessage, TwoPhaseNote } from '../../../engine/protocols/two-phase-commit/messages.ts';
 import { twoPhaseSystem } from '../../../engine/protocols/two-phase-commit/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { Action, Schedule, ScheduledAction } from '../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../engine/sim/simulator.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import { drawDecision, findLock, readDecision, readStanding } from '../atomic-commitment/records.ts';
+import { drawDecision, findLock } from '../atomic-commitment/records.ts';
 import type { Subject } from '../atomic-commitment/subject.ts';
 import { formatNodes } from '../atomic-commitment/words.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
@@ -23,8 +24,14 @@ const UNTRANSFERABLE: ReadonlySet<Action['kind']> = new Set(['drop', 'copy', 'de
 const MIN_SETTLING_TIME = 10 * SECOND;
 const SETTLING_ROUNDS = 30;
 
+interface Outcome {
+  readonly nodes: readonly Node<TwoPhaseMessage>[];
+  /** Each node's decisions. Its log may not have them, because a coordinator discards the records of what is finished. */
+  readonly decisions: readonly ReadonlyMap<TransactionId, Decision>[];
+}
+
 /** Every frame asks, but the outcome only changes with an action. It's stored under the last one. */
-const runs = new WeakMap<ScheduledAction, { readonly key: string; readonly simulator: Simulator<TwoPhaseMessage> }>();
+const outcomes = new WeakMap<ScheduledAction, Outcome & { readonly key: string }>();
 
 /**
  * Compares the decisions in a table of three-phase commit with what two-phase commit comes to if nothing else happens.
@@ -36,13 +43,14 @@ export function compareWithTwoPhase(own: NetworkTable, subject: Subject, moment:
   const actions = simulator.pastActions;
   const { time } = trace.at(began);
   if (actions.some(({ at, action }) => at >= time && UNTRANSFERABLE.has(action.kind))) return undefined;
-  const nodes = runTwoPhase(actions, moment)?.nodes;
-  if (!nodes) return undefined;
+  const outcome = runTwoPhase(actions, moment);
+  if (!outcome) return undefined;
+  const { nodes, decisions } = outcome;
   const blocked = participants.filter((id) => isBlocked(nodes[id]!, transaction));
   const rows = own.rows.map(({ name, node, cells }): TableRow => ({
     name,
     node: node!,
-    cells: [cells.at(-1)!, drawOutcome(nodes[node!]!, transaction)],
+    cells: [cells.at(-1)!, drawOutcome(nodes[node!]!, transaction, decisions[node!]!.get(transaction))],
   }));
   const verdict =
     blocked.length > 0
@@ -56,24 +64,22 @@ export function compareWithTwoPhase(own: NetworkTable, subject: Subject, moment:
   };
 }
 
-function isBlocked(participant: Node<TwoPhaseMessage>, transaction: string): boolean {
+function isBlocked(participant: Node<TwoPhaseMessage>, transaction: TransactionId): boolean {
   return participant.status === 'up' && findLock(participant) === transaction;
 }
 
-/** With presumed abort, a coordinator keeps no record of a finished transaction, so it may have nothing to show. */
-function drawOutcome(node: Node<TwoPhaseMessage>, transaction: string): Cell | null {
-  const decision = readDecision(readStanding(node, transaction));
+function drawOutcome(node: Node<TwoPhaseMessage>, transaction: TransactionId, decision: Decision | undefined): Cell {
+  if (isBlocked(node, transaction)) return remark('blocked', 'warning');
   if (decision) return drawDecision(decision);
-  if (isBlocked(node, transaction)) return { ...remark('blocked', 'warning'), isLock: true };
   return { ...remark(node.status === 'up' ? 'no record' : node.status), isOpen: true };
 }
 
 /** Returns undefined for the small system of a search, which the parameters don't describe. */
-function runTwoPhase(actions: Schedule, { simulator, values }: Moment): Simulator<TwoPhaseMessage> | undefined {
+function runTwoPhase(actions: Schedule, { simulator, values }: Moment): Outcome | undefined {
   const last = actions.at(-1)!;
   const key = JSON.stringify([actions.length, values]);
-  const known = runs.get(last);
-  if (known?.key === key) return known.simulator;
+  const known = outcomes.get(last);
+  if (known?.key === key) return known;
   const parameters = threePhaseParameters(values);
   const round = 2 * parameters.maximumDelay + 1;
   const timeouts = { voteTimeout: round, acknowledgementTimeout: round, inquiryTimeout: 3 * round };
@@ -81,9 +87,13 @@ function runTwoPhase(actions: Schedule, { simulator, values }: Moment): Simulato
   if (system.nodes.length !== simulator.nodes.length) return undefined;
   const twin = new Simulator({ system, seed: values['seed'] ?? 0, schedule: transfer(actions) });
   const end = last.at + Math.max(MIN_SETTLING_TIME, SETTLING_ROUNDS * round);
-  while (twin.advance(end));
-  runs.set(last, { key, simulator: twin });
-  return twin;
+  const decisions = twin.nodes.map(() => new Map<TransactionId, Decision>());
+  while (twin.advance(end))
+    for (const note of twin.lastNotes as readonly TwoPhaseNote[])
+      if (note.note === 'decided') decisions[twin.lastNode]!.set(note.transaction, note.decision);
+  const outcome = { key, nodes: twin.nodes, decisions };
+  outcomes.set(last, outcome);
+  return outcome;
 }
 
 /** An action that came between two events of one instant comes right after that instant, whose events differ there. */

@@ -5,8 +5,9 @@ import { drawCoordinatedNetwork } from '../atomic-commitment/coordinated-network
 import type { PicturedMoment } from '../kit/definition.ts';
 import { compareWithTwoPhase } from './comparison.ts';
 import { threePhaseParameters } from './parameters.ts';
-import { drawPrecommit, recallPrecommits } from './precommits.ts';
-import { explainTermination, explainThreePhaseSplit, findTakeover } from './termination.ts';
+import { drawPrecommit } from './precommits.ts';
+import { tellThreePhase } from './story.ts';
+import { explainThreePhaseSplit, findTakeover } from './termination.ts';
 import { THREE_PHASE_WORDS } from './words.ts';
 
 export function drawThreePhaseNetwork(moment: PicturedMoment<ThreePhaseMessage>): NetworkView {
@@ -16,12 +17,12 @@ export function drawThreePhaseNetwork(moment: PicturedMoment<ThreePhaseMessage>)
     drawPrecommit: (node, subject) => drawPrecommit(node, subject, moment),
     replaceTable: (table, subject) => findTakeover(subject) && compareWithTwoPhase(table, subject, moment),
     findSuccessor: (subject) => findTakeover(subject)?.node,
-    explainTrouble: (subject) => explainThreePhaseSplit(subject, moment) ?? explainTermination(subject, moment),
+    explainTrouble: (subject) => explainThreePhaseSplit(subject, moment),
     describeKnowledge: (node, subject) => ({
       label: 'precommit',
       cell: subject ? drawPrecommit(node, subject, moment) : null,
     }),
-    recall: (subject) => recallPrecommits(subject, moment),
+    tell: (subject) => tellThreePhase(subject, moment),
     // The survivors decide without their coordinator.
     isBlocked: () => false,
   });

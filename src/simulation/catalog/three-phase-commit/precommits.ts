@@ -5,16 +5,13 @@ import type { ThreePhaseMessage, ThreePhaseNote } from '../../../engine/protocol
 import { Participant } from '../../../engine/protocols/three-phase-commit/participant.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Envelope, EventKind } from '../../../engine/sim/trace.ts';
 import { findDecision, listNotes, type Subject } from '../atomic-commitment/subject.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { findCrash, notesOfStep } from '../kit/notes.ts';
-import { remark, type NetworkOptions } from '../kit/views/network.ts';
+import { findCrash } from '../kit/notes.ts';
+import { remark } from '../kit/views/network.ts';
 
 type Moment = PicturedMoment<ThreePhaseMessage>;
 export type ThreePhaseDecision = Extract<ThreePhaseNote, { readonly note: 'decided' }>;
-
-const FATES: ReadonlySet<EventKind> = new Set(['deliver', 'lose', 'drop', 'blocked', 'refused']);
 
 export function listMissed(subject: Subject, among: readonly NodeId[] = subject.participants): NodeId[] {
   return among.filter((node) => listNotes(subject, 'precommitted', node).length === 0);
@@ -47,29 +44,4 @@ export function drawPrecommit(
     listNotes(subject, 'terminating').length > 0 ||
     (isSent && (decision !== undefined || findDecision(subject, coordinator) !== undefined));
   return isOverdue && participants.includes(id) ? { ...remark('missing', 'warning'), isOpen: true } : null;
-}
-
-/**
- * Finds the precommits to draw again, delivered or lost, when a successor aborts although the coordinator has
- * committed.
- */
-export function recallPrecommits(subject: Subject, moment: Moment): NetworkOptions<ThreePhaseMessage>['recalled'] {
-  const { trace, step } = moment;
-  const { coordinator, transaction } = subject;
-  const { decided } = notesOfStep<ThreePhaseNote>(moment);
-  const [sent] = listNotes(subject, 'precommitted', coordinator);
-  const isSplitting =
-    decided?.transaction === transaction && decided.why === 'termination' && decided.decision === 'abort';
-  if (!sent || !isSplitting || findDecision(subject, coordinator) !== 'commit') return undefined;
-  const events = Array.from({ length: trace.eventsUntil(step) - sent.event }, (_, index) =>
-    trace.at(sent.event + index),
-  );
-  return events.flatMap(({ kind, payload }) => {
-    if (!FATES.has(kind)) return [];
-    const envelope = payload as Envelope<ThreePhaseMessage>;
-    const { from, message } = envelope;
-    return from === coordinator && message.type === 'precommit' && message.transaction === transaction
-      ? { ...envelope, isLost: kind !== 'deliver' }
-      : [];
-  });
 }

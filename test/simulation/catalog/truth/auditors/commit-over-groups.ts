@@ -1,5 +1,7 @@
 /** Audits two-phase commit over Raft groups. What a group has committed is what one of its members has executed. */
-import { checkClaims, findNode } from '../claims.ts';
+import { checkClaims } from '../claims.ts';
+import { checkSteps } from '../story-steps.ts';
+import { listGroupSteps } from './commit-stories.ts';
 
 export const AUDITORS = [
   {
@@ -63,7 +65,8 @@ function start({ members, flaw }) {
         rounds.set(payload.transaction, { ...payload, leader: node, yes: new Set(own) });
       }
     },
-    check(moment) {
+    *check(moment) {
+      yield* checkSteps(moment, (run) => listGroupSteps(run, groupOf));
       const { view } = moment;
       const subject = / of (\S+)$/.exec(view.main.table.title)?.[1];
       const list = (note, member, transaction = subject) =>
@@ -77,9 +80,7 @@ function start({ members, flaw }) {
         !notes.some(
           (each) => each.note === 'leader' && groupOf(each.node) === groupOf(node) && each.term > leaders.get(node),
         );
-      const hasCrashed = (name) => crashes.some(({ node }) => node === findNode(view, name));
-      const successor = () => notes.findLast(({ note }) => note === 'leader').node;
-      return checkClaims(moment, [
+      yield* checkClaims(moment, [
         [/^caption: ★ (?:new )?leader$/, ({ node }) => isCurrent(node)],
         [/^caption: ★ stale leader$/, ({ node }) => leaders.has(node) && !isCurrent(node)],
         [/^caption: (?:follower|candidate)$/, ({ node }) => !leaders.has(node)],
@@ -96,12 +97,6 @@ function start({ members, flaw }) {
         [/^table, Vote: no$/, ({ node }) => list('refused', node).length > 0],
         [/^table, Decision: (commit|abort)$/, ({ node }, decision) => findOutcome(node) === decision],
         [/^table, .+: ✗ crashed/, ({ node }) => crashed.has(node)],
-        [
-          /^line: (?:✗ )?(.+) logged a yes, and then crashed$|^strip, (.+): ✗ crashes$/,
-          (_, name, own) => hasCrashed(name ?? own),
-        ],
-        [/^line: ✓ Raft had replicated that vote to/, () => list('refused', successor()).length === 0],
-        [/^line: (.+) leads now/, (_, name) => isCurrent(findNode(view, name))],
         [
           /^sentence: .*? (?:commits|aborts) (\S+)\. .*releases the group's resource/,
           ({ node }, transaction) => list('prepared', node, transaction).length > 0,

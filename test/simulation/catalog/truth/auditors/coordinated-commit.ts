@@ -1,14 +1,21 @@
 /** Audits two- and three-phase commit. It counts the votes and acknowledgments that reach each coordinator itself. */
 import { checkClaims, findNode, namesExactly } from '../claims.ts';
 import { Participants } from '../participants.ts';
+import { checkSteps } from '../story-steps.ts';
+import { listThreePhaseSteps } from './commit-stories.ts';
 
 const listFlaws = (count) => Array.from({ length: count }, (_, index) => ({ flaw: index + 1 }));
 const SIZES = [{ participants: 2 }, { participants: 5 }, { coordinators: 2 }, { transactionsEvery: 500_000 }];
 
 export const AUDITORS = [
   { simulator: 'two-phase-commit', variants: [...SIZES, { duplication: 0.3 }, ...listFlaws(5)], start },
-  { simulator: 'three-phase-commit', variants: [...SIZES, ...listFlaws(7)], start },
+  { simulator: 'three-phase-commit', variants: [...SIZES, ...listFlaws(7)], start: startThreePhase },
 ];
+
+function startThreePhase() {
+  const { read, check } = start();
+  return { read, check: (moment) => [...check(moment), ...checkSteps(moment, listThreePhaseSteps)] };
+}
 
 function start() {
   const nodes = new Participants();
@@ -94,23 +101,12 @@ function listRecordRules({ nodes, rounds, subject, round }) {
   ];
 }
 
-function listCardRules({ view, trace, step, nodes, rounds, subject, round }) {
+function listCardRules({ view, nodes, rounds, subject, round }) {
   const isOrphaned = () =>
     nodes.crashed.has(round.coordinator) && round.participants.every((node) => nodes.isInDoubt(node, subject));
   const later = /^(\S+) needs/.exec(view.main.reasoning?.title)?.[1];
   const isLockedOut = (node) => nodes.list('decided', later, node).some(({ why }) => why === 'not-able');
   const hasPrecommit = (node) => nodes.list('precommitted', subject, node).length > 0;
-  const takeover = nodes.list('terminating', subject).at(-1);
-  const listReports = () => listAnswers(trace, step, takeover, 'state', 'states');
-  const listSilent = () => {
-    const acks = listAnswers(trace, step, takeover, 'acknowledgement', 'acknowledgements');
-    const states = new Map(listReports().map(({ from, message }) => [from, message.state]));
-    return [...states.keys()].filter(
-      (node) => states.get(node) !== 'recovering' && acks.every(({ from }) => from !== node),
-    );
-  };
-  const hasFoundPrecommit = () =>
-    hasPrecommit(takeover.node) || listReports().some(({ message }) => message.state === 'precommitted');
   const hasCommitRecord = () => nodes.hasLogged(round.coordinator, subject, 'commit') && !round.isForgotten;
   return [
     [/^line: ✓ Prepare:/, () => isUnanimous(round)],
@@ -165,26 +161,6 @@ function listCardRules({ view, trace, step, nodes, rounds, subject, round }) {
     [/^line: ✓ Its log has the commit/, hasCommitRecord],
     [/^line: ✗ Its log has no/, () => !hasCommitRecord()],
     [/^line: Had it committed/, () => round.decision !== 'commit'],
-    [/^line: ✓ It finds a precommit/, hasFoundPrecommit],
-    [/^line: [✓✗] It finds no precommit/, () => !hasFoundPrecommit()],
-    [
-      /^line: ✗ No state from (.+) in time$/,
-      (_, names) =>
-        namesExactly(
-          view,
-          names,
-          round.participants.filter(
-            (node) => node !== takeover.node && listReports().every(({ from }) => from !== node),
-          ),
-        ),
-    ],
-    [
-      /^line: ✓ Every other participant reports/,
-      () => new Set(listReports().map(({ from }) => from)).size === round.participants.length - 1,
-    ],
-    [/^line: ✓ Its own precommits are acknowledged$/, () => listSilent().length === 0],
-    [/^line: ✗ No ack from (.+) in time$/, (_, names) => namesExactly(view, names, listSilent())],
-    [/^line: It asks the others/, () => nodes.list('decided', subject, takeover.node).length === 0],
     [
       /^line: ✗ (.+) missed the precommit$/,
       (_, names) =>
@@ -195,19 +171,6 @@ function listCardRules({ view, trace, step, nodes, rounds, subject, round }) {
         ),
     ],
   ];
-}
-
-/** The answers of one type that reached a participant between its takeover and a timeout. */
-function listAnswers(trace, step, { id, node, transaction }, answer, timer) {
-  const reports = [];
-  for (let event = id; event < trace.eventsUntil(step); event++) {
-    const { kind, node: at, payload } = trace.at(event);
-    if (at !== node) continue;
-    if (kind === 'crash' || (kind === 'timer' && payload === `${timer} ${transaction}`)) break;
-    const { type, transaction: about } = kind === 'deliver' ? payload.message : {};
-    if (type === answer && about === transaction) reports.push(payload);
-  }
-  return reports;
 }
 
 function listSentenceRules({ view, events, nodes, rounds }) {

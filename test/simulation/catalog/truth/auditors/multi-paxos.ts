@@ -1,4 +1,5 @@
 /** Reads from a Multi-Paxos trace who leads and what is chosen, and compares the picture with that. */
+import { checkSteps } from '../story-steps.ts';
 import { beginsStep, judgeClaims, judgeTally, namesIn, setIn, watchClients } from './claims.ts';
 
 export const AUDITORS = [
@@ -16,7 +17,11 @@ export const AUDITORS = [
       const run = new MultiPaxosRun(values.nodes);
       return {
         read: (event) => run.read(event),
-        check: ({ view }) => (view.main.kind === 'log' ? checkLog(run, view) : check(run, view)),
+        *check(moment) {
+          yield* (moment.view.main.kind === 'log' ? checkLog : check)(run, moment.view);
+          yield* checkSteps(moment, listSteps);
+          yield* checkMajority(moment);
+        },
       };
     },
   },
@@ -118,6 +123,63 @@ function* check(run, view) {
         yield `${name} shows ${cell.tag} on ${cell.text} in slot ${first + column}, but a majority has${cell.tag === '✓' ? "n't" : ''} accepted it`;
   }
   yield* judgeClaims(view, rulesOf(run, view));
+}
+
+function listSteps({ subject, notes, idOf }) {
+  const number = Number(subject);
+  const findTakeover = (name) =>
+    notes.findLast(({ note, node, ballot }) => note === 'took-over' && node === idOf(name) && ballot === number);
+  const isProposal = (step, name, slots) =>
+    step.all({ type: 'Accept', ballot: number, from: idOf(name) }) &&
+    step.sent.every(({ slot }) => slots.includes(slot));
+  return [
+    [/^(\w+) began phase 1/, (step, name) => step.all({ type: 'Prepare', ballot: number, from: idOf(name) })],
+    [/^(.+) had promised a higher ballot$/, (step, names) => step.all({ type: 'Preempted' }) && step.isFrom(names)],
+    [/^(.+) promised$/, (step, names) => step.all({ type: 'Promise', ballot: number }) && step.isFrom(names)],
+    [/^(\w+) took over/, (_, name) => findTakeover(name) !== undefined],
+    [
+      /^(\w+) proposed a no-op/,
+      (step, name) =>
+        isProposal(step, name, findTakeover(name).holes) && step.sent.every(({ value }) => value.kind === 'no-op'),
+    ],
+    [/^(\w+) proposed .+ again$/, (step, name) => isProposal(step, name, findTakeover(name).adopted)],
+    [
+      /^(\w+) sent .+ to (\w+)$/,
+      (step, client, name) => step.all({ type: 'ClientRequest', from: idOf(client), to: idOf(name), fate: 'arrived' }),
+    ],
+    [
+      /^(\w+) proposed it, without phase 1$/,
+      (step, name) => step.all({ type: 'Accept', slot: number, from: idOf(name) }),
+    ],
+    [/^(.+) accepted it$/, (step, names) => step.all({ type: 'Accepted', slot: number }) && step.isFrom(names)],
+    [
+      /^(\w+) answered (\w+)$/,
+      (step, name, client) =>
+        step.all({ type: 'ClientReply', from: idOf(name), to: idOf(client) }) && step.sent[0].result,
+    ],
+  ];
+}
+
+/** A story counts a majority exactly if its leader has, and then the same servers. */
+function* checkMajority({ view, trace, step }) {
+  const { story } = view.main;
+  const { id } = story?.steps.find(({ label }) => ['prepare', 'accept'].includes(label))?.arrows[0] ?? {};
+  if (id === undefined) return;
+  const { from, message } = trace.at(id).payload;
+  const { promises, acceptors = promises } =
+    trace
+      .notesUntil(step)
+      .find(
+        ({ event, node, note }) =>
+          event > id &&
+          node === from &&
+          ['took-over', 'chosen'].includes(note.note) &&
+          note.ballot === message.ballot &&
+          note.slot === message.slot,
+      )?.note ?? {};
+  const { nodes, needs, text } = story.majority;
+  if (acceptors ? String(acceptors.toSorted()) !== String(nodes) : nodes.length >= needs)
+    yield `“${text}” counts ${nodes}, but the leader counted ${acceptors}`;
 }
 
 function* checkLog(run, view) {

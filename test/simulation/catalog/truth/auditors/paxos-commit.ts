@@ -1,6 +1,8 @@
 /** Audits Paxos Commit. A vote is chosen once a majority of the servers has accepted it in one ballot. */
 import { checkClaims, findNode, namesExactly } from '../claims.ts';
 import { Participants } from '../participants.ts';
+import { checkSteps } from '../story-steps.ts';
+import { listPaxosCommitSteps } from './commit-stories.ts';
 
 export const AUDITORS = [
   {
@@ -39,11 +41,12 @@ function start({ servers }) {
         led.acceptances.push(...proposals.map((proposal) => ({ ...proposal, acceptor })));
       if (note === 'chosen') led.decision = payload.decision;
     },
-    check(moment) {
+    *check(moment) {
+      yield* checkSteps(moment, listPaxosCommitSteps);
       const subject = nodes.notes.findLast(({ transaction }) => transaction)?.transaction;
       const led = ballots.filter(({ transaction }) => transaction === subject);
       const run = { ...moment, nodes, subject, majority, led };
-      return checkClaims(moment, [...nodes.listRules(moment.view, subject), ...listRules(run)]);
+      yield* checkClaims(moment, [...nodes.listRules(moment.view, subject), ...listRules(run)]);
     },
   };
 }
