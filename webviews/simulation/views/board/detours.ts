@@ -1,6 +1,14 @@
 /** Leads an arrow through the gutters of a grid where a straight one would cross a card, or be too short to be seen. */
 import { listLegs, measureLine, type Line } from '../../../kit/pictures/arrows.ts';
-import { centerOf, findCheapest, overlaps, clipSegment, type Rect, type Size } from '../../../kit/pictures/geometry.ts';
+import {
+  centerOf,
+  crossProduct,
+  findCheapest,
+  overlaps,
+  clipSegment,
+  type Rect,
+  type Size,
+} from '../../../kit/pictures/geometry.ts';
 
 /** The gap in pixels between a card and the end of an arrow. */
 const MARGIN = 3;
@@ -12,16 +20,21 @@ const CLEARANCES = { request: [14, 7], answer: [22, 11] };
 /** A request leaves and enters a card this share of its width from the middle, toward its other end. */
 const PORT = { request: 0.36, answer: 0.24 };
 /** The penalties for a route's flaws. Each is the number of pixels of extra length that would be equally bad. */
-const COST = { crossing: 2000, corner: 20, tightness: 40 };
+const COST = { crossing: 2000, arrow: 150, corner: 20, tightness: 40 };
 
-export function leadAround(
-  straight: Line,
-  from: Rect,
-  to: Rect,
-  cards: readonly Rect[],
-  room: Size,
-  role: keyof typeof PORT,
-): Line {
+export type Role = keyof typeof PORT;
+
+interface Obstacles {
+  readonly cards: readonly Rect[];
+  /** The straight ways of the picture's arrows. */
+  readonly arrows: readonly Line[];
+  readonly room: Size;
+}
+
+const separates = ({ start, end }: Line, other: Line): boolean =>
+  crossProduct(start, end, other.start) * crossProduct(start, end, other.end) < 0;
+
+export function leadAround(straight: Line, from: Rect, to: Rect, { cards, arrows, room }: Obstacles, role: Role): Line {
   // The cards around an end, or inside it, are not in the way.
   const others = cards.filter((card) => !overlaps(card, from, -1) && !overlaps(card, to, -1));
   const countCrossings = (line: Line): number =>
@@ -37,10 +50,13 @@ export function leadAround(
       .filter(isInside)
       .map((line) => ({ line, tightness })),
   );
+  const countArrows = (line: Line): number =>
+    arrows.filter((arrow) => listLegs(line).some((leg) => separates(leg, arrow) && separates(arrow, leg))).length;
   const best = findCheapest(
     [...(isVisible ? [{ line: straight, tightness: 0 }] : []), ...options],
     ({ line, tightness }) =>
       COST.crossing * countCrossings(line) +
+      COST.arrow * countArrows(line) +
       COST.corner * (line.corners?.length ?? 0) +
       COST.tightness * tightness +
       measureLine(line),

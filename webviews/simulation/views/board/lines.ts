@@ -11,6 +11,7 @@ import {
 import {
   interpolatePoint,
   centerOf,
+  distance,
   findExitShare,
   inflateRect,
   overlaps,
@@ -22,7 +23,7 @@ import { keepInside, placeLabel } from '../../../kit/pictures/labels.ts';
 import type { Measure } from '../../../kit/pictures/text.ts';
 import { routeMessages, type Route } from '../../../kit/pictures/message-routes.ts';
 import { gridIn } from './content.ts';
-import { leadAround } from './detours.ts';
+import { leadAround, type Role } from './detours.ts';
 
 export interface Outline extends Rect {
   readonly isRound: boolean;
@@ -42,6 +43,9 @@ const LANE = 8;
 const RETURN_LANE = 0.44;
 /** A request that runs sideways and its answer are each this far from the middle. */
 const SIDEWAYS_LANE = 13;
+/** A slanted request and its answer are each this far from the middle, as long as their ends stay on their cards. */
+const SLANTED_LANE = 12;
+const MAX_SLANTED_SHIFT = 30;
 /** On a shorter arrow, a bold label would hide that the line is dashed. */
 const SHORTEST_LABELED = 44;
 /** How far a card's own label reaches into it. */
@@ -79,17 +83,22 @@ export function layOutLines(
   const labels: Rect[] = [];
   const frames = new Set(cards.flatMap(({ id, covers }) => (covers ? id : [])));
   const solid = [...outlines].flatMap(([id, outline]) => (frames.has(id) ? [] : outline));
-  const line = (from: string, to: string, aside: number): Line => {
+  const straights =
+    isSideways || grounds.size === 0
+      ? []
+      : arrows.flatMap(({ from, to }) =>
+          from !== to && areDrawn(from, to) ? lineBetweenRows(outlines.get(from)!, outlines.get(to)!, 0) : [],
+        );
+  const line = (from: string, to: string, aside: number, role: Role): Line => {
     const [start, end] = [outlines.get(from)!, outlines.get(to)!];
     if (isSideways)
       return lineBetween(nearEdge(findUnblockedPart(start, end, solid), end, true), nearEdge(end, start, true), aside);
     if (grounds.size === 0) return lineBetween(start, end, aside);
-    const straight = lineBetween(nearEdge(start, end), nearEdge(end, start), aside);
-    return leadAround(straight, start, end, leaves, room, aside === 0 ? 'request' : 'answer');
+    return leadAround(lineBetweenRows(start, end, aside), start, end, { cards: leaves, arrows: straights, room }, role);
   };
   const routes = routeMessages(
     flights.filter((flight) => areDrawn(...endsOf(flight))),
-    (flight) => line(...endsOf(flight), LANE),
+    (flight) => line(...endsOf(flight), LANE, 'answer'),
     { room, obstacles: leaves, measure },
   );
   labels.push(...routes.flatMap(({ capsule, flight }) => (capsule && flight.fate !== 'arrived' ? capsule : [])));
@@ -107,7 +116,7 @@ export function layOutLines(
         return { start: ends[0], end: ends[0], arrow: { ...arrow, isHeadless: true }, label, isCovered: false };
       }
       const { lane, asides: preferred } = chooseLane(arrow, arrows, ends, width, isSideways ? room : undefined);
-      const way = line(arrow.from, arrow.to, lane);
+      const way = line(arrow.from, arrow.to, lane, isAnswer(arrow, arrows) ? 'answer' : 'request');
       const isShort = arrow.isBold && arrow.isDashed && measureLine(way) < SHORTEST_LABELED;
       const beside = width / 2 + MARGIN + 6;
       // Beside a detour runs its opposite, so a label there would seem to belong to that.
@@ -144,6 +153,22 @@ function placeOnEdge(card: Rect, width: number, taken: readonly Rect[], room: Si
   return placeLabel(candidates, { taken: taken.filter((other) => other !== card), room })?.boxes[0] ?? null;
 }
 
+const isAnswer = (arrow: BoardArrow, all: readonly BoardArrow[]): boolean =>
+  !arrow.isBold && all.some(({ from, to, isBold }) => isBold && from === arrow.to && to === arrow.from);
+
+const areFacing = (one: Outline, other: Outline): boolean =>
+  findSharedMiddle(one, other, 'x', 'width') !== undefined || findSharedMiddle(one, other, 'y', 'height') !== undefined;
+
+/** A slanted line takes its lane by moving along the edges of its cards, so that its ends stay outside them. */
+function lineBetweenRows(from: Outline, to: Outline, aside: number): Line {
+  if (areFacing(from, to)) return lineBetween(from, to, aside);
+  const [start, end] = [nearEdge(from, to), nearEdge(to, from)];
+  const wanted = (aside * distance(centerOf(start), centerOf(end))) / (start.y - end.y || 1);
+  const shift = Math.max(-MAX_SLANTED_SHIFT, Math.min(MAX_SLANTED_SHIFT, wanted));
+  const move = (edge: Outline): Outline => ({ ...edge, x: edge.x + (shift * edge.width) / (2 * LEAST_FACING) });
+  return lineBetween(move(start), move(end), 0);
+}
+
 /**
  * How far an arrow runs from the middle between its cards, and how far from the arrow its label would best be.
  * @param sideways the room of a sideways grid
@@ -156,13 +181,23 @@ function chooseLane(
   sideways: Size | undefined,
 ): { readonly lane: number; readonly asides: readonly number[] } {
   const opposite = all.filter(({ from, to }) => from === arrow.to && to === arrow.from);
-  const isReturn = !arrow.isBold && opposite.some(({ isBold }) => isBold);
+  const isReturn = isAnswer(arrow, all);
   if (sideways && findSharedMiddle(start, end, 'x', 'width') === undefined) {
     // Whichever way a request runs, it is above its answer.
     const outward = start.x < end.x === isReturn ? SIDEWAYS_LANE : -SIDEWAYS_LANE;
     return { lane: opposite.length > 0 ? outward : 0, asides: arrow.isBold ? [] : [outward, -outward] };
   }
+  if (!sideways && !areFacing(start, end)) {
+    const hasAnswer = opposite.some((each) => isAnswer(each, all));
+    if (isReturn) return { lane: SLANTED_LANE, asides: [2 * SLANTED_LANE, LABEL_STEP] };
+    return hasAnswer ? { lane: SLANTED_LANE, asides: [LABEL_STEP] } : { lane: 0, asides: [] };
+  }
   if (!isReturn) return { lane: 0, asides: [] };
+  // Within a row, an answer runs below its request, with its label below that.
+  if (findSharedMiddle(start, end, 'x', 'width') === undefined) {
+    const below = Math.sign(end.x - start.x);
+    return { lane: below * RETURN_LANE * LEAST_FACING, asides: [below * LABEL_STEP] };
+  }
   // A sideways grid's cards are narrow, and leave a label no room toward the edge.
   const side = sideways && start.x > sideways.width / 2 ? -1 : 1;
   const beside = labelWidth / 2 + MARGIN;
@@ -174,11 +209,7 @@ function chooseLane(
  * cross others. It's on the left or the right in a sideways grid, and otherwise on the top or the bottom.
  */
 function nearEdge(card: Outline, other: Outline, isSideways = false): Outline {
-  if (
-    findSharedMiddle(card, other, 'x', 'width') !== undefined ||
-    findSharedMiddle(card, other, 'y', 'height') !== undefined
-  )
-    return card;
+  if (areFacing(card, other)) return card;
   const width = isSideways ? 0 : Math.min(card.width, 2 * LEAST_FACING);
   const height = isSideways ? Math.min(card.height, LEAST_FACING) : 0;
   const [own, toward] = [centerOf(card), centerOf(other)];
@@ -205,7 +236,7 @@ export function lineBetween(from: Outline, to: Outline, aside: number): Line {
   return { start: findExitPoint(from, start, end), end: findExitPoint(to, end, start) };
 }
 
-/** The width over which two cards face each other. A slanted line's lanes have to be closer, to meet both cards. */
+/** The width over which two cards face each other. */
 function sharedWidth(one: Rect, other: Rect): number {
   return Math.max(LEAST_FACING, Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x));
 }

@@ -11,8 +11,8 @@ const CARDS = Array.from({ length: 9 }, (_, index) => ({
   height: 50,
 }));
 
-const lead = (from, to, role = 'request') =>
-  leadAround(lineBetween(from, to, 0), from, to, CARDS, { width: 400, height: 270 }, role);
+const lead = (from, to, role = 'request', arrows = []) =>
+  leadAround(lineBetween(from, to, 0), from, to, { cards: CARDS, arrows, room: { width: 400, height: 270 } }, role);
 
 describe('an arrow between two cards of a grid', () => {
   it('is straight between neighbors', () => assert.equal(lead(CARDS[0], CARDS[1]).corners, undefined));
@@ -26,6 +26,11 @@ describe('an arrow between two cards of a grid', () => {
         );
         assert.equal(crossed, -1, `The arrow from ${start} to ${end} crosses ${crossed}.`);
       }
+  });
+
+  it('passes a card on the side where it crosses no other arrow', () => {
+    const isBelow = (arrows) => lead(CARDS[3], CARDS[5], 'request', arrows).corners[0].y > CARDS[3].y;
+    assert.deepEqual([isBelow([]), isBelow([lineBetween(CARDS[4], CARDS[7], 0)])], [true, false]);
   });
 
   it('runs beside its answer', () =>
