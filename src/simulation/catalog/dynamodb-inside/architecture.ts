@@ -20,7 +20,7 @@ import { readRecords } from '../../../engine/protocols/dynamodb-inside/propertie
 import { StorageNode } from '../../../engine/protocols/dynamodb-inside/storage-node.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { PicturedMoment } from '../kit/definition.ts';
+import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import {
   architectureView,
@@ -65,7 +65,7 @@ function tiers(moment: Moment): TierLook[] {
   const oldLeaders = listCrashedLeaders(moment);
   const storage = (node: NodeId): BoxLook => {
     const about = nodes[node]!.disk.get('contents') === 'B-tree' ? ABOUT.storage : ABOUT.spare;
-    const state = stateOfStorage(nodes[node]!);
+    const state = stateOfStorage(nodes[node]!, nameOf);
     const { life } = nodes[node]!;
     const isSuccessor = oldLeaders.length > 0 && life instanceof StorageNode && life.member.lease.isHeld;
     return {
@@ -93,11 +93,13 @@ function tiers(moment: Moment): TierLook[] {
   ];
 }
 
-function stateOfStorage({ life, disk }: Node<InsideMessage>): BoxState {
+function stateOfStorage({ life, disk }: Node<InsideMessage>, nameOf: NameOf): BoxState {
   if (!disk.get('contents')) return {};
   const records = readRecords(disk).slice(-SHOWN_RECORDS);
   const items = records.map(({ value, chosen }): Remark =>
-    chosen ? { text: `${sayRecord(value)} ✓`, tone: 'good' } : { text: sayRecord(value), tone: 'active' },
+    chosen
+      ? { text: `${sayRecord(value, nameOf)} ✓`, tone: 'good' }
+      : { text: sayRecord(value, nameOf), tone: 'active' },
   );
   return life instanceof StorageNode ? { items, isLeader: life.member.isLeader } : { items };
 }

@@ -24,11 +24,11 @@ export function sayCall({ command, isEventual }: Pick<Call, 'command' | 'isEvent
   return command.op === 'set' ? `PutItem ${key} = ${command.value}` : `UpdateItem ${key} ${signed(command.value)}`;
 }
 
-/** Abbreviates a log record: `12` for a put, and `+1` for an update. */
-export function sayRecord(record: Value): string {
-  if (changesMembers(record)) return 'join';
+/** Abbreviates a log record: `12` for a put, `+1` for an update, and `add C2` for a new member of the group. */
+export function sayRecord(record: Value, nameOf: NameOf): string {
   const command = record.kind === 'command' ? record.request.command : undefined;
   if (!command || !isKeyValue(command) || command.op === 'get') return 'no-op';
+  if (changesMembers(record)) return `add ${nameOf(command.value).split(' ').at(-1)}`;
   return command.op === 'set' ? String(command.value) : signed(command.value);
 }
 

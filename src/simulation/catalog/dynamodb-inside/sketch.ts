@@ -21,6 +21,7 @@ import { notesUntil } from '../kit/notes.ts';
 import { boldArrow, filledGrid, idOf, nodeCard, onShelves, shelfOf, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
 import { findBox, chipOf, rowCard, buildSketch, supportingPart, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { drawLeaderChecks } from './leader-checks.ts';
 import { insideParameters } from './parameters.ts';
 import { drawAttemptPath } from './paths.ts';
 import { INSIDE_WORDS } from './words.ts';
@@ -58,7 +59,7 @@ const WIDE_GRID = filledGrid(
     [2.6, ...wideLanes(ROUTERS)],
     [4.2],
     [7, ...wideLanes(FIRST_ROUTE.members)],
-    [1.4],
+    [2.2],
     [1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
     [1],
     [8.6, ...spanning('phases', 8)],
@@ -77,7 +78,8 @@ const METADATA_GRID = filledGrid(
     [3.2],
     [2, idOf(AUTOADMIN), ...SPARE_ROW!],
     [1.5, '.', ...lanes(ZONE_IDS)],
-    [10.6, ...spanning('phases', 7)],
+    [0.8],
+    [9.8, ...spanning('phases', 7)],
   ],
 );
 
@@ -109,6 +111,12 @@ export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
   const { hasMemDs } = insideParameters(moment.values);
   const coldRouters = ROUTERS.filter((node) => stated(node).tone === 'warning');
   const isAboutMetadata = aside.length > 1 || coldRouters.length > 0;
+  const arrows = [
+    ...coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
+    ...drawLeaderChecks(moment, view),
+  ];
+  // A request that is older than the fault behind these arrows has nothing to do with them, and would cross them.
+  const drawnFrom = arrows.length > 0 ? (moment.trace.inputsUntil(moment.step).at(-1)?.id ?? 0) : 0;
   return buildSketch(
     moment,
     view,
@@ -132,10 +140,13 @@ export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
       leastHeight: 400,
       grid: isAboutMetadata ? METADATA_GRID : WIDE_GRID,
       narrowGrid: narrowGrid(isAboutMetadata),
-      arrows: coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
+      arrows,
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
-    (request) => drawAttemptPath(request, view.requests, notesUntil<InsideNote>(moment)),
+    (request) =>
+      request.result && request.id < drawnFrom
+        ? []
+        : drawAttemptPath(request, view.requests, notesUntil<InsideNote>(moment)),
   );
 }
 

@@ -23,7 +23,8 @@ function isCommitted(ledger, isMeant) {
 
 function writes({ value }, text) {
   const { op, key = '', value: amount } = value.request?.command ?? {};
-  if (text === 'no-op' || text === 'join') return text === 'join' ? key.startsWith('member') : !op;
+  if (text === 'no-op') return !op;
+  if (text.startsWith('add ')) return key.startsWith('member');
   return text === `${op === 'add' ? '+' : ''}${amount}`;
 }
 
@@ -81,7 +82,7 @@ function listRules(ledger, time) {
   const isOwn = ({ client, serial }) => client === call.client && serial === call.serial;
   const isAnswered = (basis) => ledger.listDelivered('result').some((each) => isOwn(each) && each.basis === basis);
   return [
-    [/^(\S+) ✓$/, (_, text) => isCommitted(ledger, (each) => writes(each, text))],
+    [/^((?:add )?\S+) ✓$/, (_, text) => isCommitted(ledger, (each) => writes(each, text))],
     [/^✓ committed$/, () => isCommitted(ledger, ({ value }) => value.request && isOwn(value.request))],
     [/^✓ has lease$/, () => isAnswered('lease')],
     [/^✓ own copy$/, () => isAnswered('copy')],

@@ -13,7 +13,7 @@ export function PhaseStrip({ phases, outage }: Phases) {
     <div
       class="board-phases"
       data-card="phase strip"
-      style={{ gridTemplateColumns: widths.map((width) => `minmax(0, ${width}fr)`).join(' ') }}
+      style={{ '--widths': widths.map((width) => `minmax(0, ${width}fr)`).join(' ') }}
     >
       {outage && (
         <div class="board-outage" data-tone="bad" style={{ gridColumn: `${outage.first + 1} / ${outage.last + 2}` }}>
