@@ -90,10 +90,10 @@ sections:
         next: [lambda-inside/twice-at-once, lambda-inside/how-lambda-works]
       - id: kinesis
         title: Kinesis
-        about: Follow a record into three zones, lose its reply, or overload a shard.
+        about: Hash keys into shards, make one shard hot, and follow a record into three zones.
         motif: shards
-        presets: [limits, inside, record]
-        opening: record
+        presets: [limits, record, inside, keys]
+        opening: keys
         next: [kinesis-inside/four-times, kinesis-inside/how-kinesis-works]
   - title: Replication, time and coordination
     simulators:

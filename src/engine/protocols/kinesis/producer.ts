@@ -30,7 +30,7 @@ export interface ProducerOptions {
 const MAX_RECORDS = 1_000_000;
 
 /** The hash of the single key. */
-const POPULAR = 0x5a5a;
+export const POPULAR = 0x5a5a;
 
 interface State {
   readonly rate: number;

@@ -1,6 +1,6 @@
 /** The store to which consumers write their results. It detects duplicates, and records that come too late. */
 import { Actor } from '../../sim/actor.ts';
-import type { NodeId } from '../../sim/process.ts';
+import type { DurableStore, NodeId } from '../../sim/process.ts';
 import { scaleFlows, total, clipFlows, type Span } from '../dynamodb/key-space.ts';
 import type { KinesisMessage, KinesisNote, Reading, ShardId } from './messages.ts';
 
@@ -22,12 +22,14 @@ interface State {
 
 const NOTHING: State = { progress: [], handled: 0, repeated: 0, outOfOrder: 0 };
 
+export const resultsIn = (disk: DurableStore): State => (disk.get('state') as State | undefined) ?? NOTHING;
+
 export class Results extends Actor<KinesisMessage, KinesisNote> {
   state = {};
 
   /** The store's whole state is on disk. */
   get stored(): State {
-    return (this.context.store.get('state') as State | undefined) ?? NOTHING;
+    return resultsIn(this.context.store);
   }
 
   onStart(): void {}

@@ -8,6 +8,7 @@ import { kinesisSystem } from '../../../engine/protocols/kinesis/system.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { watchedFor } from '../kit/watching.ts';
+import { drawKeys } from './board-keys.ts';
 import { drawKinesisDashboard } from './dashboard.ts';
 import { elementsOfKinesis } from './elements.ts';
 import { drawOrder } from './log-order.ts';
@@ -46,7 +47,13 @@ export const kinesisSimulation = defineSimulation<KinesisMessage>({
   ...KINESIS_WORDS,
   situation: describeSituation,
   icons: { stream: 'log', leases: 'lock', results: 'database', a: 'worker', b: 'worker' },
-  views: { writes: drawWrites, order: drawOrder, workers: drawWorkers, dashboard: drawKinesisDashboard },
+  views: {
+    writes: drawWrites,
+    order: drawOrder,
+    workers: drawWorkers,
+    dashboard: drawKinesisDashboard,
+    keys: drawKeys,
+  },
   hasView: (name, values) => name !== 'dashboard' || kinesisParameters(values).frontEnds > 0,
   describeNode: describeKinesisNode,
   standing: standingOfKinesis,

@@ -78,6 +78,11 @@ export const KINESIS_FIELDS = [
     ({ state }) => state.shards.flatMap(({ id, closedAt }) => (closedAt === null ? [] : [id])).join(', ') || 'none',
   ),
   ofStream.number('open-shards', 'Shards that take new records.', ({ openShards }) => openShards.length),
+  ofStream.number(
+    'idle-shards',
+    'Open shards that got none of the latest records.',
+    ({ openShards }) => openShards.filter(({ heat }) => heat === 0).length,
+  ),
   ofFrontEnd.number('fleet-size', 'How many front-end servers there are.', ({ state }) => state.servers.length),
   ofFrontEnd
     .number('threads', 'Threads that a front-end server needs for the others.', ({ threads }) => threads)
