@@ -87,14 +87,20 @@ describe('Kinesis’s picture', () => {
     assert.match(await shownIn(played), /Consumer 1 couldn’t renew its lease/);
   });
 
-  it('has a row for each shard, with its range, its keys and its records', async () => {
+  it('names each record’s shard after a split, and each shard’s checkpoint', async () => {
     const commands = ['put', 'put B', 'split', 'put B', 'put'].map((command) => `producer does "${command}"`);
     const played = kinesis(commands.join(' '));
     assert.deepEqual(played.broken, []);
-    assert.deepEqual((await shownIn(played)).match(/Shard \d:.*/g), [
-      'Shard 1: all read; hashes 0–100%, key X, key Y [Record r1: #1, key X] [Record r2: ⚑ #2, key Y]',
-      'Shard 2: hashes 0–50%, key X [Record r4: ⚑ #4, key X]',
-      'Shard 3: hashes 50–100%, key Y [Record r3: ⚑ #3, key Y]',
-    ]);
+    const [{ sketch }] = await played.views();
+    const cardOf = (name) => sketch.board.cards.find(({ title }) => title === name);
+    assert.deepEqual(
+      cardOf('Storage B').content.shelves.map(({ records }) => records[0].text),
+      ['shard 1 splits', 'r3, key Y, shard 3', 'r4, key X, shard 2'],
+    );
+    assert.deepEqual(
+      cardOf('Lease table').lines.map(({ text }) => text),
+      ['shard 1 is read', 'shard 2 at #4', 'shard 3 at #3'],
+    );
+    assert.match(await shownIn(played), /\[#2 r2] \[#3 r3, shard 3] \[#4 r4, shard 2]/);
   });
 });

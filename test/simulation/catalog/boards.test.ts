@@ -269,16 +269,69 @@ describe('the board of the enactors’ race', () => {
   });
 
   it('points to the old plan, which stays, if the cleanup spares it', async () =>
-    assert.equal(
-      stepsOf(await withGuard('clean-up-spares-the-plan-in-use', '1247s')).at(-1),
+    assert.deepEqual(stepsOf(await withGuard('clean-up-spares-the-plan-in-use', '1247s')).slice(2), [
       '3. Apply: old plan 11 → Plan 11: outdated',
+      '4. Delete: skips plan 11 → Plan 11: ✓ resolves',
+    ]));
+
+  it('keeps the refusal by a check at the write, and says which plan is in use now', async () => {
+    const words = await withGuard('a-check-at-the-write', '30min');
+    assert.deepEqual(stepsOf(words).slice(2), [
+      '3. Apply: old plan 11 → Plan 21: ✗ 11 refused',
+      '4. Delete: old plan 11 → Plan 21: ✓ resolves',
+    ]);
+    assert.match(words, /^dns: now plan 30$/m);
+  });
+
+  it('draws the third enactor only once it may be needed', async () => {
+    const after = (steps) => wordsAfter(`system regional-outage until 5min view race at 1s { ${steps} }`);
+    assert.doesNotMatch(await after('crash enactor1'), /enactor3/);
+    assert.match(await after('crash enactor1, enactor2'), /enactor3/);
+  });
+});
+
+describe('the board of Kinesis’s keys', () => {
+  const after = (steps: string) =>
+    wordsAfter(
+      `system kinesis { rate 1600, reading by-enhanced-fan-out } until 6500ms view keys at 3500ms { ${steps} }`,
+    );
+
+  it('has each key’s records in the shard of its hash, in order', async () =>
+    assert.match(
+      await after('wait 1s'),
+      /^Shard 2: hashes 50–100%; Kim 4, Tom 4, Kim 5, Tom 5, Kim 6, Tom 6; 800 of/m,
     ));
 
-  it('shows the old plan refused by a check at the write', async () =>
-    assert.equal(
-      stepsOf(await withGuard('a-check-at-the-write', '1245s')).at(-1),
-      '3. Apply: old plan 11 → ✓ Refused: no change',
-    ));
+  it('keeps a hot key in one shard after a split', async () => {
+    const words = await after('producer does "keys one-key" stream does "split all"');
+    assert.match(words, /^Shard 4: ✗ hot: 600\/s throttled; hashes 25–50%; Ben 4, Ben 5, Ben 6$/m);
+    assert.equal(words.match(/idle/g).length, 3);
+  });
+
+  it('calls a shard hot only while it throttles new records', async () => {
+    for (const end of ['producer does "load 400"', 'crash producer', 'crash stream'])
+      assert.doesNotMatch(await after(`producer does "keys one-key" wait 1s ${end}`), /hot/, end);
+  });
+
+  it('says how far a paused worker is behind', async () =>
+    assert.match(await after('pause a1'), /^a1: paused; 2 s behind\na2: caught up$/m));
+});
+
+describe('the board of a cache’s misses', () => {
+  const countAfter = async (leases: string, until: string) => {
+    const system = `system caching { keys 1, load 800, lifetime 5s, leases ${leases} }`;
+    const { cards } = await boardAfter(`${system} until ${until} view misses`);
+    const { reads, queries } = cards.find(({ id }) => id === 'fan').content;
+    return [reads, queries];
+  };
+
+  it('has a query for each miss without leases, and one for all with them', async () => {
+    assert.deepEqual(await countAfter('off', '4s'), [0, 0]);
+    assert.deepEqual(await countAfter('off', '7s'), [120, 120]);
+    assert.deepEqual(await countAfter('on', '7s'), [120, 1]);
+  });
+
+  it('counts only the latest expiry', async () => assert.equal((await countAfter('on', '12s'))[1], 1));
 });
 
 describe('the board of gossip', () => {

@@ -35,7 +35,8 @@ interface State {
   subscriptions: Map<number, { readonly frontEnd: NodeId; readonly cursor: Cursor; readonly hasJustPushed: boolean }>;
 }
 
-function putIn(value: Value | undefined): Pick<Put, 'record' | 'key' | 'serial'> | undefined {
+/** The put in a slot of the log, if the slot has one. */
+export function putIn(value: Value | undefined): Pick<Put, 'record' | 'key' | 'serial'> | undefined {
   if (value?.kind !== 'command' || value.request.command.op !== 'set') return undefined;
   const { command, serial } = value.request;
   return { record: command.value, key: command.key as Key, serial };

@@ -5,10 +5,10 @@
 import * as v from 'valibot';
 import { SeriesUnit } from '../elements.ts';
 import { NodeIcon } from '../node-icon.ts';
+import { Misses } from './subjects/caching.ts';
 import { Phases } from './subjects/dynamodb.ts';
 import { Suspicion } from './subjects/failure-detector.ts';
 import { Members, RumorTree } from './subjects/gossip.ts';
-import { KeyRange } from './subjects/kinesis.ts';
 import { Latencies } from './subjects/lambda.ts';
 import { Timeline } from './subjects/lease.ts';
 import { Remark, Tone } from './tone.ts';
@@ -74,9 +74,9 @@ const Content = v.variant('kind', [
   }),
   v.object({ kind: v.literal('grid'), grid: Grid }),
   Graph,
-  KeyRange,
   Latencies,
   Members,
+  Misses,
   Phases,
   RumorTree,
   Suspicion,

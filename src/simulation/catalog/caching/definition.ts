@@ -8,6 +8,7 @@ import { CACHE, cachingSystem, DATABASE } from '../../../engine/models/caching/s
 import { readSetting } from '../../../engine/models/calls-under-load/settings.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
+import { drawMisses } from './board.ts';
 import { elementsOfCaching } from './elements.ts';
 import { offersOfCaching } from './offers.ts';
 import { CACHING_PARAMETERS, cachingParameters } from './parameters.ts';
@@ -30,7 +31,8 @@ export const cachingSimulation = defineSimulation<CachingMessage>({
   monitor: () => new CacheSafety(),
   prevention: CACHING_PREVENTION,
   icons: { c: ['client', 'client'], cache: 'cache', database: 'database' },
-  views: { traffic: drawCachingTraffic, queries: queriesOfCaching, sequence: drawCachingSequence },
+  views: { traffic: drawCachingTraffic, queries: queriesOfCaching, sequence: drawCachingSequence, misses: drawMisses },
+  hasView: (name, values) => name !== 'misses' || values['keys'] === 1,
   isProp: ({ kind }) => kind === 'client',
   nameTimer: (name) => (name === 'cache-timeout' ? undefined : name),
   situation: situationOfCaching,

@@ -1,42 +1,41 @@
-/** The arrows of a put: each attempt from the producer through a front end, the leader and its replicas to a record. */
+/** The arrows of a put: each attempt from the producer through a front end to the leader and its replicas, and back. */
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { TracedRequest } from '../../../shared/contract/views/architecture.ts';
 import type { BoardArrow } from '../../../shared/contract/views/board.ts';
 import { FRONT_ENDS, PRODUCER, STORAGE_NODES } from '../../../engine/protocols/kinesis-inside/fleet.ts';
-import { SPLIT, type StreamNote } from '../../../engine/protocols/kinesis-inside/messages.ts';
+import { SPLIT, type StreamMessage, type StreamNote } from '../../../engine/protocols/kinesis-inside/messages.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope, EventId, TraceView } from '../../../engine/sim/trace.ts';
+import type { TracedMoment } from '../kit/definition.ts';
 import type { Noted } from '../kit/notes.ts';
 import { arrow, boldArrow, idOf } from '../kit/views/board.ts';
 import { hopsOf, toneOfAttempt, type Hop } from '../kit/views/sketch.ts';
-import { cardOfRecord, STREAM, type Stream } from './shards.ts';
 
-export function drawPutPath(request: TracedRequest, notes: readonly Noted<StreamNote>[], stream: Stream): BoardArrow[] {
+export function drawPutPath(
+  { trace }: TracedMoment<StreamMessage>,
+  request: TracedRequest,
+  notes: readonly Noted<StreamNote>[],
+): BoardArrow[] {
   const first = notes.findLastIndex(({ event }) => event === request.id);
   const { record } = notes[first]!.note as Extract<StreamNote, { note: 'submitted' }>;
   const own = notes.slice(first).flatMap(({ note }) => ('record' in note && note.record === record ? note : []));
   const commits = notes
     .slice(first)
-    .flatMap(({ node, note }) =>
-      note.note === 'committed' && note.record === record ? { ...note, leader: node } : [],
+    .flatMap(({ event, node, note }) =>
+      note.note === 'committed' && note.record === record
+        ? { ...note, leader: node, replica: findAcknowledger(trace, event) }
+        : [],
     );
   const hops = hopsOf(request);
   const commitOf = matchCommitsToAttempts(request, hops, commits);
   const name = record === SPLIT ? 'split' : `r${record}`;
 
-  const drawCommit = (attempt: number): BoardArrow | [] => {
+  const drawAck = (attempt: number): BoardArrow | [] => {
     const commit = commitOf.get(attempt);
-    if (!commit) {
-      const put = hops.findLast((hop) => isToStorage(hop) && !hop.isLost);
-      return put?.attempt === attempt && commits.length === 0
-        ? boldArrow(idOf(put.receiver), STREAM, toneOfAttempt(attempt), `${name} uncommitted`, true)
-        : [];
-    }
-    const [from, tone] = [idOf(commit.leader), toneOfAttempt(attempt)];
-    if (record === SPLIT) return boldArrow(from, STREAM, tone, 'committed');
-    const cell = cardOfRecord(stream, commit);
-    return commit.sequence === commits[0]!.sequence
-      ? boldArrow(from, cell, tone, 'commit')
-      : boldArrow(from, cell, 'bad', 'commit again');
+    return commit?.replica === undefined ? [] : arrow(idOf(commit.replica), idOf(commit.leader), 'good', 'ack');
   };
+  const isDuplicate = (attempt: number): boolean =>
+    record !== SPLIT && commitOf.has(attempt) && commitOf.get(attempt)!.sequence !== commits[0]!.sequence;
 
   const arrowsOf = (hop: Hop): BoardArrow[] => {
     const { sender, receiver, attempt, isLost } = hop;
@@ -56,10 +55,14 @@ export function drawPutPath(request: TracedRequest, notes: readonly Noted<Stream
       ];
     }
     if (receiver === PRODUCER) return [isLost ? arrow(from, to, 'bad', '✗ lost', true) : arrow(from, to, 'good', 'OK')];
-    if (isToStorage(hop))
+    if (isToStorage(hop)) {
+      if (isLost) return [boldArrow(from, to, 'bad', '✗ lost', true)];
       return [
-        isLost ? boldArrow(from, to, 'bad', '✗ lost', true) : boldArrow(from, to, toneOfAttempt(attempt), 'forward'),
+        isDuplicate(attempt)
+          ? boldArrow(from, to, 'bad', 'append again')
+          : boldArrow(from, to, toneOfAttempt(attempt), 'append'),
       ];
+    }
     const isCopy = STORAGE_NODES.includes(sender) && STORAGE_NODES.includes(receiver);
     return isCopy && !isLost ? [boldArrow(from, to, toneOfAttempt(attempt), 'copy')] : [];
   };
@@ -68,9 +71,16 @@ export function drawPutPath(request: TracedRequest, notes: readonly Noted<Stream
   return [...groupBy(hops, ({ attempt }) => attempt)].flatMap(([attempt, each]) =>
     each
       .flatMap(arrowsOf)
-      .concat(drawCommit(attempt))
+      .concat(drawAck(attempt))
       .sort((one, other) => isBack(one) - isBack(other)),
   );
+}
+
+/** The replica whose acknowledgment completed a commit's quorum. */
+function findAcknowledger(trace: TraceView, commit: EventId): NodeId | undefined {
+  const { kind, payload } = trace.at(trace.firstEvent(trace.stepOf(commit)));
+  const envelope = kind === 'deliver' ? (payload as Envelope<StreamMessage>) : undefined;
+  return envelope?.message.type === 'replicated' ? envelope.from : undefined;
 }
 
 const isToStorage = ({ sender, receiver }: Hop): boolean =>

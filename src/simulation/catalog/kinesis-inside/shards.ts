@@ -1,5 +1,5 @@
-/** The stream as its users think of it: a row of records for each shard. */
-import type { Card } from '../../../shared/contract/views/board.ts';
+/** The stream's records and shards: what is committed, what each zone has stored, and what the lease table knows. */
+import type { Shelf } from '../../../shared/contract/views/board.ts';
 import type { Remark } from '../../../shared/contract/views/tone.ts';
 import { CHILDREN, KEY_NAMES, KEYS, LEASES, PARENT } from '../../../engine/protocols/kinesis-inside/fleet.ts';
 import {
@@ -8,13 +8,16 @@ import {
   type StreamMessage,
   type StreamNote,
 } from '../../../engine/protocols/kinesis-inside/messages.ts';
+import { putIn } from '../../../engine/protocols/kinesis-inside/storage-node.ts';
 import type { Lease } from '../../../engine/protocols/kinesis/lease-table.ts';
 import type { ShardId } from '../../../engine/protocols/kinesis/messages.ts';
+import { SlotLog } from '../../../engine/protocols/multi-paxos/log.ts';
+import type { DurableStore } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { filledGrid, inGrid } from '../kit/views/board.ts';
+import { shelfOf } from '../kit/views/board.ts';
+import { inOrder, logLabel, type Box } from '../kit/views/log.ts';
 import { remark } from '../kit/views/network.ts';
-import { cellAt, cellsOf } from '../kit/views/sketch.ts';
 import { streamSettings } from './parameters.ts';
 
 type Moment = PicturedMoment<StreamMessage>;
@@ -24,22 +27,8 @@ export interface Stream {
   readonly shards: readonly ShardId[];
 }
 
-/** Each key is drawn in the middle of its child's range. */
-const HASHED_KEYS = KEYS.map((key, index) => ({ name: KEY_NAMES[key], hash: (index + 0.5) / KEYS.length }));
-
-/** The ID of the frame around all shards. */
-export const STREAM = 'stream';
-
-const cellIdsOf = (shard: ShardId): string[] => [0, 1, 2, 3].map((index) => `cell${shard}-${index}`);
-
-/** The IDs of a shard's name and of its log. */
-export const rowOf = (shard: ShardId): [name: string, log: string] => [`shard${shard}`, `log${shard}`];
-
-/** Where an arrow meets a record. After a split it would cross other rows, so it ends at the stream's edge. */
-export function cardOfRecord({ records, shards }: Stream, { sequence }: StoredRecord): string {
-  const index = shards.length > 1 ? -1 : records.findIndex((each) => each.sequence === sequence);
-  return cellAt(cellIdsOf(PARENT), index, records.length) ?? STREAM;
-}
+/** How many of its latest records a storage node shows. */
+const SHOWN_RECORDS = 3;
 
 /** What leaders have committed, which stays true while their nodes are down. */
 export function readStream(moment: Moment): Stream {
@@ -56,67 +45,57 @@ export function readStream(moment: Moment): Stream {
   };
 }
 
+/** The latest records on a storage node's disk, one below the other, so that each has room for its words. */
+export function shelveCopy(disk: DurableStore, stream: Stream): Shelf[] {
+  const boxes = listCopy(disk, stream).slice(-SHOWN_RECORDS);
+  return Array.from({ length: SHOWN_RECORDS }, (_, row) => shelfOf(1, { records: inOrder(boxes.slice(row, row + 1)) }));
+}
+
+/** A replica learns of a commit after the leader, so a record also counts as committed if the stream has it. */
+function listCopy(disk: DurableStore, { records, shards }: Stream): Box[] {
+  const log = new SlotLog(disk);
+  log.recover();
+  const stored: number[] = [];
+  let isSplit = false;
+  let isSettled = true;
+  return log.from(1).flatMap(({ slot, value, chosen }, index): Box | [] => {
+    const put = putIn(value);
+    isSettled &&= slot === index + 1;
+    if (!put) return [];
+    const { record, key } = put;
+    const sequence = stored.length + 1;
+    isSettled &&=
+      chosen ||
+      (record === SPLIT
+        ? shards.length > 1
+        : records.some((each) => each.sequence === sequence && each.record === record));
+    if (!isSettled) return { ...logLabel(`${record === SPLIT ? 'split' : `r${record}`} pending`), state: 'open' };
+    if (record === SPLIT) {
+      isSplit = true;
+      return logLabel(`shard ${PARENT} splits`);
+    }
+    const isDuplicate = stored.includes(record);
+    stored.push(record);
+    if (isDuplicate) return logLabel(`#${sequence} r${record} duplicate`, 'bad');
+    if (shards.length === 1) return logLabel(`#${sequence} record r${record}`, 'good');
+    const shard = isSplit ? CHILDREN[KEYS.indexOf(key)]! : PARENT;
+    return logLabel(`r${record}, key ${KEY_NAMES[key]}, shard ${shard}`, 'good');
+  });
+}
+
 export const leasesAt = ({ simulator }: Moment): readonly Lease[] =>
   (simulator.nodes[LEASES]!.disk.get('leases') as readonly Lease[] | undefined) ?? [];
 
-export function shardCards(moment: Moment, { records, shards }: Stream): Card[] {
+/** The lease table's lines: one for each shard that has a checkpoint, or waits for its parent. */
+export function describeCheckpoints(moment: Moment, { shards }: Stream): Remark[] {
   const leases = leasesAt(moment);
   const isParentRead = leases.some(({ shard, isEnd }) => shard === PARENT && isEnd);
-  const standingOf = (id: ShardId): Remark[] => {
-    if (shards.length === 1) return [remark('key range')];
-    if (id === PARENT) return [isParentRead ? remark('all read', 'good') : remark('closed', 'warning')];
-    return !isParentRead && streamSettings(moment.values).parentsFirst ? [remark('waits', 'warning')] : [];
-  };
-  return shards.flatMap((id, index): Card[] => {
-    const [from, until] = id === PARENT ? [0, 1] : [(index - 1) / CHILDREN.length, index / CHILDREN.length];
-    const checkpoint = leases.find(({ shard }) => shard === id)?.position;
-    const cellOf = (each: StoredRecord): Omit<Card, 'id'> => {
-      const isDuplicate = records.find(({ record }) => record === each.record) !== each;
-      return {
-        title: `Record r${each.record}`,
-        tone: isDuplicate ? 'bad' : 'good',
-        lines: [
-          remark(
-            `${each.sequence === checkpoint ? '⚑ ' : ''}#${each.sequence}, ${isDuplicate ? 'duplicate' : `key ${KEY_NAMES[each.key]}`}`,
-          ),
-        ],
-      };
-    };
-    const ids = cellIdsOf(id);
-    return [
-      {
-        id: rowOf(id)[0],
-        title: `${id === PARENT ? '' : '↳ '}Shard ${id}`,
-        shape: 'label',
-        isIdle: id === PARENT && shards.length > 1,
-        lines: standingOf(id),
-        content: {
-          kind: 'key-range',
-          from,
-          until,
-          keys: HASHED_KEYS.filter(({ hash }) => from <= hash && hash < until),
-        },
-      },
-      {
-        id: rowOf(id)[1],
-        title: '',
-        shape: 'label',
-        lines: [],
-        content: inGrid({
-          ...filledGrid(
-            ids.map(() => 1),
-            [[1, ...ids]],
-          ),
-          isDense: true,
-        }),
-      },
-      ...cellsOf(
-        ids,
-        records
-          .filter(({ shard }) => shard === id)
-          .slice(-ids.length)
-          .map(cellOf),
-      ),
-    ];
+  const lines = shards.flatMap((id): Remark | [] => {
+    const position = leases.find(({ shard }) => shard === id)?.position ?? 0;
+    if (id === PARENT && isParentRead) return remark(`shard ${id} is read`, 'good');
+    if (position > 0) return remark(`${shards.length > 1 ? `shard ${id} at` : 'checkpoint'} #${position}`, 'good');
+    const waits = id !== PARENT && !isParentRead && streamSettings(moment.values).parentsFirst;
+    return waits ? remark(`shard ${id} waits`, 'warning') : [];
   });
+  return lines.length > 0 ? lines : [remark('no checkpoint')];
 }

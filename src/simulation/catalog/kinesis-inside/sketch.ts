@@ -1,58 +1,49 @@
-/** Kinesis as a teacher would draw it: puts come down through the zones into a shard's log, and its readers stand below. */
+/** Kinesis as a teacher would draw it: each zone has a copy of the records, and the consumers stand below. */
 import type { Service, Sketch, SupportingPart } from '../../../shared/contract/views/architecture.ts';
-import type { BoardArrow, Card, Grid, Shelf } from '../../../shared/contract/views/board.ts';
-import { Consumer } from '../../../engine/protocols/kinesis-inside/consumer.ts';
+import type { BoardArrow, Card, Grid } from '../../../shared/contract/views/board.ts';
 import {
   CONSUMERS,
   FRONT_ENDS,
   LEASES,
-  PARENT,
   PRODUCER,
   SHARD_MAP,
   STORAGE_NODES,
 } from '../../../engine/protocols/kinesis-inside/fleet.ts';
-import {
-  type StoredRecord,
-  type StreamMessage,
-  type StreamNote,
-} from '../../../engine/protocols/kinesis-inside/messages.ts';
+import type { StreamMessage, StreamNote } from '../../../engine/protocols/kinesis-inside/messages.ts';
 import { StorageNode } from '../../../engine/protocols/kinesis-inside/storage-node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { notesUntil, type Noted } from '../kit/notes.ts';
-import { boldArrow, filledGrid, idOf, nodeCard, onShelves, shelfOf, spanning } from '../kit/views/board.ts';
-import { inOrder, logLabel } from '../kit/views/log.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { boldArrow, filledGrid, idOf, nodeCard, onShelves, spanning } from '../kit/views/board.ts';
 import { remark } from '../kit/views/network.ts';
-import { chipOf, buildSketch, supportingPart, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
+import { chipOf, buildSketch, rowCard, supportingPart, ZONE_IDS, zoneCards } from '../kit/views/sketch.ts';
 import { countFaulty } from '../kit/zoned-faults.ts';
 import { findLeaders, type Leaders } from './leaders.ts';
 import { drawPutPath } from './paths.ts';
-import { cardOfRecord, leasesAt, rowOf, shardCards, STREAM, readStream, type Stream } from './shards.ts';
-import { stateOf } from './view.ts';
+import { drawReaders } from './readers.ts';
+import { describeCheckpoints, readStream, shelveCopy, type Stream } from './shards.ts';
 import { STREAM_WORDS } from './words.ts';
 
 type Moment = PicturedMoment<StreamMessage>;
-
-/** How many of its latest records a consumer shows. */
-const SHOWN_RECORDS = 2;
 
 const LABELS: Partial<Record<StreamMessage['type'], string>> = {
   put: 'put',
   lookup: 'who leads?',
   replicate: 'copy',
+  replicated: 'ack',
   checkpoint: 'checkpoint',
 };
+
+/** The lease table stands between the consumers, so that each has a straight arrow to it. */
+const READERS = [idOf(CONSUMERS[0]!), '.', idOf(LEASES), '.', idOf(CONSUMERS[1]!)];
 
 /** A row across the zones, whose lanes have two columns each, with a gap for the copies between two lanes. */
 const acrossZones = (areasOf: (zone: number) => string[]): string[] =>
   ZONE_IDS.flatMap((_, zone) => ['.', ...areasOf(zone)]).slice(1);
 
-function layOutGrid({ shards }: Stream, isNarrow: boolean): Grid {
-  const [label, node, gap] = isNarrow ? [1.1, 1.3, 0.8] : [0.95, 1.6, 1.15];
+function layOutGrid(isNarrow: boolean): Grid {
+  const [label, node, gap] = isNarrow ? [1.1, 1.3, 0.55] : [0.95, 1.6, 1.15];
   const fillLanes = (ids: readonly string[]): string[] => acrossZones((zone) => spanning(ids[zone]!, 2));
-  const isSplit = shards.length > 1;
-  const aside = isSplit ? 2 : 1;
-  const beside = (left: string, right: string): string[] => [...spanning(left, aside), ...spanning(right, 8 - aside)];
   const frontEnds: [number, ...string[]][] = isNarrow
     ? [
         [1, ...fillLanes(ZONE_IDS)],
@@ -67,11 +58,9 @@ function layOutGrid({ shards }: Stream, isNarrow: boolean): Grid {
       [4.4],
       ...frontEnds,
       [4.2],
-      [3.8, ...fillLanes(STORAGE_NODES.map(idOf))],
-      [5.6],
-      ...shards.map((shard) => [isSplit ? 3.5 : 6, ...beside(...rowOf(shard))] as const),
-      [4],
-      [5, '.', ...CONSUMERS.flatMap((consumer) => spanning(idOf(consumer), 3)), ...spanning(idOf(LEASES), 2)],
+      [10.5, ...fillLanes(STORAGE_NODES.map(idOf))],
+      [6],
+      [7, ...spanning(isNarrow ? 'narrowReaders' : 'readers', 8)],
     ],
   );
 }
@@ -79,19 +68,21 @@ function layOutGrid({ shards }: Stream, isNarrow: boolean): Grid {
 export function drawKinesisSketch(moment: Moment, view: Service): Sketch {
   const stream = readStream(moment);
   const notes = notesUntil<StreamNote>(moment);
-  const reads = latestReads(notes);
   const leaders = findLeaders(moment);
   const takeovers = drawTakeover(moment, leaders);
   const timeout = moment.simulator.nodes[PRODUCER]!.timerNamed('timeout');
-  const checkpoints = leasesAt(moment).flatMap(({ position }) => (position > 0 ? `#${position}` : []));
+  const { leader } = leaders;
+  const readers = drawReaders(
+    moment,
+    notes,
+    leader === undefined || countFaulty(moment, [leader]) > 0 ? undefined : leader,
+  );
   return buildSketch(
     moment,
     view,
     {
       cards: [
         ...zoneCards(view, (zone) => [ZONE_IDS[zone]!, idOf(STORAGE_NODES[zone]!)]),
-        streamFrame(stream),
-        ...shardCards(moment, stream),
         nodeCard(
           moment,
           PRODUCER,
@@ -100,59 +91,45 @@ export function drawKinesisSketch(moment: Moment, view: Service): Sketch {
             : {},
         ),
         ...FRONT_ENDS.map((node) => nodeCard(moment, node)),
-
-        ...STORAGE_NODES.map((node) => storageCard(moment, node, leaders)),
-        ...CONSUMERS.map((node) => consumerCard(moment, node, reads)),
+        ...STORAGE_NODES.map((node) => storageCard(moment, node, leaders, stream)),
+        ...readers.cards,
         chipOf(moment, SHARD_MAP),
-        chipOf(moment, LEASES, {
-          lines: checkpoints.length > 0 ? [remark(`⚑ checkpoint ${checkpoints.join(', ')}`)] : [],
-        }),
+        nodeCard(moment, LEASES, { lines: describeCheckpoints(moment, stream) }),
+        rowCard('readers', READERS, [2.55, 1.35, 2.1, 1.35, 2.55]),
+        rowCard('narrowReaders', READERS, [2.4, 0.55, 2.4, 0.55, 2.4]),
       ],
       supporting: listSupportingParts(view, stream),
       leastHeight: 380,
       isNumbered: true,
-      grid: layOutGrid(stream, false),
-      narrowGrid: layOutGrid(stream, true),
-      arrows: [...takeovers, ...CONSUMERS.flatMap((node) => readingOf(moment, node, stream, reads))],
+      grid: layOutGrid(false),
+      narrowGrid: layOutGrid(true),
+      arrows: [...takeovers, ...readers.arrows],
       messages: { words: STREAM_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
     (request) =>
-      drawPutPath(request, notes, stream).filter((each) => !takeovers.some((other) => joinSameCards(each, other))),
+      drawPutPath(moment, request, notes).filter((each) => !takeovers.some((other) => joinSameCards(each, other))),
   );
 }
 
-function streamFrame({ shards }: Stream): Card {
-  return { id: STREAM, title: '', covers: [rowOf(PARENT)[0], rowOf(shards.at(-1)!)[1]], lines: [] };
+/** With one shard, the second consumer is beside the point. */
+function listSupportingParts({ gauges }: Service, { shards }: Stream): SupportingPart[] {
+  const routing = supportingPart([SHARD_MAP]);
+  if (shards.length > 1) return [routing];
+  const without = { gauges: gauges.filter(({ tone }) => tone === 'bad') };
+  return [routing, { nodes: [...CONSUMERS], cards: CONSUMERS.slice(1).map(idOf), without }];
 }
 
-/** With one shard and one reader, key ranges and the second consumer are beside the point. */
-function listSupportingParts({ gauges }: Service, stream: Stream): SupportingPart[] {
-  const routing = [supportingPart([SHARD_MAP])];
-  if (stream.shards.length > 1) return routing;
-  const name: Card = {
-    id: rowOf(PARENT)[0],
-    title: '',
-    shape: 'label',
-    value: remark('Stream'),
-    lines: [remark('1 shard')],
-  };
-  const without = { cards: [name], gauges: gauges.filter(({ tone }) => tone === 'bad') };
-  return [
-    ...routing,
-    { nodes: [LEASES, ...CONSUMERS], cards: [idOf(LEASES)] },
-    { nodes: [...CONSUMERS], cards: CONSUMERS.slice(1).map(idOf), without },
-  ];
-}
-
-function storageCard(moment: Moment, node: NodeId, { leader, predecessor }: Leaders): Card {
-  const { life } = moment.simulator.nodes[node]!;
-  if (!(life instanceof StorageNode)) return nodeCard(moment, node);
-  if (!life.isLeader) return nodeCard(moment, node, { lines: [remark('replica')] });
+function storageCard(moment: Moment, node: NodeId, { leader, predecessor }: Leaders, stream: Stream): Card {
+  const { life, disk } = moment.simulator.nodes[node]!;
+  const content = onShelves(...shelveCopy(disk, stream));
+  if (!(life instanceof StorageNode)) return nodeCard(moment, node, { content });
+  if (!life.isLeader) return nodeCard(moment, node, { lines: [remark('replica')], content });
   // A leader that is cut off doesn't learn of its successor.
-  if (node !== leader) return nodeCard(moment, node, { lines: [remark('old leader', 'warning')] });
+  if (node !== leader) return nodeCard(moment, node, { lines: [remark('old leader', 'warning')], content });
   return nodeCard(moment, node, {
     tone: 'active',
     lines: [remark(predecessor === undefined ? 'leader' : 'new leader', 'active')],
+    content,
   });
 }
 
@@ -164,49 +141,3 @@ function drawTakeover(moment: Moment, { leader, predecessor }: Leaders): BoardAr
 
 const joinSameCards = (one: BoardArrow, { from, to }: BoardArrow): boolean =>
   [from, to].includes(one.from) && [from, to].includes(one.to);
-
-/** A record that a consumer has processed, and what was wrong with that, if anything. */
-interface Read extends StoredRecord {
-  readonly consumer: NodeId;
-  readonly flaw: string | undefined;
-}
-
-function latestReads(notes: readonly Noted<StreamNote>[]): Read[] {
-  const all = notes.flatMap(({ node, note }) => (note.note === 'processed' ? { ...note, consumer: node } : []));
-  const judged = (read: (typeof all)[number]): Read => {
-    const earlier = all.slice(0, all.indexOf(read));
-    if (earlier.some(({ record }) => record === read.record)) return { ...read, flaw: 'again' };
-    const isEarly = read.previous > 0 && !earlier.some(({ sequence }) => sequence === read.previous);
-    return { ...read, flaw: isEarly ? 'too early' : undefined };
-  };
-  return CONSUMERS.flatMap((node) => all.filter(({ consumer }) => consumer === node).slice(-SHOWN_RECORDS)).map(judged);
-}
-
-function readingOf({ simulator }: Moment, node: NodeId, stream: Stream, reads: readonly Read[]): BoardArrow[] {
-  const { life } = simulator.nodes[node]!;
-  const fromRecords = reads
-    .filter((read) => read.consumer === node && cardOfRecord(stream, read) !== STREAM)
-    .map((read) =>
-      boldArrow(cardOfRecord(stream, read), idOf(node), read.flaw ? 'bad' : 'active', `read ${read.flaw ?? ''}`.trim()),
-    );
-  if (fromRecords.length > 0 || !(life instanceof Consumer) || life.state.tasks.size === 0) return fromRecords;
-  const { tasks, isStalled } = life.state;
-  return [
-    boldArrow(STREAM, idOf(node), isStalled ? 'warning' : 'active', `shard ${[...tasks.keys()].join(', ')}`, isStalled),
-  ];
-}
-
-function consumerCard(moment: Moment, node: NodeId, reads: readonly Read[]): Card {
-  const { remark: standing } = stateOf(moment.simulator.nodes[node]!, moment.nameOf);
-  return nodeCard(moment, node, {
-    lines: standing ? [standing] : [],
-    content: onShelves(readShelf(node, reads)),
-  });
-}
-
-function readShelf(node: NodeId, reads: readonly Read[]): Shelf {
-  const boxes = reads
-    .filter(({ consumer }) => consumer === node)
-    .map(({ record, flaw }) => logLabel(`r${record} ${flaw ?? ''}`.trim(), flaw ? 'bad' : 'good'));
-  return shelfOf(SHOWN_RECORDS, { records: inOrder(boxes) });
-}

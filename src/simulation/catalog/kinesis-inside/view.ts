@@ -1,7 +1,7 @@
 /** What each node of Kinesis shows of its state, in its box and in the inspector. */
 import type { Remark } from '../../../shared/contract/views/tone.ts';
 import { Consumer, processedIn } from '../../../engine/protocols/kinesis-inside/consumer.ts';
-import { CONSUMERS, SHARD_MAP } from '../../../engine/protocols/kinesis-inside/fleet.ts';
+import { CONSUMERS, PARENT, SHARD_MAP } from '../../../engine/protocols/kinesis-inside/fleet.ts';
 import { SPLIT, type StoredRecord, type StreamMessage } from '../../../engine/protocols/kinesis-inside/messages.ts';
 import { acknowledgedIn, Producer } from '../../../engine/protocols/kinesis-inside/producer.ts';
 import { FrontEnd, mapEntryIn } from '../../../engine/protocols/kinesis-inside/routing.ts';
@@ -41,7 +41,7 @@ export function roleOf({ life }: Node<StreamMessage>): 'leader' | 'replica' | 'c
 
 function itemsOf(records: readonly StoredRecord[]): Remark[] {
   return records.slice(-MAX_ITEMS).map((each) => ({
-    text: `#${each.sequence} r${each.record}`,
+    text: `#${each.sequence} r${each.record}${each.shard === PARENT ? '' : `, shard ${each.shard}`}`,
     tone: records.find(({ record }) => record === each.record) === each ? 'good' : 'bad',
   }));
 }

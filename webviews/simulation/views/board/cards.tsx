@@ -7,10 +7,10 @@ import { Icon, ICONS } from '../icons.ts';
 import { Markers, RecordBox } from '../../../kit/pictures/records.tsx';
 import { FONTS, measureInFont } from '../../../kit/pictures/text.ts';
 import { TimeLeft, TimerArc } from '../../../kit/pictures/timer.tsx';
+import { MissFan } from './subjects/caching.tsx';
 import { PhaseStrip } from './subjects/dynamodb.tsx';
 import { SuspicionChart } from './subjects/failure-detector.tsx';
 import { RoundTree } from './subjects/gossip.tsx';
-import { RangeBar } from './subjects/kinesis.tsx';
 import { LatencyBars } from './subjects/lambda.tsx';
 
 interface Shared {
@@ -119,8 +119,6 @@ function CardContent({ content, cards, time }: Shared & { readonly content: Cont
       return <CardGrid grid={content.grid} cards={cards} time={time} />;
     case 'graph':
       return <TimeChart {...content} limits={content.limit ? [content.limit] : []} />;
-    case 'key-range':
-      return <RangeBar range={content} />;
     case 'latencies':
       return <LatencyBars {...content} />;
     case 'members':
@@ -131,6 +129,8 @@ function CardContent({ content, cards, time }: Shared & { readonly content: Cont
           )}
         </div>
       );
+    case 'misses':
+      return <MissFan {...content} />;
     case 'phases':
       return <PhaseStrip {...content} />;
     case 'rumor-tree':

@@ -1,6 +1,5 @@
 import type { BoardView, Card, Content, Graph, Shelf } from '../../../../src/shared/contract/views/board.ts';
 import type { Timeline } from '../../../../src/shared/contract/views/subjects/lease.ts';
-import type { KeyRange } from '../../../../src/shared/contract/views/subjects/kinesis.ts';
 import type { Latencies } from '../../../../src/shared/contract/views/subjects/lambda.ts';
 import type { RumorTree } from '../../../../src/shared/contract/views/subjects/gossip.ts';
 import { formatValue } from '../../values.ts';
@@ -72,10 +71,6 @@ export function describeLatencies({ bars }: Latencies): string[] {
   );
 }
 
-function describeRange({ from, until, keys }: KeyRange): string {
-  return joinParts([`hashes ${100 * from}–${100 * until}%`, ...keys.map(({ name }) => `key ${name}`)], ', ');
-}
-
 function describeCard({ title, value, lines, content }: Card): string {
   const facts = [value?.text, ...lines.map(({ text }) => text), ...(content ? describeContent(content) : [])];
   return joinParts([title, joinParts(facts, '; ')], ': ');
@@ -87,17 +82,16 @@ function describeContent(content: Content): readonly (string | undefined)[] {
       return content.shelves.map(describeShelf);
     case 'graph':
       return [describeGraph(content)];
-    case 'key-range':
-      return [describeRange(content)];
     case 'latencies':
       return describeLatencies(content);
     case 'rumor-tree':
       return describeTree(content);
     case 'suspicion':
       return [...content.bands, content.crossing].map((each) => each?.text);
-    // Inner cards have their own lines, and the architecture view tells its phases.
+    // Inner cards have their own lines, other cards count the misses, and the architecture view tells its phases.
     case 'grid':
     case 'members':
+    case 'misses':
     case 'phases':
       return [];
   }

@@ -6,7 +6,7 @@ async function arrowsOf(system: string, steps: string): Promise<string[]> {
   const [{ sketch }] = await play(`system ${system} until 1500ms at 100ms { ${steps} }`).views();
   const nameOf = (id: string): string => {
     const { title, shape, lines } = sketch.board.cards.find((card) => card.id === id);
-    return shape === 'cell' ? `[${title} ${lines[0].text.replace('⚑ ', '')}]` : title || id;
+    return shape === 'cell' ? `[${title} ${lines[0].text}]` : title || id;
   };
   return [...sketch.paths.at(-1), ...sketch.board.arrows].map(
     ({ from, to, text }) => `${nameOf(from)} → ${nameOf(to)}: ${text}`,
@@ -46,29 +46,43 @@ describe('Kinesis’s sketch', () => {
   const kinesis = (steps: string) =>
     arrowsOf('kinesis-inside { records 0, reading by-enhanced-fan-out }', `producer does "put" ${steps}`);
 
-  it('leads each attempt to the record that it left, and on to its reader', async () =>
+  const copiesAfter = async (steps: string) => {
+    const run = play(`system kinesis-inside { records 0 } until 1500ms at 100ms { producer does "put" ${steps} }`);
+    const [{ sketch }] = await run.views();
+    return sketch.board.cards
+      .filter(({ title }) => title.startsWith('Storage'))
+      .map(({ content }) => content.shelves.flatMap(({ records }) => records.map(({ text }) => text)).join('; '));
+  };
+
+  it('draws a replica’s ack before the OK, and leads on to the reader and its checkpoint', async () =>
     assert.deepEqual(await kinesis('wait until committed happens crash front-a'), [
       'Producer → Front end A: put r1',
-      'Front end A → Storage A: forward',
-      'Storage A → [Record r1 #1, key X]: commit',
+      'Front end A → Storage A: append',
       'Front end A → Producer: no reply',
       'Producer → Front end B: retry r1',
-      'Front end B → Storage A: forward',
+      'Front end B → Storage A: append again',
       'Storage A → Storage B: copy',
       'Storage A → Storage C: copy',
-      'Storage A → [Record r1 #2, duplicate]: commit again',
+      'Storage B → Storage A: ack',
       'Front end B → Producer: OK',
-      '[Record r1 #1, key X] → Consumer 1: read',
-      '[Record r1 #2, duplicate] → Consumer 1: read again',
+      'Storage A → Consumer 1: read r1 again',
+      'Consumer 1 → Lease table: saved #2',
     ]));
 
-  it('draws no commit for a put without a quorum', async () => {
-    const arrows = await kinesis('crash storage-b, storage-c');
-    assert.ok(arrows.includes('Storage A → stream: r1 uncommitted'));
-    assert.deepEqual(
-      arrows.filter((each) => each.includes('Record')),
-      [],
-    );
+  it('draws the ack of the replica that completed the quorum, and none without a quorum', async () => {
+    const acksAfter = async (steps) => (await kinesis(steps)).filter((each) => each.endsWith(': ack'));
+    assert.deepEqual(await acksAfter('crash storage-b'), ['Storage C → Storage A: ack']);
+    assert.deepEqual(await acksAfter('crash storage-b, storage-c'), []);
+  });
+
+  it('shows in each zone what its disk has, also after a crash', async () => {
+    assert.deepEqual(await copiesAfter('wait 200ms crash storage-c producer does "put"'), [
+      '#1 record r1; #2 record r2',
+      '#1 record r1; #2 record r2',
+      '#1 record r1',
+    ]);
+    const [alone, ...others] = await copiesAfter('crash storage-b, storage-c');
+    assert.deepEqual([new Set(alone.split('; ')), others], [new Set(['r1 pending']), ['', '']]);
   });
 
   it('leads from a failed leader to the zone that takes over, until the old leader is back', async () => {
@@ -78,10 +92,24 @@ describe('Kinesis’s sketch', () => {
   });
 
   it('shows a successor reading the same record again', async () =>
-    assert.deepEqual((await kinesis('wait until processed happens crash c1')).slice(-2), [
-      '[Record r1 #1, key X] → Consumer 1: read',
-      '[Record r1 #1, key X] → Consumer 2: read again',
+    assert.deepEqual((await kinesis('wait until processed happens crash c1')).slice(-3), [
+      'Consumer 1 → Lease table: ✗ not saved',
+      'Storage A → Consumer 2: read r1 again',
+      'Consumer 2 → Lease table: saved #1',
     ]));
+});
+
+describe('DynamoDB’s sketch', () => {
+  const dynamo = (steps: string) =>
+    arrowsOf('dynamodb-inside', `app1 does "set stock 1" wait 100ms cut a1 to c1 cut c1 to a1 ${steps}`);
+
+  it('shows why a follower starts no election, until it hears the leader again', async () => {
+    assert.deepEqual((await dynamo('')).slice(1), [
+      'Storage C1 → Storage B1: leader up?',
+      'Storage B1 → Storage C1: yes: no election',
+    ]);
+    assert.doesNotMatch((await dynamo('wait 1s heal')).join(), /leader up/);
+  });
 });
 
 describe('a sketch’s supporting parts', () => {

@@ -69,9 +69,27 @@ function listRules(ledger) {
   return [
     [/^(?:new )?leader$/, (owners) => !owners[1].lines || findNode(owners) === findLeader()],
     [/^failover$/, ([{ to }]) => parseCardId(to) === findLeader()],
-    [/^commit(?:ted)?$/, () => isCommitted(ledger, record)],
-    [/^commit again$/, () => countSlots(ledger, record) > 1],
-    [/^Record r(\d+)$/, (_, shown) => isCommitted(ledger, Number(shown))],
+    // A message on its way has the same label as the arrow that stays after a commit.
+    [/^ack$/, ([{ fate }]) => fate !== undefined || isCommitted(ledger, record)],
+    [/^append again$/, () => countSlots(ledger, record) > 1],
+    [/^#\d+ r(\d+) duplicate$/, (_, shown) => countSlots(ledger, Number(shown)) > 1],
+    [/^#\d+ record r(\d+)$|^r(\d+), key/, (_, one, other) => isCommitted(ledger, Number(one ?? other))],
+    [
+      /^saved #(\d+)$/,
+      (_, sequence) =>
+        [...ledger.listDelivered('checkpoint'), ...ledger.listDelivered('heartbeat')].some(({ checkpoints }) =>
+          checkpoints.some(({ position }) => position >= Number(sequence)),
+        ),
+    ],
+    [
+      /^✗ not saved$/,
+      ([{ from }]) => {
+        const { id, sequence } = ledger.listNotes('processed', parseCardId(from)).at(-1);
+        return !ledger
+          .listNotes('checkpointed', parseCardId(from))
+          .some((each) => each.id > id && each.sequence === sequence);
+      },
+    ],
     [
       /^r(\d+) again$/,
       (_, shown) => ledger.listNotes('processed').filter((each) => each.record === Number(shown)).length > 1,
@@ -96,7 +114,7 @@ function listShardRules(ledger) {
     ledger.listSent('put-records').some((put, index, all) => index > 0 && !isAnswered(all[index - 1], put));
   return [
     ...listFaultRules(ledger),
-    [/^✗ [\d,]+\/s$/, hasThrottled],
+    [/^✗ (?:hot: )?[\d,]+\/s(?: throttled)?$/, hasThrottled],
     [/^✗ timeouts$/, hasTimedOut],
     [/^✗$/, () => hasThrottled() || hasTimedOut()],
     // The legend explains the sign, and claims nothing.
