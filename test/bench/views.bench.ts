@@ -54,7 +54,7 @@ async function* rowsOf(browser: Browser, id: string, leaveOut: LeaveOut): AsyncI
     const frames: number[] = [];
     while (actions.length < ROUNDS) {
       actions.push(await timeOf(await controlFor(page, await model.state()), /^(act|arrange)/));
-      // An experiment's breakpoint stops the time.
+      // An experiment's breakpoint or result stops the time.
       await button('Play').evaluateAll(([play]) => play?.click());
       frames.push(...(await timeFrames(browser, page, () => page.waitForTimeout(ROUND_MS), WHOLE_FRAME)));
     }

@@ -141,6 +141,19 @@ describe('the site', function () {
       }
     });
 
+  it('draws CAP’s scissors large enough for a finger, and keeps its two sides level after the cut', async () => {
+    const page = await open(onDisk('play/cap.html'), PHONE);
+    const scissors = page.locator('.main-picture [data-gap]').nth(1);
+    await scissors.waitFor();
+    assert.ok((await scissors.boundingBox()).width >= 24);
+    await scissors.tap();
+    await page.getByText('Cut off: 1 of 3').first().waitFor();
+    const tops = await page
+      .locator('.cluster-server')
+      .evaluateAll((servers) => servers.map((server) => Math.round(server.getBoundingClientRect().top)));
+    assert.deepEqual(tops, Array(6).fill(tops[0]));
+  });
+
   it('opens a menu at the finger in a scaled picture, and the details in view', async () => {
     const page = await open(onDisk('play/dynamodb.html'), PHONE);
     const node = page.locator('.main-picture [data-awaited]');

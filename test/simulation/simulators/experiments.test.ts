@@ -114,7 +114,7 @@ describe('an experiment', () => {
     assert.equal(await finding(), null);
     await session.moveTo(at);
     await act(action);
-    assert.deepEqual(await finding(), { time: at, nodes: [1], isOnTwin: false });
+    assert.deepEqual(await finding(), { time: at, step: session.monitored.step, nodes: [1], isOnTwin: false });
   });
 
   it('is shown by arranging a history, which has no clicks to demonstrate', async () => {
@@ -132,7 +132,7 @@ describe('an experiment', () => {
 
   it('prints as a text that compiles to it', () => {
     const clauses =
-      'after crash happens as X unless heal happens win when X is up for 1s solution set nodes 3 { crash n1 }';
+      'after crash happens as X unless heal happens win when X is up for 1s pause after 2s solution set nodes 3 { crash n1 }';
     const scene = compileOrThrow(textOf(clauses, 'at n1, n2 with pre-vote on'));
     assert.deepEqual(compileOrThrow(print(scene)), scene);
   });

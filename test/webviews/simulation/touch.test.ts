@@ -114,6 +114,22 @@ describe('a simulator’s picture', () => {
     await panel.untilDone('Unblock them');
   });
 
+  it('pauses on the proof at the highest speed, goes on after an action, and leads back', async () => {
+    const panel = await open('event-sourcing', { speed: 100, look: { experiment: 'rebuild' } });
+    const { page, button, time } = panel;
+    await panel.pick('[data-awaited]', /^Rebuild/);
+    await button('Keep playing').waitFor();
+    await panel.untilNow(/switches to table v2/);
+    const proved = await time();
+    for (const name of ['Keep playing', 'Ana: Deposit $30']) {
+      await button(name).click();
+      await panel.until(async () => (await time()) > proved + 1, `the run goes on after “${name}”`);
+      await button('Show result').click();
+      await button('Keep playing').and(page.locator(':focus')).waitFor();
+      assert.equal(await time(), proved);
+    }
+  });
+
   it('folds its header in half a window, where the menu has the rest', async () => {
     const { page, button } = await open('raft');
     await page.setViewportSize({ width: 460, height: 700 });

@@ -31,6 +31,6 @@ export function Announcements({ model }: { readonly model: SimulationModel }) {
 /** The step's number makes a screen reader speak again when two steps have the same sentence. */
 function announceStep(model: SimulationModel): string {
   const view = model.deferredView.value;
-  const sentence = chooseSentence(view, { showsDetails: model.look.tools.value });
+  const sentence = chooseSentence(view, { showsDetails: model.look.tools.value, experiment: model.experiment.value });
   return sentence ? `Step ${view.cursor.step}: ${sentence.title}` : NOTHING_YET;
 }

@@ -20,11 +20,11 @@ const READING_MS = 12_000;
 export function Experiments({ model }: { readonly model: SimulationModel }) {
   const { play, undoes } = model.view.value;
   const { simulator, presets, input, tip } = play!;
-  const { experiments, onward } = simulator!;
+  const { experiments, onward, asked } = simulator!;
   const own = ownExperiments(model.view.value);
   const current = model.experiment.value;
   const chosen = model.chosenExperiment.value;
-  const unread = useUnread(model, own, current, current?.id === chosen?.id);
+  const unread = useUnread(model, own, current, current?.id === (chosen?.id ?? asked));
   const isWaiting = useBreakpoint(model, current);
   if (!current)
     return (
@@ -72,7 +72,7 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
         buttons={
           <>
             <RequestButtons model={model} />
-            {finding && !isShowing && <ProofButton model={model} experiment={current} />}
+            {finding && !isShowing && !model.isNarrow.value && <ProofButton model={model} experiment={current} />}
             {forward}
             <MenuButton label="Other ways on" class="turn" items={ways} />
           </>
@@ -89,7 +89,10 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
   );
 }
 
-/** Plays on from the moment that the explanation describes, and afterward leads back to it. */
+/**
+ * Plays on from the moment that the explanation describes, and afterward leads back to it. Half a window has no room
+ * for it, and leaves the first to *Play*.
+ */
 function ProofButton({ model, experiment }: { readonly model: SimulationModel; readonly experiment: ExperimentView }) {
   const view = model.view.value;
   if (model.playback.playing.value || !isAtProof(view, experiment))
@@ -123,7 +126,7 @@ function useBreakpoint(model: SimulationModel, experiment: ExperimentView | unde
 }
 
 /**
- * Selects an experiment when it's first done, unless the learner is in the middle of one that they chose.
+ * Selects an experiment when it's first done, unless the learner is in the middle of one that they chose or opened.
  * @returns one whose explanation had to wait for another
  */
 function useUnread(

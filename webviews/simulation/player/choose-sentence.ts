@@ -1,14 +1,24 @@
 /** Chooses the sentence about the current step. The player shows it, and screen readers announce it. */
 import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type { ExperimentView } from '../../../src/shared/contract/simulator.ts';
 import type { Sentence } from '../../../src/shared/contract/steps.ts';
+import { isAtProof } from '../experiments/current.ts';
 
 /** What the player says while there is no sentence. */
 export const NOTHING_YET = 'Nothing has happened yet.';
 
+interface Circumstances {
+  readonly isPlaying?: boolean;
+  readonly showsDetails?: boolean;
+  /** The experiment in the headline. At its proof, a comparison tells the side that has proved it. */
+  readonly experiment?: ExperimentView | undefined;
+}
+
 export function chooseSentence(
   view: SimulationView,
-  { isPlaying = false, showsDetails = false }: { readonly isPlaying?: boolean; readonly showsDetails?: boolean } = {},
+  { isPlaying = false, showsDetails = false, experiment }: Circumstances = {},
 ): Sentence | null {
+  if (experiment?.finding?.isOnTwin && isAtProof(view, experiment) && view.twin?.sentence) return view.twin.sentence;
   const { telling, main } = view;
   // Only the network view and Details show a routine step, such as a heartbeat.
   const showsRoutine = showsDetails || (main?.kind ?? 'network') === 'network';

@@ -14,7 +14,11 @@ export function StepSentence({ model }: { readonly model: SimulationModel }) {
   const { telling, branch } = view;
   const isPlaying = model.playback.playing.value;
   const milestone = telling?.milestones.findLast(({ step }) => step <= view.cursor.step)?.step;
-  const wanted = chooseSentence(view, { isPlaying, showsDetails: model.look.tools.value });
+  const wanted = chooseSentence(view, {
+    isPlaying,
+    showsDetails: model.look.tools.value,
+    experiment: model.experiment.value,
+  });
   const stepSentence = useHeldSentence(wanted, isPlaying, `${branch} ${milestone}`);
   const sentence = model.walkthrough.sentence.value ?? stepSentence;
   const { time, situation } = stepSentence ?? {};
