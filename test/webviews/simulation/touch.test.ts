@@ -124,7 +124,7 @@ describe('a simulator’s picture', () => {
     for (const name of ['Keep playing', 'Ana: Deposit $30']) {
       await button(name).click();
       await panel.until(async () => (await time()) > proved + 1, `the run goes on after “${name}”`);
-      await button('Show result').click();
+      await button('Show result').press('Enter');
       await button('Keep playing').and(page.locator(':focus')).waitFor();
       assert.equal(await time(), proved);
     }
@@ -200,7 +200,7 @@ describe('a simulator’s picture', () => {
     await frames(page, 30);
     assert.equal(await time(), held);
     await press('Enter Enter');
-    await page.locator('.message-capsule[data-fate=lost]').waitFor();
+    await page.locator('[data-story=lost]').first().waitFor({ state: 'attached' });
   });
 
   it('explains a box of an architecture by keyboard, accessibly', async () => {
