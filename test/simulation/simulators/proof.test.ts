@@ -44,7 +44,9 @@ describe('the proof of an experiment', () => {
   });
 
   it('comes as much later as "pause after" says, even in a run in which nothing else happens', async () => {
-    const player = await open('lamport-clocks', { late: 'win when crash happens pause after 2s solution { crash p1 }' });
+    const player = await open('lamport-clocks', {
+      late: 'win when crash happens pause after 2s solution { crash p1 }',
+    });
     assert.equal((await player.act({ kind: 'crash', node: 0 })).nextTime, 3 * SECOND);
     const playTo = (time) => player.playToProof({ target: { time }, experiment: 'late' });
     assert.equal(experimentIn(await playTo(3 * SECOND - 1), 'late').isDone, false);
