@@ -8,7 +8,7 @@ import {
   type Wording,
 } from '../../engine/sim/faults.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
-import type { Envelope, TraceEvent, TraceView } from '../../engine/sim/trace.ts';
+import type { Envelope, TraceEvent } from '../../engine/sim/trace.ts';
 import type { MessageDescription, NameOf, Narration } from '../catalog/kit/definition.ts';
 import { formatDuration } from '../catalog/kit/format.ts';
 import { describeQuality } from './link-quality.ts';
@@ -97,40 +97,8 @@ function narrateMessage(
   }
 }
 
-interface ArrivalContext {
-  readonly trace: TraceView;
-  readonly nameOf: NameOf;
-  describe(message: unknown): MessageDescription;
-}
-
-/**
- * Retells the arrival of a message whose sender has crashed or paused since it left, because the usual words would have
- * that sender act now. Returns undefined for any other event, and for words that are about the receiver.
- */
-export function narrateLateArrival(
-  { id, kind, payload }: TraceEvent,
-  usual: Narration,
-  { trace, nameOf, describe }: ArrivalContext,
-): Narration | undefined {
-  if (kind !== 'deliver') return undefined;
-  const envelope = payload as Envelope;
-  const [from, to] = [nameOf(envelope.from), nameOf(envelope.to)];
-  if (!usual.title.startsWith(`${from} `)) return undefined;
-  const faults = trace
-    .inputsUntil(trace.stepOf(id))
-    .filter((input) => input.id > envelope.id && input.node === envelope.from)
-    .map((input) => input.kind);
-  const hasCrashed = faults.includes('crash');
-  if (!hasCrashed && faults.lastIndexOf('pause') <= faults.lastIndexOf('resume')) return undefined;
-  return {
-    ...usual,
-    title: `${to} gets ${quote(describe(envelope.message).label)}, which ${from} sent before it ${hasCrashed ? 'crashed' : 'was paused'}`,
-    explanation: `A message in flight still arrives, and doesn’t tell ${to} what has become of its sender.`,
-  };
-}
-
 /** A label with quotation marks of its own gets no second pair. */
-const quote = (label: string): string => (label.includes('“') ? label : `“${label}”`);
+export const quote = (label: string): string => (label.includes('“') ? label : `“${label}”`);
 
 /** The name of a branch that begins with an action. */
 export function nameAction(action: Action, nameOf: NameOf): string {

@@ -20,15 +20,18 @@ export function narratePartition(sides: readonly (readonly NodeId[])[], network:
   const largest = smaller.pop() ?? [];
   const isEveryoneListed = sides.flat().length === network.nodeCount;
   const rest = largest.length >= MAX_NAMES && isEveryoneListed ? 'the rest' : joinNames(largest);
-  const [first = []] = smaller;
   return {
-    title:
-      smaller.length === 1
-        ? `The network cuts ${joinNames(first)} off from ${rest}`
-        : `The network is split into parts: ${[...smaller.map(joinNames), rest].join('; ')}`,
+    title: `The network cuts ${describeCuts(smaller, rest)}`,
     explanation: 'This is a partition. Messages across it are lost, and those within a side get through.',
     reference: null,
   };
+}
+
+function describeCuts([first = [], ...others]: readonly string[][], rest: string): string {
+  if (others.length > 0 && [first, ...others].every(({ length }) => length === 1))
+    return `${joinNames([...first, ...others.flat()])} off from each other and from ${rest}`;
+  const further = others.map((side) => `, and ${joinNames(side)} off from all others`);
+  return `${joinNames(first)} off from ${rest}${further.join('')}`;
 }
 
 /** Lists a side's nodes. A zone or a region that lies wholly on the side stands for its members. */

@@ -11,7 +11,7 @@ import type { NodeId } from '../../engine/sim/process.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { TraceEvent } from '../../engine/sim/trace.ts';
 import type { NarratedStep, Narration, PicturedMoment } from '../catalog/kit/definition.ts';
-import { isNotableStep, isRetry } from '../catalog/kit/routine.ts';
+import { isNotableStep } from '../catalog/kit/routine.ts';
 import type { Position } from './cursor.ts';
 import { findDrawnNodes, isHiddenStep } from './hidden-nodes.ts';
 import { findMilestones, isNamedFault, pickForTimeline } from './milestones.ts';
@@ -63,7 +63,7 @@ export function narrateMoment(
   // Pausing usually lands on a routine step, such as a heartbeat. The sentence then stays with the operation under way,
   // unless the cursor is exactly on a routine step at a later instant.
   const isQuiet = isBetweenSteps
-    ? isRoutine || (situation !== null && (isRead || isRetry(definition, trace, step)))
+    ? isRoutine || (isRead && situation !== null)
     : isRoutine && stepUnderWay > 0 && trace.timeOf(stepUnderWay) === trace.timeOf(step);
   return { now: isQuiet ? latest : tell(step), isRoutine, latest, milestones };
 }

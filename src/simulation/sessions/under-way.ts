@@ -6,6 +6,7 @@ import { isOfMessage, type Envelope, type TraceEvent, type TraceView } from '../
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';
 import { isNotableStep, isRetry } from '../catalog/kit/routine.ts';
 import { isHiddenStep } from './hidden-nodes.ts';
+import { isNamedFault } from './milestones.ts';
 
 /**
  * At this much virtual time per second or more, messages are too fast to see. Only milestones and actions are narrated.
@@ -35,7 +36,10 @@ export function findStepUnderWay(
   milestones: readonly Milestone[],
 ): number {
   const { definition, trace, hidden, skipsRetries } = run;
-  const isNews = (told: number): boolean => !trace.eventsOf(told).every((event) => definition.isRoutine?.(event));
+  const isNews = (told: number): boolean =>
+    trace
+      .eventsOf(told)
+      .some((event) => (event.kind === 'note' ? !definition.isRoutine?.(event) : isNamedFault(event.kind)));
   const milestoneStep = milestones.findLast((each) => each.step <= step && isNews(each.step))?.step ?? 0;
   // A milestone's sentence stays for one second of playback, unless the learner has acted since.
   const isFresh = milestoneStep > 0 && time - trace.timeOf(milestoneStep) < definition.pace;

@@ -30,7 +30,8 @@ import { NOT_STARTED } from '../catalog/kit/fields.ts';
 import { formatTime } from '../catalog/kit/format.ts';
 import type { Branch } from './branches.ts';
 import { withPast } from './chart-past.ts';
-import { narrateFault, narrateLateArrival } from './faults.ts';
+import { narrateFault } from './faults.ts';
+import { retellIfStopped } from './stopped-nodes.ts';
 import { messagesInFlight, messagesLost, viewMessage } from './in-flight.ts';
 import { describeQuality } from './link-quality.ts';
 import { drawMainView, computeElements, getMoment, type PicturedRun } from './picture.ts';
@@ -165,7 +166,7 @@ export function narrateEvent(
 ): Narration {
   const describe = (message: unknown) => definition.describeMessage(message, nameOf);
   const narration = definition.narrate(event, nameOf, trace) ?? narrateFault(event, nameOf, describe);
-  return narrateLateArrival(event, narration, { trace, nameOf, describe }) ?? narration;
+  return retellIfStopped(event, narration, { trace, nameOf, describe });
 }
 
 /** Describes the message that an event is about, or returns null if the event has no message. */

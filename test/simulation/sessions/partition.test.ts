@@ -28,6 +28,8 @@ describe('the sentence of a partition', () => {
   it('leaves out nodes that are not drawn, unless a side has no others', () =>
     assert.equal(titleOf('a|bc', { drawn: 'b' }), 'The network cuts a off from b'));
 
-  it('lists more than two sides', () =>
-    assert.equal(titleOf('a|b|cdef'), 'The network is split into parts: a; b; the rest'));
+  it('lists more than two sides', () => {
+    assert.equal(titleOf('a|b|cdef'), 'The network cuts a and b off from each other and from the rest');
+    assert.equal(titleOf('a|bc|defg'), 'The network cuts a off from the rest, and b and c off from all others');
+  });
 });

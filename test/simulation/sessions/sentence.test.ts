@@ -154,7 +154,7 @@ describe('the two kinds of sentence', () => {
       titles.filter((title) => title.startsWith('b1 ')),
       [],
     );
-    assert.ok(titles.includes('controller gets “heartbeat”, which b1 sent before it crashed'));
+    assert.ok(titles.includes('A message that b1 sent before it crashed reaches controller: “heartbeat”'));
   });
 
   for (const [polling, type, values, deeds, expected] of [

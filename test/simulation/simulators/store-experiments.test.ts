@@ -42,6 +42,18 @@ describe('the experiments of CAP and quorums', () => {
 });
 
 describe('the experiments of S3', () => {
+  it('don’t count a PUT through a journal whose chain is whole again', async () => {
+    const learner = await openPreset('s3', 1);
+    for (const strike of [learner.crash, learner.restart])
+      for (const node of ['Journal B', 'Journal A', 'Journal C']) {
+        await strike(node);
+        await learner.wait(strike === learner.crash ? 1000 : 500);
+      }
+    await learner.tell('Ana', 'put photo v2');
+    await learner.wait(500);
+    assert.equal(learner.hasDone('broken-chain'), false);
+  });
+
   it('don’t count a PUT as interrupted if its response was on its way', async () => {
     const learner = await openPreset('s3', 1);
     await learner.tell('Ana', 'put photo v2');
@@ -86,6 +98,19 @@ describe('the experiments of Lambda', () => {
 });
 
 describe('the experiments of DynamoDB', () => {
+  it('don’t count a write after the zone is back', async () => {
+    const learner = await openPreset('dynamodb', 1);
+    const zone = learner.view.elements.groups.find(({ name }) => name === 'Zone A').nodes;
+    const names = zone.map((node) => learner.view.nodes[node].name);
+    await learner.crash(...names);
+    await learner.wait(6000);
+    await learner.restart(...names);
+    await learner.wait(500);
+    await learner.tell('Ana', 'set stock 20');
+    await learner.wait(1500);
+    assert.equal(learner.hasDone('lose-a-zone'), false);
+  });
+
   it('don’t count a zone that fails after the commit', async () => {
     const learner = await openPreset('dynamodb', 1);
     await learner.tell('Ana', 'set stock 20');

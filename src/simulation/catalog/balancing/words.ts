@@ -171,7 +171,8 @@ export const BALANCING_WORDS = wordsFrom<BalancingMessage, BalancingNote>({
       ],
     },
   },
-  routine: { messages: ['request', 'response'], timers: ['tick', 'request', 'done'] },
+  // A collapse is only a symptom, and the situation names its cause.
+  routine: { messages: ['request', 'response'], timers: ['tick', 'request', 'done'], notes: ['collapsed'] },
   timers: {
     tick: {
       meaning: 'A load balancer times out slow requests.',

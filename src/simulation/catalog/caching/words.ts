@@ -281,7 +281,8 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
     recovered: () => ({ text: 'recovery', tone: 'good' }),
     'too-late': () => ({ text: 'late value refused', tone: 'good' }),
   },
-  routine: { messages: ['requests', 'replies'], timers: ['tick', 'second', 'done'] },
+  // A collapse is only a symptom, and the situation names its cause.
+  routine: { messages: ['requests', 'replies'], timers: ['tick', 'second', 'done'], notes: ['collapsed'] },
   timers: {
     tick: batchTimer('Users ask for their pages.', 'what its users ask for'),
     second: secondTimer('The cache or the database counts what it did in the last second.'),

@@ -133,7 +133,8 @@ export const CALLS_WORDS = wordsFrom<CallsMessage, CallsNote>({
     probing: () => ({ text: 'breaker probes', tone: 'warning' }),
     closed: () => ({ text: 'breaker closes', tone: 'good' }),
   },
-  routine: { messages: ['calls', 'answers', 'lookups', 'results'], timers: ['tick', 'answer'] },
+  // A collapse is only a symptom, and the situation names its cause.
+  routine: { messages: ['calls', 'answers', 'lookups', 'results'], timers: ['tick', 'answer'], notes: ['collapsed'] },
   timers: {
     answer: {
       meaning: 'The dependency has finished some lookups.',

@@ -101,7 +101,7 @@ function explainFaults(moment: Moment): string {
     return 'Routers keep using their cached routes. A router that restarts can’t route anything.';
   if (count(...ROUTERS) > 0) return 'A router stores no items, so the SDK times out and retries through another one.';
   if (count(AUTOADMIN) > 0)
-    return 'No request passes the control plane, but a lost B-tree can’t be rebuilt without it.';
+    return 'Requests don’t need the control plane, but a lost B-tree can’t be rebuilt without it.';
   if (count(...STORAGE_NODES) > 0)
     return describeRepair(moment) ?? 'The partition’s three logs are on other nodes, so requests aren’t affected.';
   return count(...APPLICATIONS) > 0

@@ -180,8 +180,8 @@ export const DYNAMO_WORDS = wordsFrom<DynamoMessage, DynamoNote>({
     },
     overloaded: {
       meaning: 'The metadata service gets more lookups than it can answer.',
-      happens: (_, node) => [
-        `${node} is overloaded`,
+      happens: () => [
+        'The metadata service is overloaded',
         'Requests whose partition can’t be looked up fail, although every partition is healthy.',
         paper('6.6'),
       ],
@@ -189,8 +189,8 @@ export const DYNAMO_WORDS = wordsFrom<DynamoMessage, DynamoNote>({
     splitting: {
       meaning: 'A hot partition begins to split.',
       fields: [text('partition', 'Its name.')],
-      happens: ({ partition }, node) => [
-        `${node} begins to split ${partition}`,
+      happens: ({ partition }) => [
+        `DynamoDB begins to split ${partition}`,
         `${partition} has been close to its throughput limit for ${SPLIT.busyMinutes} minutes, and the load is spread over enough keys for a split to help. It takes ${SPLIT.minutes} more minutes here; Amazon doesn't publish its thresholds.`,
         paper('4.4'),
       ],
@@ -198,9 +198,9 @@ export const DYNAMO_WORDS = wordsFrom<DynamoMessage, DynamoNote>({
     'cannot-split': {
       meaning: 'A partition is hot, and a split would not help.',
       fields: [text('partition', 'Its name.')],
-      happens: ({ partition }, node) => [
-        `${node} can't split the load of ${partition}`,
-        `${partition} is hot, but at any split point, nearly all of the load stays in one half. A split can’t divide an item. With a local secondary index, it can’t divide the items of a partition key either.`,
+      happens: ({ partition }) => [
+        `DynamoDB decides against splitting ${partition}`,
+        `Any split point would have left nearly all of the last minute’s load on ${partition} in one half. A split can’t divide an item. With a local secondary index, it can’t divide the items of a partition key either.`,
         paper('4.4'),
       ],
     },

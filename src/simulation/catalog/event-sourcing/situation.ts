@@ -16,12 +16,14 @@ export function situationOfBank(moment: BankMoment): Narration {
 function describeOutage(moment: BankMoment): Narration | undefined {
   const clients = [...moment.simulator.nodes.keys()].slice(FIRST_CLIENT);
   const store = findOutage(moment, [STORE]);
+  const model = findOutage(moment, [READ_MODEL]);
+  if (store && model)
+    return toNarration(`${store.clause}, and ${model.clause}`, 'No command can be stored, and reads get no answer.');
   if (store)
     return toNarration(
       `${store.clause}, so no command can be stored`,
       'Reads don’t need it, because the read model has a table of its own.',
     );
-  const model = findOutage(moment, [READ_MODEL]);
   if (model)
     return toNarration(
       `${model.clause}, so reads get no answer`,

@@ -1,7 +1,7 @@
 /** The dictionary of an event-sourced bank: one entry for each message, note, timer and role. */
 import type { Reference } from '../../../shared/contract/simulation.ts';
 import { dollars, upcast, type Recorded } from '../../../engine/protocols/event-sourcing/account.ts';
-import { BankClient, formatRequest, parseRequest } from '../../../engine/protocols/event-sourcing/client.ts';
+import { BankClient, parseRequest } from '../../../engine/protocols/event-sourcing/client.ts';
 import { CommandHandler } from '../../../engine/protocols/event-sourcing/command-handler.ts';
 import type { BankMessage, BankNote, Request } from '../../../engine/protocols/event-sourcing/messages.ts';
 import { ReadModel } from '../../../engine/protocols/event-sourcing/read-model.ts';
@@ -61,7 +61,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
     command: {
       title: 'command',
       meaning: 'A client asks for a deposit or a withdrawal.',
-      label: formatRequest,
+      label: tellRequest,
       headline: ({ message, sender, receiver }) => `${sender} asks ${receiver} to ${tellRequest(message)}`,
       arrives: ({ receiver }) => [
         `A command can be declined, so it isn’t an event yet. ${receiver} is stateless, so it has to load the account first.`,
@@ -75,7 +75,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
     done: {
       title: 'done',
       meaning: 'A command has led to an event.',
-      label: ({ recorded }) => say(recorded),
+      label: ({ recorded }) => `accepted as event ${recorded.version} of account ${recorded.account}`,
       fields: ({ recorded }) => [
         { label: 'event', value: say(recorded) },
         { label: 'token', value: `event ${recorded.position + 1}` },
@@ -91,7 +91,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
     load: {
       title: 'load',
       meaning: "A handler asks for an account's events.",
-      label: ({ account }) => `load ${account}`,
+      label: ({ account }) => `load account ${account}`,
       headline: ({ message, sender, receiver }) =>
         `${sender} asks ${receiver} for the events of account ${message.account}`,
       arrives: () => ['Only the stream of this account is read, from its latest snapshot on.', STORAGE],
@@ -118,7 +118,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
     append: {
       title: 'append',
       meaning: 'A handler appends an event with its expected version (optimistic concurrency control).',
-      label: ({ account, expected, event }) => `“${event.type}” as event ${expected + 1} of ${account}`,
+      label: ({ account, expected }) => `append event ${expected + 1} to account ${account}`,
       headline: ({ message, sender, receiver }) =>
         `${sender} asks ${receiver} to append event ${message.expected + 1} of account ${message.account}`,
       arrives: ({ message, sender }) => [
@@ -180,7 +180,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
     query: {
       title: 'query',
       meaning: 'A client wants to know a balance.',
-      label: ({ account, token }) => (token === null ? `read ${account}` : `read ${account} after ${token + 1}`),
+      label: ({ account, token }) => `read account ${account}${token === null ? '' : ` after event ${token + 1}`}`,
       headline: ({ message, sender, receiver }) =>
         `${sender} asks ${receiver} for the balance of account ${message.account}`,
       arrives: ({ message }) => [
@@ -193,7 +193,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
     answer: {
       title: 'answer',
       meaning: 'A balance, as the read model knows it.',
-      label: ({ account, balance }) => `${account} ${dollars(balance)}`,
+      label: ({ account, balance }) => `${dollars(balance)} in account ${account}`,
       answers: 'query',
       headline: ({ message: { account, balance }, sender, receiver }) =>
         `${sender} tells ${receiver} that account ${account} has ${dollars(balance)}`,

@@ -1,4 +1,4 @@
-/** Draws a few keys in the rows of their first owners, with an arrow for each key that has moved since the start. */
+/** Draws a few keys in the rows of their first owners, with an arrow for each key that has moved with the latest change. */
 import type { LogArrow, LogRecord, LogView } from '../../../shared/contract/views/log.ts';
 import type { RingMessage } from '../../../engine/protocols/hash-ring/messages.ts';
 import { KEYS } from '../../../engine/protocols/hash-ring/ring.ts';
@@ -14,8 +14,8 @@ const SHOWN_KEYS = 12;
 export function logOfRing(moment: PicturedMoment<RingMessage>): LogView {
   const { nodes } = moment.simulator;
   const { members } = ringParameters(moment.values);
-  const { first, current } = ringsOf(moment);
-  const placed = placeKeys(first.ring, current.ring);
+  const { previous, current } = ringsOf(moment);
+  const placed = placeKeys(previous, current.ring);
   const moved = placed.filter(({ from, to }) => from !== to);
   const rows = nodes.slice(0, members + 1).map((node) => {
     const role = node.id < members ? 'member' : 'just added';

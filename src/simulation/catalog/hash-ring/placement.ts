@@ -1,31 +1,43 @@
-/** Where the keys were at the start of a run, and where they are now. */
+/** Where the keys were before the latest change of the ring, and where they are now. */
 import type { RingMessage } from '../../../engine/protocols/hash-ring/messages.ts';
 import { madeRing, RingOperator } from '../../../engine/protocols/hash-ring/operator.ts';
 import { KEYS, ownersOf, type Ring } from '../../../engine/protocols/hash-ring/ring.ts';
 import { RingServer } from '../../../engine/protocols/hash-ring/server.ts';
 import { membersAtFirst } from '../../../engine/protocols/hash-ring/system.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { RunMoment } from '../kit/definition.ts';
+import { EVENT_CODES } from '../../../engine/sim/trace.ts';
+import type { RunMoment, TracedMoment } from '../kit/definition.ts';
 import { findOutage, type Outage } from '../kit/outages.ts';
+import { scanner } from '../kit/scan.ts';
 import { ringParameters } from './parameters.ts';
 
 type Made = ReturnType<typeof madeRing>;
 
 export interface Rings {
-  readonly first: Made;
+  /** The ring that the latest change started from. It's the current one until that change is complete. */
+  readonly previous: Ring;
   readonly current: Made;
   /** The ring that the servers are copying keys for. */
   readonly next: Made | null;
 }
 
-export function ringsOf({ simulator, values }: RunMoment<RingMessage>): Rings {
+const scanChanges = scanner(
+  (): { from?: Ring } => ({}),
+  (state, { code, detail }) => {
+    const message = detail as RingMessage;
+    if (code === EVENT_CODES.send && message.type === 'prepare') state.from = message.current.ring;
+  },
+);
+
+export function ringsOf(moment: TracedMoment<RingMessage>): Rings {
+  const { simulator, values } = moment;
   const { members, ...placement } = ringParameters(values);
-  const first = madeRing(placement, membersAtFirst(members));
   // The operator's disk also has them while it is down.
   const stored = simulator.nodes.find(({ name }) => name === 'admin')!.disk.get('state') as
     | RingOperator['stored']
     | undefined;
-  return { first, current: stored?.current ?? first, next: stored?.next ?? null };
+  const current = stored?.current ?? madeRing(placement, membersAtFirst(members));
+  return { previous: scanChanges(moment).from ?? current.ring, current, next: stored?.next ?? null };
 }
 
 /** Finds the outage that holds up a change of the ring: of the operator, of a server that isn't ready, or of its source. */

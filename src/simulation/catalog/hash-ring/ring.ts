@@ -1,4 +1,4 @@
-/** Draws the ring, and marks the arcs whose first owner has changed since the start. */
+/** Draws the ring, and marks the arcs whose first owner is new with the latest change. */
 import type { Remark } from '../../../shared/contract/views/tone.ts';
 import type { Arc, RingView } from '../../../shared/contract/views/ring.ts';
 import { counted } from '../../../shared/util/numbers.ts';
@@ -21,22 +21,23 @@ const HEAVY_LOAD = 1.4;
 export function drawRing(moment: Moment): RingView {
   const { members, strategy } = ringParameters(moment.values);
   const rings = ringsOf(moment);
-  const { first, current, next } = rings;
+  const { previous, current, next } = rings;
   const shown = next ?? current;
-  const nodes = moment.simulator.nodes.slice(0, shown.members.includes(members) ? members + 1 : members);
+  const isSpareUsed = shown.members.includes(members) || isOwnerIn(previous, members);
+  const nodes = moment.simulator.nodes.slice(0, isSpareUsed ? members + 1 : members);
   const replicas = current.ring[0]!.owners.length;
   const equalShare = (KEYS * replicas) / current.members.length;
   const lostKeys = new Set(current.lost);
   const servers = nodes.map((node) => {
     // A server that still has copies of keys that belong to another is about to delete them.
     const owned = new Set(keysOf(current.ring, node.id));
-    const before = new Set(keysOf(first.ring, node.id));
+    const before = new Set(keysOf(previous, node.id));
     const stored = node.life instanceof RingServer ? node.life.keys : [...owned].filter((key) => !lostKeys.has(key));
     const own = stored.filter((key) => owned.has(key));
     const incoming = next ? stored.length - own.length : 0;
     const kept = own.filter((key) => before.has(key)).length;
     const gained = own.length - kept + incoming;
-    const gone = [...before].filter((key) => lostKeys.has(key)).length;
+    const gone = [...before].filter((key) => !owned.has(key) && lostKeys.has(key)).length;
     const given = [...before].filter((key) => !owned.has(key) && !lostKeys.has(key)).length;
     return {
       node: node.id,
@@ -51,7 +52,7 @@ export function drawRing(moment: Moment): RingView {
       remark: remarkOn(node, own.length / equalShare, rings, moment),
     };
   });
-  const moved = placeKeys(first.ring, shown.ring).filter(({ key, from, to }) => from !== to && !lostKeys.has(key));
+  const moved = placeKeys(previous, shown.ring).filter(({ key, from, to }) => from !== to && !lostKeys.has(key));
   const takers = [...new Set(moved.map(({ to }) => moment.nameOf(to)))];
   const givers = [...new Set(moved.map(({ from }) => moment.nameOf(from)))];
   const progress = !next ? 'moved' : findObstacle(moment) ? 'must move' : 'are moving';
@@ -60,7 +61,7 @@ export function drawRing(moment: Moment): RingView {
   return {
     kind: 'ring',
     servers,
-    arcs: computeArcs(first.ring, shown.ring),
+    arcs: computeArcs(previous, shown.ring),
     tokens: hasTokens ? shown.tokens.map(({ at, node }) => ({ at: at / CIRCLE, owner: node })) : [],
     ...(moved.length === 0
       ? { headline: `${whole(KEYS)} keys`, detail: `on ${counted(shown.members.length, 'server')}`, legend: rule }
@@ -68,7 +69,7 @@ export function drawRing(moment: Moment): RingView {
           headline: `${whole(moved.length)} of ${whole(KEYS)} keys ${progress}`,
           detail:
             takers.length === 1
-              ? `${givers.length === 1 ? `from ${givers[0]}` : 'all'} to ${takers[0]}`
+              ? `${givers.length === 1 ? `from ${givers[0]} ` : ''}to ${takers[0]}`
               : `to ${takers.length} servers`,
           legend: `${rule} The thick arcs have a new owner.`,
         }),
@@ -81,17 +82,19 @@ export function drawRing(moment: Moment): RingView {
   };
 }
 
+const isOwnerIn = (ring: Ring, server: number): boolean => ring.some(({ owners }) => owners.includes(server));
+
 function remarkOn(
   node: Node<RingMessage>,
   load: number,
-  { first, current, next }: Rings,
+  { previous, current, next }: Rings,
   moment: Moment,
 ): Remark | null {
   const fault = faultOf(moment, node);
   if (fault) return { text: node.status === 'up' ? 'cut off' : node.status, tone: fault.tone };
   if (![current, next].some((ring) => ring?.members.includes(node.id))) return { text: 'removed', tone: 'active' };
   if (!current.members.includes(node.id)) return { text: 'joining', tone: 'active' };
-  if (!first.members.includes(node.id)) return { text: 'new', tone: 'active' };
+  if (!isOwnerIn(previous, node.id)) return { text: 'new', tone: 'active' };
   return load >= HEAVY_LOAD ? { text: `${load.toFixed(1)}× its share`, tone: 'warning' } : null;
 }
 

@@ -3,13 +3,13 @@ import { counted } from '../../../shared/util/numbers.ts';
 import type { RingMessage } from '../../../engine/protocols/hash-ring/messages.ts';
 import { KEYS, keysOf, ownersOf } from '../../../engine/protocols/hash-ring/ring.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Narration, RunMoment } from '../kit/definition.ts';
+import type { Narration, TracedMoment } from '../kit/definition.ts';
 import { inWords, whole } from '../kit/format.ts';
 import { findOutage } from '../kit/outages.ts';
 import { toNarration } from '../kit/situation.ts';
 import { findObstacle, placeKeys, ringsOf, type Rings } from './placement.ts';
 
-type Moment = RunMoment<RingMessage>;
+type Moment = TracedMoment<RingMessage>;
 
 export function situationOfRing(moment: Moment): Narration {
   const rings = ringsOf(moment);
@@ -56,14 +56,14 @@ function describeOutage(moment: Moment, { current: { ring, members } }: Rings): 
       );
 }
 
-function describePlacement({ first, current: { ring, members, lost = [] } }: Rings): Narration {
+function describePlacement({ previous, current: { ring, members, lost = [] } }: Rings): Narration {
   const servers = counted(members.length, 'server');
   if (lost.length > 0)
     return toNarration(
       `The ring has ${servers}, and has lost ${counted(lost.length, 'key')}`,
       'They had no copy outside a dead server, and a removed server only rejoins empty. A cache would reload them, and a database needs replicas.',
     );
-  const moved = placeKeys(first.ring, ring).filter(({ from, to }) => from !== to).length;
+  const moved = placeKeys(previous, ring).filter(({ from, to }) => from !== to).length;
   return toNarration(
     moved === 0
       ? 'Each key’s hash decides which server has it'

@@ -39,7 +39,9 @@ export function describeSituation(moment: KinesisMoment): Narration | undefined 
   if (faults)
     return toNarration(
       faults,
-      'The stream keeps its records until they expire, so a consumer can resume from its checkpoint.',
+      describeOutage(moment, producer.id)
+        ? `${moment.nameOf(producer.id)} sends no records. Those that the stream has stored are safe.`
+        : 'The stream keeps its records until they expire, so a consumer can resume from its checkpoint.',
     );
   if (accepted === 0 && moment.trace.inputsUntil(moment.step).length === 0) return undefined;
   return toNarration(

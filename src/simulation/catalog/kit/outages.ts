@@ -13,6 +13,11 @@ export interface Outage {
 /** The kind of a faulty node's outage, by its status. A node that is up can only be cut off. */
 export const OUTAGE_KINDS = { crashed: 'down', paused: 'paused', up: 'cut off' } as const;
 
+/** Whether a node's links to most of the others are cut, whether or not it's running. */
+export function isCutOff({ simulator: { nodes, network } }: RunMoment<unknown>, node: NodeId): boolean {
+  return nodes.filter(({ id }) => id !== node && network.isBlocked(node, id)).length > (nodes.length - 1) / 2;
+}
+
 /** Says why a node is of no use to its peers, such as "Cache is down"; undefined if they can all reach it. */
 export function describeOutage(
   { simulator: { nodes, network }, nameOf }: Pick<RunMoment<unknown>, 'simulator' | 'nameOf'>,

@@ -3,7 +3,7 @@ import { counted } from '../../../shared/util/numbers.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from './definition.ts';
 import { inWords } from './format.ts';
-import { OUTAGE_KINDS, type Outage } from './outages.ts';
+import { isCutOff, OUTAGE_KINDS, type Outage } from './outages.ts';
 import { faultOf } from './views/log.ts';
 
 type Moment = PicturedMoment<unknown>;
@@ -27,15 +27,20 @@ export function describeFaults(moment: Moment): string | undefined {
   const { simulator, elements, nameOf } = moment;
   const clauses = Object.values(OUTAGE_KINDS).flatMap((condition) => {
     const struck = [...simulator.nodes.keys()].filter((node) => findCondition(moment, node) === condition);
+    // A zone is still cut off if some of its nodes have also crashed.
+    const isAffected = (node: NodeId): boolean =>
+      condition === 'cut off' ? isCutOff(moment, node) : struck.includes(node);
     const zones = elements.groups.filter(
-      ({ kind, nodes }) => kind === 'zone' && nodes.every((node) => struck.includes(node)),
+      ({ kind, nodes }) => kind === 'zone' && nodes.every(isAffected) && nodes.some((node) => struck.includes(node)),
     );
+    const others = struck.filter((node) => !zones.some(({ nodes }) => nodes.includes(node)));
+    const isLong = others.length > 1 && zones.length + others.length > MAX_NAMED;
     const names = [
-      ...new Set(struck.map((node) => zones.find(({ nodes }) => nodes.includes(node))?.name ?? nameOf(node))),
+      ...zones.map(({ name }) => name),
+      ...(isLong ? [counted(others.length, zones.length > 0 ? 'other node' : 'node')] : others.map(nameOf)),
     ];
     if (names.length === 0) return [];
-    const subject = names.length > MAX_NAMED ? counted(struck.length, 'node') : inWords(names, 'and');
-    return `${subject} ${names.length > 1 ? 'are' : 'is'} ${condition}`;
+    return `${inWords(names, 'and')} ${isLong || names.length > 1 ? 'are' : 'is'} ${condition}`;
   });
   if (clauses.length > 0) return clauses.join(clauses.length > 2 ? '; ' : ', and ');
   const ends = [...new Set(simulator.network.cuts().flatMap(({ from, to }) => [from, to]))];

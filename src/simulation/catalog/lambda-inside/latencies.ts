@@ -72,7 +72,7 @@ function drawBar(order: Order, now: Micros): Bar {
     stages: stages.map(({ kind, from }, index) => {
       const duration = (stages[index + 1]?.from ?? end?.at ?? now) - from;
       const name =
-        kind === 'routing' && order.hasTimedOut && duration > PATIENCE ? 'routing and timeout' : STAGES[kind].text;
+        kind === 'routing' && order.timeout && duration > PATIENCE ? 'routing and timeout' : STAGES[kind].text;
       return { ...STAGES[kind], text: `${name}  ${formatLatency(duration)}`, duration };
     }),
   };

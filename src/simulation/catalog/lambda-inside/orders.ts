@@ -26,7 +26,8 @@ export interface Order {
   readonly call: Call;
   readonly stages: Stage[];
   charges: number;
-  hasTimedOut?: true;
+  /** The latest timeout of this attempt: who waited in vain, and for whom. */
+  timeout?: { readonly node: NodeId; readonly peer: NodeId };
   /** The payment service's latest note on it, since this attempt began. */
   payment?: EventId;
   /** An order is abandoned when the shop crashes. */
@@ -40,7 +41,7 @@ export const scanOrders = scanner(
   (): Orders => new Map(),
   (orders, { code, node, time, detail }, event, trace) => {
     if (code === EVENT_CODES.send) recordSend(orders, detail as InvokeMessage, node, time);
-    else if (code === EVENT_CODES.note) recordNote(orders, detail as InvokeNote, time, event);
+    else if (code === EVENT_CODES.note) recordNote(orders, detail as InvokeNote, node, time, event);
     else if (code === EVENT_CODES.crash && node === CALLER)
       for (const order of orders.values()) order.end ??= { outcome: 'abandoned', at: time };
     else if (code === EVENT_CODES.deliver) {
@@ -72,10 +73,10 @@ function recordSend(orders: Orders, message: InvokeMessage, node: NodeId, from: 
   });
 }
 
-function recordNote(orders: Orders, note: InvokeNote, at: Micros, event: EventId): void {
+function recordNote(orders: Orders, note: InvokeNote, node: NodeId, at: Micros, event: EventId): void {
   if (note.note === 'charged' || note.note === 'deduplicated') orders.get(note.order)!.payment = event;
   if (note.note === 'charged') orders.get(note.order)!.charges = note.times;
-  if (note.note === 'timed-out') orders.get(note.order)!.hasTimedOut = true;
+  if (note.note === 'timed-out') orders.get(note.order)!.timeout = { node, peer: note.peer };
   if (note.note === 'answered') orders.get(note.order)!.end = { outcome: note.outcome, at };
 }
 

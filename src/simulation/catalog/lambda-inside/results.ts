@@ -1,7 +1,7 @@
 /** Words for how an order has ended, and why it took as long as it did. */
 import { counted } from '../../../shared/util/numbers.ts';
 import type { Outcome } from '../../../engine/protocols/lambda-inside/messages.ts';
-import type { TracedMoment } from '../kit/definition.ts';
+import type { NameOf, TracedMoment } from '../kit/definition.ts';
 import { formatLatency } from './latencies.ts';
 import { hasStage, measureOrder, scanOrders } from './orders.ts';
 
@@ -14,7 +14,11 @@ export const ENDINGS: Readonly<Record<Outcome | 'abandoned', string>> = {
   abandoned: 'has lost its caller',
 };
 
-export function explainResult(number: number, moment: Pick<TracedMoment<unknown>, 'trace' | 'step'>): string {
+export function explainResult(
+  number: number,
+  moment: Pick<TracedMoment<unknown>, 'trace' | 'step'>,
+  nameOf: NameOf,
+): string {
   const orders = scanOrders(moment);
   const order = orders.get(number)!;
   const { outcome, at } = order.end!;
@@ -23,8 +27,10 @@ export function explainResult(number: number, moment: Pick<TracedMoment<unknown>
     return `${took}, and has ${counted(order.charges, 'charge')}, because the handler isn’t idempotent.`;
   if (outcome === 'throttled') return `${took} to find that the concurrency quota was used up.`;
   if (outcome === 'function-error') return 'The handler got no confirmation of its charge in time.';
+  if (outcome === 'error' && order.timeout)
+    return `In its last attempt, ${nameOf(order.timeout.node)} timed out waiting for ${nameOf(order.timeout.peer)}.`;
   if (hasStage(order, 'failed')) return `${took}, including retries.`;
-  if (order.hasTimedOut) return `${took}, including a timeout on the way.`;
+  if (order.timeout) return `${took}, including a timeout on the way.`;
   if (outcome === 'cold') return `${took}, including the wait for a new microVM.`;
   const cold = [...orders.values()].findLast(({ end }) => end?.outcome === 'cold');
   const saved = cold && outcome === 'warm' ? measureOrder(cold, at) - measureOrder(order, at) : 0;

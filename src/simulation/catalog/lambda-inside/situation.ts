@@ -1,5 +1,6 @@
 /** Says how Lambda stands. A hop is over before its sentence can be read, so a playing run is told stage by stage. */
 import { counted } from '../../../shared/util/numbers.ts';
+import { Assigner } from '../../../engine/protocols/lambda-inside/assigner.ts';
 import {
   ASSIGNERS,
   CACHES,
@@ -35,8 +36,8 @@ export function describeSituation(moment: Moment): Narration {
     const title = `Order ${order.number} ${ENDINGS[order.end.outcome]}`;
     const isFailure = order.end.outcome === 'error' || order.end.outcome === 'function-error';
     // No fault has come or gone since the order ended, so the present ones are those that it met.
-    const reason = faults && isFailure ? `${faults}. ${explainFaults(moment)}` : explainResult(order.number, moment);
-    return toEvent(order.end.at, title, reason);
+    const circumstances = faults && isFailure ? ` ${faults}.` : '';
+    return toEvent(order.end.at, title, `${explainResult(order.number, moment, moment.nameOf)}${circumstances}`);
   }
   if (order && !order.end && (!faults || order.stages.at(-1)!.from >= changedAt)) return describeStage(order, moment);
   if (faults) return toNarration(faults, explainFaults(moment));
@@ -92,7 +93,7 @@ const toEvent = (time: Micros, title: string, explanation: string): Narration =>
   time,
 });
 
-/** Explains the gravest of the faults. */
+/** Explains the gravest of the faults. Whatever fails calls comes first, so that a promise of failover holds. */
 function explainFaults(moment: Moment): string {
   const isFaulty = (...nodes: NodeId[]): boolean => countFaulty(moment, nodes) > 0;
   const isLost = (nodes: readonly NodeId[]): boolean => countFaulty(moment, nodes) === nodes.length;
@@ -102,7 +103,13 @@ function explainFaults(moment: Moment): string {
   if (isFaulty(COUNTING))
     return 'Every call needs the quota check, so the real service spans several zones. In this model, new calls fail.';
   if (isFaulty(PAYMENTS)) return 'The handler fails if it can’t charge its order.';
+  const hasLeader = moment.simulator.nodes.some(
+    ({ id, life }) => life instanceof Assigner && life.isServing && !isFaulty(id),
+  );
+  if (hasJournal && isFaulty(JOURNAL) && !hasLeader)
+    return 'No assignment leader is within reach, and no follower can take over without the journal. New calls fail.';
   if (isFaulty(PLACEMENT)) return 'Cold starts fail without placement. Warm starts don’t need it.';
+  if (isFaulty(ORIGIN)) return 'A cold start fails if it has to download the code.';
   if (isFaulty(...WORKERS)) return 'Calls on a silent worker fail. New ones run elsewhere.';
   if (isFaulty(...FRONT_ENDS)) return 'Callers retry through another front end. Handlers keep running.';
   if (isFaulty(JOURNAL)) return 'An assignment leader serves from memory, but no follower can take over.';
@@ -110,7 +117,6 @@ function explainFaults(moment: Moment): string {
     return hasJournal
       ? 'Any assignment node can lead, since the journal lists the microVMs.'
       : 'A manager knows only its own microVMs, so the others can’t reuse them.';
-  if (isFaulty(ORIGIN)) return 'Only the cold starts that have to download the code fail.';
   if (!isFaulty(...CACHES.flat())) return 'Across a cut link, a healthy node looks like a dead one.';
   return isErasureCoded
     ? 'Any four of a zone’s five cache nodes rebuild the code. With fewer, a worker downloads it.'

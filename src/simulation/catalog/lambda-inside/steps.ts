@@ -32,15 +32,16 @@ export const INVOKE_STEPS: RequestLook<InvokeMessage, InvokeNote> = {
   },
 };
 
+/** A step is listed as soon as its message leaves, and that may get lost. So it says only what the sender does. */
 function stepOfMessage(message: InvokeMessage, { from, to, nameOf, values }: Way): Mark {
   const [sender, receiver] = [nameOf(from), nameOf(to)];
   switch (message.type) {
     case 'invoke':
       return message.attempt === 1
-        ? { text: `${receiver} authorizes the call.`, tone: 'active' }
+        ? { text: `${sender} sends the call to ${receiver}.`, tone: 'active' }
         : { text: `${sender} retries, through ${receiver}.`, tone: 'active', word: 'retry', isRetry: true };
     case 'count':
-      return { text: `${receiver} checks the concurrency quota.` };
+      return { text: `${sender} authorizes it, and asks ${receiver} to check the quota.` };
     case 'assign':
       return { text: `${sender} asks ${receiver} for a warm microVM.` };
     case 'place':
@@ -55,27 +56,27 @@ function stepOfMessage(message: InvokeMessage, { from, to, nameOf, values }: Way
       return {
         text: invokeSettings(values).loadsOnDemand
           ? `Cache miss: ${sender} asks ${receiver} for the chunks that it lacks.`
-          : `${sender} downloads the whole image.`,
+          : `${sender} asks ${receiver} for the whole image.`,
         tone: 'warning',
       };
     case 'append':
-      return { text: `${receiver} records the new microVM.` };
+      return { text: `${sender} asks ${receiver} to record the new microVM.` };
     case 'run':
       return { text: `${sender} sends the payload straight to microVM ${message.vm.name}.`, tone: 'active' };
     case 'unusable':
       return { text: `That microVM is ${message.finding}, so no code has run.`, tone: 'warning' };
     case 'charge':
-      return { text: 'Your handler runs, and charges the order.', tone: 'active', word: 'charge' };
+      return { text: `Your handler runs, and asks ${receiver} to charge the order.`, tone: 'active', word: 'charge' };
     case 'response':
       if (message.outcome === 'throttled') return { text: 'The quota is used up: HTTP 429.', tone: 'bad' };
       if (message.outcome === 'function-error')
         return {
-          text: `${receiver} gets 200 with FunctionError: the handler ran, and failed. The SDK doesn’t retry that.`,
+          text: `${sender} answers 200 with FunctionError: the handler ran, and failed. The SDK doesn’t retry that.`,
           tone: 'bad',
         };
       return message.outcome === 'error'
-        ? { text: `${receiver} gets an error, and can’t tell whether the handler ran.`, tone: 'bad' }
-        : { text: 'The result returns. Lambda keeps no copy: there is no commit point.', tone: 'good' };
+        ? { text: `${sender} answers with an error, which doesn’t say whether the handler ran.`, tone: 'bad' }
+        : { text: 'The result is sent back. Lambda keeps no copy: there is no commit point.', tone: 'good' };
     default:
       return {};
   }

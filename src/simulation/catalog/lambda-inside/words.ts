@@ -227,7 +227,7 @@ export const INVOKE_WORDS = wordsFrom<InvokeMessage, InvokeNote>({
         `Order ${order} ${ENDINGS[outcome]}`,
         `It took ${formatDuration(took)}, including any retries.`,
       ],
-      observed: ({ order }, _, step) => explainResult(order, step),
+      observed: ({ order }, _, step, nameOf) => explainResult(order, step, nameOf),
     },
     'timed-out': {
       meaning: 'A node gives up on a silent connection.',

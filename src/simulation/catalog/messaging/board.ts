@@ -37,6 +37,7 @@ const PLACES = { queue: 3, log: 4, results: 2 };
 /** More consumers than this leave the timeout room for a box, but not for a disc. */
 const MAX_BESIDE_DISC = 2;
 const TIMEOUT = 'timeout';
+const MOMENTS = { 'in flight': 'before receiving', received: 'while handling', acknowledged: 'after acknowledging' };
 const CAUSES = { crashed: 'crashed', paused: 'paused', unreadable: 'read failed', unknown: 'no ack in time' };
 
 export function drawMessagingBoard(moment: Moment): BoardView {
@@ -154,7 +155,9 @@ function consumerCard(moment: Moment, { id, life, status }: Part, retry: Retry |
     return nodeCard(moment, id, current ? { tone: 'active', lines } : life ? { lines: [remark('idle')] } : {});
   const card = nodeCard(moment, id, { value: remark(`2. ${CAUSES[retry.cause]}`, 'bad'), lines });
   // The step already names the fault.
-  return status === retry.cause ? { ...card, lines: [remark(`while handling ${retry.failed.order}`)] } : card;
+  return status === retry.cause
+    ? { ...card, lines: [remark(`${MOMENTS[retry.progress]} ${retry.failed.order}`)] }
+    : card;
 }
 
 function deliveryArrow({ simulator }: Moment, broker: Part, consumer: NodeId, retry: Retry | undefined): BoardArrow {

@@ -11,12 +11,16 @@ interface Attempt {
   readonly broker: NodeId;
   readonly consumer: NodeId;
   readonly sentAt: Micros;
+  /** How far the consumer has come with it. */
+  progress: 'in flight' | 'received' | 'acknowledged';
 }
 
 export interface Retry {
   readonly failed: Attempt;
   /** Why no acknowledgment came, as far as the consumer's faults and notes tell. */
   readonly cause: 'crashed' | 'paused' | 'unreadable' | 'unknown';
+  /** How far the consumer had come at that time. */
+  readonly progress: Attempt['progress'];
   readonly again?: Attempt;
 }
 
@@ -44,9 +48,12 @@ export const deliveriesAt = scanner(
           broker: node,
           consumer: target,
           sentAt: time,
+          progress: 'in flight',
         });
+      if (message.type === 'acknowledge') advance(state, node, message.receipt, 'acknowledged');
     } else if (code === EVENT_CODES.deliver) {
       const { message } = trace.at(event).payload as Envelope<MessagingMessage>;
+      if (message.type === 'delivery') advance(state, node, message.receipt, 'received');
       if (message.type === 'acknowledge')
         settle(state, ({ broker, receipt }) => broker === node && receipt === message.receipt);
     } else if (code === EVENT_CODES.note) {
@@ -57,15 +64,27 @@ export const deliveriesAt = scanner(
   },
 );
 
+function advance({ unacknowledged }: Deliveries, node: NodeId, receipt: string, progress: Attempt['progress']): void {
+  const attempt = unacknowledged.find((each) => each.consumer === node && each.receipt === receipt);
+  if (attempt) attempt.progress = progress;
+}
+
 function fail(state: Deliveries, node: NodeId, cause: Retry['cause']): void {
   const failed = state.unacknowledged.findLast(({ consumer }) => consumer === node);
-  if (failed) state.retry = { failed, cause };
+  if (failed) state.retry = { failed, cause, progress: failed.progress };
 }
 
 function deliver(state: Deliveries, attempt: Attempt): void {
   const { unacknowledged, retry } = state;
   const failed = unacknowledged.find((each) => isSamePlace(each, attempt));
-  if (failed) state.retry = { failed, cause: retry?.failed === failed ? retry.cause : 'unknown', again: attempt };
+  if (failed)
+    state.retry = {
+      failed,
+      cause: 'unknown',
+      progress: failed.progress,
+      ...(retry?.failed === failed && retry),
+      again: attempt,
+    };
   else if (retry?.again && !unacknowledged.includes(retry.again)) state.retry = undefined;
   state.unacknowledged = [...unacknowledged.filter((each) => each !== failed), attempt];
 }

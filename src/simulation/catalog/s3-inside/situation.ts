@@ -80,7 +80,8 @@ function explainRedundancy(moment: Moment): string {
     return 'A PUT that has reached S3 can commit without its client. Readers never see half an object.';
   if (insideParameters(moment.values).hasWitness) {
     if (count(...WITNESSES) > 0) return 'Two of the three witnesses are enough to record a write and to check a cache.';
-    if (count(...JOURNAL) > 0) return 'The other two journal nodes form the chain, and order the writes.';
+    if (count(...JOURNAL) > 0)
+      return 'The journal’s chain has been replaced by a shorter one, which orders the writes.';
     if (count(CONFIGURATION) > 0)
       return 'No request needs it, but without it, a broken chain of the journal can’t be replaced.';
   }

@@ -1,6 +1,7 @@
 /** Says how the bucket stands once its requests are over, which a single 200 OK doesn't tell. */
 import { S3Client } from '../../../engine/protocols/s3/client.ts';
 import type { S3Message, S3Note } from '../../../engine/protocols/s3/messages.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { toNarration } from '../kit/situation.ts';
@@ -24,10 +25,10 @@ export function describeSituation(moment: PicturedMoment<S3Message>): Narration 
     );
   const faults = describeFaults(moment);
   if (faults) {
-    const servers = nodes.flatMap(({ id, kind }) => (kind === 'server' ? id : []));
+    const listNodes = (wanted: string): NodeId[] => nodes.flatMap(({ id, kind }) => (kind === wanted ? id : []));
     return toNarration(
       faults,
-      countFaulty(moment, servers) > 0
+      countFaulty(moment, listNodes('server')) > 0 || countFaulty(moment, listNodes('client')) === 0
         ? 'A request needs a front end, the object’s metadata and enough disks. Here the SDK retries until it has them.'
         : 'A client holds no locks in S3, so it blocks no other client. A PUT that has arrived can still commit.',
     );

@@ -275,7 +275,7 @@ export const S3_ENTRIES: Entries<S3Message, S3Note> = {
       meaning: 'Whether a cached entry is the latest.',
       headline: ({ message, receiver }) =>
         `A witness ${message.isLatest ? 'confirms' : 'doesn’t confirm'} ${receiver}’s cached entry`,
-      label: ({ isLatest }) => (isLatest ? 'a yes' : 'a no'),
+      label: ({ isLatest }) => (isLatest ? 'cache is current' : 'cache not confirmed'),
       answers: 'check',
       arrives: ({ message }) => [
         message.isLatest

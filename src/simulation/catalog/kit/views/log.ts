@@ -3,6 +3,7 @@ import type { LogLabel, LogMarker, LogRecord, LogRow, LogView } from '../../../.
 import type { Tone } from '../../../../shared/contract/views/tone.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { RunMoment } from '../definition.ts';
+import { isCutOff } from '../outages.ts';
 
 /** A record that has no column yet. */
 export type Box = Omit<LogRecord, 'column'>;
@@ -27,12 +28,10 @@ export function bracket(from: number, to: number, text: string, tone: Tone): Log
 }
 
 /** Why a node can't take part; undefined if it can. It's cut off if it can't reach most of the others. */
-export function faultOf({ simulator }: RunMoment<unknown>, { id, status, lives }: Node<unknown>): LogLabel | undefined {
+export function faultOf(moment: RunMoment<unknown>, { id, status, lives }: Node<unknown>): LogLabel | undefined {
   if (status === 'crashed' && lives > 0) return logLabel('✗ crashed', 'bad');
   if (status === 'paused') return logLabel('paused', 'warning');
-  const others = simulator.nodes.filter((other) => other.id !== id);
-  const unreachable = others.filter((other) => simulator.network.isBlocked(id, other.id));
-  return unreachable.length > others.length / 2 ? logLabel('✗ cut off', 'bad') : undefined;
+  return isCutOff(moment, id) ? logLabel('✗ cut off', 'bad') : undefined;
 }
 
 /** A node's row. A fault is added to its status. */
