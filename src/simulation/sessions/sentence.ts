@@ -48,13 +48,14 @@ export function narrateMoment(
   if (step === 0) return { now: null, latest: null, milestones };
   const present = moment();
   const situation = toSentence(step, definition.situation?.(present));
+  const milestoneStep = nearbyMilestones.findLast((each) => each.step <= step)?.step ?? 0;
   const stepUnderWay = definition.prefersSituation
     ? 0
-    : findStepUnderWay({ ...run, skipsRetries: situation !== null }, step, time, nearbyMilestones);
+    : findStepUnderWay({ ...run, skipsRetries: situation !== null }, step, time, milestoneStep);
   // No time passes in a run at rest, so what a fault means is told beside the last event.
   const aftermath = run.isAtRest && situation && hasFault(present) ? `${situation.title} ${situation.rule}` : undefined;
   const isRead =
-    stepUnderWay === 0 || (!aftermath && time - trace.timeOf(stepUnderWay) >= READING_SECONDS * definition.pace);
+    stepUnderWay === 0 || hasOnlyRoutineNotes(run, stepUnderWay) || (!aftermath && time - trace.timeOf(stepUnderWay) >= READING_SECONDS * definition.pace);
   const tell = (told: number): Sentence => ({ ...narrateStep(run, told), ...(aftermath && { situation: aftermath }) });
   const latest =
     (isRead && situation) || (stepUnderWay > 0 ? tell(stepUnderWay) : toSentence(step, definition.opening));
@@ -66,6 +67,12 @@ export function narrateMoment(
     ? isRoutine || (isRead && situation !== null)
     : isRoutine && stepUnderWay > 0 && trace.timeOf(stepUnderWay) === trace.timeOf(step);
   return { now: isQuiet ? latest : tell(step), isRoutine, latest, milestones };
+}
+
+/** A routine note may be a milestone, as a symptom is. The situation, which names the cause, is told in its place. */
+function hasOnlyRoutineNotes({ definition, trace }: NarratedRun, step: number): boolean {
+  const notes = trace.eventsOf(step).filter(({ kind }) => kind === 'note');
+  return notes.length > 0 && notes.every((note) => definition.isRoutine?.(note));
 }
 
 const hasFault = ({ simulator: { nodes, network } }: PicturedMoment<unknown>): boolean =>

@@ -1,12 +1,10 @@
 /** Picks the step to narrate during playback. Steps come too fast to read, so it picks the operation under way. */
-import type { Milestone } from '../../shared/contract/steps.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import { MILLISECOND, type Micros } from '../../engine/sim/time.ts';
 import { isOfMessage, type Envelope, type TraceEvent, type TraceView } from '../../engine/sim/trace.ts';
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';
 import { isNotableStep, isRetry } from '../catalog/kit/routine.ts';
 import { isHiddenStep } from './hidden-nodes.ts';
-import { isNamedFault } from './milestones.ts';
 
 /**
  * At this much virtual time per second or more, messages are too fast to see. Only milestones and actions are narrated.
@@ -27,20 +25,16 @@ export interface NarratedRun {
  * none. A broadcast and its answers are one operation, so "n1 replicates x=2" stays while the followers store and
  * confirm the entry.
  * @param run `skipsRetries` leaves out polling and retries, because there is something better to say
- * @param milestones such as crashes and elections. The latest one is always worth narrating, unless it's routine.
+ * @param milestoneStep the step of the latest milestone, such as a crash or an election, which is always worth
+ * narrating
  */
 export function findStepUnderWay(
   run: NarratedRun & { readonly skipsRetries: boolean },
   step: number,
   time: Micros,
-  milestones: readonly Milestone[],
+  milestoneStep: number,
 ): number {
   const { definition, trace, hidden, skipsRetries } = run;
-  const isNews = (told: number): boolean =>
-    trace
-      .eventsOf(told)
-      .some((event) => (event.kind === 'note' ? !definition.isRoutine?.(event) : isNamedFault(event.kind)));
-  const milestoneStep = milestones.findLast((each) => each.step <= step && isNews(each.step))?.step ?? 0;
   // A milestone's sentence stays for one second of playback, unless the learner has acted since.
   const isFresh = milestoneStep > 0 && time - trace.timeOf(milestoneStep) < definition.pace;
   if (isFresh && (trace.inputsUntil(step).at(-1)?.id ?? -1) < trace.eventsUntil(milestoneStep)) return milestoneStep;

@@ -25,6 +25,11 @@ function say({ account, version, event }: Recorded): string {
   return `${account}${version} ${type} ${dollars(amount)}`;
 }
 
+function tellEvent({ account, version, event }: Pick<Recorded, 'account' | 'version' | 'event'>): string {
+  const { type, amount } = upcast(event);
+  return `${dollars(amount)} ${type}, event ${version} of account ${account}`;
+}
+
 /** Formats a request, as in `deposit $30 into account A`. */
 function tellRequest(request: Request): string {
   if (request.kind === 'read') return `read account ${request.account}`;
@@ -75,7 +80,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
     done: {
       title: 'done',
       meaning: 'A command has led to an event.',
-      label: ({ recorded }) => `accepted as event ${recorded.version} of account ${recorded.account}`,
+      label: ({ recorded }) => tellEvent(recorded),
       fields: ({ recorded }) => [
         { label: 'event', value: say(recorded) },
         { label: 'token', value: `event ${recorded.position + 1}` },
@@ -118,7 +123,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
     append: {
       title: 'append',
       meaning: 'A handler appends an event with its expected version (optimistic concurrency control).',
-      label: ({ account, expected }) => `append event ${expected + 1} to account ${account}`,
+      label: ({ account, expected, event }) => tellEvent({ account, event, version: expected + 1 }),
       headline: ({ message, sender, receiver }) =>
         `${sender} asks ${receiver} to append event ${message.expected + 1} of account ${message.account}`,
       arrives: ({ message, sender }) => [
