@@ -55,7 +55,9 @@ export function narrateMoment(
   // No time passes in a run at rest, so what a fault means is told beside the last event.
   const aftermath = run.isAtRest && situation && hasFault(present) ? `${situation.title} ${situation.rule}` : undefined;
   const isRead =
-    stepUnderWay === 0 || hasOnlyRoutineNotes(run, stepUnderWay) || (!aftermath && time - trace.timeOf(stepUnderWay) >= READING_SECONDS * definition.pace);
+    stepUnderWay === 0 ||
+    hasOnlyRoutineNotes(run, stepUnderWay) ||
+    (!aftermath && time - trace.timeOf(stepUnderWay) >= READING_SECONDS * definition.pace);
   const tell = (told: number): Sentence => ({ ...narrateStep(run, told), ...(aftermath && { situation: aftermath }) });
   const latest =
     (isRead && situation) || (stepUnderWay > 0 ? tell(stepUnderWay) : toSentence(step, definition.opening));
