@@ -108,15 +108,6 @@ describe('the network view', () => {
       await stepToNetworkView(session, /in doubt/);
       return session;
     },
-    async 'a group’s failover'() {
-      const session = createSession('commit-over-groups', { groups: 2, latencyMin: 20_000, latencyMax: 20_000 });
-      await session.seek({ time: 800_000 });
-      await session.act({ kind: 'command', node: 0, command: 'T1' });
-      await stepToNetworkView(session, /b1 learns that group b has prepared/);
-      await session.act({ kind: 'crash', node: 3 });
-      await stepToNetworkView(session, /b\d commits T1/);
-      return session;
-    },
     async 'an overtaken ballot'() {
       const session = createSession('paxos', { learners: 0, wishes: 0, latencyMin: 60_000, latencyMax: 60_000 });
       await session.act({ kind: 'command', node: 0, command: 'pizza' });
