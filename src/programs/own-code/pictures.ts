@@ -5,6 +5,7 @@ import { resolveValues } from '../../simulation/catalog/parameters.ts';
 import { contentOf, PROGRAM } from '../../simulation/catalog/program/definition.ts';
 import { drawLearnersNetwork } from '../../simulation/catalog/program/raft/network.ts';
 import { readNodeRaftState } from '../../simulation/catalog/program/raft/state.ts';
+import { tellProgram } from '../../simulation/catalog/program/story.ts';
 
 /** Starts a first node to see what it shows. A pack's simulation chooses its own picture. */
 export function withPicture(definition: SimulationDefinition<unknown>): SimulationDefinition<unknown> {
@@ -21,6 +22,9 @@ export function withPicture(definition: SimulationDefinition<unknown>): Simulati
       return { requests: [{ label: `Send it the command ${command}`, command }] };
     },
     defaultView: 'cluster',
-    views: { cluster: (moment) => drawLearnersNetwork(moment, { contentOf, expectsEntries }), ...definition.views },
+    views: {
+      cluster: (moment) => drawLearnersNetwork(moment, { contentOf, tell: tellProgram, expectsEntries }),
+      ...definition.views,
+    },
   };
 }

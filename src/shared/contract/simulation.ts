@@ -14,6 +14,7 @@ import { SearchJob, SearchOrder } from './search.ts';
 import { Picture, SpaceTimePage, SpaceTimeRequest } from './space-time.ts';
 import { Sentence, Telling } from './steps.ts';
 import { MainView } from './views/main-view.ts';
+import { Story } from './views/network.ts';
 import {
   Action,
   LogWords,
@@ -74,6 +75,8 @@ export const SimulationView = v.object({
   scene: v.nullable(SceneView),
   /** The picture that the scene has picked; without one, it's the network. */
   main: v.exactOptional(MainView),
+  /** The story of the plain network. */
+  story: v.exactOptional(Story),
   /** The names of the simulation's main views, and that of `main`. */
   views: v.exactOptional(v.object({ names: v.array(v.string()), shown: v.nullable(v.string()) })),
   /**

@@ -88,10 +88,12 @@ export function describeRun(
   const events = step > 0 ? trace.eventsOf(step) : [];
   const described = simulator.nodes.map(describeNode);
   const main = drawMainView(definition, system, moment);
+  const story = definition.story?.(moment);
   const inFlight = messagesInFlight(definition, simulator, nameOf);
   return {
     simulationId: definition.type,
     title: definition.title,
+    ...(story && { story }),
     head: { step: run.steps, time: trace.timeOf(run.steps), eventCount: trace.length },
     nodes: simulator.nodes.map((node, id) => ({
       ...buildNodeView(

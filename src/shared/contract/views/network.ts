@@ -193,7 +193,7 @@ const Majority = v.object({ nodes: v.array(index), total: index, needs: index, t
 export type Majority = v.InferOutput<typeof Majority>;
 
 /** The decisive messages of the latest operation, such as a write or an election. They stay until the next one. */
-const Story = v.object({ title: v.string(), steps: v.array(StoryStep), majority: v.exactOptional(Majority) });
+export const Story = v.object({ title: v.string(), steps: v.array(StoryStep), majority: v.exactOptional(Majority) });
 export type Story = v.InferOutput<typeof Story>;
 
 export const NetworkView = v.object({

@@ -20,6 +20,7 @@ import type {
 } from '../../../shared/contract/simulation.ts';
 import type { Remark } from '../../../shared/contract/views/tone.ts';
 import type { MainView } from '../../../shared/contract/views/main-view.ts';
+import type { Story } from '../../../shared/contract/views/network.ts';
 import { Monitors, type Monitor, type Property } from '../../../engine/check/monitor.ts';
 import type { SearchProblem } from '../../../engine/check/search/goals.ts';
 import type { Subject } from '../../../engine/check/shrinking/failing-run.ts';
@@ -320,6 +321,8 @@ export interface SimulationDefinition<Message> {
   hasView?(name: string, values: Values): boolean;
   /** The view of a run for which no scene has picked one; the network by default. */
   readonly defaultView?: string;
+  /** The messages that stay in the plain network. A network view of the simulation's own has its own story. */
+  story?(moment: TracedMoment<Message>): Story | undefined;
 }
 
 type Mandatory =

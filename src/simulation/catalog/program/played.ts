@@ -12,6 +12,7 @@ import {
   type ProgramProcess,
 } from './definition.ts';
 import { narrateProgramStep } from './narration.ts';
+import { drawPlainStory, tellProgram } from './story.ts';
 import { describeWordedMessage, describeWordedNode, labelNode } from './worded.ts';
 import { labelMessage, nameNode, rangeOfNodes, type ProgramWords } from './words.ts';
 
@@ -48,6 +49,7 @@ export function playedSimulation(words: ProgramWords, takesCommands: boolean): S
     describeMessage: ({ content }) => describeWordedMessage(content),
     narrateStep: (step) =>
       takesCommands && isIdleAfterStart(step) ? AWAITING_COMMAND : narrateProgramStep(step, words, contentOf),
+    story: (moment) => drawPlainStory(tellProgram, moment),
     views: {
       sequence: (moment) =>
         buildSequenceView(moment, {

@@ -11,6 +11,7 @@ import { SEED_PARAMETER } from '../../catalog/kit/common-parameters.ts';
 import { defineSimulation, type RunMoment, type SimulationDefinition } from '../../catalog/kit/definition.ts';
 import { describeMessage, describeNode, narrateTimer } from '../../catalog/program/appearance.ts';
 import { narrateProgramStep } from '../../catalog/program/narration.ts';
+import { drawPlainStory, tellRecord } from '../../catalog/program/story.ts';
 import { describeWordedMessage, describeWordedNode } from '../../catalog/program/worded.ts';
 import type { RecordedSystem } from './in-file.ts';
 import { drawFailingRaft, showsRaft } from './raft.ts';
@@ -67,6 +68,7 @@ export function learnerSimulation(
       sequence: (moment) => drawFailingRun(moment, recordAt(moment), task),
     },
     ...(!task.requests && {
+      story: (moment) => drawPlainStory(tellRecord, moment),
       describeNode: (node) => describeWordedNode(words, node),
       describeMessage: describeWordedMessage,
       narrateStep: (step) => narrateProgramStep(step, words, (message) => message),

@@ -4,6 +4,7 @@ import type { NetworkView } from '../../../shared/contract/views/network.ts';
 import type { PicturedMoment } from '../../catalog/kit/definition.ts';
 import { drawLearnersNetwork } from '../../catalog/program/raft/network.ts';
 import { readRaftState } from '../../catalog/program/raft/state.ts';
+import { tellRecord } from '../../catalog/program/story.ts';
 
 export function showsRaft({ nodes }: RunRecord): boolean {
   return nodes.some(([firstLife = []]) => readRaftState(firstLife.find(({ shown }) => shown !== undefined)?.shown));
@@ -13,6 +14,7 @@ export function drawFailingRaft(moment: PicturedMoment<unknown>, { failure, node
   const evidence = failure && moment.step <= failure.step ? (failure.evidence ?? []) : [];
   return drawLearnersNetwork(moment, {
     contentOf: (message) => message,
+    tell: tellRecord,
     expectsEntries: nodes.some((lives) => lives.some((turns) => turns.some(showsEntries))),
     evidenceOf(node) {
       const index = evidence.findLastIndex((each) => each.node === node && each.step <= moment.step);

@@ -38,6 +38,16 @@ const vote = (granted, term = 1) => ({ kind: 'vote', term, granted });
 const entry = (term, command) => ({ term, command });
 
 describe('the picture of a learner’s Raft', () => {
+  it('keeps the recorded messages without heartbeats, and claims no majority in its story', async () => {
+    const heartbeat = { kind: 'append', term: 1, entries: [] };
+    const { story } = await election('leader', [[vote(true), heartbeat], [vote(true)], [vote(false)]]);
+    assert.deepEqual(
+      story.steps.map(({ text }) => text),
+      ['n0 sent “request-vote” to n1, n2, n3 and n4', 'n1 and n2 sent “vote ✓” to n0', 'n3 sent “no vote” to n0'],
+    );
+    assert.equal(story.majority, undefined);
+  });
+
   it('counts each voter once, and neither refusals nor votes of another term', async () => {
     const { nodes } = await election('candidate', [[vote(true), vote(true)], [vote(false)], [vote(true, 0)]]);
     assert.deepEqual(

@@ -45,6 +45,7 @@ export function plainNetwork(view: SimulationView): NetworkView {
     tiers: [],
     groups: elements.groups,
     flights: flights.filter(({ from, to }) => from !== to),
+    ...(view.story && { story: view.story }),
     cuts: view.cuts.filter(({ from, to }) => from !== to),
     links: [
       ...(changedLinks.length < nodes.length * (nodes.length - 1) ? changedLinks : []).map(({ from, to }) => ({

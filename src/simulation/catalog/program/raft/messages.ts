@@ -85,8 +85,13 @@ export function labelOf(message: unknown): string {
 
 /** Acks, heartbeats and their answers are drawn as dots. @param request the message that its sender had just received */
 export function isRoutine(message: unknown, request: unknown): boolean {
+  return isHeartbeatOrAnswer(message, request) || labelOf(message) === 'ack';
+}
+
+/** A refusal is news even if it answers a heartbeat. */
+export function isHeartbeatOrAnswer(message: unknown, request: unknown): boolean {
   const isAnswer = isHeartbeat(request) && countIn(message, 'term') === countIn(request, 'term');
-  return findField(message, 'success') !== false && (isHeartbeat(message) || isAnswer || labelOf(message) === 'ack');
+  return findField(message, 'success') !== false && (isHeartbeat(message) || isAnswer);
 }
 
 function isHeartbeat(message: unknown): boolean {

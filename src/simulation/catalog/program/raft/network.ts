@@ -7,6 +7,7 @@ import type { Envelope } from '../../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { buildNetworkView, remark, buildTally, type NodeLook } from '../../kit/views/network.ts';
 import { withholdTick } from '../../raft/counts.ts';
+import type { Teller } from '../story.ts';
 import type { ContentOf } from '../words.ts';
 import { logTable } from './log-table.ts';
 import { grantIn, findGroup, isRoutine, labelOf, readRecentHistory, votesFor, type History } from './messages.ts';
@@ -28,13 +29,17 @@ const RING: readonly LegendEntry[] = [
 
 export interface Reading {
   readonly contentOf: ContentOf;
+  readonly tell: Teller;
   /** Whether the logs have their place before there is an entry, so that the servers don't move. */
   readonly expectsEntries: boolean;
   /** The number of a node's latest event in the story of a failure. */
   evidenceOf?(node: number): number | undefined;
 }
 
-export function drawLearnersNetwork(named: Moment, { contentOf, expectsEntries, evidenceOf }: Reading): NetworkView {
+export function drawLearnersNetwork(
+  named: Moment,
+  { contentOf, tell, expectsEntries, evidenceOf }: Reading,
+): NetworkView {
   // A disc has no room for "server 0".
   const shortName = (node: number): string => named.nameOf(node).replace(/^server /, 'S');
   const moment = { ...named, nameOf: Object.assign(shortName, named.nameOf) };
@@ -87,6 +92,8 @@ export function drawLearnersNetwork(named: Moment, { contentOf, expectsEntries, 
       return { ...look, ...(tally && { tally }), ...(evidence && { caption: remark(marked, 'bad') }) };
     },
     labelOf: (message) => labelOf(contentOf(message)),
+    // The evidence of a failure has numbers of its own.
+    story: hasEvidence ? undefined : tell(moment),
     ...(isOneGroup && { voters: { nodes: servers.map(({ id }) => id), noun: 'servers' } }),
     ...((expectsEntries || cells.length > 0) && { table }),
     legend: [
