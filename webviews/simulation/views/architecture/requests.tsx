@@ -1,6 +1,7 @@
 /** The latest requests with their results. The one that is drawn also lists its steps. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TracedRequest } from '../../../../src/shared/contract/views/architecture.ts';
+import { StepLine } from '../../../kit/pictures/steps.tsx';
 import { Toned } from '../../../kit/pictures/tones.tsx';
 import { isNotable, isTrouble } from './steps.ts';
 import { tagsOf, toneOf } from './text.ts';
@@ -34,19 +35,18 @@ export function Requests({ requests, drawn, onPick, onPoint }: RequestsProps) {
           {id === drawn?.id && (
             <ol onPointerLeave={() => onPoint(null)}>
               {steps.map((step, index) => (
-                <li
+                <StepLine
                   key={index}
+                  number={skipped + index + 1}
+                  tone={toneOf(step)}
                   data-usual={(steps.some(isTrouble) && !isNotable(step)) || undefined}
                   onPointerEnter={() => onPoint(index)}
                 >
-                  <b data-tone={toneOf(step)}>{skipped + index + 1}</b>
-                  <span>
-                    {step.text}{' '}
-                    {tagsOf(step).map((tag) => (
-                      <Toned key={tag.text} remark={tag} />
-                    ))}
-                  </span>
-                </li>
+                  {step.text}{' '}
+                  {tagsOf(step).map((tag) => (
+                    <Toned key={tag.text} remark={tag} />
+                  ))}
+                </StepLine>
               ))}
             </ol>
           )}
