@@ -27,10 +27,10 @@ async function watch(system, milliseconds, script) {
 
 /** Each case has a run, what it has to show at some step, and what it must never show. */
 const CASES = {
-  'a phase that timed out is crossed, and names who was missing': [
+  'a vote that timed out names who was missing': [
     [twoPhase(), 600, 'at 1ms { crash p2 c does "T1" }'],
-    /✗ Prepare: no vote from Hotels in time/,
-    /✓ Prepare/,
+    /No vote came from Hotels in time/,
+    /3 yes ✓/,
   ],
   'the timer for votes resends a commit that is already decided': [
     [twoPhase(), 450, 'at 1ms { c does "T1" } at 150ms { crash p2 }'],
@@ -39,13 +39,13 @@ const CASES = {
   ],
   'a participant that aborts early ends no phase': [
     [twoPhase(), 100, 'at 1ms { c does "T1" p3 does "T1" }'],
-    /→ Prepare: waiting for Flights, Hotels and Cars; • Commit or abort/,
-    /✓/,
+    /step 1: Coordinator asked each to prepare/,
+    /✓|sent its decision/,
   ],
   'a no vote is in the table': [
     [twoPhase(), 400, 'at 1ms { p2 does "T1" c does "T1" }'],
     /Hotels: Vote: no; Decision: abort/,
-    /✓ Prepare/,
+    /3 yes ✓/,
   ],
   'votes after the timeout aren’t counted': [
     [twoPhase(), 400, `at 1ms { c does "T1" } at 100ms { fire 'votes T1' of c }`],
@@ -77,7 +77,7 @@ const CASES = {
       700,
       'at 1ms { c does "T1" wait 1ms drop first prepare to p3 } at 100ms { c does "T2" } at 200ms { crash c }',
     ],
-    /✗ Prepare: Coordinator crashed before it had every vote/,
+    /Coordinator crashed before deciding/,
     /can’t know/,
   ],
   'a coordinator that presumes commit is told as such, with the rule that it breaks': [
@@ -97,7 +97,7 @@ const CASES = {
   'a participant that commits without the precommit has still missed it': [
     [THREE_PHASE, 600, 'at 1ms { c does "T1" wait until precommitted happens at c drop first precommit to p3 }'],
     /Cars: Vote: yes; Precommit: missing; Decision: commit/,
-    /✓ Precommit|Precommit: done/,
+    /Precommit: done/,
   ],
   'a split names the participant that missed the precommit': [
     [

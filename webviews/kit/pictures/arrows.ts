@@ -27,6 +27,7 @@ export const LABEL_STEP = 13;
 const LABEL_GAP = 2;
 /** Where a label may stand along its line, from the best place to the worst. Each costs one more than the last. */
 const SHARES = [0.5, 0.62, 0.38, 0.72, 0.28, 0.82, 0.18];
+const DIRECTIONS = 24;
 const HEAD = 9;
 const CORNER_RADIUS = 8;
 
@@ -124,4 +125,14 @@ function* listCandidates(line: Line, wish: LabelWish, room: Size): Generator<Can
         interpolatePoint(line.start, line.end, share),
         rows.length * LABEL_STEP + SHARES.length + beyond,
       );
+  // In a crowded picture, the nearest free place may lie in any direction.
+  const middle = pointOn(line, 0.5);
+  for (let radius = LABEL_STEP; radius <= reach; radius += LABEL_STEP)
+    for (let turn = 0; turn < DIRECTIONS; turn++) {
+      const angle = (2 * Math.PI * turn) / DIRECTIONS;
+      yield candidateAt(
+        { x: middle.x + radius * Math.cos(angle), y: middle.y + radius * Math.sin(angle) },
+        rows.length * LABEL_STEP + SHARES.length + reach + radius,
+      );
+    }
 }

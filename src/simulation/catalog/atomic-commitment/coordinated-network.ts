@@ -12,7 +12,6 @@ import type { Story } from '../kit/views/story.ts';
 import { countVotes } from './answers.ts';
 import { explainLockOut } from './blocking.ts';
 import { drawCoordinatedTable, drawCoordinatorDecision } from './coordinated-table.ts';
-import { explainPhases } from './phases.ts';
 import { describeParticipant, findLock, readStanding, tallyVotes } from './records.ts';
 import { findDecision, findSubject, type CommitNote, type Subject } from './subject.ts';
 
@@ -28,14 +27,12 @@ interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'wor
   readonly presumption?: string;
   /** The participant that has taken the coordinator's place, if one has. */
   findSuccessor?(subject: Subject): NodeId | undefined;
-  /** The card that takes the place of the phases once a transaction has left its usual way. */
+  /** The card that explains a transaction that has left its usual way. */
   explainTrouble(subject: Subject): Reasoning | undefined;
   /** What a participant knows besides its locks. */
   describeKnowledge(participant: Node<Message>, subject: Subject | undefined): NonNullable<NodeLook['fields']>[number];
   /** The story of a transaction, whose messages stay in the picture. */
-  tell?(subject: Subject): Story;
-  /** The earlier messages that the step rests on. */
-  recall?(subject: Subject): NetworkOptions<Message>['recalled'];
+  tell(subject: Subject): Story;
   isBlocked(participant: Node<Message>, transaction: TransactionId): boolean;
 }
 
@@ -74,8 +71,7 @@ export function drawCoordinatedNetwork<Message extends CommitMessage>(
   const records = drawCoordinatedTable(moment, subject, coordinators, drawPrecommit);
   return buildNetworkView<Message>(moment, {
     words,
-    story: latest && options.tell?.(latest),
-    recalled: subject && options.recall?.(subject),
+    story: latest && options.tell(latest),
     isObsolete({ from, to, message }) {
       if (message.type === 'vote') return findDecision(findSubject(moment, message.transaction)!, to) === 'abort';
       // While another transaction is the news, the blocked one's inquiries only repeat themselves.
@@ -101,9 +97,7 @@ export function drawCoordinatedNetwork<Message extends CommitMessage>(
         : [];
     }),
     table: (subject && options.replaceTable?.(records, subject)) ?? records,
-    reasoning:
-      lockOut ??
-      (subject && (options.explainTrouble(subject) ?? explainPhases(subject, drawPrecommit !== undefined, moment))),
+    reasoning: lockOut ?? (subject && options.explainTrouble(subject)),
   });
 }
 

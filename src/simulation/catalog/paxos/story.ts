@@ -45,7 +45,10 @@ export function tellBallot(acceptors: number, moment: Moment): Story | undefined
   // The first phase's majority stays until the second has an answer, because the proposed value rests on it.
   const retreat = findRetreat(start, moment);
   const accepted = arrivedBefore(acceptances, retreat);
-  const [counted, noun] = accepted.length > 0 ? [accepted, 'accepts'] : [arrivedBefore(promises, retreat), 'promises'];
+  const [counted, noun] =
+    accepted.length > 0 || (proposal && refusals.length > 0)
+      ? [accepted, 'accepts']
+      : [arrivedBefore(promises, retreat), 'promises'];
   return {
     title: `Ballot #${ballot}`,
     steps: [

@@ -32,7 +32,7 @@ export function tellElection(candidate: NodeId, notes: Notes, moment: Moment): S
   // A run may begin with a leader.
   if (!start) return undefined;
   const campaign = readCampaign(start, notes, moment);
-  const { term, grants, voters, hasWon } = campaign;
+  const { term, grants, voters } = campaign;
   const isPreVote = start.note.note === 'pre-election';
   const noun = isPreVote ? 'pre-vote' : 'vote';
   const name = nameOf(candidate);
@@ -48,7 +48,6 @@ export function tellElection(candidate: NodeId, notes: Notes, moment: Moment): S
         tone: 'good',
         messages: grants,
       },
-      hasWon && { text: `${name} became the leader of term ${term}`, label: 'elected', tone: 'good', node: candidate },
     ],
     majority: countMajority(voters, `${noun}s for ${name} counted`, notes, moment),
   };
@@ -98,7 +97,7 @@ function tellRequests({ node, note }: Start, { term, requests }: Campaign, { nam
   const noun = isPreVote ? 'pre-votes' : 'votes';
   return {
     text: `${name} ${hasTimedOut ? 'timed out and ' : ''}asked for ${noun} in term ${term}`,
-    label: `${name} asks for ${noun}`,
+    label: `${name} asks`,
     messages: requests,
   };
 }

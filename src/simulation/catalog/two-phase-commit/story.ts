@@ -66,7 +66,7 @@ function tellDecisions(subject: Subject, moment: Moment): DatedStep[] {
     const { decision } = first.message;
     return {
       event: first.id,
-      text: describe(first) ?? `${nameSenders(messages, nameOf)} knew, and answered ${decision}`,
+      text: describe(first) ?? `${nameSenders(messages, nameOf)} answered ${decision}`,
       label: decision,
       tone: decision === 'commit' ? 'good' : 'warning',
       messages,

@@ -8,17 +8,20 @@
  *   `check(moment)` then yields a sentence for each false thing on the screen.
  */
 import { playFreely } from './free-play.ts';
+import { StoryReader } from './stories.ts';
 
 /** @returns how many steps were checked, and a report on the first false one, if there is one */
 export async function auditRun({ simulator, variants, steps, start }, seed) {
   let reader;
+  const stories = new StoryReader();
   let eventsRead = 0;
   let checked = 0;
   for await (const moment of playFreely(simulator, seed, { steps, variants })) {
     const { view, values, trace, step, clicks } = moment;
     reader ??= start(values);
-    while (eventsRead < trace.eventsUntil(step)) reader.read(trace.at(eventsRead++));
-    const faults = [...reader.check(moment)];
+    for (; eventsRead < trace.eventsUntil(step); eventsRead++)
+      for (const each of [reader, stories]) each.read(trace.at(eventsRead));
+    const faults = [...reader.check(moment), ...stories.checkArrows(view)];
     checked++;
     if (faults.length > 0)
       return {

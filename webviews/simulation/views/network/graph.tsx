@@ -17,8 +17,8 @@ import { NodeFigure } from './node.tsx';
 import { hueOf } from '../../../kit/pictures/tones.tsx';
 import { layOutQuorumFrames, QUORUM_LANE, chooseQuorumSide } from './quorums.ts';
 import { listSides, divideIntoRegions, type Region } from './regions.ts';
-import { areasOf, routeFlights } from './routes.ts';
-import { layOutStory, listUntoldFlights } from './story-layout.ts';
+import { areasOf } from './routes.ts';
+import { layOutStory, routeAroundStory } from './story-layout.ts';
 import { StoryArrows, StoryNumbers } from './story.tsx';
 import { areCrowded } from '../../../kit/pictures/message-routes.ts';
 import { Capsules, Wires } from '../../../kit/pictures/messages.tsx';
@@ -91,18 +91,16 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
   );
   // A quorum's frame already shows a majority.
   const counted = quorumFrames.length > 0 ? [] : (view.story?.majority?.nodes ?? []);
-  const numbers = story.numbers.map(({ box }) => box);
-  const routes = routeFlights(
-    listUntoldFlights(view),
-    figures,
-    { ...stage, obstacles: [...obstacles, ...numbers] },
-    hasRows,
-  );
+  const { routes, numbers } = routeAroundStory(view, story, figures, stage, hasRows);
   const links = layOutLinks(
     view,
     isPartitioned,
     figures,
-    [...headings, ...numbers, ...verdicts.map(({ box }) => box), ...routes.flatMap(({ capsule }) => capsule ?? [])],
+    [
+      ...headings,
+      ...[...numbers, ...verdicts].map(({ box }) => box),
+      ...routes.flatMap(({ capsule }) => capsule ?? []),
+    ],
     size,
     measure,
   );
@@ -171,7 +169,7 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
             </span>
           ),
       )}
-      <StoryNumbers numbers={story.numbers} />
+      <StoryNumbers numbers={numbers} />
       <Capsules routes={routes} />
     </div>
   );

@@ -38,7 +38,7 @@ export function TallySlots({ tally: { yes, no, answers, total, needs, isWithheld
           />
         ))}
       </span>
-      {text}
+      {text && <span>{text}</span>}
     </span>
   );
 }

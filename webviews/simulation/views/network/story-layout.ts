@@ -9,11 +9,11 @@ import type {
 import type { Tone } from '../../../../src/shared/contract/views/tone.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { cutLine, measureLine, pointOn, type Line } from '../../../kit/pictures/arrows.ts';
-import { centerRectAt, clipSegment, type Rect } from '../../../kit/pictures/geometry.ts';
+import { centerRectAt, clipSegment, overlaps, type Rect } from '../../../kit/pictures/geometry.ts';
 import { placeLabel, type Candidate } from '../../../kit/pictures/labels.ts';
-import { stopAt, type Stage } from '../../../kit/pictures/message-routes.ts';
+import { stopAt, type Route, type Stage } from '../../../kit/pictures/message-routes.ts';
 import type { Figure } from './figures.ts';
-import { areasOf, LANE, routeBetween } from './routes.ts';
+import { areasOf, LANE, routeBetween, routeFlights } from './routes.ts';
 
 interface Look {
   readonly key: string;
@@ -49,6 +49,8 @@ const SPREAD = { pixels: 34, share: 0.6 };
 /** A number moves this many pixels along its line before it covers another line, or stands beside its own. */
 const COST = { crossing: 40, aside: 60 };
 const SEARCH_STEP = 5;
+/** How far to the right of its line a number may stand. */
+const ASIDES = [0, 0.5, -0.5, 1, -1, 1.5, -1.5, 2, -2, 2.5].map((share) => share * SIZE);
 
 export function layOutStory(
   story: Story | undefined,
@@ -88,7 +90,10 @@ export function layOutStory(
       // A link's numbers ascend from the node that spoke first.
       const gap = Math.min(SPREAD.pixels / measureLine(line), SPREAD.share / link.length);
       const offset = (index - (link.length - 1) / 2) * gap * (from === link[0]!.from ? 1 : -1);
-      const candidates = listPlaces(line, 0.5 + offset, step.isBold ? measure(text) + LABEL_PADDING : SIZE);
+      const width = step.isBold ? measure(text) + LABEL_PADDING : SIZE;
+      // A label would cover the arrow in the other direction, so it stands beside its own.
+      const isAside = step.isBold && link.some((other) => other.from === to);
+      const candidates = listPlaces(line, 0.5 + offset, width, isAside ? measureClearance(line, width) : 0);
       const box = placeLabel(candidates, { taken, room, penalty })?.boxes[0];
       if (!box) continue;
       taken.push(box);
@@ -98,10 +103,33 @@ export function layOutStory(
   return { lines, numbers };
 }
 
-/** Leaves out the lost messages that the story already draws. */
-export function listUntoldFlights({ flights, story }: NetworkView): readonly Flight[] {
+/** Labels the live messages around the story's numbers. If the step's own finds no room, the numbers give way to it. */
+export function routeAroundStory(
+  view: NetworkView,
+  { numbers }: StoryLayout,
+  figures: ReadonlyMap<number, Figure>,
+  stage: Stage,
+  hasRows: boolean,
+): { readonly routes: readonly Route[]; readonly numbers: readonly StoryNumber[] } {
+  const flights = listUntoldFlights(view);
+  const obstacles = [...stage.obstacles, ...numbers.map(({ box }) => box)];
+  const around = routeFlights(flights, figures, { ...stage, obstacles }, hasRows);
+  const current = around.filter(({ flight }) => flight.weight === 'current');
+  if (numbers.length === 0 || current.length === 0 || current.some(({ capsule }) => capsule))
+    return { routes: around, numbers };
+  const routes = routeFlights(flights, figures, stage, hasRows);
+  return {
+    routes,
+    numbers: numbers.filter(({ box }) => !routes.some(({ capsule }) => capsule && overlaps(capsule, box))),
+  };
+}
+
+/** Leaves out the lost messages whose way already ends in one of the story's crosses. */
+function listUntoldFlights({ flights, story }: NetworkView): readonly Flight[] {
   const losses = story?.steps.flatMap(({ arrows }) => arrows.filter(({ fate }) => fate === 'lost')) ?? [];
-  return flights.filter(({ id, fate }) => fate !== 'lost' || losses.every((loss) => loss.id !== id));
+  return flights.filter(
+    ({ from, to, fate }) => fate !== 'lost' || !losses.some((loss) => loss.from === from && loss.to === to),
+  );
 }
 
 /** A message that a partition has blocked ends there. */
@@ -123,15 +151,22 @@ function numberNodes(steps: readonly StoryStep[], figures: ReadonlyMap<number, F
   });
 }
 
-function listPlaces(line: Line, wanted: number, width: number): Candidate[] {
+/** How far from a line the middle of a label has to be, so that the label only touches it. */
+function measureClearance({ start, end }: Line, width: number): number {
+  const [across, down] = [Math.abs(end.x - start.x), Math.abs(end.y - start.y)];
+  return (down * width + across * SIZE) / (2 * (Math.hypot(across, down) || 1));
+}
+
+/** @param wanted the best share of the line's way @param offset the best distance to its right */
+function listPlaces(line: Line, wanted: number, width: number, offset: number): Candidate[] {
   const length = measureLine(line);
   // The arrowhead stays clear, if the line is long enough for that.
   const last = Math.max(length / 2, length - SIZE);
   const places: Candidate[] = [];
   for (let gone = Math.min(last, SIZE / 2); gone <= last; gone += SEARCH_STEP)
-    for (const aside of [0, SIZE / 2, -SIZE / 2, SIZE])
+    for (const aside of [...ASIDES, -offset])
       places.push({
-        boxes: [centerRectAt(pointOn(line, gone / (length || 1), aside), { width, height: SIZE })],
+        boxes: [centerRectAt(pointOn(line, gone / (length || 1), offset + aside), { width, height: SIZE })],
         cost: Math.abs(gone - wanted * length) + (Math.abs(aside) / SIZE) * 2 * COST.aside,
       });
   return places.sort((one, other) => one.cost - other.cost);

@@ -46,11 +46,10 @@ export const StoryKey = memo(({ story: { title, steps, majority } }: { readonly 
       {steps.map(({ text, label, tone, loss }, index) => (
         <StepLine key={index} number={index + 1} tone={tone}>
           <span class="story-text">{text}</span>
-          <span class="story-label">{label}</span>
+          <span class="story-label">{label}</span>{' '}
           {loss && (
             <span class="story-loss">
-              {' ✕'}
-              <span class="story-text">{`\u00A0${loss}`}</span>
+              ✕<span class="story-text">{`\u00A0${loss}`}</span>
             </span>
           )}
         </StepLine>

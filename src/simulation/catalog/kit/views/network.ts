@@ -40,8 +40,6 @@ export interface NetworkOptions<Message> extends Partial<
   readonly reasoning?: Reasoning | undefined;
   /** The latest operation, whose decisive messages stay in the picture. */
   readonly story?: Story | undefined;
-  /** Earlier messages that the step rests on, such as the votes of a majority. They are drawn again. */
-  readonly recalled?: readonly (Envelope<Message> & { readonly isLost?: boolean })[] | undefined;
   /** Describes how a node is drawn. Returning undefined leaves the node out of the picture. */
   describeNode(node: Node<Message>): NodeLook | undefined;
   /** Returns a message's short label. A message without one is drawn as a plain dot, like a heartbeat. */
@@ -92,7 +90,7 @@ export function buildNetworkView<Message>(
     ...(voters && { voters }),
     ...(quorums && { quorums }),
     ...(waits && { waits }),
-    flights: addRecalledFlights(listFlights(moment, options), options).filter(isDrawn),
+    flights: listFlights(moment, options).filter(isDrawn),
     ...(story && { story }),
     cuts: simulator.network.cuts().filter(isDrawn),
     // A degraded link is only marked if some other link is normal, since marking all of them would show nothing.
@@ -106,23 +104,6 @@ export function buildNetworkView<Message>(
   };
 }
 
-/**
- * Adds the earlier messages that this step depends on. They are highlighted like the step's own messages, unless a hue
- * already sets them apart.
- */
-function addRecalledFlights<Message>(flights: Flight[], options: NetworkOptions<Message>): Flight[] {
-  const { recalled = [], hueOf } = options;
-  if (recalled.length === 0) return flights;
-  const earlier = recalled
-    .filter(({ id }) => flights.every((flight) => flight.id !== id))
-    .map((envelope): Flight => ({
-      ...describeEnvelope(envelope, options),
-      fate: envelope.isLost ? 'lost' : 'arrived',
-      weight: envelope.isLost || hueOf?.(envelope.message) === undefined ? 'current' : 'normal',
-    }));
-  return numberByArrival([...earlier, ...flights]);
-}
-
 function describeEnvelope<Message>(
   envelope: Envelope<Message>,
   { labelOf, hueOf, isRefusal }: Pick<NetworkOptions<Message>, 'labelOf' | 'hueOf' | 'isRefusal'>,
@@ -131,22 +112,6 @@ function describeEnvelope<Message>(
   const hue = hueOf?.(message);
   const color = isRefusal?.(message) ? { isRefusal: true } : hue !== undefined && { hue };
   return { id, from, to, label: labelOf(message, envelope) ?? '', sentAt, arrivesAt, ...color };
-}
-
-/**
- * Numbers the prominent messages by their order of arrival, because the picture shows earlier and current ones
- * together. Messages with the same label share a number.
- */
-function numberByArrival(flights: readonly Flight[]): Flight[] {
-  const prominent = flights.filter(({ fate, weight }) => fate === 'arrived' || weight === 'current');
-  const labels = [
-    ...new Set(prominent.toSorted((one, other) => one.arrivesAt - other.arrivesAt).map(({ label }) => label)),
-  ];
-  return flights.map((flight) =>
-    labels.length > 1 && prominent.includes(flight)
-      ? { ...flight, label: `${labels.indexOf(flight.label) + 1}. ${flight.label}` }
-      : flight,
-  );
 }
 
 export function remark(text: string, tone: Tone = 'plain'): Remark {

@@ -1,6 +1,7 @@
 /** Audits two- and three-phase commit. It counts the votes and acknowledgments that reach each coordinator itself. */
 import { checkClaims, findNode, namesExactly } from '../claims.ts';
 import { Participants } from '../participants.ts';
+import { withCommitStory } from '../story-rules.ts';
 import { checkSteps } from '../story-steps.ts';
 import { listThreePhaseSteps } from './commit-stories.ts';
 
@@ -8,7 +9,11 @@ const listFlaws = (count) => Array.from({ length: count }, (_, index) => ({ flaw
 const SIZES = [{ participants: 2 }, { participants: 5 }, { coordinators: 2 }, { transactionsEvery: 500_000 }];
 
 export const AUDITORS = [
-  { simulator: 'two-phase-commit', variants: [...SIZES, { duplication: 0.3 }, ...listFlaws(5)], start },
+  withCommitStory({
+    simulator: 'two-phase-commit',
+    variants: [...SIZES, { duplication: 0.3 }, ...listFlaws(5)],
+    start,
+  }),
   { simulator: 'three-phase-commit', variants: [...SIZES, ...listFlaws(7)], start: startThreePhase },
 ];
 
@@ -40,9 +45,7 @@ function start() {
 
 /** A coordinator collects votes, and then acknowledgments of its precommit, until it decides or crashes. */
 function followCoordinator(rounds, { kind, node, payload }) {
-  if (kind === 'crash')
-    for (const round of rounds.values())
-      if (round.coordinator === node && round.awaits) Object.assign(round, { crashedIn: round.awaits, awaits: null });
+  if (kind === 'crash') for (const round of rounds.values()) if (round.coordinator === node) round.awaits = null;
   const { note, message, from, participants, decision } = payload ?? {};
   const transaction = (message ?? payload)?.transaction;
   if (note === 'began')
@@ -57,7 +60,7 @@ function followCoordinator(rounds, { kind, node, payload }) {
     if (message.type === 'vote') round.votes.set(from, message.yes);
     else round.acks.add(from);
   }
-  if (note === 'precommitted') Object.assign(round, { awaits: 'acknowledgement', hasPrecommitted: true });
+  if (note === 'precommitted') round.awaits = 'acknowledgement';
   if (note === 'forgotten') round.isForgotten = true;
   if (note === 'decided') Object.assign(round, { awaits: null, decision });
 }
@@ -109,36 +112,6 @@ function listCardRules({ view, nodes, rounds, subject, round }) {
   const hasPrecommit = (node) => nodes.list('precommitted', subject, node).length > 0;
   const hasCommitRecord = () => nodes.hasLogged(round.coordinator, subject, 'commit') && !round.isForgotten;
   return [
-    [/^line: ✓ Prepare:/, () => isUnanimous(round)],
-    [/^line: ✗ Prepare: (.+) voted no$/, (_, name) => round.votes.get(findNode(view, name)) === false],
-    [
-      /^line: ✗ Prepare: no vote from (.+) in time$/,
-      (_, names) => round.decision === 'abort' && namesExactly(view, names, listUnheard(round)),
-    ],
-    [/^line: ✗ Prepare: .+ crashed/, () => round.crashedIn === 'vote'],
-    [/^line: Prepare: waiting for (.+)$/, (_, names) => round.awaits && namesExactly(view, names, listUnheard(round))],
-    [/^line: ✓ Precommit:/, () => listUnacknowledged(round).length === 0],
-    [
-      /^line: ✗ Precommit: no ack from (.+?)(?: in time)?$/,
-      (_, names) => !round.awaits && namesExactly(view, names, listUnacknowledged(round)),
-    ],
-    [/^line: ✗ Precommit: .+ crashed/, () => round.crashedIn === 'acknowledgement'],
-    [/^line: ✗ Precommit: skipped$/, () => round.decision === 'commit' && !round.hasPrecommitted],
-    [
-      /^line: ✓ (Commit|Abort)/,
-      () => (round.decision || round.crashedIn) && !round.participants.some((node) => nodes.isInDoubt(node, subject)),
-    ],
-    [
-      /^line: ✗ (?:Commit|Abort): (.+) crashed, and still/,
-      (_, names) =>
-        namesExactly(
-          view,
-          names,
-          [...nodes.crashed].filter((node) => nodes.isInDoubt(node, subject)),
-        ),
-    ],
-    [/^line: (?:[✓✗] )?Commit:/, () => nodes.listDeciders(subject, 'commit').length > 0],
-    [/^line: (?:[✓✗] )?Abort:/, () => nodes.listDeciders(subject, 'commit').length === 0],
     [/^card: What the participants can’t know$|^strip, Coordinator: ✗ crashes$/, isOrphaned],
     [
       /^card: (\S+) needs (\S+)’s locks$/,

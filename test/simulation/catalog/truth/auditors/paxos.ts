@@ -1,4 +1,5 @@
 /** Reads from the messages of a Paxos trace who promised and accepted what, and compares the picture with that. */
+import { withPaxosStory } from '../story-rules.ts';
 import { beginsStep, judgeClaims, judgeTally, namesIn, setIn } from './claims.ts';
 
 export const AUDITORS = [
@@ -16,7 +17,7 @@ export const AUDITORS = [
       return { read: (event) => run.read(event), check: ({ view }) => check(run, view) };
     },
   },
-];
+].map(withPaxosStory);
 
 class PaxosRun {
   /** Each ballot's proposer, its value, and the answers that reached the proposer in time. */

@@ -1,4 +1,5 @@
 /** Rebuilds the servers' terms, roles and logs from a Raft trace, and compares the picture with them. */
+import { withRaftStory } from '../story-rules.ts';
 import { beginsStep, judgeClaims, judgeTally, namesIn, setIn, watchClients } from './claims.ts';
 
 const KEEPS_CONFLICTING_ENTRIES = 4;
@@ -23,7 +24,7 @@ export const AUDITORS = [
       return { read: (event) => run.read(event), check: ({ view }) => check(run, view) };
     },
   },
-];
+].map(withRaftStory);
 
 class RaftRun {
   /** For each term, its winners. For each index, the terms of the entries that leaders committed there. */

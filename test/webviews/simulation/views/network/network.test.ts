@@ -127,6 +127,26 @@ describe('the network view', () => {
     },
   };
 
+  it('keeps a write’s numbered arrows and their key, in a phone’s width and in a wide panel', async () => {
+    const session = createSession('raft', { nodes: 3 });
+    await session.seek({ time: 700_000 });
+    await session.act({ kind: 'command', node: 3, command: 'set x 1' });
+    await session.seek({ time: 3_000_000 });
+    const { story } = (await session.snapshot()).main;
+    const numbers = story.steps.flatMap(({ arrows }, index) => arrows.map(() => String(index + 1)));
+    const { page } = await show(session, { reducedMotion: true, kept: { look: { tools: false, isPaused: true } } });
+    for (const [width, words] of [
+      [390, 'OK'],
+      [1280, 'without waiting for the rest'],
+    ]) {
+      await page.setViewportSize({ width, height: 700 });
+      await page.locator('.story-key').getByText(words).locator('visible=true').waitFor();
+      await expectNothingOverlaps(page, `at ${width} px`);
+      const drawn = await page.locator('.network-graph > .step-number').allTextContents();
+      assert.deepEqual(drawn.toSorted(), numbers, `at ${width} px`);
+    }
+  });
+
   it('reveals a close-up line by line with Step, and then goes on with the run', async () => {
     const session = await CLOSE_UPS['a log repair']();
     await session.seek({ skip: 'back', limit: (await session.snapshot()).cursor.time });
