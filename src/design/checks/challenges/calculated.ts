@@ -207,7 +207,7 @@ function measureFreshness(binding: Binding): readonly Measurement[] {
     const delays = listed([...(ttls.length > 0 ? [`a TTL of ${listed(ttls)}`] : []), ...lags]);
     const sentence =
       age === 0
-        ? `For “${name}”, a change shows at once.`
+        ? `A change showed in “${name}” at once.`
         : `With ${delays}, a change could take ${duration(age * SECOND)} to show in “${name}” (goal: within ${duration(allowed * SECOND)}).`;
     const [isMet, text] = [age <= allowed, age === 0 ? 'never stale' : `up to ${duration(age * SECOND)} stale`];
     const blame = { boxes, label: 'TTL too long' };

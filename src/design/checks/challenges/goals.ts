@@ -105,7 +105,7 @@ function tellGoal(goal: Level): string {
     case 'throughput':
       return goal.total
         ? `fast enough to complete ${formatNumber(goal.total.of)} in ${roughly}${tellDeadline(goal.total.within)}`
-        : `at least ${roughly}${about(goal.atLeast, 3)} completed a second`;
+        : `${roughly}${about(goal.atLeast, 3)} or more completed a second`;
     case 'done':
       return `done within ${roughly}${duration(goal.below)}`;
   }

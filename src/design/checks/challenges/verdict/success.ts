@@ -1,7 +1,7 @@
 /** Says why a run held: what kept an incident from users, and how the busiest box coped with its load. */
 import type { MechanismId } from '../../../../shared/contract/challenge.ts';
 import { greatest } from '../../../../shared/util/greatest.ts';
-import { formatNumber } from '../../../../shared/util/numbers.ts';
+import { formatNumber, percent } from '../../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../../shared/util/text.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { about } from '../../../report/words.ts';
@@ -9,7 +9,7 @@ import { MECHANISMS, tellMechanism, type Use } from '../../mechanisms.ts';
 import type { Binding } from '../binding.ts';
 import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculated.ts';
 import { isHeldByKey, isSaturated } from '../causes.ts';
-import { demandAt } from '../demand.ts';
+import { demandAt, missRateBefore } from '../demand.ts';
 import type { Gauge } from '../gauges.ts';
 import type { Metrics, Run } from '../picture/metrics.ts';
 import { drawnRetries } from '../retries.ts';
@@ -55,15 +55,14 @@ function explainIncident(run: Run, metrics: Metrics): readonly string[] {
     sentences.push(`Whenever a call failed or timed out, ${other} answered instead.`);
   }
   if (!findTimeout(binding, struck)) {
-    if (queued.length === 0 && apart.length > 0)
-      sentences.push(`The ${nameRoutes(apart)} requests never went there, so they weren’t affected.`);
+    if (apart.length > 0) sentences.push(`The ${nameRoutes(apart)} requests didn’t depend on ${struck.name}.`);
     return sentences;
   }
   if (challenge.incident!.meanwhile && incidentTime > 0)
     sentences.push('Because the interruption was brief, few requests failed.');
   const threads = tellThreads(run, metrics);
   const isSilent = sentences.length + threads.length === 0 && apart.length > 0;
-  return isSilent ? [`The ${nameRoutes(apart)} requests never went there.`] : [...sentences, ...threads];
+  return isSilent ? [`The ${nameRoutes(apart)} requests didn’t depend on ${struck.name}.`] : [...sentences, ...threads];
 }
 
 /** Says why the callers of the box in trouble didn't run out of threads. */
@@ -168,10 +167,22 @@ function listProtections(binding: Binding, box: Component, seconds: readonly Gau
   const hasShed = seconds.some(({ rejected }) => rejected > 0);
   const protections = [
     ...uses.filter(isActive).map((use) => tellUseIn(binding, use, box)),
+    !uses.some((use) => use.mechanism === 'local-copy' && isActive(use)) && tellHitRate(binding, box),
     calls.some(({ retryBudget }) => retryBudget) && 'a retry budget',
     calls.length > 0 && calls.every(({ retries }) => !retries) && 'no retries',
     hasShed && queueLimit !== undefined && `a queue of at most ${formatNumber(queueLimit)}`,
     hasShed && deadlines && 'abandoned requests dropped',
   ];
   return listed(protections.filter((each) => typeof each === 'string'));
+}
+
+/** Names the hit rate of the cache in front of a box, if one rate describes all of the box's load. */
+function tellHitRate(binding: Binding, box: Component): string | undefined {
+  const missRates = binding.routes.flatMap((route) =>
+    route.stops
+      .filter((stop) => stop.box === box)
+      .map((stop) => Math.min(...chainTo(stop).map((each) => missRateBefore(binding, each, route)))),
+  );
+  const [missRate = 1, ...others] = new Set(missRates);
+  return others.length === 0 && missRate < 1 ? `a cache hit rate of ${percent(1 - missRate)}` : undefined;
 }
