@@ -23,7 +23,7 @@ const ALL_CONTENT = [
   'design/flow/{headlines,play/schedule,questions}',
   'engine/protocols/{checkpoints,golden-runs}',
   'hosts/language-server/{completion,formatting}',
-  'hosts/vscode/home-learners',
+  'hosts/vscode/{home-learners,lists}',
   'course/pack/legacy/guides/{samples,translate}',
   'simulation/catalog/{answers,checkpoints,contract,faults,flaws,impossible-commands,known-searches,labels}',
   'simulation/catalog/{main-views,narration,sweeps,three-phase-commit,kit/predictions,kit/vocabulary}',

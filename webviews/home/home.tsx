@@ -4,7 +4,7 @@ import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import { MenuButton } from '../kit/menu-button.tsx';
 import type { Panel } from '../kit/panel.tsx';
 import type { Act } from './link.tsx';
-import { DaysAhead, LeftOut, Today } from './plan.tsx';
+import { DaysAhead, Dropped, LeftOut, Today } from './plan.tsx';
 import { Interviews, Mistakes, Targets } from './sections.tsx';
 import { Standing } from './standing.tsx';
 import { Welcome } from './welcome.tsx';
@@ -35,6 +35,7 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
       {showsPlan ? (
         <>
           <DaysAhead {...state} act={act} />
+          <Dropped {...state} act={act} />
           <LeftOut {...state} act={act} />
         </>
       ) : (

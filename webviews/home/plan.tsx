@@ -48,6 +48,17 @@ export function DaysAhead({ daysAhead, act }: Props<'daysAhead'>) {
   );
 }
 
+export function Dropped({ dropped, act }: Props<'dropped'>) {
+  if (dropped.length === 0) return null;
+  return (
+    <section class="tile" aria-labelledby="dropped">
+      <h2 id="dropped">Dropped from this plan</h2>
+      <p class="detail">These tasks no longer fit before your interview. You can still open them here.</p>
+      <Rows rows={dropped} act={act} />
+    </section>
+  );
+}
+
 export function LeftOut({ leftOut, act }: Props<'leftOut'>) {
   if (leftOut.length === 0) return null;
   const others = leftOut.slice(MAX_LEFT_OUT_SHOWN);

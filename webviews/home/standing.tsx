@@ -1,6 +1,6 @@
 /** Draws the card "Where you stand". */
 import type { ComponentChildren } from 'preact';
-import type { HomeState, StandingRow } from '../../src/shared/contract/home.ts';
+import type { HomeLink, HomeState, StandingRow } from '../../src/shared/contract/home.ts';
 import { Button } from '../kit/button.tsx';
 import { Link, type Act } from './link.tsx';
 
@@ -10,7 +10,8 @@ interface StandingProps extends Pick<HomeState, 'standing'> {
   readonly children: ComponentChildren;
 }
 
-export function Standing({ standing: { pace, gap, evidence, practice, groups }, act, children }: StandingProps) {
+export function Standing({ standing, act, children }: StandingProps) {
+  const { pace, dropped, gap, evidence, practice, groups } = standing;
   return (
     <section class="tile standing" aria-labelledby="standing">
       <div class="tile-head">
@@ -26,6 +27,11 @@ export function Standing({ standing: { pace, gap, evidence, practice, groups }, 
           </Button>
         )}
       </div>
+      {dropped.length > 0 && (
+        <p>
+          <Sentence parts={dropped} act={act} />
+        </p>
+      )}
       {groups.map(({ title, rows }) => (
         <>
           <h3>{title}</h3>
@@ -52,10 +58,12 @@ function Row({ row: { title, done, of, count, note }, act }: { readonly row: Sta
       </span>
       <span class="standing-count detail">{count}</span>
       <span class="standing-note detail">
-        {note.map((part, index) => (
-          <Link key={index} link={part} act={act} />
-        ))}
+        <Sentence parts={note} act={act} />
       </span>
     </li>
   );
+}
+
+function Sentence({ parts, act }: { readonly parts: readonly HomeLink[]; readonly act: Act }) {
+  return parts.map((part, index) => <Link key={index} link={part} act={act} />);
 }

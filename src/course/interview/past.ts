@@ -97,7 +97,7 @@ export function gapsOfMock({ challenges, panel }: PastInterview): Gap[] {
   return challenges ? findGaps(readRecord(panel)) : [];
 }
 
-/** Whether the candidate skipped so much of a mock that it counts toward neither their plan nor their readiness. */
+/** Whether the candidate skipped so much of a mock that it doesn't count toward their plan. */
 export function isIncomplete(mock: PastInterview): boolean {
   return hasTooManySkips(challengesOfMock(mock) ?? []);
 }

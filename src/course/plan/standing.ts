@@ -15,19 +15,19 @@ export interface Standing {
 }
 
 /** A spoken question alone doesn't put its topic on the path. */
-export function tasksOn({ path }: Pick<Plan, 'path'>, topic: DistributedSystemsTopic): Task[] {
-  return path.filter((task) => task.kind !== 'say' && topicOf(task) === topic);
+export function tasksOn(tasks: readonly Task[], topic: DistributedSystemsTopic): Task[] {
+  return tasks.filter((task) => task.kind !== 'say' && topicOf(task) === topic);
 }
 
+/** @param tasks what the path asks of the topic */
 export function standingOn(
-  plan: Pick<Plan, 'path'>,
+  tasks: readonly Task[],
   topic: DistributedSystemsTopic,
   progress: Progress,
   predictions: Predictions,
 ): Standing {
   const { state, missed } = masteryOf(progress, topic, predictions);
   if (state === 'done') return { state: 'mastered', missed };
-  const tasks = tasksOn(plan, topic);
   if (tasks.length === 0) return { state, missed };
   if (!tasks.every(isDone)) return { state: tasks.some(isDone) ? 'in-progress' : state, missed };
   const asked = [...topic.questions, ...predictions(topic)];

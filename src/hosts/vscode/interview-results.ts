@@ -4,6 +4,18 @@ import type { Progress } from '../../course/progress/progress.ts';
 import { findWhyNotCounted } from '../../course/progress/readiness.ts';
 import type { VsCode } from './host.ts';
 
+/** A past interview's result, and why it doesn't count if it doesn't. Home and the list of mocks share these words. */
+export function summaryInWords(
+  vscode: VsCode,
+  interview: PastInterview,
+  past: readonly PastInterview[],
+  progress: Progress,
+): string {
+  return [resultInWords(vscode, interview), countingInWords(vscode, interview, past, progress)]
+    .filter(Boolean)
+    .join('. ');
+}
+
 /** The headline of a mock's review, or the verdict or points of an earlier version. */
 export function resultInWords({ l10n }: VsCode, interview: PastInterview): string {
   const { kind, grade, score, share } = interview;
@@ -28,20 +40,20 @@ export function resultInWords({ l10n }: VsCode, interview: PastInterview): strin
     : l10n.t('{0}, judged by a language model', points);
 }
 
-/** Says why a mock doesn't count toward the plan. The list is empty if it does. */
+/** Says why a mock doesn't count toward the plan. Returns undefined if it does. */
 export function countingInWords(
   { l10n }: VsCode,
   mock: PastInterview,
   past: readonly PastInterview[],
   progress: Progress,
-): string[] {
+): string | undefined {
   const why = findWhyNotCounted(mock, past, progress);
   const reasons = {
     guided: l10n.t('it was guided'),
     'mostly skipped': l10n.t('you skipped most of its challenges or tests'),
     'solution just read': l10n.t('you had seen its solution that day or the day before'),
   };
-  return why ? [l10n.t("It doesn't count toward your plan, because {0}", reasons[why])] : [];
+  return why && l10n.t("This mock doesn't count toward your plan, because {0}", reasons[why]);
 }
 
 /** @param title of the unfinished interview's scenario; a technical round has none */

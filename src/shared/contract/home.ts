@@ -77,11 +77,15 @@ export const HomeState = v.object({
     skips: v.array(HomeLink),
   }),
   daysAhead: v.array(v.object({ label: v.string(), rows: v.array(PlanRow) })),
-  /** What the plan has no time for, the most useful first. */
+  /** What the plan had on an earlier day and no longer has time for, the most useful first. */
+  dropped: v.array(PlanRow),
+  /** What else the plan has no time for, in the same order. */
   leftOut: v.array(PlanRow),
   standing: v.object({
     /** Whether the learner is keeping up. */
     pace: v.string(),
+    /** The parts of a sentence that names what falling behind has cost. */
+    dropped: v.array(HomeLink),
     /** Names the biggest gap. If it's empty, `evidence` says why there is none. */
     gap: v.string(),
     evidence: v.string(),

@@ -42,6 +42,8 @@ export const InterviewState = v.object({
   posing: v.exactOptional(PosingState),
   /** The review, once a design interview is over. */
   report: v.exactOptional(Report),
+  /** Says why a finished mock doesn't count toward the plan. Omitted if it counts. */
+  whyNotCounted: v.exactOptional(v.string()),
   ...afterTask,
   /** The outcomes of the deep dives, for the review. */
   dives: v.exactOptional(v.array(DiveOutcome)),

@@ -29,7 +29,7 @@ describe('a behavioral round', () => {
     assert.ok(!isFinished(roundWith(ANSWERS, { step: 4 })));
   });
 
-  it('counts toward readiness with the latest story for each principle', () => {
+  it('counts as told with the latest story for each principle', () => {
     const [full, empty] = [roundWith(ANSWERS), roundWith([])];
     assert.deepEqual(behavioralReadiness([empty, full, full], 2), { done: 1, of: 2 });
     assert.equal(behavioralReadiness([full, empty], 2).done, 0);

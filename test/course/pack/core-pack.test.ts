@@ -55,7 +55,7 @@ describe('the built-in pack', () => {
     }
   });
 
-  it("has two assessments for each module, and those of Amazon's module count for readiness", () => {
+  it("has two assessments for each module, and those of Amazon's module are a course target", () => {
     const goals = modules.map(({ moduleId, assessment }) =>
       [moduleId, assessment?.questions.length, assessment?.goal].join(' ').trim(),
     );

@@ -42,3 +42,23 @@ for (const [name, date] of [
     it('asks for no second day of work on another computer', () =>
       assert.equal(replan(read(read(start, 0), 1), { stored: null }), 'new: a✓ b✓'));
   });
+
+describe('the scope of a plan', () => {
+  const start = withDailyMinutes(withInterview(NO_PROGRESS, '2026-01-10', noon - 1), 60, 1);
+  const { list } = planAroundToday({ progress: start, past: [] }, packs, noon, undefined);
+  const titles = (tasks) =>
+    tasks
+      .flatMap((task) => task.topic?.title ?? [])
+      .toSorted()
+      .join(' ');
+  const twoDaysLater = (progress) => {
+    const { counted, dropped } = planAroundToday({ progress, past: [] }, packs, noon + 2 * DAY, list).scope;
+    return { counted: titles(counted), dropped: titles(dropped) };
+  };
+
+  it('still counts the tasks that missed days have pushed out, and lists them as dropped', () =>
+    assert.deepEqual(twoDaysLater(start), { counted: 'a b c d e f', dropped: 'c d e f' }));
+
+  it("starts over after a change of the learner's time", () =>
+    assert.deepEqual(twoDaysLater(withDailyMinutes(start, 30, 2)), { counted: 'a', dropped: '' }));
+});

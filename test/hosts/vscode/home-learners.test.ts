@@ -7,7 +7,7 @@ import { topicsOf } from '../../../src/course/practice/syllabus.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { drillListContent } from '../../../src/hosts/vscode/panels/drill-list/content.ts';
 import { corePack } from '../../course/pack/loaded.ts';
-import { Learner } from './learner.ts';
+import { Learner, standingInWords } from './learner.ts';
 
 const DAYS = 21;
 const GOAL = { level: 'senior', rounds: ['design', 'behavioral', 'project', 'coding'], company: 'Amazon' };
@@ -81,8 +81,14 @@ describe('candidates with three weeks', () => {
   it('stay on schedule and lose no round or visit if they keep up', async () => {
     const learner = await startLearner(60);
     const promised = (await planOf(learner)).path.filter((task) => isRound(task) || task.kind === 'break');
+    const tallies = new Map();
     for (let day = 1; day <= DAYS; day++) {
-      assert.equal((await learner.home()).standing.pace, "You're on schedule.", `Day ${day}`);
+      const { pace, groups } = (await learner.home()).standing;
+      assert.equal(pace, "You're on schedule.", `Day ${day}`);
+      for (const { title, done } of groups.flatMap(({ rows }) => rows)) {
+        assert.ok(done >= (tallies.get(title.label) ?? 0), `Day ${day}: ${title.label} has lost finished work`);
+        tallies.set(title.label, done);
+      }
       await learner.finishDay();
       learner.sleep();
     }
@@ -93,12 +99,28 @@ describe('candidates with three weeks', () => {
     );
   });
 
-  it('are told how many days they are behind', async () => {
+  it('are told how many days they are behind, and what that has cost', async () => {
     const learner = await startLearner(60);
+    assert.deepEqual((await learner.home()).dropped, []);
     for (const works of [true, true, false, false, false, true]) {
       if (works) await learner.finishDay();
       learner.sleep();
     }
-    assert.match((await learner.home()).standing.pace, /^You're about 3 days behind/);
+    const { standing, dropped, leftOut } = await learner.home();
+    assert.match(standingInWords(standing)[0], /^You're about 3 days behind\..* the plan has dropped .*“.+”/);
+    assert.equal(standing.dropped[1].action, dropped[0].action);
+    assert.ok(!leftOut.some(({ action }) => action === dropped[0].action));
+  });
+
+  it('see the same totals while they fall behind', async () => {
+    const learner = await startLearner(60);
+    const rows = async () => (await learner.home()).standing.groups.flatMap((group) => group.rows);
+    const totals = async () => (await rows()).map(({ title, of }) => `${title.label}: ${of}`);
+    const first = await totals();
+    for (let day = 2; day <= 15; day++) {
+      learner.sleep();
+      assert.deepEqual(await totals(), first, `Day ${day}`);
+    }
+    assert.ok((await rows()).some(({ note }) => note[0]?.label === 'Dropped: '));
   });
 });

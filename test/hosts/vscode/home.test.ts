@@ -56,7 +56,7 @@ describe('Home', () => {
     await learner.mockInterview(cart);
     assert.match(
       standingInWords((await learner.home()).standing)[1],
-      /1 of 4 mocks.* It doesn't count toward your plan, because you had seen its solution that day or the day before/,
+      /1 of 4 mocks.* This mock doesn't count toward your plan, because you had seen its solution that day or the day before/,
     );
   });
 

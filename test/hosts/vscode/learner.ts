@@ -35,13 +35,12 @@ import { DAY, noon } from '../../course/practice/topics.ts';
 import { createFake, createMemento } from './fake.ts';
 
 /** The card "Where you stand" as text. */
-export function standingInWords({ pace, gap, evidence, practice, groups }): string[] {
+export function standingInWords({ pace, dropped, gap, evidence, practice, groups }): string[] {
+  const join = (parts) => parts.map(({ label }) => label).join('');
   const rows = groups.flatMap((group) => group.rows);
   return [
-    [pace, gap, evidence, practice && `[${practice.label}]`].filter(Boolean).join(' '),
-    ...rows.map(({ title, count, note }) =>
-      `${title.label}: ${count}. ${note.map(({ label }) => label).join('')}`.trim(),
-    ),
+    [pace, gap, evidence, practice && `[${practice.label}]`, join(dropped)].filter(Boolean).join(' '),
+    ...rows.map(({ title, count, note }) => `${title.label}: ${count}. ${join(note)}`.trim()),
   ];
 }
 

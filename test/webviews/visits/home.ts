@@ -30,7 +30,14 @@ const modules = {
     { title: text('Later'), done: 0, of: 3, count: '0 of 3 topics', note: [] },
   ],
 };
-const standing = { pace: "You're on schedule.", gap: '', evidence: 'No open gap.', practice: null, groups: [modules] };
+const standing = {
+  pace: "You're on schedule.",
+  dropped: [],
+  gap: '',
+  evidence: 'No open gap.',
+  practice: null,
+  groups: [modules],
+};
 
 export const UNDER_WAY = {
   welcome: null,
@@ -39,6 +46,7 @@ export const UNDER_WAY = {
   menu: [link('Change the date'), link('Story bank')],
   today,
   daysAhead: [{ label: 'Tomorrow', rows: [{ ...row('Rest', 'An early night'), minutes: 0, action: null }] }],
+  dropped: [],
   leftOut: [...'RSTUVWXYZ'].map((name) => row('Learn', `Topic ${name}`)),
   standing,
   shortcuts: [link('Find the Race', 'Make a flow safe')],
@@ -64,9 +72,12 @@ export const home: Script<typeof homeContract> = {
       'then there are mocks',
       {
         interviews,
+        dropped: [row('Learn', 'Sagas')],
         mistakes: [link('Before the Interview', 'to print')],
         standing: {
           ...standing,
+          pace: "You're about a day behind.",
+          dropped: [text('The plan has dropped '), link('the lesson “Sagas”'), text('.')],
           gap: 'Your biggest gap: Caching.',
           evidence: 'You missed the drill “Stale cache”.',
           practice: link('Practice Caching'),

@@ -11,8 +11,8 @@ export function FrozenVerdict({ panel, decision }: PanelProps & { readonly decis
   return (
     <>
       <p class="muted">
-        An earlier version wrote this review. Its rules could pass a design that nobody had read, so it doesn't count
-        toward readiness.
+        An earlier version wrote this review. Its rules could pass a design that nobody had read, so don't rely on its
+        verdict.
       </p>
       <p class="verdict">{inWords(decision)}</p>
       <Lines heading="What else stood in the way" lines={decision.reasons} />

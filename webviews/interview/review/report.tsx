@@ -25,12 +25,14 @@ interface ReportProps extends PanelProps {
 export function ReportView(props: ReportProps) {
   const { panel, report, moves } = props;
   const { title, duration, summary, stages, omissions, opinion, tests, untested } = report;
+  const { whyNotCounted } = panel.state.value;
   return (
     <section class="report" ref={moves.results} tabIndex={-1} aria-label="Review" data-first-focus>
       <header>
         <div>
           <p class="muted">{duration ? `${title} · ${duration}` : title}</p>
           <h2>{summary}</h2>
+          {whyNotCounted && <p class="muted">{whyNotCounted}</p>}
         </div>
         <Actions panel={panel} report={report} />
       </header>

@@ -1,5 +1,5 @@
 /** A finished interview as the list of past ones shows it. */
-import { scenarioName } from '../../practice/interview.ts';
+import { titleOf } from '../../practice/interview.ts';
 import { nameOfQuestion } from '../any-question.ts';
 import type { Interview } from '../interview.ts';
 import type { PastInterview } from '../past.ts';
@@ -11,7 +11,7 @@ export function summarizeInterview(interview: Interview): Omit<PastInterview, 'p
   const { set, state, answers, scenario, isGuided } = interview;
   const common = { at: set.since ?? 0, share: answers.share() };
   if (scenario.question.kind !== 'design') return { ...common, kind: 'technical', title: set.title };
-  const name = set.posed ? nameOfQuestion(set.posed) : scenarioName(scenario.question);
+  const name = set.posed ? nameOfQuestion(set.posed) : titleOf(scenario.question);
   const title = name + (isGuided ? ' (guided)' : '');
   if (state.decision) {
     const points = answers.points(state.review?.points ?? {});

@@ -11,7 +11,7 @@ export const AssessmentFile = v.pipe(
         v.minValue(0, 'Write a share, such as 0.85.'),
         v.maxValue(0.99, 'Write a share below 1, such as 0.85: it is to be exceeded.'),
         v.description(
-          'The share of right answers above which a learner is ready, such as 0.85. Left out, the assessment does not count for readiness.',
+          'The share of right answers that a learner should exceed, such as 0.85. Left out, the assessment is not among the course targets.',
         ),
       ),
     ),

@@ -130,7 +130,10 @@ export const TopicFile = v.pipe(
     ),
     references: list(Reference, 'Papers, books and documents that the topic rests on.', 0, 50),
     optional: v.exactOptional(
-      v.pipe(v.boolean(), v.description("Whether the path passes the topic by, and readiness doesn't count it.")),
+      v.pipe(
+        v.boolean(),
+        v.description("Whether the path passes the topic by, and the course targets don't count it."),
+      ),
     ),
     core: v.exactOptional(TopicCore),
     examples: v.optional(list(Example, 'Simulations that the topic offers, in order.', 0, 50), []),

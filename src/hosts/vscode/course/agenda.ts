@@ -1,6 +1,7 @@
 /** The agenda turns the plan's tasks into lines that a learner can open, and decides which of them comes next. */
 import { pastInterviews } from '../../../course/interview/past.ts';
 import type { DistributedSystemsTopic } from '../../../course/pack/model.ts';
+import type { Scope } from '../../../course/plan/baseline.ts';
 import type { Plan } from '../../../course/plan/model.ts';
 import { isDone, isTopicTask, topicOf, type Task } from '../../../course/plan/task.ts';
 import { planAroundToday } from '../../../course/plan/today.ts';
@@ -18,19 +19,21 @@ export async function buildAgenda(
   const { packs } = await course.catalog();
   const { current, missed } = progress;
   const learner = { progress: current, past: pastInterviews(written.all), written: written.all, missed };
-  const { plan, list } = planAroundToday(learner, packs, progress.clock(), store.read());
+  const { plan, scope, list } = planAroundToday(learner, packs, progress.clock(), store.read());
   if (list) store.write(list);
-  return new Agenda(plan, (tasks) => describeTasks(vscode, current, tasks));
+  return new Agenda(plan, scope, (tasks) => describeTasks(vscode, current, tasks));
 }
 
 export class Agenda {
   readonly plan: Plan;
+  readonly scope: Scope;
   private readonly toLines: (tasks: readonly Task[]) => PlanLine[];
   /** Each day's lines are built on first use, because most callers only need today's. */
   private readonly linesByDay: PlanLine[][] = [];
 
-  constructor(plan: Plan, toLines: Agenda['toLines']) {
+  constructor(plan: Plan, scope: Scope, toLines: Agenda['toLines']) {
     this.plan = plan;
+    this.scope = scope;
     this.toLines = toLines;
   }
 

@@ -8,17 +8,18 @@ import { setDailyTime } from '../course/interview-date.ts';
 import { describeShortcut } from '../course/shortcuts.ts';
 import { Disposables } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
-import { countingInWords, resultInWords, resumeInWords } from '../interview-results.ts';
+import { resumeInWords, summaryInWords } from '../interview-results.ts';
 import type { PanelContent } from '../panels/content.ts';
 import { pastRounds, type PastRound } from '../experience/past-rounds.ts';
 import { listUnfinished, type Unfinished } from '../panels/interview/unfinished.ts';
 import { HomeActions, type Line } from './actions.ts';
-import { buildDaysAhead, buildHeading, buildLeftOutRows, buildToday } from './days.ts';
+import { buildDaysAhead, buildHeading, buildLeftOut, buildToday } from './days.ts';
 import { firstLevelOf, hostLevel } from './first-level.ts';
 import { PathView } from './path.ts';
 import type { HomeServices } from './services.ts';
 import { solvedLines } from './solved.ts';
 import { buildStanding } from './standing.ts';
+import { formatDay } from './standing-row.ts';
 import { targetLines } from './targets.ts';
 
 /** The shortcuts on a newcomer's Home. */
@@ -89,7 +90,7 @@ async function homeState(services: HomeServices, actions: HomeActions): Promise<
     menu: [...(agenda.hasDate ? [] : [changeTime]), ...links(menuLines(vscode, agenda.hasDate))],
     today: await buildToday(services, agenda, past, actions),
     daysAhead: buildDaysAhead(vscode, agenda, now, actions),
-    leftOut: buildLeftOutRows(vscode, agenda, current, actions),
+    ...buildLeftOut(vscode, agenda, current, actions),
     standing: buildStanding(vscode, candidate, path, actions),
     shortcuts: links(MORE_PRACTICE.map((name) => describeShortcut(vscode, name))),
     solved: links(
@@ -161,14 +162,13 @@ function interviewLine(
     return {
       label: title,
       detail: interview.result,
-      date: dayOf(vscode, at),
+      date: formatDay(vscode, at),
       action: actions.command(interview.command),
     };
-  const counting = countingInWords(vscode, interview, past, services.progress.current);
   return {
     label: title,
-    detail: [resultInWords(vscode, interview), ...counting].join('. '),
-    date: dayOf(vscode, at),
+    detail: summaryInWords(vscode, interview, past, services.progress.current),
+    date: formatDay(vscode, at),
     action: offerReview(services, actions, interview),
   };
 }
@@ -183,11 +183,7 @@ function unfinishedLine(
   return {
     label: resumeInWords(vscode, title),
     detail: l10n.t('Unfinished'),
-    date: dayOf(vscode, at),
+    date: formatDay(vscode, at),
     action: actions.offer(`resume ${at}`, () => services.openInterview(subject)),
   };
-}
-
-function dayOf({ env }: VsCode, time: number): string {
-  return new Date(time).toLocaleDateString(env.language, { month: 'short', day: 'numeric' });
 }

@@ -9,7 +9,7 @@ import { idOf, type ItemKey, type Progress } from '../../../course/progress/prog
 import type { HomeLink, HomeState, PlanRow } from '../../../shared/contract/home.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Agenda } from '../course/agenda.ts';
-import { describeTask, type PlanLine } from '../course/plan-lines.ts';
+import { describeTask, describeTasks, type PlanLine } from '../course/plan-lines.ts';
 import type { VsCode } from '../host.ts';
 import type { HomeActions } from './actions.ts';
 import { listFinished } from './finished.ts';
@@ -91,22 +91,25 @@ export function buildDaysAhead({ l10n, env }: VsCode, agenda: Agenda, now: numbe
   }));
 }
 
-/**
- * Lists the tasks that the plan has no time for. A topic's tasks share one row, as do repeats of a task. Each exercise
- * has its own.
- */
-export function buildLeftOutRows(
+/** Lists the tasks that the plan has no time for: those that it has dropped, and those that it never had. */
+export function buildLeftOut(
   vscode: VsCode,
-  { plan }: Agenda,
+  { plan, scope }: Agenda,
   progress: Progress,
   actions: HomeActions,
-): PlanRow[] {
-  const lines = plan.leftOut.map((task) => describeTask(vscode, progress, task));
+): Pick<HomeState, 'dropped' | 'leftOut'> {
+  const lines = plan.leftOut
+    .filter((task) => !scope.dropped.includes(task))
+    .map((task) => describeTask(vscode, progress, task));
+  // A topic's tasks share one row, as do repeats of a task. Each exercise has its own.
   const keyOf = ({ task, label }: PlanLine) => (task.kind === 'build' ? task : (topicOf(task) ?? label));
-  return [...groupBy(lines, keyOf).values()].map((group) => ({
-    ...buildRow(group[0]!, actions, false),
-    minutes: topicOf(group[0]!.task) ? sumMinutes(group) : group[0]!.minutes,
-  }));
+  return {
+    dropped: describeTasks(vscode, progress, scope.dropped).map((line) => buildRow(line, actions, false)),
+    leftOut: [...groupBy(lines, keyOf).values()].map((group) => ({
+      ...buildRow(group[0]!, actions, false),
+      minutes: topicOf(group[0]!.task) ? sumMinutes(group) : group[0]!.minutes,
+    })),
+  };
 }
 
 function buildRow(

@@ -7,12 +7,13 @@ import type { VsCode } from '../host.ts';
 import type { PathView } from './path.ts';
 import { noteOn, noteOnNext, type Candidate, type Row } from './standing-row.ts';
 
-export function listModuleRows(vscode: VsCode, { packs, progress, agenda }: Candidate, path: PathView): Row[] {
+export function listModuleRows(vscode: VsCode, candidate: Candidate, path: PathView): Row[] {
   const { l10n } = vscode;
+  const { packs, progress, agenda } = candidate;
   return packs
     .flatMap(({ modules }) => modules)
     .flatMap((module) => {
-      const topics = path.topicsOf(module).map((topic) => ({ topic, ...path.standingOf(topic) }));
+      const topics = path.topicsOf(module, agenda.scope.counted).map((topic) => ({ topic, ...path.standingOf(topic) }));
       const [done, of] = [
         topics.filter(({ state }) => state === 'completed' || state === 'mastered').length,
         topics.length,
@@ -24,7 +25,7 @@ export function listModuleRows(vscode: VsCode, { packs, progress, agenda }: Cand
         .filter(({ topic }) => topic.lesson === null || isCompleted(progress, lessonKey(topic)))
         .map(({ topic }) => ({ label: shortTitle(topic), command: path.commandToRevisit(topic) }));
       const isInModule = (task: Task): boolean =>
-        task.kind !== 'say' && topics.some(({ topic }) => topic === topicOf(task));
+        task.kind !== 'say' && module.topics.some((topic) => topic === topicOf(task));
       return {
         title: { label: module.title },
         done,
@@ -32,7 +33,7 @@ export function listModuleRows(vscode: VsCode, { packs, progress, agenda }: Cand
         count: of === 1 ? l10n.t('{0} of 1 topic', done) : l10n.t('{0} of {1} topics', done, of),
         note:
           noteOn(vscode, l10n.t('Revisit'), missed) ??
-          noteOnNext(vscode, agenda, isInModule, (task) => shortTitle(topicOf(task)!)) ??
+          noteOnNext(vscode, candidate, isInModule, (task) => shortTitle(topicOf(task)!)) ??
           [],
       };
     });

@@ -32,14 +32,20 @@ export class PathView {
     this.current = open.flatMap(({ task }) => topicOf(task) ?? [])[0];
   }
 
-  /** Without a date, a skipped topic keeps its place. */
-  topicsOf({ topics }: CourseModule): Topic[] {
-    const { plan, hasDate } = this.agenda;
-    return topics.filter((topic) => tasksOn(plan, topic).length > 0 || (!hasDate && !topic.optional));
+  /**
+   * Without a date, a skipped topic keeps its place.
+   * @param tasks the tasks that put a topic on the path
+   */
+  topicsOf({ topics }: CourseModule, tasks = this.agenda.plan.path): Topic[] {
+    return topics.filter((topic) => tasksOn(tasks, topic).length > 0 || (!this.agenda.hasDate && !topic.optional));
   }
 
   standingOf(topic: Topic): Standing {
-    return standingOn(this.agenda.plan, topic, this.progress.current, this.progress.missed.heldAgainst);
+    const { plan, scope } = this.agenda;
+    const [planned, counted] = [tasksOn(plan.path, topic), tasksOn(scope.counted, topic)];
+    // A lesson that the plan finds time for later doesn't reopen a topic that was first planned as a short visit.
+    const tasks = counted.length > 0 && counted.every(isDone) ? counted : planned;
+    return standingOn(tasks, topic, this.progress.current, this.progress.missed.heldAgainst);
   }
 
   /** The module's dots, for the last page of a topic. */
@@ -73,7 +79,7 @@ export class PathView {
   /** A topic's link opens where the learner left it, or else its missed questions, or else its start. */
   private commandOf(topic: Topic, { missed }: Standing) {
     const { vscode, progress } = this;
-    const open = tasksOn(this.agenda.plan, topic).find((task) => !isDone(task));
+    const open = tasksOn(this.agenda.plan.path, topic).find((task) => !isDone(task));
     if (open) return describeTask(vscode, progress.current, open).command;
     if (missed > 0) return this.commandToRevisit(topic);
     const [first] = itemsInOrder(topic);
@@ -82,7 +88,7 @@ export class PathView {
 
   private inWords(topic: Topic, { state, missed }: Standing): string {
     const { l10n } = this.vscode;
-    const tasks = tasksOn(this.agenda.plan, topic);
+    const tasks = tasksOn(this.agenda.plan.path, topic);
     const isVisit = this.agenda.hasDate && topic.lesson !== null && tasks.every(({ kind }) => kind !== 'learn');
     const states = {
       new: '',

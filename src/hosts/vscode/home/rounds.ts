@@ -21,7 +21,7 @@ import { behavioralReadiness, ENOUGH_STORIES } from '../../../course/progress/re
 import { listCountedMocks } from '../../../course/plan/mocks.ts';
 import { commandOf } from '../commands.ts';
 import type { VsCode } from '../host.ts';
-import { countingInWords, resultInWords } from '../interview-results.ts';
+import { summaryInWords } from '../interview-results.ts';
 import type { Line } from './actions.ts';
 import { noteOn, noteOnNext, suggestedDrill, type Candidate, type Note, type Row } from './standing-row.ts';
 
@@ -48,7 +48,7 @@ function design(vscode: VsCode, candidate: Candidate): Row | undefined {
   const { l10n } = vscode;
   const { agenda, past, packs } = candidate;
   const isMock = (task: Task): boolean => task.kind === 'mock' && task.round === 'design';
-  const planned = agenda.plan.path.filter(isMock);
+  const planned = agenda.scope.counted.filter(isMock);
   const done = (agenda.hasDate ? planned.filter(isDone) : listCountedMocks(candidate, packs, 'design')).length;
   const of = done + planned.filter((task) => !isDone(task)).length;
   const last = past.findLast(({ kind }) => kind === 'design');
@@ -58,22 +58,19 @@ function design(vscode: VsCode, candidate: Candidate): Row | undefined {
     done,
     of,
     count: of === 1 ? l10n.t('{0} of 1 mock', done) : l10n.t('{0} of {1} mocks', done, of),
-    note: last ? noteOnMock(vscode, candidate, last) : (noteOnNext(vscode, agenda, isMock) ?? []),
+    note: last ? noteOnMock(vscode, candidate, last) : (noteOnNext(vscode, candidate, isMock) ?? []),
   };
 }
 
 function noteOnMock(vscode: VsCode, { past, progress, reviewOf }: Candidate, mock: PastInterview): Note {
   const { l10n } = vscode;
-  const sentences = [
-    l10n.t('Last: {0}', resultInWords(vscode, mock)),
-    ...countingInWords(vscode, mock, past, progress),
-  ];
-  return [`${sentences.join('. ')}. `, { label: l10n.t('Review'), action: reviewOf(mock) }];
+  const summary = l10n.t('Last: {0}', summaryInWords(vscode, mock, past, progress));
+  return [`${summary}. `, { label: l10n.t('Review'), action: reviewOf(mock) }];
 }
 
 function drills(vscode: VsCode, candidate: Candidate): Row | undefined {
   const { l10n } = vscode;
-  const { packs, progress, agenda } = candidate;
+  const { packs, progress } = candidate;
   const all = designDrillsOf(packs);
   if (all.length === 0) return undefined;
   const link = (drill: DesignDrill): Line => ({
@@ -90,7 +87,7 @@ function drills(vscode: VsCode, candidate: Candidate): Row | undefined {
     count: l10n.t('{0} of {1} solved', done, all.length),
     note:
       noteOn(vscode, l10n.t('Missed:'), missed.map(link)) ??
-      noteOnNext(vscode, agenda, ({ kind }) => kind === 'drill') ??
+      noteOnNext(vscode, candidate, ({ kind }) => kind === 'drill') ??
       noteOn(vscode, l10n.t('Next:'), next ? [link(next)] : []) ??
       [],
   };
@@ -115,10 +112,11 @@ function exercises(vscode: VsCode, { packs, progress, agenda }: Candidate): Row 
   };
 }
 
-function coding(vscode: VsCode, { agenda }: Candidate): Row | undefined {
+function coding(vscode: VsCode, candidate: Candidate): Row | undefined {
   const { l10n } = vscode;
+  const { agenda } = candidate;
   const isCoding = ({ kind }: Task): boolean => kind === 'coding';
-  const rounds = agenda.plan.path.filter(isCoding);
+  const rounds = agenda.scope.counted.filter(isCoding);
   const [done, of] = [rounds.filter(isDone).length, rounds.length];
   if (of === 0) return undefined;
   return {
@@ -126,18 +124,19 @@ function coding(vscode: VsCode, { agenda }: Candidate): Row | undefined {
     done,
     of,
     count: of === 1 ? l10n.t('{0} of 1 round', done) : l10n.t('{0} of {1} rounds', done, of),
-    note: noteOnNext(vscode, agenda, isCoding) ?? [],
+    note: noteOnNext(vscode, candidate, isCoding) ?? [],
   };
 }
 
-function stories(vscode: VsCode, { packs, written, agenda }: Candidate): Row | undefined {
+function stories(vscode: VsCode, candidate: Candidate): Row | undefined {
   const { l10n } = vscode;
+  const { packs, written, agenda } = candidate;
   const told = behavioralReadiness(finishedRounds(written), principlesOf(packs).length);
   if (!told) return undefined;
   const done = STORIES.among(written).filter(isTellable).length;
-  const planned = agenda.plan.path.filter(({ kind }) => kind === 'stories').length * STORIES_AT_ONCE;
+  const planned = agenda.scope.counted.filter(({ kind }) => kind === 'stories').length * STORIES_AT_ONCE;
   const of = Math.max(done, planned) || ENOUGH_STORIES;
-  const next = noteOnNext(vscode, agenda, ({ kind }) => kind === 'stories' || kind === 'behavioral') ?? [];
+  const next = noteOnNext(vscode, candidate, ({ kind }) => kind === 'stories' || kind === 'behavioral') ?? [];
   return {
     title: { label: l10n.t('Stories'), command: commandOf('openStoryBank', '') },
     done,
@@ -147,31 +146,33 @@ function stories(vscode: VsCode, { packs, written, agenda }: Candidate): Row | u
   };
 }
 
-function project(vscode: VsCode, { written, progress, agenda }: Candidate): Row {
+function project(vscode: VsCode, candidate: Candidate): Row {
   const { l10n } = vscode;
+  const { written, progress, agenda } = candidate;
   const isWritten = PROJECTS.among(written).some(isPrepared);
   const done = isWritten ? 1 + Number(readPreparation(progress).projectRehearsedAt !== undefined) : 0;
   return {
     title: { label: l10n.t('Project deep dive'), command: commandOf('openProject', '') },
     done,
-    of: done === 2 || agenda.plan.path.some(({ kind }) => kind === 'project-rehearsal') ? 2 : 1,
+    of: done === 2 || agenda.scope.counted.some(({ kind }) => kind === 'project-rehearsal') ? 2 : 1,
     count: [l10n.t('Not written yet'), l10n.t('Written'), l10n.t('Rehearsed')][done]!,
-    note: noteOnNext(vscode, agenda, ({ kind }) => kind === 'project' || kind === 'project-rehearsal') ?? [],
+    note: noteOnNext(vscode, candidate, ({ kind }) => kind === 'project' || kind === 'project-rehearsal') ?? [],
   };
 }
 
 function technical(vscode: VsCode, { packs, progress, agenda }: Candidate): Row | undefined {
   const { l10n } = vscode;
   const all = questionsOf(topicsOf(packs)).filter(({ question }) => isInterviewQuestion(question));
-  const unanswered = agenda.plan.path.filter((task) => task.kind === 'say' && !isDone(task)).length;
+  const unanswered = agenda.scope.counted.filter((task) => task.kind === 'say' && !isDone(task)).length;
   const title = {
     label: l10n.t('Technical questions'),
     command: commandOf('interviewQuestions', '', { learnFirst: true }),
   };
   const missed = commandOf('interviewQuestions', '', { kind: 'question', result: 'missed' });
   const row = describeAnswers(vscode, title, listLatestResults(progress, all), unanswered, missed);
+  if (!row || row.done === 0) return row;
   // The course's target leaves out these answers, in the same words.
-  return row && { ...row, count: l10n.t('{0} of {1} by your own marks', row.done, row.of) };
+  return { ...row, note: [`${l10n.t('By your own marks.')} `, ...row.note] };
 }
 
 function troubleshooting(vscode: VsCode, { packs, progress }: Candidate): Row | undefined {

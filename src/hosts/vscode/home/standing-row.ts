@@ -5,9 +5,12 @@ import type { DesignDrill } from '../../../course/pack/design-drills/drill.ts';
 import { designDrillsOf } from '../../../course/pack/design-drills/offered.ts';
 import type { Pack } from '../../../course/pack/model.ts';
 import type { Task } from '../../../course/plan/task.ts';
+import { daysLater } from '../../../course/practice/days.ts';
 import type { Tally } from '../../../course/progress/mastery.ts';
 import type { Progress } from '../../../course/progress/progress.ts';
+import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Agenda } from '../course/agenda.ts';
+import { describeTask, type PlanLine } from '../course/plan-lines.ts';
 import type { VsCode } from '../host.ts';
 import type { Line } from './actions.ts';
 
@@ -45,19 +48,38 @@ export function noteOn({ l10n }: VsCode, introduction: string, things: readonly 
   return [`${introduction} `, first, ...(second ? [` ${l10n.t('and')} `, second] : [])];
 }
 
-/** Names the plan's next such task, with its day. @param labelOf a shorter name than that of its line */
+/**
+ * Names the plan's next such task with its day, or else the dropped ones that a total still counts. A later day is given as a
+ * date, because a countdown would seem to stand still while the learner falls behind.
+ * @param labelOf a shorter name than that of its line
+ */
 export function noteOnNext(
   vscode: VsCode,
-  agenda: Agenda,
+  { agenda, progress, now }: Candidate,
   isWanted: (task: Task) => boolean,
   labelOf?: (task: Task) => string,
 ): Note | undefined {
   const { l10n } = vscode;
+  const link = ({ task, label, command }: PlanLine): Line => ({ label: labelOf?.(task) ?? label, command });
   const found = agenda.findOpen(isWanted);
-  if (!found) return undefined;
-  const { day, line } = found;
-  const when = day === 0 ? l10n.t('Today:') : day === 1 ? l10n.t('Tomorrow:') : l10n.t('In {0} days:', day);
-  return noteOn(vscode, when, [{ label: labelOf?.(line.task) ?? line.label, command: line.command }]);
+  if (found) {
+    const when =
+      [l10n.t('Today:'), l10n.t('Tomorrow:')][found.day] ?? `${formatDay(vscode, daysLater(now, found.day))}:`;
+    return noteOn(vscode, when, [link(found.line)]);
+  }
+  const { counted, dropped } = agenda.scope;
+  const missing = dropped
+    .filter((task) => isWanted(task) && counted.includes(task))
+    .map((task) => link(describeTask(vscode, progress, task)));
+  return noteOn(
+    vscode,
+    l10n.t('Dropped:'),
+    [...groupBy(missing, ({ label }) => label).values()].map(([first]) => first!),
+  );
+}
+
+export function formatDay({ env }: VsCode, time: number): string {
+  return new Date(time).toLocaleDateString(env.language, { month: 'short', day: 'numeric' });
 }
 
 /** The drill that the list of drills suggests, too. */

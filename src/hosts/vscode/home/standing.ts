@@ -7,17 +7,17 @@ import { findBiggestGap, type BiggestGap, type Evidence } from '../../../course/
 import { playsOf } from '../../../course/drills/rotation.ts';
 import { isOpen } from '../../../course/progress/path.ts';
 import { lessonKey } from '../../../course/progress/progress.ts';
-import type { HomeState, StandingRow } from '../../../shared/contract/home.ts';
+import type { HomeLink, HomeState, StandingRow } from '../../../shared/contract/home.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { commandOf } from '../commands.ts';
 import { commandTo } from '../course/item-commands.ts';
-import { shortTitle } from '../course/plan-lines.ts';
+import { describeTasks, shortTitle } from '../course/plan-lines.ts';
 import type { VsCode } from '../host.ts';
 import type { HomeActions, Line } from './actions.ts';
 import { listModuleRows } from './modules.ts';
 import type { PathView } from './path.ts';
 import { listRoundRows } from './rounds.ts';
-import { suggestedDrill, type Candidate, type Row } from './standing-row.ts';
+import { noteOn, suggestedDrill, type Candidate, type Note, type Row } from './standing-row.ts';
 
 /** The button names a gap whose name is at most this long. */
 const MAX_BUTTON_NAME = 24;
@@ -34,10 +34,13 @@ export function buildStanding(
   const { hasDate } = candidate.agenda;
   const modules = listModuleRows(vscode, candidate, path);
   const { gap, evidence, practice } = describeBiggestGap(vscode, candidate);
+  const linkNote = (note: Note): HomeLink[] =>
+    note.map((part) => actions.link(typeof part === 'string' ? { label: part } : part));
+  const daysBehind = hasDate ? countDaysBehind(candidate.agenda.plan, candidate.progress) : undefined;
   const link = ({ title, note, ...row }: Row): StandingRow => ({
     ...row,
     title: actions.link(title),
-    note: note.map((part) => actions.link(typeof part === 'string' ? { label: part } : part)),
+    note: linkNote(note),
   });
   const groups = [
     {
@@ -47,7 +50,8 @@ export function buildStanding(
     { title: l10n.t('The topics of your plan'), rows: modules },
   ];
   return {
-    pace: describePace(vscode, candidate, modules),
+    pace: describePace(vscode, daysBehind, modules),
+    dropped: daysBehind ? linkNote(noteOnDropped(vscode, candidate)) : [],
     gap,
     evidence,
     practice: practice ? actions.link(practice) : null,
@@ -57,14 +61,23 @@ export function buildStanding(
   };
 }
 
-/** A plan without a date has no schedule to fall behind. */
-function describePace({ l10n }: VsCode, { agenda, progress }: Candidate, modules: readonly Row[]): string {
+/** @param daysBehind undefined for a plan without a date, which has no schedule to fall behind */
+function describePace({ l10n }: VsCode, daysBehind: number | undefined, modules: readonly Row[]): string {
   const sum = (key: 'done' | 'of'): number => modules.reduce((all, row) => all + row[key], 0);
-  if (!agenda.hasDate) return l10n.t("You've completed {0} of {1} topics.", sum('done'), sum('of'));
-  const days = countDaysBehind(agenda.plan, progress);
-  if (days === 0) return l10n.t("You're on schedule.");
-  const behind = days === 1 ? l10n.t('a day') : l10n.t('{0} days', days);
-  return l10n.t("You're about {0} behind, so the plan has dropped its least important tasks.", behind);
+  if (daysBehind === undefined) return l10n.t("You've completed {0} of {1} topics.", sum('done'), sum('of'));
+  if (daysBehind === 0) return l10n.t("You're on schedule.");
+  return daysBehind === 1 ? l10n.t("You're about a day behind.") : l10n.t("You're about {0} days behind.", daysBehind);
+}
+
+/** A dropped lesson says that it's one, because a short visit to its topic may still be planned. */
+function noteOnDropped(vscode: VsCode, { agenda, progress }: Candidate): Note {
+  const { l10n } = vscode;
+  const lines = describeTasks(vscode, progress, agenda.scope.dropped).map(({ task, label, command }) => ({
+    label: task.kind === 'learn' ? l10n.t('the lesson “{0}”', shortTitle(task.topic)) : `“${label}”`,
+    command,
+  }));
+  const note = noteOn(vscode, l10n.t('To fit the days that are left, the plan has dropped'), lines);
+  return note ? [...note, '.'] : [];
 }
 
 function describeBiggestGap(vscode: VsCode, candidate: Candidate): { gap: string; evidence: string; practice?: Line } {

@@ -15,6 +15,7 @@ import { writtenIn } from '../../../../course/interview/situation.ts';
 import { designDrillsIn } from '../../../../course/pack/design-drills/offered.ts';
 import { buildDives } from '../../../../course/pack/deep-dives/dive.ts';
 import { buildAnswerDrawing } from '../../designs/beside-answers.ts';
+import { countingInWords } from '../../interview-results.ts';
 import type { PanelContent } from '../content.ts';
 import { FieldEditor } from '../answer-editor/edited-field.ts';
 import { questionAt, buildQuestionSet, SavedSet } from '../questions/question-sets.ts';
@@ -176,7 +177,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
 
   async state(): Promise<InterviewState> {
     const onward = this.isFinished() && (await this.services.next.after('mock'));
-    return { ...this.session.view, ...this.editor.state, ...onward };
+    return { ...this.session.view, ...this.editor.state, ...onward, ...this.explainCounting() };
   }
 
   restoreData(): Session['saved'] {
@@ -214,6 +215,15 @@ class InterviewContent implements PanelContent<InterviewContract> {
 
   private get isInReview(): boolean {
     return this.interview.phase.kind === 'review';
+  }
+
+  /** Whether a mock counts depends on the learner's earlier mocks and reading, which the interview doesn't know. */
+  private explainCounting(): Pick<InterviewState, 'whyNotCounted'> {
+    const { vscode, written, progress } = this.services;
+    const past = this.isFinished() ? pastInterviews(written.all) : [];
+    const mock = past.find(({ at }) => at === this.interview.set.since);
+    const why = mock && countingInWords(vscode, mock, past, progress.current);
+    return why ? { whyNotCounted: `${why}.` } : {};
   }
 
   private async after(work: Promise<unknown>): Promise<InterviewState> {

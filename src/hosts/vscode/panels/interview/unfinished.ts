@@ -1,6 +1,6 @@
 /** The interviews that the learner has begun, in any window or folder, and can resume. */
 import * as v from 'valibot';
-import { scenarioName } from '../../../../course/practice/interview.ts';
+import { titleOf } from '../../../../course/practice/interview.ts';
 import type { Catalog } from '../../course/catalog.ts';
 import { SavedSet } from '../questions/question-sets.ts';
 import { InterviewSubject } from '../questions/subject.ts';
@@ -25,7 +25,7 @@ export function listUnfinished(work: Pick<SavedWork, 'all'>, catalog: Catalog): 
       const [first] = subject.interview === 'design' ? set.questions : [];
       const question =
         first && catalog.topic(first)?.topic.questions.find((each) => each.questionId === first.questionId);
-      return { subject, title: set.own ?? (question && scenarioName(question)), at: set.since };
+      return { subject, title: set.own ?? (question && titleOf(question)), at: set.since };
     })
     .toReversed();
 }

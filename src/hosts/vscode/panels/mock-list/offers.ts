@@ -11,7 +11,7 @@ import type { Catalog } from '../../course/catalog.ts';
 import { experienceChoices } from '../../experience/choices.ts';
 import { pastRounds } from '../../experience/past-rounds.ts';
 import type { VsCode } from '../../host.ts';
-import { countingInWords, resultInWords, resumeInWords } from '../../interview-results.ts';
+import { resumeInWords, summaryInWords } from '../../interview-results.ts';
 import { listUnfinished } from '../interview/unfinished.ts';
 import type { InterviewSubject } from '../questions/subject.ts';
 import type { MockListServices } from './services.ts';
@@ -80,7 +80,7 @@ export function pastOffers({ vscode, written, progress }: MockListServices): Ope
   return [
     ...past.map((each) => ({
       ...each,
-      result: [resultInWords(vscode, each), ...countingInWords(vscode, each, past, progress.current)].join('. '),
+      result: summaryInWords(vscode, each, past, progress.current),
       ref: { interview: each.kind, past: each.at },
     })),
     ...pastRounds(vscode, written.all).map((each) => ({ ...each, ref: each.command })),

@@ -42,7 +42,7 @@ export async function summaryContent(services: SummaryServices, ref: TopicRef): 
       const command = (await next.step(ref)) ?? commandOf('openHome', DAY_IS_DONE);
       const path = new PathView(vscode, agenda, progress, actions);
       const standing = path.standingOf(topic);
-      const broken = tasksOn(agenda.plan, topic)
+      const broken = tasksOn(agenda.plan.path, topic)
         .filter(isTopicTask)
         .filter((task) => task.kind === 'break' && isDone(task))
         .flatMap(({ title, items }) => {
