@@ -72,7 +72,11 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
         buttons={
           <>
             <RequestButtons model={model} />
-            {finding && !isShowing && !model.isNarrow.value && <ProofButton model={model} experiment={current} />}
+            {finding && !isShowing && (
+              <span class="proof-button">
+                <ProofButton model={model} experiment={current} />
+              </span>
+            )}
             {forward}
             <MenuButton label="Other ways on" class="turn" items={ways} />
           </>
@@ -89,10 +93,7 @@ export function Experiments({ model }: { readonly model: SimulationModel }) {
   );
 }
 
-/**
- * Plays on from the moment that the explanation describes, and afterward leads back to it. Half a window has no room
- * for it, and leaves the first to *Play*.
- */
+/** Plays on from the moment that the explanation describes, and afterward leads back to it. */
 function ProofButton({ model, experiment }: { readonly model: SimulationModel; readonly experiment: ExperimentView }) {
   const view = model.view.value;
   if (model.playback.playing.value || !isAtProof(view, experiment))
