@@ -26,7 +26,7 @@ const ALL_CONTENT = [
   'hosts/vscode/{home-learners,lists}',
   'course/pack/legacy/guides/{samples,translate}',
   'simulation/catalog/{answers,checkpoints,contract,faults,flaws,impossible-commands,known-searches,labels}',
-  'simulation/catalog/{main-views,narration,sweeps,three-phase-commit,kit/predictions,kit/vocabulary}',
+  'simulation/catalog/{free-play-words,main-views,narration,sweeps,three-phase-commit,kit/predictions,kit/vocabulary}',
   'simulation/playground/monkey/monkey',
   'simulation/scenario/{absent-words,library,print,recorded,reference}',
   'simulation/simulators/{cues,misclicks,simulators}',
