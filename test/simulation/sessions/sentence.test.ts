@@ -140,7 +140,7 @@ describe('the two kinds of sentence', () => {
     const deeds = 'go 0.6; tell c1 withdraw A 60; go 1.3; crash view; go 1.4; tell c1 withdraw A 60; go 2';
     const { now } = await tellAfter('event-sourcing', { clients: 1, requests: 0 }, deeds);
     assert.match(now.title, /declined/);
-    assert.doesNotMatch(now.rule, /is down/);
+    assert.match(now.rule, /^The handler found too little money/);
     assert.match(now.situation, /^view is down/);
   });
 

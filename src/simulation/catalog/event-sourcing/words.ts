@@ -223,7 +223,7 @@ export const BANK_WORDS = wordsFrom<BankMessage, BankNote>({
         `${node}'s command was ${outcome}`,
         outcome === 'accepted'
           ? 'The event is in the log for good.'
-          : 'The refusal is an event too, so that a handler can recognize a retry of the command.',
+          : 'The handler found too little money in the account. The refusal is an event too, so that a handler can recognize a retry of the command.',
       ],
     },
     saw: {
