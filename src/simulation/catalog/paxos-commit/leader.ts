@@ -32,7 +32,13 @@ export function findLeader(subject: Subject, moment: Moment): Leader | undefined
     : undefined;
 }
 
-export function explainBallots(subject: Subject, leader: Leader | undefined, votes: Votes, moment: Moment): Reasoning {
+/** Returns undefined while nothing has gone wrong with the votes, because the story and the table then say it all. */
+export function explainBallots(
+  subject: Subject,
+  leader: Leader | undefined,
+  votes: Votes,
+  moment: Moment,
+): Reasoning | undefined {
   const { nameOf } = moment;
   const { transaction, coordinator } = subject;
   const outcomes = listNotes<NoteNamed<'chosen'>>(subject, 'chosen');
@@ -49,12 +55,14 @@ export function explainBallots(subject: Subject, leader: Leader | undefined, vot
         explainOutcome(chosen.note, votes, nameOf),
       ]
     : [explainWait(leader, nameOf)];
+  const lines = [explainVoting(subject, votes, nameOf), ...work];
+  if (lines.every(({ tone }) => tone !== 'bad' && tone !== 'warning')) return undefined;
   return {
     title:
       decider === coordinator
         ? `The votes on ${transaction}`
         : `${nameOf(decider)} takes over from ${nameOf(coordinator)}`,
-    lines: [explainVoting(subject, votes, nameOf), ...work],
+    lines,
     isLasting: true,
   };
 }
