@@ -65,7 +65,7 @@ export function drawMisses(moment: PicturedMoment<CachingMessage>): BoardView {
         id: 'web',
         title: 'Web servers',
         icon: 'service',
-        lines: [...(waited > 0 ? [remark(`${counted(waited, 'read')} waited for the lease holder`)] : []), web!],
+        lines: [...(waited > 0 ? [remark(`${whole(waited)} waited for the lease holder`)] : []), web!],
       },
       { id: 'fan', title: '', shape: 'label', lines: [], content: { kind: 'misses', reads, queries } },
       nodeCard(moment, DATABASE, {
@@ -81,7 +81,7 @@ export function drawMisses(moment: PicturedMoment<CachingMessage>): BoardView {
     grid: filledGrid([1], [[2, idOf(CACHE)], [2.6], [2, 'web'], [8, 'fan'], [2.6, idOf(DATABASE)]]),
     arrows: [
       reads > 0
-        ? boldArrow(idOf(CACHE), 'web', 'warning', `${counted(reads, 'read')} missed the hot key ${when}`)
+        ? boldArrow(idOf(CACHE), 'web', 'warning', `${counted(reads, 'read')} missed ${when}`)
         : arrow(idOf(CACHE), 'web', 'good', latest ? `early refresh ${when}` : 'no misses'),
     ],
     legend: `A dot is a read that missed, and an arrow is a query.${selection}`,
