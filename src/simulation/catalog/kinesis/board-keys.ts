@@ -74,13 +74,13 @@ export function drawKeys(moment: KinesisMoment): BoardView {
       ...lanes.map(shardCard),
       ...workers.map((worker) => workerCard(moment, worker, lanes)),
     ],
-    grid: layOutGrid(moment, lanes, workers, [1.15, 1.25, 5, 0.7, 1.15]),
+    grid: layOutGrid(moment, lanes, workers, [1.3, 0.8, 5, 0.7, 1.2]),
     narrowGrid: layOutGrid(moment, lanes, workers, [1.55, 0.35, 4.9, 0.3, 1.25]),
     arrows: lanes.flatMap((lane) => [
       ...lane.keys.map((key) => drawHashing(key, lane, isSent(key))),
       ...lane.readers.map((reader) => drawReading(lane, reader)),
     ]),
-    legend: 'Four sample keys. “Ben 3” is Ben’s records of second 3. Dashed records are unread.',
+    legend: 'Four sample keys. A box is a key’s records of one second. Dashed boxes are unread.',
   });
 }
 
@@ -128,16 +128,17 @@ function layOutGrid(
   return { ...filledGrid(columns, [[1.6, ...titles], ...rows]), isSideways: true };
 }
 
-function keyCard({ id, name, hue }: SampleKey, isSent: boolean): Card {
-  const box: Box = { ...logLabel(`Key ${name}`), ...(isSent ? { hue } : { state: 'open' }) };
+function keyCard({ id, name, hash, hue }: SampleKey, isSent: boolean): Card {
+  const box: Box = {
+    ...logLabel(`Key ${name}`, 'plain', `hash ${percent(hash / KEYS)}`),
+    hue,
+    ...(!isSent && { state: 'open' }),
+  };
   return { id, title: '', shape: 'label', lines: [], content: onShelves(shelfOf(1, { records: inOrder([box]) })) };
 }
 
-function drawHashing({ id, hash }: SampleKey, lane: Lane, isSent: boolean): BoardArrow {
-  const text = `hash ${percent(hash / KEYS)}`;
-  return isSent
-    ? boldArrow(id, lane.id, lane.throttled > 0 ? 'bad' : 'active', text)
-    : arrow(id, lane.id, 'plain', text, true);
+function drawHashing({ id }: SampleKey, lane: Lane, isSent: boolean): BoardArrow {
+  return isSent ? boldArrow(id, lane.id, lane.throttled > 0 ? 'bad' : 'active') : arrow(id, lane.id, 'plain', '', true);
 }
 
 /** A shard that has only one row has no room for a meter, so it says its load in words. */
