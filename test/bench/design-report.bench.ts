@@ -8,26 +8,10 @@ import { buildOverview } from '../../src/design/report/overview.ts';
 import { whatBreaks } from '../../src/design/report/what-breaks.ts';
 import { buildCapacityReport } from '../../src/design/report/capacity/report.ts';
 import { designIn } from '../../src/design/drawing/reading/read-design.ts';
+import { denseDrawing, range } from './lib/drawings.ts';
 import { costRow, type Row } from './lib/rows.ts';
 
-const STORES_FOR_EACH = 9;
-const KINDS_OF_REQUESTS = 20;
 const EDITS = 15;
-
-const range = (length: number): number[] => Array.from({ length }, (_, index) => index);
-
-/** Draws a dense design. With the default of 49 services, it has 100 boxes and 491 arrows. */
-const drawing = (load: number, services = 49): string =>
-  [
-    'flowchart LR',
-    `users[${load} requests/s] --> lb[Load balancer]`,
-    ...range(services).flatMap((each) => [
-      `lb --> s${each}[Part${each}a service x3]`,
-      `d${each}[(Part${each}a PostgreSQL)]`,
-      ...range(Math.min(services, STORES_FOR_EACH)).map((store) => `s${each} --> d${(each + store) % services}`),
-    ]),
-    ...range(KINDS_OF_REQUESTS).map((kind) => `%% request "r${kind}": 5%, ${kind % 2 === 0 ? 'reads' : 'writes'}`),
-  ].join('\n');
 
 function millisecondsOf(work: () => unknown, usage = process.cpuUsage): number {
   const begin = usage();
@@ -42,7 +26,7 @@ const verdictMilliseconds = (text: string): number =>
 
 export default async function bench(): Promise<Row[]> {
   const edits = range(EDITS).map((edit) => {
-    const design = designIn(drawing(1_000 + edit));
+    const design = designIn(denseDrawing(1_000 + edit));
     // The editor waits for this thread, and not for those that compile and collect garbage beside it.
     return millisecondsOf(() => buildCapacityReport(design), process.threadCpuUsage);
   });
@@ -51,15 +35,15 @@ export default async function bench(): Promise<Row[]> {
   const [seconds, megabytes] = JSON.parse(stdout) as [number, number];
   return [
     costRow('Load and utilization of 100 boxes after an edit, beside the goal', edits, 50),
-    costRow('The verdict on 16 boxes, beside the goal', [verdictMilliseconds(drawing(1_000, 7))], 1_000),
-    costRow('The verdict on 100 boxes, beside the goal', [verdictMilliseconds(drawing(1_000))], 5_000),
+    costRow('The verdict on 16 boxes, beside the goal', [verdictMilliseconds(denseDrawing(1_000, 7))], 1_000),
+    costRow('The verdict on 100 boxes, beside the goal', [verdictMilliseconds(denseDrawing(1_000))], 5_000),
     costRow('The whole report for 100 boxes, beside the goal', [seconds], 5, 's'),
     costRow('The same, peak memory', [megabytes], 500, 'MB'),
   ];
 }
 
 if (import.meta.main) {
-  const design = designIn(drawing(1_000));
+  const design = designIn(denseDrawing(1_000));
   const time = millisecondsOf(() => [buildCapacityReport(design), buildOverview(design), whatBreaks(design)]);
   console.log(JSON.stringify([time / 1_000, process.resourceUsage().maxRSS / 1_024]));
 }
