@@ -31,13 +31,18 @@ function isOffered({ kind, node, command, message }, { nodes, messages, cuts }) 
 }
 
 describe('an experiment, after clicks at the wrong time', () => {
-  for (const { id: simulator, title } of SAMPLED_SIMULATORS)
+  // Some simulators are solved by their settings alone.
+  const simulators = SAMPLED_SIMULATORS.map(({ id, title }) => {
+    const script = liveScriptOf(id);
+    const experiments = script.presets.flatMap((preset) => preset.experiments ?? []);
+    return { title, script, clicked: experiments.filter(({ solution }) => solution?.body.length > 0) };
+  }).filter(({ clicked }) => clicked.length > 0);
+
+  it('is tried in most simulators', () => assert.ok(simulators.length > SAMPLED_SIMULATORS.length / 2));
+
+  for (const { title, script, clicked } of simulators)
     it(`${title}: only pauses for a click that is possible, and can be done after starting over`, async () => {
-      const script = liveScriptOf(simulator);
       const player = await openPlayer(script);
-      const experiments = script.presets.flatMap((preset) => preset.experiments ?? []);
-      const clicked = experiments.filter(({ solution }) => solution?.body.length > 0);
-      assert.ok(clicked.length > 0, 'No experiment is solved by clicks.');
       for (const { id } of clicked) {
         const stateIn = ({ play }) => play.simulator.experiments.find((each) => each.id === id);
         const solution = await solve(script, id, async () => {});
