@@ -52,13 +52,19 @@ export function narrateMoment(
   const stepUnderWay = definition.prefersSituation
     ? 0
     : findStepUnderWay({ ...run, skipsRetries: situation !== null }, step, time, milestoneStep);
-  // No time passes in a run at rest, so what a fault means is told beside the last event.
-  const aftermath = run.isAtRest && situation && hasFault(present) ? `${situation.title} ${situation.rule}` : undefined;
+  const aftermath = situation && hasFault(present) ? `${situation.title} ${situation.rule}` : undefined;
   const isRead =
     stepUnderWay === 0 ||
     hasOnlyRoutineNotes(run, stepUnderWay) ||
-    (!aftermath && time - trace.timeOf(stepUnderWay) >= READING_SECONDS * definition.pace);
-  const tell = (told: number): Sentence => ({ ...narrateStep(run, told), ...(aftermath && { situation: aftermath }) });
+    (!(aftermath && run.isAtRest) && time - trace.timeOf(stepUnderWay) >= READING_SECONDS * definition.pace);
+  // What a fault means is told beside an event that may never give way to it: the last event of a run at rest, or a
+  // plain milestone, which recurs whatever has failed, as a window's end does.
+  const mayHideFault = (told: number): boolean =>
+    run.isAtRest || nearbyMilestones.some((each) => each.step === told && each.tone === 'plain');
+  const tell = (told: number): Sentence => ({
+    ...narrateStep(run, told),
+    ...(aftermath && mayHideFault(told) && { situation: aftermath }),
+  });
   const latest =
     (isRead && situation) || (stepUnderWay > 0 ? tell(stepUnderWay) : toSentence(step, definition.opening));
   if (isHiddenStep(trace, step, hidden)) return { now: latest, isRoutine: true, latest, milestones };

@@ -8,10 +8,13 @@ interface Context {
   readonly trace: TraceView;
   readonly nameOf: NameOf;
   readonly describe: (message: unknown) => MessageDescription;
+  /** The event's words for any run. The usual words differ from them where they say what came of it in this run. */
+  readonly narrateGenerally: () => Narration | undefined;
 }
 
 /** @returns the usual words, unless a command waits for a paused node, or a message has outlived its sender */
-export function retellIfStopped(event: TraceEvent, usual: Narration, { trace, nameOf, describe }: Context): Narration {
+export function retellIfStopped(event: TraceEvent, usual: Narration, context: Context): Narration {
+  const { trace, nameOf, describe, narrateGenerally } = context;
   const listFaults = (node: NodeId | null, since: EventId): EventKind[] =>
     trace
       .inputsUntil(trace.stepOf(event.id))
@@ -24,13 +27,16 @@ export function retellIfStopped(event: TraceEvent, usual: Narration, { trace, na
     };
   if (event.kind !== 'deliver') return usual;
   const { id, from, to, message } = event.payload as Envelope;
-  // Words about what the receiver does stay true.
-  if (!usual.title.startsWith(`${nameOf(from)} `)) return usual;
   const faults = listFaults(from, id);
   const fate = faults.includes('crash') ? 'crashed' : endsPaused(faults) && 'was paused';
   if (!fate) return usual;
+  // What came of the arrival is the receiver's doing, so it stays true.
+  const general = narrateGenerally() ?? usual;
+  if (usual.title !== general.title) return usual;
+  const title = `A message that ${nameOf(from)} sent before it ${fate} reaches ${nameOf(to)}: ${quote(describe(message).label)}`;
+  if (usual.explanation !== general.explanation) return { ...usual, title };
   return {
-    title: `A message that ${nameOf(from)} sent before it ${fate} reaches ${nameOf(to)}: ${quote(describe(message).label)}`,
+    title,
     explanation: `A message in flight still arrives, and doesn’t tell ${nameOf(to)} what has become of its sender.`,
     reference: null,
   };

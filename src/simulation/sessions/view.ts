@@ -168,7 +168,8 @@ export function narrateEvent(
 ): Narration {
   const describe = (message: unknown) => definition.describeMessage(message, nameOf);
   const narration = definition.narrate(event, nameOf, trace) ?? narrateFault(event, nameOf, describe);
-  return retellIfStopped(event, narration, { trace, nameOf, describe });
+  const narrateGenerally = () => definition.narrate(event, nameOf);
+  return retellIfStopped(event, narration, { trace, nameOf, describe, narrateGenerally });
 }
 
 /** Describes the message that an event is about, or returns null if the event has no message. */

@@ -60,6 +60,25 @@ describe('the words of free play', () => {
     );
   });
 
+  for (const [type, command, expected] of [
+    ['replicated-store', 'write x 12', 'c1 wants to set x = 12.'],
+    ['raft', 'set x 12', 'c1 wants to set x to 12.'],
+    ['multi-paxos', 'get x', 'c1 wants to read x.'],
+  ])
+    it(`tell a request that a busy client of ${type} queues`, async () => {
+      const { view } = await learnerAfter(
+        type,
+        type === 'replicated-store' ? {} : { clients: 1 },
+        `go 1; tell c1 ${command}; tell c1 ${command}`,
+      );
+      assert.equal(view.telling.now.title, expected);
+    });
+
+  it('blame the customer’s link for an order that hasn’t been accepted', async () => {
+    const { view } = await learnerAfter('saga', { orders: 0 }, 'go 0.1; part orchestrator; tell c1 buy; go 9');
+    assert.match(view.telling.latest.rule, /^c1 is cut off from orchestrator\./);
+  });
+
   it('put no quotation marks around a label that has its own', () =>
     assert.deepEqual(['ping', 'set x = “Hi”'].map(quote), ['“ping”', 'set x = “Hi”']));
 });

@@ -157,6 +157,49 @@ describe('the two kinds of sentence', () => {
     assert.ok(titles.includes('A message that b1 sent before it crashed reaches controller: “heartbeat”'));
   });
 
+  it('retells a crashed sender’s message whoever its headline starts with, and keeps what came of it', async () => {
+    const deeds = 'go 0.1; tell c1 buy; go 0.115; crash orchestrator; go 0.2; restart orchestrator; go 0.215';
+    const saga = await learnerAfter('saga', { ...STEADY, orders: 0 }, `${deeds}; crash payment; go 0.225`);
+    assert.match(saga.view.telling.now.title, /^A message that payment sent before it crashed reaches orchestrator/);
+    assert.match(saga.view.telling.now.rule, /^orchestrator logs the answer/);
+    const raft = await learnerAfter('raft', { ...STEADY, nodes: 3 }, 'go 0.7; fire n1 heartbeat; crash n1; go 0.8');
+    const late = (await raft.session.events(0, raft.view.head.eventCount)).filter(
+      ({ time, kind }) => time > 700_000 && kind === 'deliver',
+    );
+    assert.match(late.at(-1).title, /^A message that n1 sent before it crashed/);
+  });
+
+  it('tells an outage beside the windows that keep closing', async () => {
+    const { session } = await learnerAfter('stream-processing', {}, 'go 1; crash bill');
+    const told = [];
+    for (let time = 20_000_000; time < 40_000_000; time += 2_000_000)
+      told.push((await session.seek({ time })).telling.latest);
+    assert.ok(told.some(({ title }) => title.includes('closes the window')));
+    for (const { title, situation } of told) assert.match(situation ?? title, /^bill is down/);
+  });
+
+  it('isn’t taken over by the retries of another customer’s order', async () => {
+    const deeds = 'go 0.1; crash stock; tell c1 buy; go 5; tell c2 buy expired-card';
+    const { session } = await learnerAfter('saga', { ...STEADY, customers: 2, orders: 0 }, deeds);
+    const { pace } = simulationOfType('saga');
+    let retries = 0;
+    for (let time = 5_100_000; time < 5_000_000 + 4 * pace; time += 20_000) {
+      const { telling, now } = await session.seek({ time });
+      if (now[0].title.includes('c1-1')) retries++;
+      assert.match(telling.latest.title, /c2-1/);
+    }
+    assert.ok(retries > 0, 'The other order was never retried.');
+  });
+
+  it('names the order in every event of a saga, because the board may show another', async () => {
+    const deeds = 'go 0.1; tell c1 buy; tell c2 buy unknown-address; go 0.125; crash stock; go 2; restart stock; go 5';
+    const { session, view } = await learnerAfter('saga', { ...STEADY, customers: 2, orders: 0 }, deeds);
+    for (let step = view.cursor.step; step > 0; step--) {
+      const { now, telling } = await session.seek({ step });
+      if (!['start', 'crash', 'restart'].includes(now[0].kind)) assert.match(telling.now.title, /c[12]-1/);
+    }
+  });
+
   for (const [polling, type, values, deeds, expected] of [
     ['a client that polls for a lock', 'lease', {}, 'go 0.1; crash lock; tell c1 work', /^lock is down, so no lease/],
     [

@@ -49,7 +49,7 @@ describe('the steps worth seeing on the way to a moment', () => {
     await session.seek({ time: SECOND / 2 });
     assert.deepEqual(await titlesOnTheWay(session, 3 * SECOND), [
       'n1 crashes',
-      'n3: election timeout',
+      "n3's election timer fires",
       "n3 asks for n2's vote in term 2",
       "n3 gets n2's vote",
     ]);

@@ -7,7 +7,9 @@ import { parseInteger } from '../amounts.ts';
 export type Value = number | string | null;
 
 /** Ways to change a key: write a value, move a counter by an amount, or add or remove an element of a set. */
-export type UpdateKind = 'write' | 'increment' | 'decrement' | 'add' | 'remove';
+export const UPDATE_KINDS = ['write', 'increment', 'decrement', 'add', 'remove'] as const;
+
+export type UpdateKind = (typeof UPDATE_KINDS)[number];
 
 export interface WriteCommand {
   readonly op: UpdateKind;
@@ -50,12 +52,19 @@ export interface Quorums {
   readonly writeQuorum: number;
 }
 
+const QUORUM_SIZES = /^\s*R\s*=?\s*([1-9]\d*)\s*,?\s*W\s*=?\s*([1-9]\d*)\s*$/i;
+
+/** Whether a text gives a replica new quorum sizes. */
+export function isQuorums(text: string): boolean {
+  return QUORUM_SIZES.test(text);
+}
+
 /**
  * Parses quorum sizes such as `R=2, W=2`.
  * @throws UserError that lists the valid commands
  */
 export function parseQuorums(text: string): Quorums {
-  const [, read, write] = /^\s*R\s*=?\s*([1-9]\d*)\s*,?\s*W\s*=?\s*([1-9]\d*)\s*$/i.exec(text) ?? [];
+  const [, read, write] = QUORUM_SIZES.exec(text) ?? [];
   if (read === undefined)
     throw new UserError(
       `A replica takes how many replicas the reads and writes of its region wait for, such as "R 1 W 1"; "${text}" is something else.`,

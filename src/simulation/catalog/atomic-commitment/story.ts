@@ -1,6 +1,7 @@
 /** The steps with which the story of a transaction begins, in two- and three-phase commit alike. */
 import type { Decided, VotingMessage } from '../../../engine/protocols/atomic-commitment/voting.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { inWords } from '../kit/format.ts';
 import { recordMessages, type Sent } from '../kit/views/sent-messages.ts';
 import { nameSenders, type StoryStep } from '../kit/views/story.ts';
 import { listNotes, type Subject } from './subject.ts';
@@ -20,6 +21,10 @@ export function tellVoting(subject: Subject, moment: PicturedMoment<unknown>): S
   const [holder] = holders;
   const timeout = decisions.find(({ node, note }) => node === coordinator && note.why === 'a-vote-is-missing');
   const missing = (timeout?.note.missing ?? []).map((from) => ({ from, to: coordinator }));
+  const silent = inWords(
+    missing.map(({ from }) => nameOf(from)),
+    'or',
+  );
   return [
     {
       text: `${nameOf(coordinator)} asked each to prepare`,
@@ -33,6 +38,6 @@ export function tellVoting(subject: Subject, moment: PicturedMoment<unknown>): S
       tone: 'bad',
       messages: no,
     },
-    { text: `No vote came from ${nameSenders(missing, nameOf)} in time`, label: 'no vote', tone: 'warning', missing },
+    { text: `No vote came from ${silent} in time`, label: 'no vote', tone: 'warning', missing },
   ];
 }

@@ -76,7 +76,10 @@ export const BALANCING_WORDS = wordsFrom<BalancingMessage, BalancingNote>({
       meaning: 'A deep health check tests the recommendation service.',
       fields: () => [],
       headline: ({ sender }) => `${sender} checks whether the recommendation service responds`,
-      arrives: () => ['Pages degrade gracefully without recommendations, but the deep health check fails.', HEALTH],
+      arrives: () => [
+        'Without recommendations, pages would degrade gracefully, but a deep health check would fail.',
+        HEALTH,
+      ],
     },
     pong: {
       meaning: 'The recommendation service responds.',

@@ -29,7 +29,7 @@ export const LADDER_WORDS = wordsFrom<NoMessage, ScriptedNote>({
       fields: [number('value', 'What was read or written. None if the key had no value.')],
       happens: ({ command, value }, node, nameOf) => [
         `${node} ${command.op === 'read' ? 'has read' : 'has written'} ${sayEntry(command.key, value, nameOf.word)}`,
-        'By now the operation has taken effect. Any operation that begins later comes after it in real time.',
+        'Any operation that begins later comes after this one in real time. Linearizability has to keep that order, but weaker models don’t.',
       ],
     },
   },

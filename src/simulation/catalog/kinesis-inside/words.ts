@@ -63,7 +63,7 @@ export const STREAM_WORDS = wordsFrom<StreamMessage, StreamNote>({
     },
     stored: {
       title: 'reply',
-      ...explained('Acknowledges a put.', 'The record is committed, whether or not the producer finds out.', 'put'),
+      ...explained('Acknowledges a put.', 'The write is committed, whether or not the producer finds out.', 'put'),
       headline: ({ message, receiver }) => `The reply for ${recordName(message.record)} reaches ${receiver}`,
       observed: ({ receiver, to }, step) =>
         to === PRODUCER && !step.hasNoted('acknowledged')

@@ -225,7 +225,7 @@ export const KINESIS_WORDS = wordsFrom<KinesisMessage, KinesisNote>({
       fields: [number('shard', 'Which shard.')],
       happens: ({ shard }, node) => [
         `${node} gets the lease for shard ${shard}`,
-        'It starts at the last checkpoint. Records that were handled after that are handled again.',
+        'It starts at the shard’s last checkpoint, if there is one. Any records that were handled after that are handled again.',
         LEASES,
       ],
     },

@@ -20,3 +20,8 @@ export function tellSwitch(feature: string, effects: Readonly<Record<'on' | 'off
     effects[value === 'on' ? 'on' : 'off'],
   ];
 }
+
+/** Tells a request to a client that may still be waiting for an earlier one. @param request such as "read x" */
+export function tellWish(client: string, request: string): readonly [title: string, explanation: string] {
+  return [`${client} wants to ${request}`, 'A client sends one request at a time, and queues the others.'];
+}

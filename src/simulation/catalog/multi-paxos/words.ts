@@ -1,7 +1,7 @@
 /** The dictionary of Multi-Paxos: one entry for each message, note, timer and role. */
 import type { Reference } from '../../../shared/contract/simulation.ts';
 import { counted } from '../../../shared/util/numbers.ts';
-import { formatKeyValue } from '../../../engine/protocols/key-value/commands.ts';
+import { formatKeyValue, readKeyValue } from '../../../engine/protocols/key-value/commands.ts';
 import { collectHistory, isOfCommands, keyValueStore } from '../../../engine/protocols/key-value/history.ts';
 import type {
   MultiPaxosMessage,
@@ -9,8 +9,10 @@ import type {
   Report,
   Role,
 } from '../../../engine/protocols/multi-paxos/messages.ts';
+import { COMMAND_FORMS } from '../../../engine/protocols/multi-paxos/client.ts';
 import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
 import { clientHistory } from '../../../engine/scene/client-history.ts';
+import { tellWish } from '../kit/command-words.ts';
 import { explainCompleted } from '../kit/commands.ts';
 import type { NameOf } from '../kit/definition.ts';
 import { contentOf, wordsFrom, type Entries } from '../kit/dictionary.ts';
@@ -337,12 +339,13 @@ export const MULTI_PAXOS_ENTRIES: Entries<MultiPaxosMessage, MultiPaxosNote> = {
       isMajority ? { text: `slot ${slot} chosen`, tone: 'good' } : { text: `slot ${slot} assumed`, tone: 'bad' },
   },
   opening: ['The servers have started', 'Each begins as a follower. One whose election timer fires asks for promises.'],
+  commanded: (typed, node, nameOf) => tellWish(node, describeRequest(readKeyValue(typed, COMMAND_FORMS)!, nameOf)),
   routine: { messages: ['Heartbeat', 'HeartbeatReply'], timers: ['heartbeat'] },
   timers: {
     election: {
       meaning: 'When it fires, the server begins phase 1.',
       fires: (node) => [
-        `${node}: election timeout`,
+        `${node}'s election timer fires`,
         `A server whose election timer fires assumes that there is no leader. If it is wrong, nothing unsafe happens. At worst, two leaders preempt each other.`,
         simple('section 2.4'),
       ],
@@ -350,14 +353,14 @@ export const MULTI_PAXOS_ENTRIES: Entries<MultiPaxosMessage, MultiPaxosNote> = {
     heartbeat: {
       meaning: 'A leader sends heartbeats, and resends whatever was not answered.',
       fires: (node) => [
-        `${node}: time for a heartbeat`,
+        `${node} sends heartbeats`,
         `${node} says that it leads and up to which slot everything is chosen. It also resends whatever should have been answered by now.`,
       ],
     },
     snapshot: {
       meaning: 'A server takes the snapshot that is due.',
       fires: (node) => [
-        `${node}: time for a snapshot`,
+        `${node} is due to take a snapshot`,
         `Since its last snapshot, ${node} has executed as many slots as it wants to keep.`,
         live('section 5.5'),
       ],

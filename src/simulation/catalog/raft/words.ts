@@ -11,12 +11,14 @@ import {
   type Administration,
   type Result,
 } from '../../../engine/protocols/raft/commands.ts';
+import { parseCommand } from '../../../engine/protocols/raft/commands.ts';
 import type { RaftMessage, RaftNote, RequestVoteReply, VoteReason } from '../../../engine/protocols/raft/messages.ts';
 import { isJoint } from '../../../engine/protocols/raft/quorum.ts';
 import { RaftServer } from '../../../engine/protocols/raft/server.ts';
 import { clientHistory } from '../../../engine/scene/client-history.ts';
 import { contentOf, wordsFrom, type Entries } from '../kit/dictionary.ts';
 import type { StepRecord } from '../kit/step-record.ts';
+import { tellWish } from '../kit/command-words.ts';
 import { explainCompleted } from '../kit/commands.ts';
 import { flag, number, text } from '../kit/vocabulary.ts';
 import {
@@ -301,7 +303,7 @@ export const RAFT_TIMERS = {
   election: {
     meaning: 'When it fires, the server starts an election.',
     fires: (node) => [
-      `${node}: election timeout`,
+      `${node}'s election timer fires`,
       'A server whose election timer fires assumes that there is no leader. Each heartbeat restarts that timer.',
       paper('section 5.2'),
     ],
@@ -325,7 +327,7 @@ export const RAFT_TIMERS = {
   snapshot: {
     meaning: 'A server takes the snapshot that is due.',
     fires: (node) => [
-      `${node}: time for a snapshot`,
+      `${node} is due to take a snapshot`,
       `${node}'s log has enough executed entries for a new snapshot.`,
       paper('section 7'),
     ],
@@ -658,6 +660,11 @@ export const RAFT_WORDS = wordsFrom<RaftMessage, RaftNote>({
     'Each begins as a follower. One whose election timer fires runs for leader.',
     paper('section 5.2'),
   ],
+  commanded(typed, node, nameOf) {
+    const command = parseCommand(typed);
+    if (command.op !== 'snapshot') return tellWish(node, describeRequest(command, nameOf));
+    return [`${node} asks for a snapshot`, 'A snapshot replaces the executed entries of a log.', paper('section 7')];
+  },
   routine: { timers: ['heartbeat'] },
   isSettledBy(note, message) {
     if (message.type === 'RequestVoteReply') return note.note === 'leader' && note.term === message.term;

@@ -20,7 +20,7 @@ export const NLB = summary('“Network Load Balancer (NLB)”');
 
 const REFUSALS: Readonly<Record<Refusal, string>> = {
   'nothing-to-replace':
-    'A new plan takes the place of the one in use, and there is none. The same will happen to the next plans.',
+    'A new plan has to replace the one in use, and none is in use. Later plans will be refused for the same reason.',
   deleted: 'It was so old that it has been deleted. Nothing is lost: a newer one is in use.',
   older:
     'A newer one is in use. DNS compares the two at the moment of the write, so it doesn’t matter when the enactor last looked.',

@@ -1,5 +1,11 @@
 /** The dictionary of a replicated store: one entry for each message, note, timer and role. */
 import { StoreClient } from '../../../engine/protocols/replicated-store/client.ts';
+import {
+  isQuorums,
+  isRetry as isRetryCommand,
+  parseStoreCommand,
+  UPDATE_KINDS,
+} from '../../../engine/protocols/replicated-store/commands.ts';
 import type { StoreMessage, StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
 import {
   historyOf,
@@ -11,6 +17,7 @@ import { sayCommand, sayEntry } from '../../../engine/protocols/replicated-store
 import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
 import { singleCopy } from '../../../engine/protocols/replicated-store/single-copy.ts';
 import { clientHistory } from '../../../engine/scene/client-history.ts';
+import { tellWish } from '../kit/command-words.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { number, text } from '../kit/vocabulary.ts';
 import { STORE_MESSAGES } from './message-words.ts';
@@ -185,6 +192,12 @@ export const STORE_WORDS = wordsFrom<StoreMessage, StoreNote>({
         VERSIONS,
       ],
     },
+  },
+  commanded(command, node, { word }) {
+    if (isQuorums(command))
+      return [`${node} gets new quorum sizes`, 'They apply to the reads and writes of its region.', QUORUMS];
+    if (isRetryCommand(command)) return tellWish(node, 'retry the failed request');
+    return tellWish(node, sayCommand(parseStoreCommand(command, UPDATE_KINDS), word));
   },
   routine: { timers: ['heartbeat', 'anti-entropy'] },
   timers: {

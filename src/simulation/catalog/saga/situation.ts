@@ -42,10 +42,17 @@ function describeOrder(moment: Moment): Narration {
   }
   const notes = notesUntil<SagaNote>(moment).filter(({ note }) => 'order' in note && note.order === order);
   const end = notes.findLast(({ note }) => note.note === 'ended')?.note;
-  const standing = notes.some(({ note }) => note.note === 'accepted') ? 'hasn’t ended' : 'hasn’t been accepted';
+  if (!notes.some(({ note }) => note.note === 'accepted')) {
+    const customer = notes.find(({ note }) => note.note === 'ordered')?.node;
+    const outage = customer === undefined ? undefined : findOutage(moment, [customer], [ORCHESTRATOR]);
+    return toNarration(
+      `${name} hasn’t been accepted`,
+      `${outage ? `${outage.clause}. ` : ''}A saga only begins once the orchestrator has the order.`,
+    );
+  }
   const damage = [...findMismatches(notes)].at(-1)?.[1];
   return toNarration(
-    `${name} ${end?.note === 'ended' ? `is ${OUTCOMES[end.outcome]}` : standing}`,
+    `${name} ${end?.note === 'ended' ? `is ${OUTCOMES[end.outcome]}` : 'hasn’t ended'}`,
     damage
       ? `The ledgers show what went wrong: ${damage.toLowerCase()}.`
       : (explainOutage(moment) ?? 'A saga has to complete every step, or compensate those that it has done.'),

@@ -166,7 +166,8 @@ function verdictOn(results: readonly Result[], made: number, isCorrected: boolea
 function offlinePhones(moment: Moment): LogClient[] {
   return moment.simulator.nodes.slice(0, PHONES).flatMap((phone) => {
     const fault = faultOf(moment, phone);
-    const detail = `${counted(clicksOn(phone.disk).waiting.length, 'click')} not sent`;
+    const { length } = clicksOn(phone.disk).waiting;
+    const detail = length === 0 ? 'nothing to send' : `${counted(length, 'click')} not sent`;
     return fault ? { name: moment.nameOf(phone.id), node: phone.id, requests: [{ ...fault, detail }] } : [];
   });
 }
