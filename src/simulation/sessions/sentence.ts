@@ -61,10 +61,11 @@ export function narrateMoment(
   // plain milestone, which recurs whatever has failed, as a window's end does.
   const mayHideFault = (told: number): boolean =>
     run.isAtRest || nearbyMilestones.some((each) => each.step === told && each.tone === 'plain');
-  const tell = (told: number): Sentence => ({
-    ...narrateStep(run, told),
-    ...(aftermath && mayHideFault(told) && { situation: aftermath }),
-  });
+  const tell = (told: number): Sentence => {
+    const sentence = narrateStep(run, told);
+    const addsNews = aftermath && mayHideFault(told) && situation?.title !== sentence.title;
+    return addsNews ? { ...sentence, situation: aftermath } : sentence;
+  };
   const latest =
     (isRead && situation) || (stepUnderWay > 0 ? tell(stepUnderWay) : toSentence(step, definition.opening));
   if (isHiddenStep(trace, step, hidden)) return { now: latest, isRoutine: true, latest, milestones };
