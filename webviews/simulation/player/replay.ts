@@ -23,5 +23,5 @@ export function replayIn(model: SimulationModel, shown: MainView): Replay | unde
   const hasResult = undoes !== undefined || play!.simulator!.buttons.length === 0;
   return hasResult && !twin && main?.kind === shown.kind
     ? { label, earlier: { label: before!, view, main } }
-    : { label: `Replayed with ${label}` };
+    : { label: `Replayed with “${label}”` };
 }

@@ -7,5 +7,5 @@
 export function explainCompleted(client: string, serial: number, op: string): string {
   return op === 'get'
     ? `This answers ${client}'s command number ${serial}. A read has to show every write that was answered before it began.`
-    : `${client}'s command number ${serial} was executed, and only once, however often ${client} sent it.`;
+    : 'From now on, every read has to show this write or a newer one, even if the leader crashes.';
 }

@@ -150,7 +150,7 @@ function paymentCards(moment: Moment, charges: readonly number[]): Card[] {
   return [
     nodeCard(moment, PAYMENTS, {
       covers: [idOf(PAYMENTS), CHARGE_CELLS.at(-1)!],
-      ...(total.tone === 'bad' ? { value: total } : { lines: [total] }),
+      value: total,
     }),
     ...cellsOf(CHARGE_CELLS, entries),
   ];

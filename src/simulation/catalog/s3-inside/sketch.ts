@@ -121,9 +121,16 @@ function fleetCards(moment: Moment, id: string, title: string, nodes: readonly N
 
 function journalCards(moment: Moment): Card[] {
   const chain = chainOn(moment.simulator.nodes[CONFIGURATION]!.disk).nodes;
-  const letters = chain.map((node) => ZONE_LETTERS[zoneOf(node)]).join('→');
+  const lettersOf = (nodes: readonly NodeId[]): string[] => nodes.map((node) => ZONE_LETTERS[zoneOf(node)]!);
+  const removed = lettersOf(JOURNAL.filter((node) => !chain.includes(node)));
   const journal = fleetCards(moment, 'journal', 'Journal', JOURNAL, {
-    lines: [chain.length < JOURNAL.length ? remark(`chain ${letters}`, 'warning') : remark('orders writes')],
+    lines:
+      removed.length > 0
+        ? [
+            remark(`chain ${lettersOf(chain).join('→')}`, 'warning'),
+            remark(`node ${removed.join(', ')} removed`, 'bad'),
+          ]
+        : [remark('orders writes')],
     content: inGrid(
       filledGrid(
         [1, 1, 1],

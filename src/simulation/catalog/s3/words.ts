@@ -38,6 +38,12 @@ const STATUSES: Readonly<Record<Status, string>> = {
 
 const field = (label: string, value: string | number): Field => ({ label, value: String(value) });
 
+/** @param request a note's verb, perhaps with a condition after a comma */
+function describeRequest(request: string, key: string): string {
+  const [verb, condition] = request.split(', ');
+  return [verb, key, condition && `with ${condition}`].filter(Boolean).join(' ');
+}
+
 function partsOf({ first, last }: Parts): string {
   return first === last ? `part ${first}` : `parts ${whole(first)} to ${whole(last)}`;
 }
@@ -319,7 +325,7 @@ export const S3_ENTRIES: Entries<S3Message, S3Note> = {
       meaning: 'An application sends a request.',
       fields: [text('request', 'GET, LIST or PUT, with its condition.'), text('key', 'Of which object.')],
       happens: ({ request, key }, node) => [
-        `${node} sends ${request} ${key}`.trim(),
+        `${node} sends ${describeRequest(request, key)}`,
         'The SDK sends a request again if no answer comes within a second.',
       ],
     },
@@ -331,7 +337,7 @@ export const S3_ENTRIES: Entries<S3Message, S3Note> = {
         number('status', 'The HTTP status.'),
       ],
       happens: ({ request, key, status }, node) => [
-        `${node} gets ${status} for ${request} ${key}`,
+        `${node} gets ${status} for ${describeRequest(request, key)}`,
         `Status ${status} means that ${STATUSES[status]}.`,
       ],
     },
