@@ -10,6 +10,8 @@ export const Baseline = v.object({
   /** The IDs of the tasks that the plan had on its first morning, or on the first one after the Quick Check. */
   first: v.array(v.string()),
   isAfterCheck: v.boolean(),
+  /** Whether the learner has finished every day's list since then. */
+  hasKeptUp: v.boolean(),
   /** The IDs of the tasks that it has had on any morning. */
   all: v.array(v.string()),
 });
@@ -24,16 +26,19 @@ export interface Scope {
 
 /**
  * Adds this morning's plan to the baseline. The Quick Check reshapes a plan, so the totals start over after it.
- * @param hasKeptUp whether yesterday's list is finished. A task that the plan drops anyway leaves the totals, so that
- * following the plan always completes them
+ * While the learner keeps up, a task that the plan drops anyway leaves the totals, so that following the plan always
+ * completes them.
  */
-export function extendBaseline(baseline: Baseline | undefined, { path }: Plan, hasKeptUp: boolean): Baseline {
+export function extendBaseline(baseline: Baseline | undefined, { path }: Plan, isYesterdayDone: boolean): Baseline {
   const ids = path.map(({ id }) => id);
   const isAfterCheck = path.some((task) => task.kind === 'check' && isDone(task));
-  const first = baseline?.isAfterCheck === isAfterCheck ? baseline.first : ids;
+  const kept = baseline?.isAfterCheck === isAfterCheck ? baseline : undefined;
+  const first = kept?.first ?? ids;
+  const hasKeptUp = !kept || (kept.hasKeptUp && isYesterdayDone);
   return {
     first: hasKeptUp ? first.filter((id) => ids.includes(id)) : first,
     isAfterCheck,
+    hasKeptUp,
     all: [...new Set([...(baseline?.all ?? []), ...ids])],
   };
 }

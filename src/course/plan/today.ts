@@ -39,11 +39,11 @@ export function planAroundToday(
   }
   const plan = buildPlan(learner, packs, now);
   const ids = plan.days[0]!.flatMap((task) => (plan.doneAhead.includes(task) ? [] : task.id));
-  const hasKeptUp =
+  const isYesterdayDone =
     earlier !== undefined &&
     daysUntil(day, earlier.day) === 1 &&
     findTasks(earlier.ids, [...plan.path, ...plan.leftOut]).every(isDone);
-  const baseline = extendBaseline(earlier?.baseline, plan, hasKeptUp);
+  const baseline = extendBaseline(earlier?.baseline, plan, isYesterdayDone);
   return { plan, scope: compareWithBaseline(plan, baseline), list: { basis, day, ids, baseline } };
 }
 

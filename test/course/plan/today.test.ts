@@ -59,6 +59,12 @@ describe('the scope of a plan', () => {
   it('still counts the tasks that missed days have pushed out, and lists them as dropped', () =>
     assert.deepEqual(twoDaysLater(start), { counted: 'a b c d e f', dropped: 'c d e f' }));
 
+  it('keeps the dropped tasks after a finished day that follows missed ones', () => {
+    const at = (days, stored) => planAroundToday({ progress: start, past: [] }, packs, noon + days * DAY, stored);
+    const finished = { ...at(1, list).list, ids: [] };
+    assert.equal(titles(at(2, finished).scope.counted), 'a b c d e f');
+  });
+
   it("starts over after a change of the learner's time", () =>
     assert.deepEqual(twoDaysLater(withDailyMinutes(start, 30, 2)), { counted: 'a', dropped: '' }));
 });
