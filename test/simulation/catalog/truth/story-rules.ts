@@ -1,4 +1,5 @@
 /** Audits the numbered steps that stay in the pictures of Raft, Paxos and two-phase commit. */
+import { namesExactly } from './claims.ts';
 import { checkMajority, has, namesAll, StoryReader } from './stories.ts';
 
 export const withRaftStory = (auditor) => withStory(auditor, auditRaft);
@@ -210,8 +211,8 @@ function* auditCommit(run, { view }, { idOf, sentBy }) {
     [
       /^No vote came from (.+) in time$/,
       ({ arrows }, names) =>
-        namesAll(view, names, decisionOf(began.node).missing) &&
-        namesAll(
+        namesExactly(view, names, decisionOf(began.node).missing) &&
+        namesExactly(
           view,
           names,
           arrows.map(({ from }) => from),
