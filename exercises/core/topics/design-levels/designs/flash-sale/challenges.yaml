@@ -28,7 +28,7 @@ challenges:
         opening: Now suppose that the forecast was wrong, and far more orders reach the database than you sized it for. What protects the rest of the shop?
     replaces: [spread-stock]
     dive: flash-stock
-    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but all 50,000 consoles should be gone in about five minutes. The product page reads the whole count, wherever its parts are, 40 times a second, and the 3,000 customers a second who order anything else must not notice the sale.
+    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but all 50,000 consoles should be gone in about five minutes. The product page reads the total stock 40 times a second, and the 3,000 customers a second who order anything else must not notice the sale.
     numbers: { orders: [8000, 20000], shard: [1000, 10000] }
     seconds: 40
     boxes:
