@@ -1,4 +1,5 @@
 /** The stories of the animation on the front page. Each yields the milliseconds for which a frame is shown. */
+import type { Frame } from 'playwright-core';
 import type { Workbench } from '../harness/workbench.ts';
 import { closeEditors, openFreePlay, press } from '../host/ui/learner.ts';
 import { openFailingRun, openFaultyElection, runFailingTests } from './exercise.ts';
@@ -9,10 +10,15 @@ const TO_READ = 2_500;
 const LAST_STEPS = 5;
 
 export async function* playAll(workbench: Workbench): AsyncGenerator<number, void> {
-  for (const story of [playCap, playBug, playRequest]) {
+  for (const story of [playCap, playBug, playFailover]) {
     await closeEditors(workbench);
     yield* story(workbench);
   }
+}
+
+/** Waits until a simulator has paused on the moment that proves its experiment. */
+export async function waitForProof(frame: Frame): Promise<void> {
+  await frame.getByRole('button', { name: 'Keep playing' }).waitFor();
 }
 
 /** The same three actions give a stale read and a refusal. */
@@ -25,17 +31,19 @@ export async function* playCap(workbench: Workbench): AsyncGenerator<number, voi
   await available.locator('[data-gap]').last().click();
   await consistent.getByText('Cut off: 1 of 3').waitFor();
   yield STEP;
-  for (const [client, request, outcome] of [
-    ['Ana', 'Set price to 11', /sets price = 11.*OK/],
-    ['Cleo', 'Read price', 'Not available'],
-  ] as const) {
+  const send = async (client: string, request: string): Promise<void> => {
     await available.locator('.cluster-client', { hasText: client }).click();
     await frame.getByRole('menuitem', { name: request }).click();
-    await consistent.getByText(outcome).waitFor();
-    // A request sets the time going, and a picture has to stand still.
-    await frame.getByRole('button', { name: 'Pause', exact: true }).click();
-    yield client === 'Cleo' ? TO_READ : STEP;
-  }
+  };
+  await send('Ana', 'Set price to 11');
+  await consistent.getByText(/sets price = 11.*OK/).waitFor();
+  // A request sets the time going, and a picture has to stand still.
+  await frame.getByRole('button', { name: 'Pause', exact: true }).click();
+  yield STEP;
+  await send('Cleo', 'Read price');
+  await consistent.getByText('Not available').waitFor();
+  await waitForProof(frame);
+  yield TO_READ * 2;
 }
 
 /** The tests find a bug in a learner's Raft, and the learner steps through the end of the failing run. */
@@ -53,18 +61,31 @@ async function* playBug(workbench: Workbench): AsyncGenerator<number, void> {
   yield TO_READ;
 }
 
-/** A write goes from the router to two of three logs, and back. */
-async function* playRequest(workbench: Workbench): AsyncGenerator<number, void> {
+/** DynamoDB's leader crashes, and a write fails until the next leader has waited out the old lease. */
+export async function* playFailover(workbench: Workbench): AsyncGenerator<number, void> {
   await closeSideBar(workbench);
   const frame = await openFreePlay(workbench, 'DynamoDB');
-  const sentence = frame.locator('.sentence-title');
+  yield STEP;
+  await frame.locator('[role=img] [data-node="0"]').first().click();
+  await frame.getByRole('menuitem', { name: /^Crash/ }).click();
+  await frame.getByText('No leader').first().waitFor();
+  yield STEP * 1.5;
   await frame.getByRole('button', { name: 'Ana: Set the stock to 20' }).click();
   await frame.getByRole('button', { name: 'Pause', exact: true }).click();
-  for (let steps = 0; steps < 20; steps++) {
-    // The simulator opens with the answer to an earlier write, so the value has to match too.
-    if (/is told.*20/.test(await sentence.innerText())) return void (yield TO_READ);
-    yield STEP;
-    await press(frame, 'Step forward', 1);
+  for (const milestone of [/attempt fails/, /is elected/, /waits for the old lease/, /begins to serve/, /commits/]) {
+    await stepUntil(frame, milestone);
+    yield STEP * 1.5;
   }
-  throw new Error('The request got no answer.');
+  await stepUntil(frame, /is told.*20/);
+  await waitForProof(frame);
+  yield TO_READ * 2;
+}
+
+/** Steps forward until the sentence under the picture matches. */
+async function stepUntil(frame: Frame, sentence: RegExp): Promise<void> {
+  for (let steps = 0; steps < 30; steps++) {
+    await press(frame, 'Step forward', 1);
+    if (sentence.test(await frame.locator('.sentence-title').innerText())) return;
+  }
+  throw new Error(`No step's sentence matched ${sentence}.`);
 }

@@ -25,11 +25,17 @@ export async function openFaultyElection(workbench: Workbench): Promise<Frame> {
   await page.setViewportSize(LAPTOP);
   await closeSideBar(workbench);
   await mkdir(copy, { recursive: true });
-  for (const file of files) await writeFile(path.join(copy, file.path), file.text);
+  for (const file of files) await writeFile(path.join(copy, file.path), withSaveAfterAnswer(file.text));
   await choose(workbench, 'Start Exercise from Starter Code', EXERCISE);
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Keep My Files' }).click();
   await page.locator('.editor-instance .view-line').first().waitFor();
   return waitForPanel(workbench, EXERCISE);
+}
+
+/** Moves `#save` up to its caller, so that all the lines that the failure marks fit on one screen. */
+function withSaveAfterAnswer(code: string): string {
+  const save = /\n {2}async #save\(.*?\n {2}\}\n/s.exec(code)![0];
+  return code.replace(save, '').replace(/\n {2}async #answer\(.*?\n {2}\}\n/s, (answer) => answer + save);
 }
 
 export async function runFailingTests(exercise: Frame): Promise<void> {

@@ -1,7 +1,7 @@
 /** The pictures of the product, with the steps that `npm run screenshots` takes in a VS Code window before each one. */
 import { copyFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { Frame } from 'playwright-core';
+import type { Frame, Locator } from 'playwright-core';
 import { inProject } from '../../scripts/lib/project.ts';
 import type { Workbench } from '../harness/workbench.ts';
 import {
@@ -17,11 +17,12 @@ import {
   title,
   treeItem,
 } from '../host/ui/learner.ts';
-import { playCap } from './animation.ts';
+import { playCap, playFailover, waitForProof } from './animation.ts';
 import { showBrokenDesign, showDrill, showMock } from './design.ts';
 import { showFailingExercise, showFailingRun } from './exercise.ts';
 import { showDoubleSale } from './flow.ts';
 import { closeSideBar } from './side-bar.ts';
+import { LAPTOP, TALL } from './window.ts';
 
 export interface ScreenshotScenario {
   /** The pictures are <name>-light.png, <name>-dark.png, <name>-hc-dark.png and <name>-hc-light.png. */
@@ -32,11 +33,13 @@ export interface ScreenshotScenario {
 
 export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'topics', prepare: showCourse },
-  { name: 'lesson', prepare: showSceneOfLesson },
+  { name: 'lesson', prepare: showLesson },
+  { name: 'scene', prepare: showSceneOfLesson },
   { name: 'raft', prepare: showElection },
+  { name: 'raft-logs', prepare: showLogRepair },
   { name: 'simulators', prepare: showGallery },
-  { name: 'cap', prepare: showCap },
-  { name: 'inside', prepare: showInside },
+  { name: 'cap', prepare: (workbench) => playToEnd(playCap(workbench)) },
+  { name: 'inside', prepare: (workbench) => playToEnd(playFailover(workbench)) },
   { name: 'puzzle', prepare: (workbench) => showScene(workbench, 'Lose a committed entry', 1) },
   { name: 'interview-questions', prepare: showInterviewQuestions },
   { name: 'saga', prepare: (workbench) => showScene(workbench, 'The orchestrator crashes mid-order', 3) },
@@ -54,8 +57,8 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'walkthrough', prepare: showWalkthrough },
 ];
 
-async function showCap(workbench: Workbench): Promise<void> {
-  const story = playCap(workbench);
+/** Leaves the window at the last frame of one of the animation's stories. */
+async function playToEnd(story: AsyncGenerator<number, void>): Promise<void> {
   while (!(await story.next()).done);
 }
 
@@ -79,13 +82,18 @@ async function showElection(workbench: Workbench): Promise<void> {
   throw new Error('No candidate got a second vote.');
 }
 
-/** A write that has made its whole way. */
-async function showInside(workbench: Workbench): Promise<void> {
+/** A new leader overwrites the entry that the old leader couldn't commit. */
+async function showLogRepair(workbench: Workbench): Promise<void> {
   await closeSideBar(workbench);
-  await openFreePlay(workbench, 'DynamoDB');
+  const frame = await openFreePlay(workbench, 'Raft');
+  await frame.getByRole('button', { name: /^Experiment \d/ }).click();
+  await frame.getByRole('menuitem', { name: /Overwrite a log entry/ }).click();
+  await frame.getByRole('button', { name: 'Show me' }).click();
+  await waitForProof(frame);
 }
 
 async function showInterviewQuestions(workbench: Workbench): Promise<void> {
+  await workbench.page.setViewportSize(TALL);
   await showTopics(workbench);
   await workbench.command(title('Interview Questions'));
   const list = await waitForPanel(workbench, 'Interview Questions');
@@ -106,6 +114,16 @@ async function showCourse(workbench: Workbench): Promise<void> {
   await treeItem(workbench, /^Go deeper/).waitFor();
 }
 
+/** The opening of a lesson, with its first scene at a prediction. */
+async function showLesson(workbench: Workbench): Promise<void> {
+  await workbench.page.setViewportSize(TALL);
+  await showTopics(workbench);
+  await choose(workbench, 'Open Lesson', 'CAP and PACELC');
+  const lesson = await waitForPanel(workbench, 'CAP and PACELC');
+  await goToPage(lesson.getByRole('figure', { name: 'A failover during a partition' }), 4);
+  await lesson.getByRole('heading', { name: 'CAP and PACELC' }).scrollIntoViewIfNeeded();
+}
+
 async function showSceneOfLesson(workbench: Workbench): Promise<void> {
   await closeSideBar(workbench);
   await choose(workbench, 'Open Lesson', 'CAP and PACELC');
@@ -124,7 +142,7 @@ async function showScene(workbench: Workbench, scene: string, page: number): Pro
 }
 
 /** Continues to a page of the scene's story, past its questions; the first is 1. */
-async function goToPage(frame: Frame, page: number): Promise<void> {
+async function goToPage(frame: Frame | Locator, page: number): Promise<void> {
   for (let shown = 2; shown <= page; shown++) {
     const skip = frame.getByRole('button', { name: 'Skip the question' });
     await ((await skip.isVisible()) ? skip : frame.getByRole('button', { name: 'Next', exact: true })).click();
@@ -134,6 +152,7 @@ async function goToPage(frame: Frame, page: number): Promise<void> {
 }
 
 async function showGallery(workbench: Workbench): Promise<void> {
+  await workbench.page.setViewportSize(LAPTOP);
   await closeSideBar(workbench);
   await workbench.command(title('Simulators'));
   await (await waitForPanel(workbench, 'Simulators')).locator('.gallery-card:nth-child(8) .motif').first().waitFor();
@@ -147,7 +166,12 @@ async function showSpaceTime(workbench: Workbench): Promise<void> {
   await frame.getByRole('button', { name: 'Details', exact: true }).click();
   await frame.getByRole('button', { name: 'Space-time', exact: true }).click();
   const diagram = frame.getByLabel(/^Space-time diagram, \d+ events/);
-  for (const key of ['ArrowRight', 'ArrowRight', '+', '+', '+', '+']) await diagram.press(key);
+  for (const [key, times] of [
+    ['ArrowRight', 2],
+    ['+', 7],
+    ['ArrowRight', 6],
+  ] as const)
+    for (let count = 0; count < times; count++) await diagram.press(key);
   await frame
     .getByText(/past: \d+ events/)
     .first()

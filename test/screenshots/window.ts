@@ -17,6 +17,9 @@ const themes = {
 /** A window of this size has room for two columns, such as an exercise's page and its code. */
 export const LAPTOP = { width: 1280, height: 800 };
 
+/** A window of this size has room for a text and the picture below it. */
+export const TALL = { width: 1120, height: 1110 };
+
 /** These settings hide whatever the pictures aren't about. */
 const settings = {
   'workbench.secondarySideBar.defaultVisibility': 'hidden',
