@@ -41,7 +41,7 @@ for (const { name, prepare } of chosen) {
       const file = `${name}-${theme}.png`;
       const [taken, small] = [path.join(review, `${theme}.png`), path.join(review, file)];
       await writeFile(taken, await pictureOf(workbench.page));
-      await encode(['-i', taken], small);
+      await encode(['-i', taken], small, ['-compression_level', '9']);
       await rm(taken);
       if (isShown(file)) await copyFile(small, inProject('media/screenshots', file));
       console.log(`${file}${isShown(file) ? ', shown by a page' : ''}`);
