@@ -181,8 +181,8 @@ async function runCase(
   const seed = job.seed ?? undefined;
   const more = job.more ?? undefined;
   const isTopLevelError = (error: LearnerError): boolean => topLevelErrors.has(identifyError(error));
-  const newSilentRealm = async (): Promise<Realm> =>
-    Object.assign(await sandbox.newRealm(SILENT), { passOver: isTopLevelError });
+  const newSilentRealm = async (purpose?: 'case'): Promise<Realm> =>
+    Object.assign(await sandbox.newRealm(SILENT, purpose), { passOver: isTopLevelError });
   if (order) {
     const realm = await newSilentRealm();
     sandbox.inTime(() =>
@@ -225,7 +225,7 @@ async function runCase(
   if (failed && hasTime) await sandbox.checkRepeats?.(cases[id], failedSeed, context);
   const failedCase = { id, body: cases[id], seed: failedSeed, more, words: job.words, tester, failure };
   const account = failed
-    ? await explainFailure(failedCase, hasTime && !job.untilFailure ? newSilentRealm : undefined, context)
+    ? await explainFailure(failedCase, hasTime && !job.untilFailure ? () => newSilentRealm('case') : undefined, context)
     : undefined;
   tester.end();
   const [unhandled] = await collectRejections();

@@ -20,7 +20,7 @@ export interface Sandbox {
   readonly slowdown: number;
   /**
    * Starts the learner's code with fresh built-ins.
-   * @param purpose the runs of a `case` have no `callSites` unless they are traced
+   * @param purpose the runs of a `case`, and the replays of its failure, have no `callSites` unless they are traced
    */
   newRealm(output: RealmOutput, purpose?: 'case'): Promise<Realm>;
   /** Evaluates a module of the tests in the main realm. @param name in stack traces @returns its wrapper */
