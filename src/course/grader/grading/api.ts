@@ -110,8 +110,13 @@ export interface Grading {
   faults(options: FaultOptions): Fault[];
 }
 
-/** How the picture of a failure draws the calls of a function. `service` and `label` get the arguments of a call. */
+/** What a function returns, and how a failure's picture draws its calls. `service` and `label` get a call's arguments. */
 export interface CallbackOptions {
+  /**
+   * Makes every call return a new promise, as an async function does: a plain value fulfills it, and an error rejects it.
+   * That saves a round trip for each call from Python, Java or Go. Needs `"engine": "^0.1.18"`.
+   */
+  readonly isAsync?: boolean;
   /** The name of the function's lane, such as "Payment". Functions with the same service share a lane. */
   readonly service?: string | ((...values: never[]) => string);
   /** The text on its arrow. By default, the function's name with all arguments. */

@@ -1,6 +1,6 @@
 import { Random } from '../../../engine/sim/random.ts';
 import { python } from '../languages/language.ts';
-import { Misuse } from '../realm/grading-error.ts';
+import { GradingError, Misuse } from '../realm/grading-error.ts';
 import type { LearnerError } from '../realm/learner-error.ts';
 import type { Realm } from '../realm/realm.ts';
 import type { Task } from '../realm/task.ts';
@@ -148,11 +148,12 @@ export class Tester implements Grading, Place, Disturbed {
 
   callback(work: (...values: never[]) => unknown, options?: CallbackOptions): Ref {
     const { name } = work;
-    const id: number = this.realm.addCallback((...values) => {
+    const isAsync = options?.isAsync ?? false;
+    const call = (...values: unknown[]): unknown => {
       const { journal } = this;
       const entry = journal.request(name, values, id, options);
       try {
-        const result = work(...(values as never[]));
+        const result = isAsync ? this.promiseOf(work, values) : work(...(values as never[]));
         if (result instanceof ReplyRef) {
           entry.delay = result.delay;
           result.requests.push(entry);
@@ -163,7 +164,8 @@ export class Tester implements Grading, Place, Disturbed {
           journal.respond(entry, { error: error.message });
         throw error;
       }
-    });
+    };
+    const id: number = this.realm.addCallback(call, isAsync);
     this.callbacks.push(id);
     return new CallbackRef(id, name);
   }
@@ -376,6 +378,20 @@ export class Tester implements Grading, Place, Disturbed {
       yield seed;
       way.passed?.(seed - first + 1);
     }
+  }
+
+  /** Calls a function as if it were async, so that a value or an error also arrives through a new promise. */
+  private promiseOf(work: (...values: never[]) => unknown, values: unknown[]): Ref {
+    let result: unknown;
+    try {
+      result = work(...(values as never[]));
+    } catch (error) {
+      if (error instanceof GradingError || !(error instanceof Error)) throw error;
+      return this.failAfter(0, error.message);
+    }
+    if (!(result instanceof ReplyRef)) return this.after(0, result);
+    if (result.requests.length === 0) return result;
+    throw new Misuse('A callback with isAsync returns the same promise twice. Make a new one, or remove isAsync.');
   }
 
   private scheduled(milliseconds: number, { value, error }: Reply): Ref {

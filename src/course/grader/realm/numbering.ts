@@ -1,6 +1,7 @@
 /** How the calls, objects and callbacks of a life are numbered for a program in another language. */
 
 const CALLBACK = '{"$":"callback","v":';
+const ASYNC_CALLBACK = '{"$":"async","v":';
 const CALLBACKS = /\{"\$":"callback","v":(\d+)\}/g;
 
 export interface Numbering {
@@ -20,14 +21,17 @@ export function createSharedNumbering(): Numbering {
   return { next: () => ++last, translate: (text) => text, callbackOf: (number) => number, hasCallbacks: () => true };
 }
 
-/** Numbers that start over in each life, so that two lives with the same history get the same messages. */
-export function createOwnNumbering(): Numbering {
+/**
+ * Numbers that start over in each life, so that two lives with the same history get the same messages.
+ * @param isAsync whether the program may call a callback without waiting for its promise
+ */
+export function createOwnNumbering(isAsync: (callback: number) => boolean): Numbering {
   let last = 0;
   const callbacks: number[] = [];
   const numbers = new Map<string, number>();
   const renumber = (_: string, id: string): string => {
     if (!numbers.has(id)) numbers.set(id, callbacks.push(Number(id)) - 1);
-    return `${CALLBACK}${numbers.get(id)}}`;
+    return `${isAsync(Number(id)) ? ASYNC_CALLBACK : CALLBACK}${numbers.get(id)}}`;
   };
   return {
     next: () => ++last,

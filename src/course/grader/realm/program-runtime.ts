@@ -7,7 +7,7 @@ import { Connection, Conversation, type Exchange } from './conversation.ts';
 import { createOwnNumbering, createSharedNumbering, type Numbering } from './numbering.ts';
 import { ProgramEnded } from './program-ended.ts';
 import { ReplyCache } from './reply-cache.ts';
-import type { Program, Runtime } from './runtime.ts';
+import type { Program, RunFacts, Runtime } from './runtime.ts';
 import { ShowPrefetch } from './show-prefetch.ts';
 
 /** The frames of a stack as a program reports them, the innermost first. */
@@ -31,6 +31,7 @@ type Effect =
   | readonly ['types', readonly string[]]
   | readonly ['sync', number, Places?]
   | readonly ['send', number, unknown, Places?]
+  | readonly ['call', number, unknown, number]
   | readonly ['returned', number, unknown]
   | readonly ['threw', number, ReportedError]
   | readonly ['uncaught', ReportedError]
@@ -54,6 +55,9 @@ const MAX_SHOWN = 100;
 /** Seeds are whole numbers below this. */
 const SEEDS = 2 ** 32;
 
+/** The outcome of a callback that returns a promise, with that promise's number. */
+const PROMISED = /^v\{"\$":"promise","v":(-\d+)\}$/;
+
 /** The commonest replies, which needn't be parsed. */
 const NOTHING: Reply = {};
 const WAITS: Reply = { waits: true };
@@ -61,6 +65,8 @@ const WAITS: Reply = { waits: true };
 interface RemoteLife {
   readonly id: number;
   readonly numbering: Numbering;
+  /** The program's own numbers for the promises of async callbacks, by the tests' numbers. */
+  readonly promises: Map<number, number>;
   /** Begins with the life's first event. */
   conversation: Conversation | undefined;
   /** The object that was called last, if the life is a node of a network. */
@@ -96,28 +102,22 @@ export function processProgram(exchange: Exchange, entry: string, files: Readonl
     files,
     nullEqualsUndefined: true,
     isRemote: true,
-    start: (host, isTracing) => startProgram(connection, host, isTracing),
+    start: (host, run) => startProgram(connection, host, run),
     startWithShortcuts(cacheSize) {
       const shortcuts = { cache: new ReplyCache(cacheSize), prefetch: new ShowPrefetch() };
-      return (host, isTracing) =>
-        startProgram(connection, host, isTracing, connection.hasShortcuts ? shortcuts : undefined);
+      return (host, run) => startProgram(connection, host, run, connection.hasShortcuts ? shortcuts : undefined);
     },
     hasDiverged: () => connection.hasDiverged,
   };
 }
 
-function startProgram(
-  connection: Connection,
-  host: HostBridge,
-  isTracing?: () => boolean,
-  shortcuts?: Shortcuts,
-): Runtime {
+function startProgram(connection: Connection, host: HostBridge, run?: RunFacts, shortcuts?: Shortcuts): Runtime {
   const lives = new Map<number, RemoteLife>();
   const sharedNumbering = createSharedNumbering();
   let places: Places = [];
   let types: readonly string[] | undefined;
 
-  const carryOut = (life: number, effect: Effect): void => {
+  const carryOut = (life: RemoteLife, effect: Effect): void => {
     places = [];
     switch (effect[0]) {
       case 'timer':
@@ -148,10 +148,12 @@ function startProgram(
       case 'send':
         places = effect[3] ?? [];
         return heed(host.send(effect[1], JSON.stringify(effect[2])));
+      case 'call':
+        return callAsync(life, effect[1], effect[2], effect[3]);
       case 'returned':
-        return host.settled(life, effect[1], returned(effect[2]));
+        return host.settled(life.id, effect[1], returned(effect[2]));
       case 'threw':
-        return host.settled(life, effect[1], threw(effect[2]));
+        return host.settled(life.id, effect[1], threw(effect[2]));
       case 'uncaught':
         return host.uncaught(JSON.stringify(wireError(effect[1])));
       case 'mistake':
@@ -164,6 +166,12 @@ function startProgram(
     if (complaint !== '') throw new Error(complaint);
   };
 
+  /** Makes a call for which the program hasn't waited. It has numbered the promise itself. */
+  const callAsync = ({ numbering, promises }: RemoteLife, id: number, values: unknown, promise: number): void => {
+    const promised = PROMISED.exec(host.callback(numbering.callbackOf(id), JSON.stringify(values)));
+    if (promised) promises.set(Number(promised[1]), promise);
+  };
+
   const answer = ({ numbering }: RemoteLife, { id = 0, values, frames = [] }: Reply): string => {
     places = frames;
     const outcome = host.callback(numbering.callbackOf(id), JSON.stringify(values));
@@ -174,7 +182,7 @@ function startProgram(
   /** Carries out the effects of an event, and answers its callbacks. @returns its last reply */
   const follow = (life: RemoteLife, first: string): Reply => {
     for (let reply = parseReply(first); ; reply = parseReply(life.conversation!.tell(answer(life, reply)))) {
-      if (reply.did) for (const effect of reply.did) carryOut(life.id, effect);
+      if (reply.did) for (const effect of reply.did) carryOut(life, effect);
       if (reply.ask === undefined) return reply;
     }
   };
@@ -183,7 +191,7 @@ function startProgram(
   const send = (life: RemoteLife, what: string, rest: string): Reply => {
     const isNew = !life.conversation;
     const begin = isNew ? beginning(life) : '';
-    const trace = isTracing?.() ? ',"trace":true' : '';
+    const trace = run?.isTracing ? ',"trace":true' : '';
     const { conversation, numbering, called } = life;
     const now = host.now();
     const event = `{"do":"${what}","now":${now}${numbering.translate(rest)}${begin}${trace}}`;
@@ -220,8 +228,8 @@ function startProgram(
 
   const guest: GuestBridge = {
     begin(id) {
-      const numbering = shortcuts ? createOwnNumbering() : sharedNumbering;
-      lives.set(id, { id, numbering, conversation: undefined, called: undefined, isNode: false });
+      const numbering = shortcuts ? createOwnNumbering((callback) => run?.isAsync(callback) ?? false) : sharedNumbering;
+      lives.set(id, { id, numbering, promises: new Map(), conversation: undefined, called: undefined, isNode: false });
     },
     end(id) {
       lives.get(id)?.conversation?.end();
@@ -266,9 +274,11 @@ function startProgram(
     },
     describe: (reason) => JSON.stringify(wireError({ name: 'Error', message: String(reason) })),
     fire: (life, timer) => void send(lifeOf(life), 'timer', `,"id":${timer}`),
-    settle(life, promise, outcome) {
+    settle(id, promise, outcome) {
+      const life = lifeOf(id);
       const text = outcome.slice(1) || 'null';
-      send(lifeOf(life), 'settle', `,"promise":${promise},"${outcome.startsWith('t') ? 'error' : 'value'}":${text}`);
+      const number = life.promises.get(promise) ?? promise;
+      send(life, 'settle', `,"promise":${number},"${outcome.startsWith('t') ? 'error' : 'value'}":${text}`);
     },
   };
   return {

@@ -9,17 +9,18 @@ import { createHostBridge, type Callback, type RealmOutput } from './host-bridge
 import { LearnerError } from './learner-error.ts';
 import { Life, type ResultWatcher } from './life.ts';
 import type { Machine } from './machine.ts';
-import type { Program, Runtime } from './runtime.ts';
+import type { Program, RunFacts, Runtime } from './runtime.ts';
 import { parseFrames } from './stack.ts';
 import type { Settled, Task } from './task.ts';
 import { TimeUp } from './time-up.ts';
 import { decode, encode, ErrorValue } from './wire.ts';
 
-export class Realm {
+export class Realm implements RunFacts {
   readonly program: Program;
   readonly output: RealmOutput;
   private readonly guest: Runtime;
   private readonly callbacks = new Map<number, Callback>();
+  private readonly asyncCallbacks = new Set<number>();
   private readonly lives = new Map<number, Life>();
   /** Whether to ignore an uncaught exception in this run. */
   passOver: (error: LearnerError) => boolean = () => false;
@@ -53,7 +54,7 @@ export class Realm {
   constructor(program: Program, output: RealmOutput) {
     this.program = program;
     this.output = output;
-    this.guest = program.start(createHostBridge(this), () => this.isTracing);
+    this.guest = program.start(createHostBridge(this), this);
   }
 
   /** Begins a life on a machine. Modules are evaluated on first use. */
@@ -105,7 +106,8 @@ export class Realm {
     return !this.isQuiet;
   }
 
-  addCallback(callback: Callback): number {
+  addCallback(callback: Callback, isAsync = false): number {
+    if (isAsync) this.asyncCallbacks.add(this.nextCallback);
     this.callbacks.set(this.nextCallback, callback);
     return this.nextCallback++;
   }
@@ -113,6 +115,11 @@ export class Realm {
   /** Forgets a callback. It holds on to its whole run, and that would count as the learner's memory. */
   removeCallback(id: number): void {
     this.callbacks.delete(id);
+    this.asyncCallbacks.delete(id);
+  }
+
+  isAsync(callback: number): boolean {
+    return this.asyncCallbacks.has(callback);
   }
 
   callbackAt(id: number): Callback | undefined {

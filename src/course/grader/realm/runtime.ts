@@ -17,8 +17,15 @@ export interface Program {
   locate?(frames: readonly Frame[]): readonly Frame[];
   /** Called before each event, with the method whose code it runs, and the real time in milliseconds. */
   readonly onEvent?: ((method: string | undefined, now: number) => void) | undefined;
-  /** Starts the program again, with fresh module state. @param isTracing as in `Realm` */
-  start(host: HostBridge, isTracing?: () => boolean): Runtime;
+  /** Starts the program again, with fresh module state. */
+  start(host: HostBridge, run?: RunFacts): Runtime;
+}
+
+/** What a runtime in another process has to know about its `Realm`. */
+export interface RunFacts {
+  readonly isTracing: boolean;
+  /** Whether a callback returns a new promise at every call. */
+  isAsync(callback: number): boolean;
 }
 
 export interface Runtime extends GuestBridge {

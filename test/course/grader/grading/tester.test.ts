@@ -37,6 +37,28 @@ describe('the tools of a test case', () => {
     return assert.fail('The case has passed.');
   }
 
+  describe('in a callback with isAsync', () => {
+    const use = (t: Tester, work: () => unknown) => t.learner.attempt('use', t.callback(work, { isAsync: true }));
+
+    it('deliver a plain value and an error through a promise', () => {
+      const t = tester();
+      const [returned, threw] = [use(t, () => 7), use(t, () => assert.fail('refused'))];
+      assert.deepEqual([returned.isAwaited, returned.value], [true, 7]);
+      assert.deepEqual([threw.isAwaited, threw.error?.message], [true, 'refused']);
+    });
+
+    it('let a failed check end the case', () =>
+      assert.equal(failureOf((t) => use(t, () => t.expect.fail('Too early.'))).message, 'Too early.'));
+
+    it('refuse a promise that an earlier call has got', () => {
+      const { message } = failureOf((t) => {
+        const promise = t.after(1);
+        times(2, () => use(t, () => promise));
+      });
+      assert.match(message, /returns the same promise twice/);
+    });
+  });
+
   describe('in waiting', () => {
     const TEN_MINUTES = 600_000;
 

@@ -17,6 +17,10 @@ class Sum:
         self.total += ask("é\\t")
         print("total", self.total)
         return self.total
+    async def fetch(self, ask):
+        print("asking")
+        try: return await ask(self.total)
+        except Exception as error: return str(error)
     def calls(self): return calls[0]
     def on_command(self, command): self.total += 1
     def inspect(self): return self.total
@@ -32,6 +36,10 @@ class Sum:
     total += ask.apply("é\\t");
     System.out.println("total " + total);
     return total;
+  }
+  String fetch(java.util.function.Function<Integer, String> ask) {
+    System.out.println("asking");
+    try { return ask.apply(total); } catch (RuntimeException error) { return error.getMessage(); }
   }
   int calls() { return Integer.getInteger("calls", 0); }
   void onCommand(String command) { total++; }
@@ -50,6 +58,12 @@ func (s *Sum) Add(ask func(string) int) int {
 	s.total += ask("é\\t")
 	fmt.Println("total", s.total)
 	return s.total
+}
+func (s *Sum) Fetch(ask func(int) (string, error)) string {
+	fmt.Println("asking")
+	answer, err := ask(s.total)
+	if err != nil { return err.Error() }
+	return answer
 }
 func (s *Sum) Calls() int { return calls[0] }
 func (s *Sum) OnCommand(command string) { s.total++ }
@@ -79,6 +93,16 @@ const CASES = `
         if (life >= 198) sum.call('add', t.callback(() => life));
         t.expect.equal(calls, life === 199 ? 1 : 0, 'The last life sees what the process keeps.');
       });
+  },
+  promised: (t) => {
+    const sum = t.learner.create('Sum');
+    const answers = [() => t.after(3, 'late'), () => t.failAfter(2, 'refused'), () => t.after(1, 'early')];
+    const calls = answers.map((answer) => sum.start('fetch', t.callback(answer, { isAsync: true })));
+    t.expect.equal(t.events.slice(-3).map(({ kind }) => kind), ['call', 'print', 'request'], 'Effects keep their order.');
+    t.advance(1);
+    t.expect.equal(calls.map(({ state }) => state), ['pending', 'pending', 'returned'], 'Each call has its own promise.');
+    t.advance(2);
+    t.expect.equal(calls.map(({ value }) => value), ['late', 'refused', 'early'], 'Each call gets its own answer.');
   },
   shown: (t) => {
     const faults = Array.from({ length: 300 }, (_, at) => ({ kind: 'command', at: at + 1, node: 0, command: 'add' }));
@@ -110,6 +134,8 @@ for (const [language, text] of SOLUTIONS)
 
     it('are given up for a program whose replies change late in a case', async () =>
       assert.deepEqual(await expectToPass('diverges'), ['total 198', 'total 199']));
+
+    it('call an async callback without waiting for its promise', () => expectToPass('promised'));
 
     it('show the state after each event', () => expectToPass('shown'));
   });

@@ -165,6 +165,27 @@ describe("the protocol's shortcuts", () => {
     assert.equal(lines[1], `{"do":"call","life":3,"now":7,${fields}}`);
   });
 
+  it("offer a call without a round trip for an async callback, and settle its promise under the program's number", () => {
+    const answers = ['{"value":[],"shortcuts":true}', '{}', '{"did":[["call",0,[5],3]]}'];
+    const [lines, called] = [[], []];
+    const program = processProgram((line) => (lines.push(JSON.parse(line)), answers.shift() ?? '{}'), '', new Map());
+    const callback = (...call) => (called.push(call), 'v{"$":"promise","v":-1}');
+    const host = { now: () => 0, random: () => 0, nodeId: () => -1, storeAll: () => '{}', callback };
+    const run = { isTracing: false, isAsync: (id) => id === 9 };
+    const plain = program.start(host, run);
+    plain.begin(1);
+    plain.load(1);
+    plain.call(1, 'f', CALLBACK);
+    const guest = program.startWithShortcuts(1_000_000)(host, run);
+    guest.begin(1);
+    guest.call(1, 'f', CALLBACK);
+    guest.settle(1, -1, 'v');
+    assert.deepEqual(lines[1].values, [{ $: 'callback', v: 9 }]);
+    assert.deepEqual(lines[2].values, [{ $: 'async', v: 0 }]);
+    assert.deepEqual(called, [[9, '[5]']]);
+    assert.equal(lines[3].promise, 3);
+  });
+
   it("send a node's show with its event, once enough shows have had no effect", () => {
     const { step } = withShortcuts(OFFER);
     assert.deepEqual(step(PLAIN_SHOWS), ['call', 'show']);

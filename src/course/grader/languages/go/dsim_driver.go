@@ -350,12 +350,12 @@ func dsimPerform(each dsimEvent, reply map[string]any, function reflect.Value) {
 }
 
 // dsimCallBack calls a function of the tests with the signature that the solution declares.
-func dsimCallBack(number dsimCallback, values []reflect.Value, target reflect.Type) []reflect.Value {
+func dsimCallBack(callback dsimCallback, values []reflect.Value, target reflect.Type) []reflect.Value {
 	given := make([]any, len(values))
 	for index, value := range values {
 		given[index] = value.Interface()
 	}
-	result, err := dsimCallFunction(number, given)
+	result, err := dsimCallFunction(callback, given)
 	returned := make([]reflect.Value, target.NumOut())
 	hasError := false
 	for index := range returned {
@@ -375,11 +375,17 @@ func dsimCallBack(number dsimCallback, values []reflect.Value, target reflect.Ty
 	return returned
 }
 
-func dsimCallFunction(number dsimCallback, values []any) (any, error) {
+func dsimCallFunction(callback dsimCallback, values []any) (any, error) {
 	if dsimPresent.isOver {
 		runtime.Goexit()
 	}
-	question := map[string]any{"ask": "callback", "id": number, "values": dsimPlain(values)}
+	if callback.isAsync && !dsimIsTracing {
+		dsimReadPrinted()
+		number := dsimPresent.nextPromiseNumber()
+		dsimPresent.did("call", callback.number, dsimPlain(values), number)
+		return dsimPresent.valueOf(dsimPresent.promise(number))
+	}
+	question := map[string]any{"ask": "callback", "id": callback.number, "values": dsimPlain(values)}
 	if dsimIsTracing {
 		question["frames"] = dsimPlaces()
 	}
@@ -432,8 +438,8 @@ func dsimMade(tag string, content any) any {
 			fields[fmt.Sprint(pair[0])] = pair[1]
 		}
 		return fields
-	case "callback":
-		return dsimCallback(number)
+	case "callback", "async":
+		return dsimCallback{int(number), tag == "async"}
 	case "promise":
 		return dsimPresent.promise(int(number))
 	case "store":

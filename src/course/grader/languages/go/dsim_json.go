@@ -103,7 +103,7 @@ func dsimAppend(out []byte, value any) []byte {
 	case int:
 		return strconv.AppendInt(out, int64(value), 10)
 	case dsimCallback:
-		return strconv.AppendInt(out, int64(value), 10)
+		return strconv.AppendInt(out, int64(value.number), 10)
 	case float64:
 		if size := math.Abs(value); size == 0 || (size >= 1e-6 && size < 1e21) {
 			return strconv.AppendFloat(out, value, 'f', -1, 64)

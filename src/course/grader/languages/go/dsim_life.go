@@ -89,6 +89,10 @@ func (l *dsimLife) did(effect ...any) {
 	}
 }
 
+func (l *dsimLife) nextPromiseNumber() int {
+	return len(l.promises) + 1 // The tests number theirs downwards.
+}
+
 // places are the lines behind a write or a message, if the tests want them.
 func (l *dsimLife) places() []any {
 	if l.isBrief && !dsimIsTracing {
@@ -228,7 +232,7 @@ func (s *Store) sync() {
 		_, _ = s.call("sync")
 		return
 	}
-	number := len(s.life.promises) + 1 // The tests number theirs downwards.
+	number := s.life.nextPromiseNumber()
 	if dsimIsTracing {
 		s.life.did("sync", number, dsimPlaces())
 	} else {

@@ -13,7 +13,11 @@ import (
 )
 
 // dsimCallback is a function of the tests.
-type dsimCallback int
+type dsimCallback struct {
+	number int
+	// isAsync says that it always returns a promise, so that its call can be an effect like any other.
+	isAsync bool
+}
 
 // dsimSet is a JavaScript set.
 type dsimSet []any

@@ -32,7 +32,9 @@ final class DsimLife implements Dsim.Driver {
   private final Map<Integer, Runnable> timers = new HashMap<>();
   private final List<Started<?>> failed = new ArrayList<>();
   private int lastTimer;
-  private int lastSync;
+  /** The number of the last promise that this life has made. The tests number theirs downwards. */
+  private int lastPromise;
+
   private boolean isInstant;
   private boolean isLooking;
   private boolean hasWarned;
@@ -163,7 +165,8 @@ final class DsimLife implements Dsim.Driver {
       }
       case "set" -> DsimDriver.revive(content);
       case "error" -> modules().errorOf(DsimDriver.object(content));
-      case "callback" -> (DsimValues.Callback) (type, values) -> callBack(DsimDriver.number(content), type, values);
+      case "callback", "async" ->
+          (DsimValues.Callback) (type, values) -> callBack(DsimDriver.number(content), tag.equals("async"), type, values);
       case "promise" -> promise(DsimDriver.number(content));
       case "store" -> node.store();
       case "context" -> node;
@@ -173,12 +176,18 @@ final class DsimLife implements Dsim.Driver {
   }
 
   /** Calls a function of the tests, and waits for what it promises. */
-  private Object callBack(int number, Type type, Object[] values) {
+  private Object callBack(int number, boolean isAsync, Type type, Object[] values) {
     if (isOver) throw new DsimTasks.LifeEnded();
-    Object result = DsimDriver.callBack(number, values);
+    Object result = isAsync && !DsimDriver.isTracing ? callAsync(number, values) : DsimDriver.callBack(number, values);
     Object value = result instanceof Promise promise ? valueOf(promise) : result;
     if (type == void.class) return null;
     return value == null ? DsimValues.fitPresent(null, type) : DsimValues.fitItem(value, type);
+  }
+
+  /** Calls a function that always returns a promise, so that the call can be an effect like any other. */
+  private Promise callAsync(int number, Object[] values) {
+    DsimDriver.did("[\"call\"," + number + "," + DsimWriter.kept(values) + "," + ++lastPromise + "]");
+    return promise(lastPromise);
   }
 
   private void waitUntil(BooleanSupplier condition) {
@@ -308,7 +317,7 @@ final class DsimLife implements Dsim.Driver {
   }
 
   void sync() {
-    int number = ++lastSync; // The tests number theirs downwards.
+    int number = ++lastPromise;
     if (DsimDriver.isTracing) did("sync", number, DsimModules.callers());
     else did("sync", number);
     DsimThread own = DsimTasks.thread();

@@ -25,6 +25,8 @@ from .shapes import camel, snake
 from .values import dumps_result, read_fields, revived, revivers
 
 _EVENTS_BETWEEN_COLLECTIONS = 10_000
+_MAX_UNSENT_EFFECTS = 100
+"""A loop that calls without awaiting never ends its event, and the tests have to see its calls anyway."""
 _PLAIN = frozenset((type(None), bool, int, float, str, list, tuple, dict))
 _WAITS = {"waits": True}
 
@@ -42,14 +44,28 @@ class Callback:
         self._fit = fit
 
     def returning(self, hint: Any) -> Callback:
-        return Callback(self._number, fitter(hint))
+        return type(self)(self._number, fitter(hint))
 
     def __call__(self, *values: Any) -> Any:
         scheduler.require_turn()
         if self._life.is_over:
             raise GeneratorExit  # Ends a coroutine that still runs its `finally`.
-        result = wire.call_back(self._number, values, present.promise)
+        result = self._call(values)
         return awaits.later(result, self._fit) if isinstance(result, asyncio.Future) else self._fit(result)
+
+    def _call(self, values: tuple[Any, ...]) -> Any:
+        return wire.call_back(self._number, values, present.promise)
+
+
+class AsyncCallback(Callback):
+    """A function of the tests that always returns a promise, so its call can be an effect like any other."""
+
+    def _call(self, values: tuple[Any, ...]) -> Any:
+        if wire.is_tracing or wire.count_effects() >= _MAX_UNSENT_EFFECTS:
+            return super()._call(values)
+        number = present.next_promise_number()
+        wire.did_json(f'["call",{self._number},{dumps_result(values)},{number}]')
+        return present.promise(number)
 
 
 def invoke(target: Callable[..., Any], values: list[Any]) -> Any:
@@ -258,6 +274,7 @@ def main() -> None:
         error=revive_error,
         opaque=revive_lost,
     )
+    revivers["async"] = AsyncCallback
     for number, line in enumerate(iter(wire.read, "")):
         wire.write(answer(line))
         if number % _EVENTS_BETWEEN_COLLECTIONS == 0:

@@ -63,6 +63,9 @@ class Life:
             promise = self.promises[number] = Future(self.loop)
         return promise
 
+    def next_promise_number(self) -> int:
+        return 1 + len(self.promises)  # The tests number theirs downwards.
+
     def _failed(self, error: BaseException) -> None:
         if self.is_over:  # Python reports a failed task when it deletes it, which may be in a later life.
             return
@@ -95,7 +98,7 @@ class Store:
 
     def sync(self) -> asyncio.Future[None]:
         life = self._life
-        number = 1 + len(life.promises)  # The tests number theirs downwards.
+        number = life.next_promise_number()
         if wire.is_tracing:
             wire.did_here(f'"sync",{number}')
         else:

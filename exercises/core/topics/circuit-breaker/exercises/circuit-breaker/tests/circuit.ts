@@ -160,7 +160,10 @@ export class Circuit {
       if (takes === AT_ONCE) throw Object.assign(new Error(ERROR), { name: errorName });
       return fails ? t.failAfter(takes, ERROR) : t.after(takes, result);
     };
-    const call = this.breaker.start('execute', t.callback(action, { service: 'Dependency' }));
+    const call = this.breaker.start(
+      'execute',
+      t.callback(action, { isAsync: takes !== AT_ONCE, service: 'Dependency' }),
+    );
     return { call, request };
   }
 

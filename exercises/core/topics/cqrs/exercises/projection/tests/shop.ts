@@ -146,7 +146,7 @@ export class Shop {
     };
     const log = {
       partitions: trace.partitions.length,
-      read: t.callback(read, { service: 'Log', result: describePage }),
+      read: t.callback(read, { isAsync: true, service: 'Log', result: describePage }),
     };
     const label = ({ partition, offset }: Sale): string => `partition ${partition}, offset ${offset}`;
     const projection = t.learner.create('Projection', log, t.callback(value, { label }), t.learner.store);

@@ -176,6 +176,7 @@ export class Shop {
         label: (state: Loaded['state'], event: CardEvent) => `evolve(${state.cents} cents, ${describe(event)})`,
       }),
       decide: t.callback(model.decide, {
+        isAsync: true,
         service: 'Model',
         label: (state: Loaded['state'], { kind, cents }: Command) => `decide(${state.cents} cents, ${kind} ${cents})`,
         result: (events: readonly CardEvent[]) => events.map(describe).join(', ') || 'no events',

@@ -237,6 +237,7 @@ export class Shop {
       return answer === 'timeout' ? t.failAfter(DURATIONS[fate], 'no answer') : t.after(DURATIONS[fate], answer);
     };
     return t.callback(call, {
+      isAsync: true,
       service: (action: Action) => SERVICES[action],
       label: (action: Action, name: string) => `${action} ${name}`,
     });
