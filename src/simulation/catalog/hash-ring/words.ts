@@ -132,7 +132,7 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
       fields: [number('moved', 'How many copies were moved.')],
       happens: ({ moved, of }) => [
         'The new ring takes effect',
-        `Every server is ready. ${formatCount(moved)} of ${copies(of)} had to move, ${Math.round((100 * moved) / of)}%.`,
+        `The copying has finished. ${formatCount(moved)} of ${copies(of)} had to move, ${Math.round((100 * moved) / of)}%.`,
       ],
     },
     'keys-lost': {
