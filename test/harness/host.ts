@@ -97,8 +97,8 @@ async function openAndWait(context: BrowserContext, server: VSCodeServer, url: s
   page.once('crash', () => ended.reject(new Error('The page of the workbench crashed.')));
   void server.ended.then(() => ended.reject(new Error('The VS Code server ended before the tests did.')));
   try {
-    await page.goto(url);
-    await ended.promise;
+    // Awaited together, because after a failed load, the server's end would otherwise be an unhandled rejection.
+    await Promise.all([page.goto(url), ended.promise]);
   } finally {
     clearTimeout(limit);
   }
