@@ -17,17 +17,18 @@ const TOP = { rows: 20, characters: 100_000 } as const;
 /** Matches a row with any separator. A cell in quotes may have line breaks. */
 const ROW = /(?:(?<![^,;\t\r\n])"(?:[^"]|"")*"|[^\r\n])*(?:\r\n?|\n)?/g;
 
+/** Excel reads the separator from such a first line. */
+const SEPARATOR_HINT = /^sep=.\r?\n/i;
+
 export class TooManyCells extends Error {}
 
 /**
- * Detects the header and the separator, and drops the table's empty rows. Its rows get the length of the longest.
- * @param rateHead how much a row looks like the header. Among equals, the first row wins
+ * Detects the separator, and drops the table's empty rows. Its rows get the length of the longest.
+ * @param start the header's offset
  * @throws TooManyCells as soon as the table exceeds `CSV_LIMITS`
  */
-export function parseCsv(text: string, rateHead: (row: readonly string[]) => number = () => 0): Sheet {
-  const content = text.replace(/^sep=.\r?\n/i, '');
-  const start = findHead(content, rateHead);
-  const table = content.slice(start);
+export function parseCsv(text: string, start = findTopRows(text)[0]?.start ?? 0): Sheet {
+  const table = text.slice(start);
   const separator = detectSeparator(table);
   const format = dsvFormat(separator);
   let [count, length] = [0, 0];
@@ -39,7 +40,7 @@ export function parseCsv(text: string, rateHead: (row: readonly string[]) => num
   });
   const [head = [], ...rows] = lines.map((row) => Array.from({ length }, (_, column) => row[column] ?? ''));
   const parseRow = (row: readonly string[]): Cell[] => row.map((cell) => parseCell(cell, separator));
-  const above = format.parseRows(content.slice(0, start), (row) =>
+  const above = format.parseRows(text.slice(0, start).replace(SEPARATOR_HINT, ''), (row) =>
     parseRow(row.slice(0, row.findLastIndex(Boolean) + 1)),
   );
   return { separator, ...(above.flat().length > 0 && { above }), head, rows: rows.map(parseRow) };
@@ -51,11 +52,16 @@ export function formatCsv({ separator, above = [], head, rows }: Sheet): string 
   return `\ufeff${lines.join('\r\n')}\r\n`;
 }
 
-/** Finds the header's offset. Each row is split by its own separator, because a title may have a comma, or none. */
-function findHead(text: string, rateHead: (row: readonly string[]) => number): number {
-  const top = [...text.slice(0, TOP.characters).matchAll(ROW)].slice(0, TOP.rows);
-  const ratings = top.map(([line]) => rateHead(dsvFormat(detectSeparator(line)).parseRows(line)[0] ?? []));
-  return top[ratings.indexOf(Math.max(...ratings))]!.index;
+/**
+ * The rows that may be the header, with their offsets. Each is split by its own separator, because a title may have a
+ * comma, or none.
+ */
+export function findTopRows(text: string): readonly { readonly start: number; readonly cells: readonly string[] }[] {
+  return [...text.slice(0, TOP.characters).matchAll(ROW)]
+    .filter(({ 0: line }) => !SEPARATOR_HINT.test(line))
+    .slice(0, TOP.rows)
+    .map(({ 0: line, index }) => ({ start: index, cells: dsvFormat(detectSeparator(line)).parseRows(line)[0] ?? [] }))
+    .filter(({ cells }) => cells.some(Boolean));
 }
 
 /** Detects the separator, as the candidate that occurs most often in the first line. */

@@ -109,10 +109,11 @@ export async function grade(args: readonly string[], context: CommandContext): P
       "This is the students' edition of the exercise, which lacks your hidden cases. Grade with the whole pack.",
     );
   const isUpdate = values.update === true || values.only !== undefined;
-  const earlier = values.csv === undefined ? undefined : openGradebook(values.csv, exercise, isUpdate, values.brief);
   const all = values.single
     ? [await readSubmission(folder, exercise)]
     : withoutTeamNumbers(await readSubmissions(folder, exercise), values, context);
+  const earlier =
+    values.csv === undefined ? undefined : openGradebook(values.csv, exercise, isUpdate, values.brief, all);
   const submissions = values.only ? selectSubmissions(all, values.only) : all;
   if (submissions.some(({ code }) => typeof code !== 'string' && code.language))
     context.complain(
@@ -215,6 +216,8 @@ function report(grades: Grades, outputs: Outputs, earlier: Gradebook | undefined
   const { text, added, absent, kept } = enterGrades(sheet, grades, isUpdate);
   context.writeFile(csv, text, { isEdit: true });
   if (earlier.warning !== undefined) context.complain(earlier.warning);
+  if (earlier.above)
+    context.print(`The header of ${csv} is in row ${earlier.above.length + 1}. The rows above it are unchanged.`);
   if (earlier.prefix !== '' && !earlier.isBrief)
     context.print(`${csv} also has another exercise's grades, so these are in the columns "${earlier.prefix}…".`);
   if (added.length > 0) context.print(`New in ${csv}: ${listed(added)}.`);

@@ -5,10 +5,11 @@ import { decodeLeniently, isUnicode } from '../read-text.ts';
 import { streamTo } from '../standard-streams.ts';
 import { UsageError } from '../usage-error.ts';
 import { withOurNames } from './column-names.ts';
-import { CSV_LIMITS, formatCsv, parseCsv, TooManyCells, type Sheet } from './csv.ts';
+import { CSV_LIMITS, formatCsv, TooManyCells, type Sheet } from './csv.ts';
 import type { Exercise } from './exercise.ts';
 import type { Grades } from './grades.ts';
-import { countIdentifiers, findRows, namesStudents, studentsIn } from './roster.ts';
+import type { Learner } from './handed-in.ts';
+import { findRows, namesStudents, parseRoster, studentsIn } from './roster.ts';
 import { columnsOfCase, buildScoreSheet, buildDetailedSheet, SUMMARY_COLUMNS } from './spreadsheet.ts';
 
 /** A file with room for one exercise's grades. */
@@ -50,6 +51,7 @@ export function openGradebook(
   exercise: Exercise,
   isUpdate: boolean,
   isBrief = false,
+  learners: readonly Learner[] = [],
 ): Gradebook | undefined {
   if (!existsSync(file) && isUpdate) throw new UsageError(`${file} can't be updated: there is no such file.`);
   if (!existsSync(file) || !statSync(file).isFile() || streamTo(file)) return undefined;
@@ -58,7 +60,7 @@ export function openGradebook(
   const bytes = readFileSync(file);
   const text = decodeLeniently(bytes);
   if (text.trim() === '') return undefined;
-  const gradebook = readSheet(text, file, exercise, isUpdate, isBrief);
+  const gradebook = readSheet(text, file, exercise, isUpdate, isBrief, learners);
   return isUnicode(bytes) ? gradebook : { ...gradebook, warning: describeGuess(file, text) };
 }
 
@@ -78,16 +80,17 @@ export function readSheet(
   exercise: Exercise,
   isUpdate: boolean,
   isBrief = false,
+  learners: readonly Learner[] = [],
 ): Gradebook {
-  const written = parseRoster(text, file);
+  const written = parseWithinLimits(text, file, learners);
   const head = withOurNames(written.head, namesToRecognize(exercise, written.head, isBrief));
   const titles = new Map(head.map((name, column) => [name, written.head[column]!]));
   return { ...withRoomFor(exercise, { ...written, head }, file, isUpdate, isBrief), titles };
 }
 
-function parseRoster(text: string, file: string): Sheet {
+function parseWithinLimits(text: string, file: string, learners: readonly Learner[]): Sheet {
   try {
-    return parseCsv(text, countIdentifiers);
+    return parseRoster(text, learners);
   } catch (error) {
     if (!(error instanceof TooManyCells)) throw error;
     const { rows, cells } = CSV_LIMITS;
@@ -112,7 +115,7 @@ function briefColumns(id: string): readonly string[] {
 }
 
 function withRoomFor(exercise: Exercise, whole: Sheet, file: string, isUpdate: boolean, isBrief: boolean): Gradebook {
-  if (!namesStudents(whole))
+  if (!namesStudents(whole.head))
     throw new UsageError(
       `${file} isn't a roster: it has no header with a column such as "Name" or "ID". Add one and save it as CSV, or name another file.`,
     );

@@ -1,6 +1,7 @@
 /** Finds each learner's row in a list of a class: ours, an instructor's own, or the export of a learning platform. */
 import { UsageError } from '../usage-error.ts';
-import type { Sheet } from './csv.ts';
+import { withOurNames } from './column-names.ts';
+import { findTopRows, parseCsv, type Sheet } from './csv.ts';
 import type { Learner } from './handed-in.ts';
 import { plainName, withoutAccents } from './names.ts';
 
@@ -12,7 +13,7 @@ const COLUMNS = {
   login: /^(login|(github[ _])?username|e-?mail( address)?)$/,
 };
 
-/** Matches the names of rows that sum up the class, such as the "Points Possible" that Canvas puts below the header. */
+/** Matches the label of a row that sums up the class, such as the "Points Possible" that Canvas puts below the header. */
 const NOBODY = /^(?:pointspossible|totals?|average)$/;
 
 /** Who a row is about. */
@@ -25,13 +26,25 @@ interface Student {
   readonly names: readonly string[];
 }
 
-/** In how many ways the columns of a header say who a row is about. It is 0 for a row that is no header. */
-export function countIdentifiers(head: Sheet['head']): number {
-  return [/^learner$/, ...Object.values(COLUMNS)].filter((title) => findColumns(head, title).length > 0).length;
+/**
+ * Finds the table in a file. Its header is the first row under which one of the learners is listed, or that has our
+ * grades. A title such as "ID,CS 101" only looks like a header, and so does a student's row such as "Ada,Student".
+ */
+export function parseRoster(text: string, learners: readonly Learner[]): Sheet {
+  const heads = findTopRows(text).filter(({ cells }) => namesStudents(withOurNames(cells, ['learner'])));
+  const hasGrades = heads.find(
+    ({ cells }) => cells.includes('learner') && cells.some((cell) => cell.endsWith('remark')),
+  );
+  const listsLearner = ({ start }: { readonly start: number }): boolean => {
+    const students = studentsIn(parseCsv(text, start));
+    return learners.some((each) => students.some((student) => hasId(student, each) || hasName(student, each)));
+  };
+  const head = hasGrades ?? (heads.length > 1 ? heads.find(listsLearner) : undefined) ?? heads[0];
+  return parseCsv(text, head?.start);
 }
 
 /** Whether some column says who a row is about. */
-export function namesStudents({ head }: Sheet): boolean {
+export function namesStudents(head: Sheet['head']): boolean {
   return head.includes('learner') || Object.values(COLUMNS).some((title) => findColumns(head, title).length > 0);
 }
 
@@ -51,7 +64,11 @@ export function studentsIn({ head, rows }: Sheet): readonly Student[] {
       names: [...names, ...logins].flatMap((name) => lettersOf(name) || []),
     };
   });
-  return students.filter(({ learner, ids, names: [name = ''] }) => learner || (!NOBODY.test(name) && (ids[0] || name)));
+  return students.filter(({ learner, ids: [id = ''], names: [name = ''] }) => {
+    // A label without letters or digits, such as the end of a Markdown fence, names nobody.
+    const label = name || lettersOf(id);
+    return learner !== '' || (label !== '' && !NOBODY.test(label));
+  });
 }
 
 /**
@@ -60,7 +77,6 @@ export function studentsIn({ head, rows }: Sheet): readonly Student[] {
  */
 export function findRows(sheet: Sheet, learners: readonly Learner[]): ReadonlyMap<Learner, number> {
   const open = new Set(studentsIn(sheet));
-  const hasId = ({ ids }: Student, { id }: Learner): boolean => id !== undefined && ids.includes(plainName(id));
   // A roster may have the university's ids, which say nothing about the platform's.
   const hasSameIds = learners.some((each) => [...open].some((student) => hasId(student, each)));
   const isNamesake = (student: Student, { id }: Learner): boolean =>
@@ -68,7 +84,7 @@ export function findRows(sheet: Sheet, learners: readonly Learner[]): ReadonlyMa
   const rules: readonly (typeof hasId)[] = [
     hasId,
     (student, each) => !isNamesake(student, each) && student.learner === plainName(each.learner),
-    (student, each) => !isNamesake(student, each) && student.names.includes(lettersOf(each.learner)),
+    (student, each) => !isNamesake(student, each) && hasName(student, each),
   ];
   const found = new Map<Learner, number>();
   for (const fits of rules) {
@@ -82,6 +98,14 @@ export function findRows(sheet: Sheet, learners: readonly Learner[]): ReadonlyMa
     }
   }
   return found;
+}
+
+function hasId({ ids }: Student, { id }: Learner): boolean {
+  return id !== undefined && ids.includes(plainName(id));
+}
+
+function hasName(student: Student, { learner }: Learner): boolean {
+  return student.learner === plainName(learner) || student.names.includes(lettersOf(learner));
 }
 
 function findColumns(head: Sheet['head'], title: RegExp): readonly number[] {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { truncateSync } from 'node:fs';
 import { parseCsv } from '../../../../src/hosts/cli/grade/csv.ts';
 import { enterGrades, openGradebook, readSheet } from '../../../../src/hosts/cli/grade/gradebook.ts';
-import { countIdentifiers } from '../../../../src/hosts/cli/grade/roster.ts';
+import { parseRoster } from '../../../../src/hosts/cli/grade/roster.ts';
 import { decodeLeniently } from '../../../../src/hosts/cli/read-text.ts';
 import { buildScoreSheet } from '../../../../src/hosts/cli/grade/spreadsheet.ts';
 import { Disk } from '../../../transcripts/kit/disk.ts';
@@ -11,12 +11,12 @@ import { BROKEN, EXERCISE, UNLIKE } from './results.ts';
 function enter(text: string, learners: object[], exercise = EXERCISE, isBrief = false) {
   const grades = learners.map((learner) => ({ ...BROKEN, problem: 'graded', ...learner }));
   const entered = enterGrades(
-    readSheet(text, 'a.csv', exercise, false, isBrief),
+    readSheet(text, 'a.csv', exercise, false, isBrief, grades),
     { exercise, grades, similarities: UNLIKE },
     false,
   );
   const written = decodeLeniently(Buffer.from(entered.text));
-  const { head, rows } = parseCsv(written, countIdentifiers);
+  const { head, rows } = parseRoster(written, grades);
   return { ...entered, written, head, column: (name) => rows.map((row) => row[head.indexOf(name)]) };
 }
 
@@ -78,8 +78,24 @@ describe('grades in a roster', () => {
   it('find a header whose cells have line breaks', () =>
     assert.deepEqual(enter('"Notes\nof mine",Name\n,Ada', [{ learner: 'Ada' }]).column('Notes\nof mine'), ['']));
 
-  it("don't take a student's row for the header", () =>
-    assert.deepEqual(enter('Name,Role\nAda,Student', [{ learner: 'Ada' }]).column('remark'), ['graded']));
+  for (const [kind, table] of Object.entries({
+    "a student's row": 'Name,Role,Contact by\nAda,Student,Email\nAbe,Learner,Phone',
+    'the header of a second table': 'Name,Section\nAda,A\n\nName,Email,ID\nGrace,g@example.org,7',
+  }))
+    for (const [where, above] of Object.entries({ 'in the first row': '', 'below a title': 'CS 101\n' }))
+      it(`keep the header ${where}, although ${kind} looks more like one`, () => {
+        const { added, column } = enter(above + table, [{ learner: 'Ada' }]);
+        assert.deepEqual([added, column('Name')[0], column('remark')[0]], [[], 'Ada', 'graded']);
+      });
+
+  it('keep the first header if nobody is listed yet, and ours if they have been entered', () => {
+    assert.equal(enter('Name,Role\nAda,Student', [{ learner: 'New' }]).head[0], 'Name');
+    const { written } = enter('ID,CS 101\nName,ID\nAda,1', [{ learner: 'Ada' }]);
+    assert.deepEqual(enter(written, [{ learner: 'New' }]).column('learner'), ['Ada', 'New']);
+  });
+
+  it("don't take a total in the column of ids, or the end of a code fence, for a student", () =>
+    assert.equal(enter('```csv\nID,Name\n1,Ada\nTotal,\n```', [{ learner: 'Ada' }]).absent, 0));
 
   it('refuse a large file by its size, without reading it', () => {
     const disk = new Disk();
