@@ -14,8 +14,11 @@ export interface Wording {
   readonly withTypes?: (types: readonly string[] | undefined) => Wording;
 }
 
-/** Matches where a value may begin: a bracket that is no index, or a quote that is no apostrophe. */
-const VALUE = /(?<![\w\])])[[{]|\b(?:Map|Set)\(\d+\) \{|(?<=^|[(`]|, |returns )'|\(\) => …/g;
+/**
+ * Matches where a value may begin: a bracket that is no index and no part of a Go type such as `interface {}`, or a
+ * quote that is no apostrophe.
+ */
+const VALUE = /(?<![\w\])]|\b(?:interface|struct) )[[{]|\b(?:Map|Set)\(\d+\) \{|(?<=^|[(`]|, |returns )'|\(\) => …/g;
 /** Stands for a value while the words around it are translated. */
 const MARK = '\ufffc';
 

@@ -128,12 +128,44 @@ func Copy(store *Store) int {
 func main() { Run(Copy) }
 `;
 
+const UNTYPED = `package main
+
+import (
+	"fmt"
+	"math"
+)
+
+type Held struct{ Value any }
+
+func Copy(store *Store) string {
+	var held Held
+	store.Set("key", Held{map[string]any{"a": math.MaxInt64, "b": []any{uint64(math.MaxUint64), 1}}})
+	store.Get("key", &held)
+	fields := held.Value.(map[string]any)
+	return fmt.Sprintf("%T %T %T", fields["a"], fields["b"].([]any)[0], fields["b"].([]any)[1])
+}
+
+func Convert(value any) string { return value.(string) }
+
+func main() { Run(Copy, Convert) }
+`;
+
 describe('the declared types of a solution in Go', function () {
   this.timeout(300_000);
   const grade = gradeIn(go);
 
   it('come back from the store and from a message', async () =>
     assert.deepEqual(await grade(VALUES, roundTrip(holders.length)), { trip: 'passed' }));
+
+  it('make every number in an any a float64, however large, and keep their names in a panic', async () => {
+    const { copy, convert } = await grade(
+      UNTYPED,
+      `copy: (t) => t.expect.equal(t.learner.call('copy', t.learner.store), 'float64 float64 float64', 'The types.'),
+       convert: (t) => void t.learner.call('convert', 1),`,
+    );
+    assert.equal(copy, 'passed');
+    assert.match(convert, /interface \{\} is float64, not string/);
+  });
 
   it('are named if a value can’t be restored, which isn’t the learner’s failure', async () => {
     const { copy } = await grade(BARE_INTERFACE, `copy: (t) => void t.learner.call('copy', t.learner.store),`);

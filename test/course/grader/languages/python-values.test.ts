@@ -176,6 +176,30 @@ class Shop:
     def state(self): return [self.counts, self.peer]
 `;
 
+const AS_DICT = `from __future__ import annotations
+from dataclasses import asdict, dataclass
+from typing import NamedTuple
+
+@dataclass
+class Deposit:
+    paid_in: int = 0
+@dataclass
+class Withdrawal:
+    paid_out: int = 0
+@dataclass
+class State:
+    last_moves: list[Deposit | Withdrawal]
+    _next_id: int = 0
+class Slot(NamedTuple):
+    last_berth: int = 0
+
+def copy(store):
+    state = State([Withdrawal(1), Deposit(2)], 3)
+    store.set("state", asdict(state))
+    store.set("slot", Slot(4)._asdict())
+    return [store.get("state", State) == state, store.get("slot", Slot).last_berth]
+`;
+
 const shop = `t.learner.create('Shop', t.learner.store)`;
 const CALLS = `
   order: (t) => t.expect.equal(${shop}.call('order'), 7, 'order'),
@@ -191,6 +215,11 @@ describe('the declared types of a solution in Python', function () {
 
   it('come back from the store and from a message', async () =>
     assert.deepEqual(await grade(VALUES, roundTrip(holders.length)), { trip: 'passed' }));
+
+  it('come back from a dictionary with the fields’ own names', async () => {
+    const copy = `copy: (t) => t.expect.equal(t.learner.call('copy', t.learner.store), [true, 4], 'They are equal.'),`;
+    assert.deepEqual(await grade(AS_DICT, copy), { copy: 'passed' });
+  });
 
   it('are named if a value can’t be restored, which isn’t the learner’s failure', async () => {
     const { order, state, caught, lock, sized, paint } = await grade(AWKWARD, CALLS);

@@ -121,8 +121,10 @@ func dsimFitInterface(value any, target reflect.Type) reflect.Value {
 	if known := dsimImplementations[kind]; known != nil && target.NumMethod() > 0 && known.Implements(target) {
 		return dsimFit(value, known)
 	}
-	given := reflect.ValueOf(value)
-	if known := dsimTypes[kind]; known != nil {
+	var given reflect.Value
+	if known := dsimTypes[kind]; known == nil {
+		given = reflect.ValueOf(dsimUntyped(value))
+	} else {
 		if !known.Implements(target) {
 			known = reflect.PointerTo(known)
 		}
@@ -132,6 +134,28 @@ func dsimFitInterface(value any, target reflect.Type) reflect.Value {
 		dsimGiveUp(fmt.Sprintf("A value doesn't say which kind of %s it is. Use a struct that has it in a field.", target.Name()))
 	}
 	return given
+}
+
+// dsimUntyped makes every number in a value a float64, as encoding/json does in an any. Only a declared type keeps a
+// large number exact.
+func dsimUntyped(value any) any {
+	switch value := value.(type) {
+	case int64:
+		return float64(value)
+	case uint64:
+		return float64(value)
+	case dsimSet:
+		dsimUntyped([]any(value))
+	case []any:
+		for index, item := range value {
+			value[index] = dsimUntyped(item)
+		}
+	case map[string]any:
+		for name, item := range value {
+			value[name] = dsimUntyped(item)
+		}
+	}
+	return value
 }
 
 // dsimGiveUp ends a conversion that the driver can't make, which is no fault of the solution.

@@ -140,7 +140,15 @@ def _instance(cls: type, arguments: dict[Any, Any]) -> Fit:
         make = _dataclass if dataclasses.is_dataclass(cls) else _plain_class if is_plain_class(cls) else _named_tuple
         return make(cls, hints)
 
-    return lambda value: find()(value) if isinstance(value, dict) else value
+    return lambda value: find()(_in_camel_case(cls, value)) if isinstance(value, dict) else value
+
+
+def _in_camel_case(cls: type, value: dict[str, Any]) -> dict[str, Any]:
+    """We write a field's name in camel case, but `dataclasses.asdict`, `_asdict` and `vars` keep Python's spelling."""
+    keys = _respelled_keys(cls)
+    if value.keys().isdisjoint(keys):
+        return value
+    return {keys[name] if name in keys and keys[name] not in value else name: item for name, item in value.items()}
 
 
 def _substitute(hint: Any, arguments: dict[Any, Any]) -> Any:
@@ -332,11 +340,12 @@ def _can_become(cls: type, value: Any) -> bool:
 
 def _is_exactly(cls: type, value: dict[str, Any]) -> bool:
     """Data with a kind needs no more than that."""
+    value = _in_camel_case(cls, value)
     return _suits(cls, value) and (value.keys() == _keys_of(cls) or not value.keys() <= _keys_of(cls))
 
 
 def _suits(cls: type, value: dict[str, Any]) -> bool:
-    keys = _keys_of(cls)
+    keys, value = _keys_of(cls), _in_camel_case(cls, value)
     if "kind" in value and "kind" not in keys:
         return value["kind"] == kind_of(cls)
     return value.keys() <= keys and all(value.get(name) in allowed for name, allowed in literals_of(cls).items())
@@ -344,7 +353,16 @@ def _suits(cls: type, value: dict[str, Any]) -> bool:
 
 @functools.cache
 def _keys_of(cls: type) -> set[str]:
-    return set(map(camel, {*hints_of(cls), *(field_names(cls) or inspect.signature(cls).parameters)}))
+    return set(map(camel, _names_of(cls)))
+
+
+@functools.cache
+def _respelled_keys(cls: type) -> dict[str, str]:
+    return {name: camel(name) for name in _names_of(cls) if camel(name) != name}
+
+
+def _names_of(cls: type) -> set[str]:
+    return {*hints_of(cls), *(field_names(cls) or inspect.signature(cls).parameters)}
 
 
 class _Service:
