@@ -86,3 +86,6 @@ export function positionFinder(text: string): (offset: number) => Position {
     return { line: low + 1, column: bounded - (starts[low] ?? 0) + 1 };
   };
 }
+
+/** For a text that was copied from a chat or a page, together with its code fence. */
+export const FENCE_REMEDY = 'Remove the lines that begin with ```, which belong to Markdown.';

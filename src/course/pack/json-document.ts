@@ -8,6 +8,7 @@ import {
   type ParseError,
 } from 'jsonc-parser';
 import {
+  FENCE_REMEDY,
   firstPerLine,
   givenTwice,
   catchDeepNesting,
@@ -25,7 +26,7 @@ export function parseJson(text: string): DataDocument {
   return catchDeepNesting(() => {
     const errors: ParseError[] = [];
     const root = parseTree(text, errors, { disallowComments: true });
-    const flaws = errors.length > 0 ? jsonFlaws(errors, positionAt) : repeatedKeys(root, positionAt);
+    const flaws = errors.length > 0 ? jsonFlaws(text, errors, positionAt) : repeatedKeys(root, positionAt);
     const nodeAt = (path: DataPath) => (root ? findNodeAtLocation(root, [...path]) : undefined);
     return {
       flaws,
@@ -74,7 +75,11 @@ const JSON_ERRORS: Readonly<Record<string, { message: string; remedy: string }>>
   },
 };
 
-function jsonFlaws(errors: readonly ParseError[], positionAt: (offset: number) => Position): Flaw[] {
+function jsonFlaws(text: string, errors: readonly ParseError[], positionAt: (offset: number) => Position): Flaw[] {
+  if (text.trim() === '') return [{ ...positionAt(0), message: 'The file is empty.', remedy: 'Write its content.' }];
+  // No line of JSON can begin like this, because its strings end on their line.
+  const fence = text.search(/^[ \t]*```/m);
+  if (fence >= 0) return [{ ...positionAt(fence), message: 'This is not valid JSON.', remedy: FENCE_REMEDY }];
   return firstPerLine(
     errors.map((error) => {
       const code = printParseErrorCode(error.error);

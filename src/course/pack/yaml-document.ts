@@ -16,6 +16,7 @@ import {
 import {
   givenTwice,
   catchDeepNesting,
+  FENCE_REMEDY,
   nearest,
   positionFinder,
   TOO_DEEP,
@@ -99,7 +100,7 @@ function findMisindentedLine(text: string, { line }: Position): Flaw | null {
 
 function remedyFor({ code, pos: [start] }: YAMLError, text: string): string {
   if (code === 'TAB_AS_INDENT') return 'Indent with spaces.';
-  if (/^\s*```/.test(text)) return 'Remove the lines that begin with ```, which belong to Markdown.';
+  if (/^\s*```/.test(text)) return FENCE_REMEDY;
   if (/\r(?!\n)/.test(text)) return 'Save the file with LF or CRLF line endings, instead of CR alone.';
   const [line = ''] = text.slice(text.lastIndexOf('\n', start) + 1).split('\n', 1);
   // The parser treats it as a letter, and then reports something else.

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import * as v from 'valibot';
-import type { DataDocument } from '../../../src/course/pack/document.ts';
+import { FENCE_REMEDY, type DataDocument } from '../../../src/course/pack/document.ts';
 import { parseJson } from '../../../src/course/pack/json-document.ts';
 import { validate } from '../../../src/course/pack/validate.ts';
 import { parseYaml } from '../../../src/course/pack/yaml-document.ts';
@@ -22,6 +22,12 @@ describe('JSON with positions', () => {
   it('reports each invalid line once', () => {
     const { flaws, value } = parseJson('{\n  "a": 1,,,\n  "b": nope,\n  "c": "x"\n}');
     assert.deepEqual([flaws.map(({ line }) => line), value], [[2, 3], undefined]);
+  });
+
+  it('names the cause if the file is empty, or still has its Markdown fence', () => {
+    const remediesFor = (text) => parseJson(text).flaws.map(({ remedy }) => remedy);
+    assert.deepEqual(remediesFor(' \n'), ['Write its content.']);
+    assert.deepEqual(remediesFor('```json\n{}\n```'), [FENCE_REMEDY]);
   });
 
   it('treats a property named __proto__ like any other', () => {

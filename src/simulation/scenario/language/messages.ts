@@ -42,6 +42,7 @@ function noSuchThing(token: Token | undefined, rule: string): string {
 export function describeUnreadableText(found: string): string {
   const quote = found.startsWith('"') || found.startsWith("'") ? found[0] : undefined;
   if (quote !== undefined) return `This string isn’t terminated. Add a closing ${quote} on the same line.`;
+  if (found.startsWith('#')) return 'A comment begins with // in a scenario, and not with #.';
   return `"${found.length > 20 ? `${found.slice(0, 20)}…` : found}" isn’t valid in a scenario. Remove it, or put the text around it in double quotes.`;
 }
 

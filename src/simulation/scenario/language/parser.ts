@@ -201,7 +201,10 @@ function describeLexerError(
   const [found = ''] =
     quote === undefined ? [text.slice(offset, offset + length)] : (/^[^\r\n]*/.exec(text.slice(offset)) ?? []);
   const end = offset + found.length;
-  const fix = quote === undefined ? { start: offset, end, text: '' } : { start: end, end, text: quote };
+  const fix =
+    quote === undefined
+      ? { start: offset, end, text: found.startsWith('#') ? '//' : '' }
+      : { start: end, end, text: quote };
   return { start: offset, end, message: describeUnreadableText(found), fixes: [fix] };
 }
 
