@@ -469,7 +469,7 @@ export interface Details {
   readonly expected?: unknown;
   readonly actual?: unknown;
   /**
-   * The export or method whose line is the `location` in a JSON report, such as `LamportClock.receive`. By default, the
+   * The export or method whose place is the `file` and `line` in a JSON report, such as `LamportClock.receive`. By default, the
    * one that was called last. It marks nothing in the learner's code.
    */
   readonly at?: string;
