@@ -41,6 +41,14 @@ describe('the calendar before an interview', () => {
     assert.equal(fill([mock('y')], { done: [mock('x', { doneAt: noon - DAY })] }), '|y|||');
   });
 
+  it('keeps a day free between the last mock and the dress rehearsal', () => {
+    const calendar = new Calendar({ count: 5, first: 0, spacing: 0, roomOn: () => 60 }, [], noon);
+    calendar.put(3, [mock('rehearsal', { isRehearsal: true })]);
+    calendar.add([mock('x')]);
+    calendar.add([mock('y')]);
+    assert.deepEqual([calendar.has(mock('x')), calendar.has(mock('y'))], [true, false]);
+  });
+
   it('leaves out a lesson that could only come after its coding round', () => {
     const round = task('coding', 'c', 60, { items: [{ packId: 'core', topicId: 'a' }] });
     assert.equal(fill([round, lesson(a, 5), lesson(b, 5)]), 'c|b|||');
