@@ -1,9 +1,9 @@
 /** Learners follow a plan of the built-in course to its end. Each does just what Home offers, and reaches its goals. */
 import assert from 'node:assert/strict';
 import { withDailyMinutes } from '../../src/course/progress/preparation.ts';
-import { corePack } from '../course/pack/loaded.ts';
 import { DAY, noon } from '../course/practice/topics.ts';
 import { Learner, standingInWords } from '../hosts/vscode/learner.ts';
+import { fixedCorePack } from './kit/fixed-lessons.ts';
 import { transcripts } from './kit/transcript.ts';
 
 const LOOP = { level: 'senior', rounds: ['design', 'behavioral', 'project'], company: 'Amazon' };
@@ -18,7 +18,7 @@ const PLANS = {
 };
 
 transcripts('./plans', Object.keys(PLANS), async function* (name) {
-  const learner = new Learner({ kind: 'loaded', pack: await corePack(), problems: [] });
+  const learner = new Learner({ kind: 'loaded', pack: await fixedCorePack(), problems: [] });
   const [days = 35, ...rest] = PLANS[name] ?? [];
   if (PLANS[name]) await learner.prepare(days, ...rest);
   else await learner.update((before, now) => withDailyMinutes(before, 150, now));

@@ -15,10 +15,11 @@ import type { SimulationView } from '../../../src/shared/contract/simulation.ts'
 import { activateExtension, type Context, type ExtensionParts } from '../../../src/hosts/vscode/activate.ts';
 import { commandId, type CommandName } from '../../../src/hosts/vscode/commands.ts';
 import type { CourseNode } from '../../../src/hosts/vscode/tree/nodes.ts';
-import { CORE, coreIndex } from '../../course/pack/loaded.ts';
+import { CORE } from '../../course/pack/loaded.ts';
 import { until } from '../../harness/until.ts';
 import { createMemento, FakeUri, type FakePanel } from '../../hosts/vscode/fake.ts';
 import { linesOf } from '../../harness/expected.ts';
+import { fixedCoreIndex } from './fixed-lessons.ts';
 import { Disk, indented, type Files } from './disk.ts';
 import { factsOfData } from './data.ts';
 import { factsOfDesign } from './design.ts';
@@ -130,7 +131,7 @@ export class Editor {
     else cpSync(pack, this.disk.at('extension/exercises', path.basename(pack)), { recursive: true });
     // The course gets an index, as in the package. Otherwise each window and each reload would take seconds to parse
     // the course.
-    if (pack === CORE) this.disk.write({ 'course.json': await coreIndex() }, 'extension/dist');
+    if (pack === CORE) this.disk.write({ 'course.json': await fixedCoreIndex() }, 'extension/dist');
     // Most transcripts are about what happens to the tree afterwards.
     await linesOf(this.looks());
   }

@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expectText, rewrites, type Lines } from '../../harness/expected.ts';
+import { expectText, linesOf, rewrites, type Lines } from '../../harness/expected.ts';
 import { onUnix } from '../../harness/systems.ts';
 import { canReach, CHANGED, type Subject } from './reach.ts';
+import { nameSharedSentences } from './shared-sentences.ts';
 
 interface Options {
   /** Narrows down which changes can reach a transcript. */
@@ -32,7 +33,10 @@ export function transcripts(
   describe('transcript', () => {
     for (const name of played) {
       const define = unixOnly.includes(name) ? onUnix.it : it;
-      define(`${folder}/${name}`, () => expectText(new URL(`${name}.txt`, place), play(name)));
+      define(`${folder}/${name}`, async () => {
+        const text = (await linesOf(play(name))).join('\n');
+        await expectText(new URL(`${name}.txt`, place), nameSharedSentences(text));
+      });
     }
 
     it(`${folder} has no text that nobody plays`, () => {
