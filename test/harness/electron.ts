@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { downloadAndUnzipVSCode } from '@vscode/test-electron';
 import { inProject, root } from '../../scripts/lib/project.ts';
-import { run as runProgram } from '../../scripts/lib/run.ts';
+import { runQuietly } from '../../scripts/lib/run.ts';
 import { usualSettings, type Scenario } from '../host/scenarios.ts';
 import type { Report } from './counts.ts';
-import { collectResults, extensionFolders, testEnvironment, testModule } from './host.ts';
+import { extensionFolders, followResults, testEnvironment, testModule } from './host.ts';
 import { createPlace } from './workspace.ts';
 
 /**
@@ -48,6 +48,7 @@ export async function runScenarioInDesktop(scenario: Scenario, run: DesktopRun):
   for (const folder of extensionFolders(scenario)) {
     await cp(folder, path.join(extensions, path.basename(folder)), { recursive: true });
   }
+  const collectResults = followResults(place.folder);
   try {
     const executable = process.env['VSCODE_PATH'] ?? (await downloadAndUnzipVSCode(run.vscode ?? 'stable'));
     const args = [
@@ -59,13 +60,14 @@ export async function runScenarioInDesktop(scenario: Scenario, run: DesktopRun):
       `--extensionDevelopmentPath=${root}`,
       `--extensionTestsPath=${testModule}`,
     ];
-    await runProgram(executable, args, {
+    // VS Code's own log is only of interest after a failure, which ends it with an error.
+    await runQuietly(executable, args, {
       env: { ...process.env, ...testEnvironment(scenario, place.folder, run.grep) },
     });
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
   }
-  const counts = await collectResults(place.folder);
+  const counts = await collectResults();
   await rm(userData, { recursive: true, force: true, maxRetries: 5 });
   await place.remove();
   return counts;

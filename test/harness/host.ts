@@ -1,6 +1,5 @@
 /** Runs the host tests of a scenario in the extension host of a VS Code server, with its workbench in Chromium. */
-import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { format } from 'node:util';
 import type { Browser, BrowserContext } from 'playwright-core';
@@ -33,11 +32,24 @@ export function testEnvironment(scenario: Scenario, folder: string, grep?: strin
   };
 }
 
-/** Prints the report that the tests left in `folder`, and returns their counts; undefined if they never finished. */
-export async function collectResults(folder: string): Promise<Report | undefined> {
+/**
+ * Prints the tests' results in `folder` as they come.
+ * @returns the function that prints the rest, and gives the counts; undefined if the tests never finished
+ */
+export function followResults(folder: string): () => Promise<Report | undefined> {
   const report = path.join(folder, 'report.txt');
-  if (existsSync(report)) console.log(await readFile(report, 'utf8'));
-  return readReport(path.join(folder, 'results.json'));
+  let printed = 0;
+  const printNew = (): void => {
+    const bytes = existsSync(report) ? readFileSync(report) : Buffer.alloc(0);
+    if (bytes.length > printed) process.stdout.write(bytes.subarray(printed));
+    printed = bytes.length;
+  };
+  const timer = setInterval(printNew, 500).unref();
+  return () => {
+    clearInterval(timer);
+    printNew();
+    return readReport(path.join(folder, 'results.json'));
+  };
 }
 
 export function extensionFolders(scenario: Pick<Scenario, 'extensions'>): readonly string[] {
@@ -61,6 +73,7 @@ export async function runScenario(scenario: Scenario, run: HostRun): Promise<Rep
   // A separate context is a separate browser profile.
   const context = await run.browser.newContext();
   const url = workbenchUrl(server, place.workspace, { extensionFolder: root, testModule });
+  const collectResults = followResults(place.folder);
   let chatter: readonly string[] = [];
   try {
     chatter = await openAndWait(context, server, url);
@@ -70,7 +83,7 @@ export async function runScenario(scenario: Scenario, run: HostRun): Promise<Rep
     await context.close();
     await server.stop();
   }
-  const counts = await collectResults(place.folder);
+  const counts = await collectResults();
   if (counts === undefined || counts.failed > 0)
     console.error(['What VS Code said:', ...chatter, server.log()].join('\n'));
   await place.remove();

@@ -7,6 +7,24 @@ const OFTEN = 100;
 /** Queries of a page keep a core busy, so the pauses between them grow. */
 const pauseAfter = (attempts: number): number => Math.min(60, 10 * 1.2 ** (attempts - 1));
 
+let waits = new AbortController();
+
+/** Ends the waits that have begun. Mocha only abandons a test that has timed out, and it would go on beside the next. */
+export function abandonWaits(): void {
+  waits.abort(new Error('The test has ended.'));
+  waits = new AbortController();
+}
+
+/** Waits for a promise, unless `abandonWaits` comes first. */
+export function unlessAbandoned<Value>(promise: PromiseLike<Value>): Promise<Value> {
+  const { signal } = waits;
+  return new Promise((resolve, reject) => {
+    const abandon = (): void => reject(signal.reason as Error);
+    signal.addEventListener('abort', abandon);
+    void promise.then(resolve, reject).then(() => signal.removeEventListener('abort', abandon));
+  });
+}
+
 /**
  * Repeats a query until it has an answer. If none ever comes, the test's own timeout ends it, after this has printed
  * what it is waiting for.
@@ -16,7 +34,9 @@ export async function until<Answer>(
   ask: () => Answer | Promise<Answer>,
   what: string | (() => Promise<string>),
 ): Promise<Exclude<Answer, false | null | undefined>> {
+  const { signal } = waits;
   for (let asked = 1; ; asked += 1) {
+    signal.throwIfAborted();
     const answer = await ask();
     if (answer !== false && answer !== null && answer !== undefined)
       return answer as Exclude<Answer, false | null | undefined>;

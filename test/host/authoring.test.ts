@@ -27,10 +27,7 @@ async function create(command: string, title: string): Promise<void> {
   );
 }
 
-describe('a pack of the user’s own', function () {
-  // All packs are read again after each part, and the last parts start language services and graders.
-  this.timeout(120_000);
-
+describe('a pack of the user’s own', () => {
   const settings = () => vscode.workspace.getConfiguration('distributedSystemsMastery');
   let folders: string[];
   before(() => {

@@ -150,8 +150,7 @@ describe('grading', () => {
     assert.equal(results.get('negative')?.state, 'passed');
   });
 
-  it('stops at a breakpoint under a debugger, with access to the values', async function () {
-    this.timeout(60_000);
+  it('stops at a breakpoint under a debugger, with access to the values', async () => {
     const parts = await extensionParts();
     await (
       await type(

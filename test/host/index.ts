@@ -2,8 +2,9 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { format } from 'node:util';
 import Mocha from 'mocha';
-import { runMocha } from '../harness/mocha.ts';
+import { runMocha, TIMEOUT_MS } from '../harness/mocha.ts';
 import { scenarios } from './scenarios.ts';
+import { cleanUpAfterFailure } from './support.ts';
 
 /** The contract of VS Code's extension tests: resolves when all passed, rejects otherwise. */
 export async function run(): Promise<void> {
@@ -12,7 +13,7 @@ export async function run(): Promise<void> {
   if (scenario === undefined) throw new Error(`test/host/scenarios.ts has no scenario "${name}".`);
   const grep = process.env['DSM_TEST_GREP'];
   const mocha = new Mocha({
-    timeout: 30_000,
+    timeout: TIMEOUT_MS,
     reporter: 'spec',
     color: false,
     forbidPending: true,
@@ -24,6 +25,9 @@ export async function run(): Promise<void> {
     appendFileSync(required('DSM_TEST_REPORT'), `${format(...args)}\n`);
   // Defines `describe` and `it`, which Mocha otherwise does for each file that it loads itself.
   mocha.suite.emit('pre-require', globalThis, name, mocha);
+  mocha.suite.afterEach(async function () {
+    if (this.currentTest?.state === 'failed') await cleanUpAfterFailure();
+  });
   await scenario.suites();
   const report = await runMocha(mocha);
   writeFileSync(required('DSM_TEST_RESULTS'), JSON.stringify(report));

@@ -20,8 +20,7 @@ async function closeAll(): Promise<void> {
   await eventually(() => panelTitles().length === 0, 'all panels are closed');
 }
 
-describe("a scenario's code lens", function () {
-  this.timeout(120_000);
+describe("a scenario's code lens", () => {
   after(closeAll);
 
   const file = inWorkspace('leader.dsim');
@@ -51,9 +50,7 @@ describe("a scenario's code lens", function () {
   });
 });
 
-describe('a run that is exported from its panel', function () {
-  this.timeout(120_000);
-
+describe('a run that is exported from its panel', () => {
   let panel: Panel;
   beforeEach(async () => {
     await run('openSimulation', { packId: 'tiny', topicId: 'doubling', itemId: 'watch' });

@@ -22,9 +22,7 @@ import {
 const inCopy = (exercise: string, ...file: string[]): vscode.Uri =>
   vscode.Uri.joinPath(workspaceFolder(), 'exercises', exercise, ...file);
 
-describe('an exercise from start to green', function () {
-  this.timeout(120_000);
-
+describe('an exercise from start to green', () => {
   const LAMPORT = { packId: 'core', topicId: 'time-and-order', itemId: 'lamport-clocks' };
   const inCourse = (file: string): vscode.Uri =>
     vscode.Uri.joinPath(
@@ -82,9 +80,7 @@ describe('an exercise from start to green', function () {
   });
 });
 
-describe('an exercise that is started again is never overwritten', function () {
-  this.timeout(120_000);
-
+describe('an exercise that is started again is never overwritten', () => {
   const MINE = '// My own work.\n';
   const startAgain = (choice: string | undefined) =>
     answering(
@@ -126,9 +122,7 @@ describe('an exercise that is started again is never overwritten', function () {
   });
 });
 
-describe('a failure in the Testing view', function () {
-  this.timeout(120_000);
-
+describe('a failure in the Testing view', () => {
   const entry = () => inCopy('double', 'index.ts');
   async function grade(...lines: string[]) {
     await type(entry(), `${lines.join('\n')}\n`);

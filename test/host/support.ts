@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { ExtensionParts } from '../../src/hosts/vscode/activate.ts';
 import type { CourseNode } from '../../src/hosts/vscode/tree/nodes.ts';
-import { until as eventually } from '../harness/until.ts';
+import { abandonWaits, unlessAbandoned, until as eventually } from '../harness/until.ts';
 
 export { eventually };
 
@@ -91,11 +91,18 @@ export async function answering(
   };
   Object.assign(vscode.window, { [name]: replacement });
   try {
-    await action();
+    await unlessAbandoned(action());
   } finally {
     Object.assign(vscode.window, { [name]: original });
   }
   return calls;
+}
+
+/** Takes back what a failed test may have left going on: its waits, replaced dialogs, test runs and open pickers. */
+export async function cleanUpAfterFailure(): Promise<void> {
+  abandonWaits();
+  await vscode.commands.executeCommand('testing.cancelRun');
+  await vscode.commands.executeCommand('workbench.action.closeQuickOpen');
 }
 
 /** The topic tree as text: one line for each node, indented, with its icon and description. */
@@ -190,7 +197,7 @@ async function recordRuns(
     return testRun;
   };
   try {
-    await action(started);
+    await unlessAbandoned(action(started));
     await eventually(() => begun && open === 0, 'the test run ends');
   } finally {
     controller.createTestRun = create;
