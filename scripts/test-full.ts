@@ -13,6 +13,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { campaignSeed, readCampaigns, readMutants, type CampaignRecord } from '../test/harness/campaign.ts';
+import { isGreen } from '../test/harness/counts.ts';
 import { cacheFolder, root } from './lib/project.ts';
 import { mutantsDocument } from './test/mutants-document.ts';
 import { runSuites, type JobResult, type Suite } from './test/run-suites.ts';
@@ -136,4 +137,4 @@ if (mutants.length > 0) {
 }
 if (wanted.join() !== 'mutants')
   await writeFile(reportFile, report(await remember(outcomes, occasion), readCampaigns(recordsFile)));
-process.exit(outcomes.every(({ failed }) => failed === 0) ? 0 : 1);
+process.exit(outcomes.every(isGreen) ? 0 : 1);

@@ -11,12 +11,13 @@
  * main, and a source file stands for the tests nearest to it. The last line is `N passed, N failed`. Lint, type check
  * and build count as one check each, and a suite that crashed or ran nothing counts as failed.
  *
- * Static checks and unit tests run first, and a failure among them ends the run. `--failed` runs the jobs that failed
- * or didn't get to run last time.
+ * Static checks and unit tests run first, and a failure among them ends the run. A changed text makes the run fail,
+ * but doesn't end it. `--failed` runs the jobs that weren't green or didn't get to run last time.
  *
  * `--save-times` runs nothing. It copies the times of earlier runs to scripts/test/times.json.
  */
 import path from 'node:path';
+import { isGreen } from '../test/harness/counts.ts';
 import { cacheFolder } from './lib/project.ts';
 import { chooseSuites, UsageError } from './test/arguments.ts';
 import { runSuites, withoutRepeats } from './test/run-suites.ts';
@@ -49,7 +50,7 @@ async function runTests(given: readonly string[]): Promise<boolean> {
     track(result);
     if (choice.isWhole && result.failed === 0) recordTimes({ [result.name]: result.seconds });
   });
-  return total.failed === 0;
+  return isGreen(total);
 }
 
 const given = process.argv.slice(2);

@@ -10,7 +10,6 @@ import { findNearestTests } from './nearest.ts';
 import type { Suite } from './run-suites.ts';
 import {
   buildSuite,
-  filesSuite,
   integrationSuites,
   nearestSuites,
   quickSuites,
@@ -116,7 +115,6 @@ function chooseForPaths(paths: readonly string[], options: SuiteOptions): Omit<C
       if (all.length === 0) throw new UsageError(`No test reads ${source}. \`npm test\` runs the quick set.`);
       return { ...nearest, note: [`The tests nearest to ${source}:`, ...all].join('\n  ') };
     });
-  if (chosen.length === 0) return { suites: tests.length > 0 ? [filesSuite(tests, options)] : [], notes: [] };
   const nearest = {
     files: [...new Set([...tests, ...chosen.flatMap(({ files }) => files)])],
     transcripts: [...new Set(chosen.flatMap(({ transcripts }) => transcripts))],

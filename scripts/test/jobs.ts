@@ -1,6 +1,7 @@
 /** The kinds of jobs that suites consist of. */
 import { messageOf } from '../../src/shared/contract/errors.ts';
-import { maySkip, nothing, type Counts, type Report } from '../../test/harness/counts.ts';
+import { isEmpty, maySkip, nothing, type Counts, type Report } from '../../test/harness/counts.ts';
+import { TIMEOUT_MS } from '../../test/harness/mocha.ts';
 import type { Scenario } from '../../test/host/scenarios.ts';
 import { installNode, oldestNode } from '../lib/node-version.ts';
 import { inProject } from '../lib/project.ts';
@@ -86,8 +87,6 @@ export function withInstallations(jobs: readonly Job[]): readonly Job[] {
 /** One editor keeps more than a core busy while it starts, so a second one would make both miss their deadlines. */
 const IN_EDITOR = { lock: 'editor', after: [BUILD, chromium.name, server.name] } as const;
 
-const TIMEOUT_MS = 120_000;
-
 export interface FileOptions extends TestOptions {
   /** The timeout for each test, in milliseconds. */
   readonly timeout?: number;
@@ -118,7 +117,7 @@ export function fileJobs(files: readonly string[], options: FileOptions): readon
 
 /** A file that declares its tests in a loop would otherwise pass once the loop's list has become empty. */
 export function requireTests(file: string, report: Report): Report {
-  if (report.passed + report.failed + (report.skipped ?? 0) > 0) return report;
+  if (!isEmpty(report)) return report;
   return { ...report, failed: 1, failures: [`${file} has declared no test.`] };
 }
 

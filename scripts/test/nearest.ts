@@ -1,7 +1,10 @@
 /** Finds the few tests that are most likely to notice a change to one file. `--changed` finds all that can. */
 import path from 'node:path';
 import { countImportsBetween } from './dependencies.ts';
-import { browserTests, nodeTests, testFiles } from './files.ts';
+import { findPlayers } from './expected-output.ts';
+import { browserTests, nodeTests, opensBrowser, testFiles } from './files.ts';
+import { findHalf } from './halves.ts';
+import { savedTimes } from './times.ts';
 
 export interface NearestTests {
   readonly files: readonly string[];
@@ -9,37 +12,66 @@ export interface NearestTests {
   readonly transcripts: readonly string[];
 }
 
-/** More test files than this would no longer be a quick check. */
-const MAX_FILES = 5;
+/** Tests that take longer than this together are no longer a quick check. */
+const MAX_SECONDS = 15;
+/** The time of a test that is too short to be on record. */
+const SHORT_SECONDS = 1.5;
 
 /** @param source a path from the checkout's root, with forward slashes */
 export function findNearestTests(source: string): NearestTests {
-  const transcripts = findTranscripts(source);
+  const isOfPanel = source.startsWith('webviews/');
+  const transcripts = findTranscripts(source).filter((name) =>
+    findPlayers(name).every((player) => isInGate(player) && (isOfPanel || !opensBrowser(player))),
+  );
   // Nearly every test reads the course, so only a transcript is near to a file in it.
   const isCovered = source.startsWith('exercises/') && transcripts.length > 0;
-  return { files: isCovered ? [] : findFiles(source), transcripts };
+  return { files: isCovered ? [] : findFiles(source, isOfPanel), transcripts };
 }
 
-/** Looks in the folder of tests that mirrors the file's folder, and then in the folders above that one. */
-function findFiles(source: string): readonly string[] {
-  const mirror = `test/${source.replace(/^src\//, '').replace(/^scripts\/.*\//, 'tooling/')}`;
-  const inBrowser = source.startsWith('webviews/') ? browserTests() : [];
-  const inNode = nodeTests();
-  for (let stem = mirror.replace(/\.[^./]+$/, ''); stem !== '.'; stem = path.posix.dirname(stem)) {
+function isInGate(test: string): boolean {
+  return findHalf(test) === 'gate';
+}
+
+/** Looks in the folder of tests that mirrors the file's folder, or else in the nearest folder above it that has any. */
+function findFiles(source: string, isOfPanel: boolean): readonly string[] {
+  const mirror = `test/${source.replace(/^src\//, '').replace(/^scripts\/.*\//, 'tooling/')}`.replace(/\.[^./]+$/, '');
+  const inNode = nodeTests().filter(isInGate);
+  const all = [...inNode, ...(isOfPanel ? browserTests().filter(isInGate) : [])];
+  const times = savedTimes();
+  for (let folder = path.posix.dirname(mirror); folder !== '.'; folder = path.posix.dirname(folder)) {
     // A browser test opens a built panel instead of importing it, so only its name can show its subject.
-    const namesake = [...inNode, ...inBrowser].filter((test) => test === `${stem}.test.ts`);
-    const below = inNode.filter((test) => test.startsWith(`${stem}/`));
-    const found = new Set([...namesake, ...chooseClosest(below, source)]);
-    if (found.size > 0) return [...found].slice(0, MAX_FILES);
+    const isNamesake = (test: string): boolean => test === `${mirror}.test.ts` || test === `${folder}.test.ts`;
+    const candidates = all
+      .filter((test) => isNamesake(test) || (test.startsWith(`${folder}/`) && inNode.includes(test)))
+      .map((test) => ({
+        test,
+        distance: isNamesake(test) ? Number(test !== `${mirror}.test.ts`) : countImportsBetween(test, source),
+        seconds: times[test] ?? SHORT_SECONDS,
+      }))
+      .filter(({ distance }) => distance < Infinity);
+    if (candidates.length > 0) return chooseQuickCheck(candidates);
   }
   return [];
 }
 
-/** The tests that reach the file through the fewest imports. */
-function chooseClosest(tests: readonly string[], source: string): readonly string[] {
-  const distances = tests.map((test) => countImportsBetween(test, source));
-  const shortest = Math.min(...distances);
-  return shortest === Infinity ? [] : tests.filter((_, index) => distances[index] === shortest);
+interface Candidate {
+  readonly test: string;
+  /** How many imports lie between the test and the file. */
+  readonly distance: number;
+  readonly seconds: number;
+}
+
+/** Takes the closest test, and then as many more as the time allows: the closer first, and then the quicker. */
+export function chooseQuickCheck(candidates: readonly Candidate[]): readonly string[] {
+  const chosen: string[] = [];
+  let total = 0;
+  const ranked = candidates.toSorted((one, other) => one.distance - other.distance || one.seconds - other.seconds);
+  for (const { test, seconds } of ranked) {
+    if (chosen.length > 0 && total + seconds > MAX_SECONDS) continue;
+    chosen.push(test);
+    total += seconds;
+  }
+  return chosen;
 }
 
 /** The transcripts that have the name of the innermost folder around the file that has any, such as `raft`. */

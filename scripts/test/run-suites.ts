@@ -1,6 +1,8 @@
 /** Runs the jobs of several suites in one pool, and prints their results. */
 import { availableParallelism } from 'node:os';
-import { orFailed, sum, type Counts } from '../../test/harness/counts.ts';
+import { isGreen, orFailed, sum, type Counts } from '../../test/harness/counts.ts';
+import { count, groupChanges, summarizeChanges } from './differences.ts';
+import { compareWithFiles, fingerprintSources, SavedTexts } from './saved-texts.ts';
 import { schedule, type Scheduled } from './schedule.ts';
 import { LONG_JOB_SECONDS, savedTimes } from './times.ts';
 
@@ -32,30 +34,38 @@ export interface Results {
   readonly total: Counts;
 }
 
-/** Runs the jobs in two phases. Prints a line for each suite, and finally `N passed, N failed`. */
+/** Runs the jobs in two phases, and saves changed texts. Prints a line for each suite, and finally `N passed, N failed`. */
 export async function runSuites(chosen: readonly Suite[], onResult?: (result: JobResult) => void): Promise<Results> {
   const started = performance.now();
   const suites = withoutRepeats(chosen);
   const jobs = [...new Set(suites.flatMap((suite) => suite.jobs))];
   const times = savedTimes();
   const ended = new Map<Job, JobResult>();
+  // Texts that are accepted at once needn't be saved.
+  const sources = process.env['DSM_ACCEPT_TRANSCRIPTS'] === undefined ? fingerprintSources() : undefined;
   await schedule(jobs, { lanes: availableParallelism(), secondsOf: ({ name }) => times[name] ?? 0 }, async (job) => {
     const outcome = await runJob(job);
     ended.set(job, outcome);
     onResult?.(outcome);
-    if (outcome.failed > 0 || outcome.seconds >= LONG_JOB_SECONDS)
+    if (sources && outcome.changed?.length) new SavedTexts().add(sources, outcome.changed);
+    if (!isGreen(outcome) || outcome.seconds >= LONG_JOB_SECONDS)
       console.log(`${lineOf(outcome)} (${ended.size} of ${jobs.length})`);
     return outcome.failed === 0;
   });
   const outcomes = suites.map((suite) => outcomeOf(suite, ended));
   const total = sum(outcomes);
   printSummary(outcomes);
+  printChanges(total);
+  if (sources && total.changed?.length)
+    console.log(
+      '\nRead all with `npm run transcripts -- --show`. If they are right: `npm run transcripts -- --accept`.',
+    );
   if (ended.size < jobs.length)
     console.log(
       `\nA static check or a unit test failed, so ${jobs.length - ended.size} of ${jobs.length} jobs didn't run.`,
     );
   console.log(
-    `\nDone in ${secondsSince(started).toFixed(0)} s.\n${total.passed} passed, ${total.failed} failed${skippedIn(total)}`,
+    `\nDone in ${secondsSince(started).toFixed(0)} s.\n${total.passed} passed, ${total.failed} failed${remarksOn(total)}`,
   );
   return { suites: outcomes, total };
 }
@@ -70,7 +80,8 @@ async function runJob({ name, run }: Job): Promise<JobResult> {
   const started = performance.now();
   const counts = await run().catch((error: unknown) => console.error(error instanceof Error ? error.message : error));
   const crash = { passed: 0, failed: 1, failures: [`${name} ended without a result. Its error is further up.`] };
-  return { ...(counts ?? crash), name, seconds: secondsSince(started) };
+  const flaky = counts?.flaky?.map((failure) => `${name}: ${failure}`) ?? [];
+  return { ...(counts ?? crash), flaky, name, seconds: secondsSince(started) };
 }
 
 function outcomeOf({ name, jobs, mayBeEmpty }: Suite, ended: ReadonlyMap<Job, JobResult>): JobResult {
@@ -84,20 +95,32 @@ function outcomeOf({ name, jobs, mayBeEmpty }: Suite, ended: ReadonlyMap<Job, Jo
 function printSummary(suites: readonly JobResult[]): void {
   console.log(`\n${suites.map(lineOf).join('\n')}`);
   for (const { name, flaky = [], failures = [] } of suites) {
-    for (const failure of flaky) console.log(`\n⚠ flaky, ${name}: ${failure.replaceAll('\n', '\n    ')}`);
+    for (const failure of flaky)
+      console.log(`\n⚠ passed on only one of two tries, ${failure.replaceAll('\n', '\n    ')}`);
     for (const failure of failures) console.log(`\n✖ ${name}: ${failure.replaceAll('\n', '\n    ')}`);
   }
 }
 
-function skippedIn({ skipped }: Counts): string {
-  return skipped ? `, ${skipped} skipped` : '';
+function printChanges({ changed = [] }: Counts): void {
+  if (changed.length === 0) return;
+  const changes = groupChanges(compareWithFiles(changed));
+  console.log(`\n${count(changes.length, 'change')} to expected texts:\n\n${summarizeChanges(changes)}`);
+}
+
+function remarksOn({ changed = [], flaky = [], skipped = 0 }: Counts): string {
+  const texts = new Set(changed.map(({ file }) => file)).size;
+  return [
+    texts > 0 ? `, ${count(texts, 'text')} changed` : '',
+    flaky.length > 0 ? `, ${flaky.length} flaky` : '',
+    skipped > 0 ? `, ${skipped} skipped` : '',
+  ].join('');
 }
 
 function lineOf(result: JobResult): string {
   const { name, passed, failed, seconds, isCutShort } = result;
-  const sign = failed > 0 ? '✖' : isCutShort ? '-' : '✔';
+  const sign = failed > 0 ? '✖' : !isGreen(result) ? '≠' : isCutShort ? '-' : '✔';
   const column = (value: number): string => value.toFixed(0).padStart(5);
-  return `${sign} ${column(passed)} passed ${column(failed)} failed ${column(seconds)} s  ${name}${skippedIn(result)}${isCutShort ? ', unfinished' : ''}`;
+  return `${sign} ${column(passed)} passed ${column(failed)} failed ${column(seconds)} s  ${name}${remarksOn(result)}${isCutShort ? ', unfinished' : ''}`;
 }
 
 function secondsSince(started: number): number {

@@ -134,11 +134,12 @@ export function filesSuite(files: readonly string[], options: FileOptions): Suit
   return { name: 'files', jobs: withInstallations(fileJobs(files, { ...options, timeout: 10 * MINUTE })) };
 }
 
-/** Runs the tests that are nearest to a source file. Those in a browser need a new build to see a change to it. */
+/** Runs the tests that were named, or are nearest to a source file. Those that pin what a build shows get a new one. */
 export function nearestSuites({ files, transcripts }: NearestTests, options: TestOptions): readonly Suite[] {
   const players = [...new Set(transcripts.flatMap(findPlayers))];
+  const runsBuild = (file: string): boolean => opensBrowser(file) || file.startsWith('test/runtimes/');
   const suites = [
-    { name: 'build', jobs: [...files, ...players].some(opensBrowser) ? [BUILD_ALL] : [] },
+    { name: 'build', jobs: [...files, ...players].some(runsBuild) ? [BUILD_ALL] : [] },
     filesSuite(files, options),
     { ...filesSuite(players, { ...options, grep: options.grep ?? titlesOf(transcripts) }), name: 'transcripts' },
   ];

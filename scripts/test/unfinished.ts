@@ -1,12 +1,13 @@
 /** Records the jobs of a run that haven't passed yet, so that `--failed` can run them. */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { isGreen } from '../../test/harness/counts.ts';
 import type { Job, JobResult, Suite } from './run-suites.ts';
 
 export interface Unfinished {
   /** The run's arguments on the command line. */
   readonly args: readonly string[];
-  /** The names of the jobs that failed or didn't get to run. */
+  /** The names of the jobs that failed, changed a text or didn't get to run. */
   readonly jobs: readonly string[];
 }
 
@@ -33,9 +34,10 @@ export function trackRun(file: string, run: Unfinished): (result: JobResult) => 
   };
   mkdirSync(path.dirname(file), { recursive: true });
   save();
-  return ({ name, passed, failed, skipped = 0 }) => {
+  return (result) => {
+    const { name, passed, skipped = 0 } = result;
     const wasSkipped = passed === 0 && skipped > 0;
-    if (failed > 0) jobs.add(name);
+    if (!isGreen(result)) jobs.add(name);
     else if (tracked === run && !wasSkipped) jobs.delete(name);
     save();
   };

@@ -1,7 +1,7 @@
 /** The processes that run test files. They are reused, because loading the product takes longer than most files do. */
 import { fork, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
-import type { Report } from '../../test/harness/counts.ts';
+import { isGreen, type Report } from '../../test/harness/counts.ts';
 import type { FileRun } from '../../test/harness/mocha-worker.ts';
 import { cacheFolder, inProject, root } from '../lib/project.ts';
 
@@ -28,7 +28,7 @@ export class Workers {
     this.idle.delete(worker);
     const report = await requestReport(worker, fileRun);
     // A failed test may have left anything behind, and a second try has to load its file anew.
-    if (report?.failed === 0) this.idle.add(worker);
+    if (report && isGreen(report)) this.idle.add(worker);
     else if (worker.connected) worker.disconnect();
     return report;
   }

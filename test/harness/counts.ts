@@ -1,4 +1,6 @@
-/** The results of a suite. */
+/** The results of tests, and their sums. */
+import type { ChangedText } from './changed-texts.ts';
+
 export interface Counts {
   readonly passed: number;
   readonly failed: number;
@@ -6,6 +8,8 @@ export interface Counts {
   readonly skipped?: number;
   /** Each failed test with the first lines of its message. Checks that aren't tests leave this out. */
   readonly failures?: readonly string[];
+  /** The texts that differ from their files. Their tests count neither as passed nor as failed. */
+  readonly changed?: readonly ChangedText[];
   /** The failures of tests that passed in another window. They count as passed. */
   readonly flaky?: readonly string[];
 }
@@ -15,6 +19,8 @@ export interface Report extends Counts {
   /** The full titles of the tests that passed. */
   readonly passes: readonly string[];
   readonly failures: readonly string[];
+  /** Each changed text has the full title of its test. */
+  readonly changed?: readonly (ChangedText & { readonly test: string })[];
 }
 
 export function titleOf(failure: string): string {
@@ -33,12 +39,21 @@ export function sum(all: readonly Counts[]): Counts {
     passed: all.reduce((total, { passed }) => total + passed, 0),
     failed: all.reduce((total, { failed }) => total + failed, 0),
     failures: all.flatMap(({ failures = [] }) => failures),
+    changed: all.flatMap(({ changed = [] }) => changed),
     flaky: all.flatMap(({ flaky = [] }) => flaky),
   };
 }
 
+/** Whether no assertion has failed and no text has changed. */
+export function isGreen({ failed, changed = [] }: Counts): boolean {
+  return failed === 0 && changed.length === 0;
+}
+
+export function isEmpty(counts: Counts): boolean {
+  return isGreen(counts) && counts.passed + (counts.skipped ?? 0) === 0;
+}
+
 /** A suite that ran no tests counts as one failure. */
 export function orFailed(counts: Counts): Counts {
-  if (counts.passed + counts.failed + (counts.skipped ?? 0) === 0) return { passed: 0, failed: 1 };
-  return counts;
+  return isEmpty(counts) ? { passed: 0, failed: 1 } : counts;
 }

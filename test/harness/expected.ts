@@ -1,14 +1,14 @@
 /**
- * Expected output is a text file, complete and readable. `npm run transcripts` rewrites these files, so that
- * `git diff` shows what has changed.
+ * Expected output is a text file, complete and readable. A test whose output differs reports the new text and goes on.
+ * test/transcripts/README.md says how to read and accept it.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { createPatch } from 'diff';
 import { root } from '../../scripts/lib/project.ts';
+import { reportChangedText } from './changed-texts.ts';
 
-/** Whether expected files are rewritten instead of compared. `npm run transcripts` turns this on. */
+/** Whether this run's texts are accepted at once, as those of `npm run transcripts -- NAME` are. */
 export const rewrites = process.env['DSM_ACCEPT_TRANSCRIPTS'] !== undefined;
 
 export type Lines = AsyncIterable<string> | Iterable<string>;
@@ -30,12 +30,10 @@ function contentOf(file: URL): string {
   return existsSync(file) ? readFileSync(file, 'utf8') : '';
 }
 
-/** Fails unless the file has exactly this output. @param file such as `new URL('./limits.txt', import.meta.url)` */
+/** Expects the file to have exactly this output. @param file such as `new URL('./limits.txt', import.meta.url)` */
 export async function expectText(file: URL, output: Output): Promise<void> {
-  const actual = `${await textOf(output)}\n`;
-  if (!rewrites) return compare(file, contentOf(file), actual);
-  mkdirSync(new URL('.', file), { recursive: true });
-  writeFileSync(file, actual);
+  const text = `${await textOf(output)}\n`;
+  if (text !== contentOf(file)) reportChangedText({ file: nameOf(file), text });
 }
 
 interface Example {
@@ -56,10 +54,10 @@ export function examples(file: URL, run: (input: string, title: string) => Outpu
     for (const example of all)
       it(example.title, async () => {
         const actual = await textOf(await run(example.input, example.title));
-        if (rewrites) example.output = actual;
-        else compare(file, `${example.output}\n`, `${actual}\n`);
+        if (actual === example.output) return;
+        example.output = actual;
+        reportChangedText({ file: nameOf(file), text: comment + all.map(printExample).join('\n') });
       });
-    if (rewrites) after(() => writeFileSync(file, comment + all.map(printExample).join('\n')));
   });
 }
 
@@ -76,18 +74,4 @@ function printExample({ title, input, output }: Example): string {
 
 function nameOf(file: URL): string {
   return path.relative(root, fileURLToPath(file)).split(path.sep).join('/');
-}
-
-/**
- * A failure shows this much of the diff, which is enough to see the kind of change. After rewriting, git shows it all.
- */
-const LINES_OF_DIFF = 60;
-
-function compare(file: URL, expected: string, actual: string): void {
-  if (actual === expected) return;
-  const diff = createPatch('', expected, actual, '', '', { context: 2 })
-    .split('\n')
-    .slice(4, 4 + LINES_OF_DIFF);
-  const remedy = `The output has changed. If that is intended: npm run transcripts -- ${nameOf(file)}`;
-  throw new Error([remedy, ...diff].join('\n'));
 }

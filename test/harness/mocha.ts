@@ -1,7 +1,11 @@
 /** Runs Mocha in this process, and counts its results. */
 import { readFile } from 'node:fs/promises';
 import type Mocha from 'mocha';
+import { collectChangedTexts, type ChangedText } from './changed-texts.ts';
 import type { Report } from './counts.ts';
+
+/** The time limit of a test in any suite, unless the test or its suite sets another. */
+export const TIMEOUT_MS = 120_000;
 
 /** The summary shows this many lines of a failure's message. The whole message is in the output of its suite. */
 const LINES_OF_MESSAGE = 6;
@@ -10,18 +14,26 @@ const LINES_OF_MESSAGE = 6;
 export async function runMocha(mocha: Mocha): Promise<Report> {
   const passes: string[] = [];
   const failures: string[] = [];
-  const stats = await new Promise<Mocha.Stats | undefined>((resolve) => {
-    const runner = mocha.run(() => resolve(runner.stats));
-    runner.on('pass', (test) => passes.push(test.fullTitle()));
-    runner.on('fail', (test, error: unknown) => {
-      const message = hasMessage(error) ? error.message : String(error);
-      failures.push([test.fullTitle(), ...message.split('\n').slice(0, LINES_OF_MESSAGE)].join('\n'));
+  const changed: (ChangedText & { readonly test: string })[] = [];
+  let runner: Mocha.Runner;
+  const noteChange = (text: ChangedText): void => void changed.push({ ...text, test: runner.test?.fullTitle() ?? '' });
+  const run = (): Promise<Mocha.Stats | undefined> =>
+    new Promise((resolve) => {
+      runner = mocha.run(() => resolve(runner.stats));
+      runner.on('pass', (test) => {
+        if (changed.at(-1)?.test !== test.fullTitle()) passes.push(test.fullTitle());
+      });
+      runner.on('fail', (test, error: unknown) => {
+        const message = hasMessage(error) ? error.message : String(error);
+        failures.push([test.fullTitle(), ...message.split('\n').slice(0, LINES_OF_MESSAGE)].join('\n'));
+      });
     });
-  });
+  const stats = await collectChangedTexts(noteChange, run);
   return {
     passed: passes.length,
     failed: stats?.failures ?? 1,
     ...(stats?.pending ? { skipped: stats.pending } : {}),
+    ...(changed.length > 0 && { changed }),
     passes,
     failures,
   };

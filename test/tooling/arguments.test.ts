@@ -1,14 +1,30 @@
 import assert from 'node:assert/strict';
 import { chooseSuites, UsageError } from '../../scripts/test/arguments.ts';
+import { findHalf } from '../../scripts/test/halves.ts';
+import { chooseQuickCheck } from '../../scripts/test/nearest.ts';
 
 const jobsOf = (...args) => chooseSuites(args).suites.flatMap(({ jobs }) => jobs.map(({ name }) => name));
 
 describe('a source file on the command line of npm test', () => {
-  it('runs its mirror test, and says so', () => {
-    assert.deepEqual(jobsOf('src/shared/util/words.ts'), ['test/shared/util/words.test.ts']);
-    assert.deepEqual(chooseSuites(['src/shared/util/words.ts']).notes, [
-      'The tests nearest to src/shared/util/words.ts:\n  test/shared/util/words.test.ts',
-    ]);
+  it('runs its mirror test first, and says so', () =>
+    assert.match(
+      chooseSuites(['src/shared/util/words.ts']).notes[0],
+      /^The tests nearest to src\/shared\/util\/words\.ts:\n {2}test\/shared\/util\/words\.test\.ts$/m,
+    ));
+
+  it('needs neither a test of the second half, nor a browser unless it is part of a panel', () => {
+    for (const file of ['src/course/grader/account/text.ts', 'src/simulation/catalog/raft/election-story.ts'])
+      assert.deepEqual(
+        jobsOf(file).filter((job) => findHalf(job) === 'second-half' || /build|Chromium/.test(job)),
+        [],
+      );
+  });
+
+  it('prefers the closer test, then the quicker one, and skips what would take too long', () => {
+    const tests = { far: [3, 1], slow: [2, 60], quick: [2, 1], usual: [2, 5], closest: [1, 2] };
+    const candidates = Object.entries(tests).map(([test, [distance, seconds]]) => ({ test, distance, seconds }));
+    assert.deepEqual(chooseQuickCheck(candidates), ['closest', 'quick', 'usual', 'far']);
+    assert.deepEqual(chooseQuickCheck([candidates[0], candidates[1]]), ['slow']);
   });
 
   it('runs the closest tests that import it, if it has no mirror test', () => {
@@ -39,7 +55,7 @@ describe('a source file on the command line of npm test', () => {
   });
 
   it('may be written as on Windows', () =>
-    assert.deepEqual(jobsOf(String.raw`.\src\shared\util\words.ts`), ['test/shared/util/words.test.ts']));
+    assert.deepEqual(jobsOf(String.raw`.\src\shared\util\words.ts`), jobsOf('src/shared/util/words.ts')));
 
   it('may be a folder, which stands for the tests in its mirror', () =>
     assert.ok(jobsOf('src/shared/util').includes('test/shared/util/words.test.ts')));

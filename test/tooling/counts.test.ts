@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { requireTests } from '../../scripts/test/jobs.ts';
 import Mocha from 'mocha';
-import { sum } from '../harness/counts.ts';
+import { isGreen, sum } from '../harness/counts.ts';
+import { expectText } from '../harness/expected.ts';
 import { runMocha } from '../harness/mocha.ts';
 
 describe('the results of a suite', () => {
@@ -22,8 +23,27 @@ describe('the results of a suite', () => {
       passed: 3,
       failed: 2,
       failures: [...counts.failures, ...counts.failures],
+      changed: [],
       flaky: ['a lock opens'],
     });
+  });
+
+  it('count a changed text apart, and let its test go on', async () => {
+    const mocha = new Mocha({ reporter: Mocha.reporters.Base });
+    const missing = (name) => new URL(name, import.meta.url);
+    mocha.suite.addTest(
+      new Mocha.Test('tells', async () => {
+        await expectText(missing('a.txt'), 'one');
+        await expectText(missing('b.txt'), 'two');
+      }),
+    );
+    const counts = await runMocha(mocha);
+    assert.deepEqual(counts.changed, [
+      { file: 'test/tooling/a.txt', text: 'one\n', test: 'tells' },
+      { file: 'test/tooling/b.txt', text: 'two\n', test: 'tells' },
+    ]);
+    assert.deepEqual([counts.passed, counts.failed, isGreen(counts)], [0, 0, false]);
+    assert.equal(requireTests('a.test.ts', counts).failed, 0);
   });
 });
 

@@ -36,4 +36,15 @@ describe('the second try', () => {
       assert.deepEqual(summary(counts), expected);
       assert.deepEqual(left, []);
     });
+
+  const changed = { ...report([]), changed: [{ file: 'b.txt', text: 'new', test: 'b' }] };
+  for (const [what, tries, expected] of [
+    ['keeps a text that has changed in both tries', [changed, changed], [1, 0]],
+    ['keeps a changed text after a failure', [report([], ['b']), changed], [1, 1]],
+    ['names a text that has matched once as flaky', [changed, report(['b'])], [0, 1]],
+  ])
+    it(what, async () => {
+      const counts = await inWindow(async () => tries.shift());
+      assert.deepEqual([counts.changed.length, counts.flaky.length], expected);
+    });
 });
