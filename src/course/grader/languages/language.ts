@@ -277,7 +277,8 @@ export const java: Language = {
 };
 
 /**
- * Matches the Go variables that are as good as constants: errors, tables with contents, and `_`, which holds nothing.
+ * Matches the Go variables that are meant as constants: errors, tables with contents, and `_`, which holds nothing.
+ * Each life still gets a copy of its own.
  */
 const GO_CONSTANT = String.raw`_\s|[eE]rr[A-Z]\w*\s+(?:error\s+)?=\s*&?[\w.]+\{|.*=\s*(?:(?:errors\.New|fmt\.Errorf|regexp\.MustCompile)\(|&?[\w.]*Error[{(]|(?:\w+\.)?Err[A-Z]|(?:map)?\[[\w.]*\](?:[\w.*[\]]|(?<=struct)\{\})+\{(?!\}))`;
 
@@ -314,7 +315,7 @@ export const go: Language = {
   // The driver is one package, so the editor needs all of its files.
   support: GO_FILES,
   manifest: 'go.mod',
-  beside: [...GO_FILES, 'dsim_sync.go'],
+  beside: [...GO_FILES, 'dsim_sync.go', 'dsim_variables.go'],
   empty: 'package main\n\nfunc main() { Run() }\n',
   missingPackage: '^cannot find package',
   forbidden: [

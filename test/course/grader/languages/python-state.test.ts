@@ -11,6 +11,26 @@ const FROZEN = 'from dataclasses import dataclass\n@dataclass(frozen=True)\nclas
 const LOGGER = 'import logging\nlog = logging.getLogger(__name__)\n';
 
 const SHARED = {
+  'enums of plain constants': `import enum
+class Role(str, enum.Enum):
+    LEADER = "leader"
+    def is_leader(self): return self is Role.LEADER
+class Step(enum.Enum):
+    PAY = ("pay", 1)
+    def __init__(self, label, order): self.label, self.order = label, order
+class Mode(enum.Flag):
+    READ = enum.auto()`,
+  'a named tuple': 'from typing import NamedTuple\nclass Point(NamedTuple):\n    x: int = 0\nORIGIN = Point()',
+  'objects that set each other’s fields': `from dataclasses import dataclass, field
+@dataclass
+class Entry:
+    term: int = 0
+    votes: list = field(default_factory=list)
+class A:
+    def __init__(self): super().__init__(); self.count = 0
+    @property
+    def twice(self): return 2 * self.count
+def f(entry, a): entry.term = a.count = 1`,
   'a logger and a pattern': `${LOGGER}import re\nKEY = re.compile("a")`,
   'a list of frozen dataclasses': `${FROZEN}STEPS = [Step("a")]\ndef f(): return [s for s in STEPS], STEPS[0], len(STEPS)`,
   'nested tables that are only read': 'NEXT = {"a": {"b"}}\ndef f(a, b): return b in NEXT[a] or b in NEXT.get(a, ())',

@@ -198,7 +198,7 @@ func dsimAsk(question map[string]any) (any, error) {
 
 func dsimAnswer(each dsimEvent) map[string]any {
 	for _, ended := range each.Ended {
-		dsimPresent = dsimLives[ended]
+		dsimEnter(dsimLives[ended])
 		dsimPresent.end()
 		delete(dsimLives, ended)
 		dsimReadPrinted()
@@ -208,7 +208,7 @@ func dsimAnswer(each dsimEvent) map[string]any {
 	if each.Begin != nil {
 		dsimLives[each.Life] = dsimNewLife(each.Begin)
 	}
-	dsimPresent = dsimLives[each.Life]
+	dsimEnter(dsimLives[each.Life])
 	dsimPresent.now = each.Now
 	reply := map[string]any{}
 	dsimHandle(each, reply)

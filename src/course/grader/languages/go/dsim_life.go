@@ -13,6 +13,14 @@ const dsimEpoch = 1_893_456_000_000
 // dsimPresent is the life whose code is running.
 var dsimPresent *dsimLife
 
+// dsimSwapVariables is set in dsim_variables.go.
+var dsimSwapVariables = func(previous, next *dsimLife) {}
+
+func dsimEnter(life *dsimLife) {
+	dsimSwapVariables(dsimPresent, life)
+	dsimPresent = life
+}
+
 // dsimLife is the solution on a node from a start to the next crash.
 type dsimLife struct {
 	now       float64
@@ -27,6 +35,8 @@ type dsimLife struct {
 	isOver    bool
 	// Whether the tests can do without the places of writes and messages, which take long to find.
 	isBrief bool
+	// The values of the package-level variables, while another life runs.
+	variables []reflect.Value
 }
 
 // dsimLazySource seeds a generator when it is first used. Seeding takes longer than most events, and few lives need it.

@@ -7,7 +7,6 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,42 +129,11 @@ final class DsimModules extends ClassLoader {
   }
 
   private boolean isStateless() {
+    DsimConstants constants = new DsimConstants();
     for (String name : codes.keySet())
       for (Field field : type(name).getDeclaredFields())
-        if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && !isConstant(field)) return false;
+        if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && !constants.isConstant(field, null)) return false;
     return true;
-  }
-
-  private static boolean isConstant(Field field) {
-    if (!Modifier.isFinal(field.getModifiers())) return false;
-    if (field.getType().isPrimitive() || field.getType() == String.class) return true;
-    try {
-      field.setAccessible(true);
-      return isImmutable(field.get(null));
-    } catch (IllegalAccessException error) {
-      return false;
-    }
-  }
-
-  private static boolean isImmutable(Object value) {
-    if (value == null || value instanceof String || value instanceof Enum) return true;
-    if (value instanceof DsimClock || value instanceof DsimRandom) return true;
-    String type = value.getClass().getName();
-    if (value instanceof Number) return !type.startsWith("java.util.concurrent.");
-    if (value instanceof System.Logger || type.equals("java.util.logging.Logger")) return true;
-    if (value instanceof Iterable<?> items && type.startsWith("java.util.ImmutableCollections$")) {
-      for (Object item : items) if (!isImmutable(item)) return false;
-      return true;
-    }
-    if (value instanceof Map<?, ?> map && type.startsWith("java.util.ImmutableCollections$"))
-      return isImmutable(List.copyOf(map.keySet())) && isImmutable(List.copyOf(map.values()));
-    if (value instanceof Record item) {
-      DsimValues.Shape shape = DsimValues.shapeOf(item.getClass());
-      for (int index = 0; index < shape.names().length; index++)
-        if (!isImmutable(shape.read(item, index))) return false;
-      return true;
-    }
-    return type.startsWith("java.time.") || type.startsWith("java.util.regex.") || value instanceof Comparator;
   }
 
   /** Describes an error in the form that the tests receive. */

@@ -9,6 +9,7 @@ const NAMES = String.raw`${NAME}(?:\s*,\s*${NAME})*`;
 const STATEMENT = String.raw`(?:^|;)[\t ]*`;
 const SINGLE = new RegExp(String.raw`${STATEMENT}(?:func|type|var|const)\s+(${NAMES})`, 'gmu');
 const IN_GROUP = new RegExp(`${STATEMENT}(${NAMES})`, 'gmu');
+const INITIALIZED = new RegExp(String.raw`${STATEMENT}(${NAMES})[^=!<>;\n]*=(?!=)`, 'gmu');
 const METHOD = new RegExp(
   String.raw`${STATEMENT}func\s*\([^()[\]]*?(${NAME})(?:\[[^\]]*\])?\s*\)\s*(${NAME})\s*\(`,
   'gmu',
@@ -63,6 +64,16 @@ export function readUnit({ path, text }: SourceFile): Unit {
     words: new Set(code.match(new RegExp(NAME, 'gu'))),
     isConstrained: /^\/\/go:build /m.test(text) || new RegExp(`_${SYSTEM_TAG}`).test(path),
   };
+}
+
+/** The package-level variables that are given a value where they are declared. */
+export function findVariables({ code }: Unit): readonly string[] {
+  const outline = blankBlocks(code);
+  const declarations = [...outline.matchAll(/\bvar\b\s*(?:\(|([^;\n]*))/g)].map(
+    ({ 0: head, 1: single, index }) => single ?? outline.slice(index + head.length, findClosingBracket(outline, index)),
+  );
+  const lists = declarations.flatMap((declaration) => listCaptures(declaration, INITIALIZED));
+  return lists.flatMap((list) => list.split(/\s*,\s*/)).filter((name) => name !== '_');
 }
 
 function findDeclarations(code: string): readonly string[] {

@@ -3,10 +3,11 @@
  * nothing is downloaded and go.mod may ask for any version. For that, imports of the project's own packages become
  * relative.
  */
+import { groupBy } from '../../../../shared/util/group-by.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { SourceFile } from '../../verdict.ts';
 import { applyEdits } from '../source-text.ts';
-import { isIgnored, readUnit, type Unit } from './go-unit.ts';
+import { findVariables, isIgnored, readUnit, type Unit } from './go-unit.ts';
 import { fileNameOf, FIT, folderOf, type Layout, type Project } from './layout.ts';
 import { keepLowest, sharedDepth } from './ranking.ts';
 
@@ -37,7 +38,10 @@ export const goLayout: Layout = {
         entry: entry.path,
         sources: used.map(({ path, text }) => ({ path, text })),
         running: used.map((unit) => ({ path: unit.path, text: unit.code })),
-        copies: used.map((unit) => ({ path: unit.path, text: rewriteImports(unit, locate) })),
+        copies: [
+          ...used.map((unit) => ({ path: unit.path, text: rewriteImports(unit, locate) })),
+          ...listVariables(used),
+        ],
         placeDriver: ({ path, text }) => ({
           path: (home ?? main).folder + path,
           text: text.replace('package main', `package ${home?.package ?? 'main'}`),
@@ -49,6 +53,21 @@ export const goLayout: Layout = {
     return { ...projectOf(whole), ...(needed.length < whole.length && { pruned: projectOf(needed) }) };
   },
 };
+
+/** Writes a file for each package that lists its variables for `go/dsim_variables.go`. */
+function listVariables(units: readonly Unit[]): readonly SourceFile[] {
+  // The variables of a file for another system don't exist.
+  const packages = groupBy(
+    units.filter(({ isConstrained }) => !isConstrained),
+    ({ folder }) => folder,
+  );
+  return [...packages].flatMap(([folder, files]) => {
+    const pointers = files.flatMap(findVariables).map((name) => `&${name}`);
+    const list = `func init() { dsimVariables.All = append(dsimVariables.All, ${pointers.join(', ')}) }`;
+    const text = `package ${files[0]!.package}\n\nimport dsimVariables "dsim/variables"\n\n${list}\n`;
+    return pointers.length > 0 ? [{ path: `${folder}dsim_variable_list.go`, text }] : [];
+  });
+}
 
 function createLocator(files: readonly SourceFile[], folders: ReadonlySet<string>): Locate {
   const modules = files

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import collections
 import dataclasses
 import datetime
 import decimal
@@ -14,8 +15,13 @@ import re
 import types
 from typing import Any, Iterable
 
-_SIMPLE = (int, float, str, bytes, type(None), enum.Enum, types.BuiltinFunctionType, types.ModuleType)
-_DESCRIPTORS = (property, types.MemberDescriptorType, types.GetSetDescriptorType)
+import dsim
+
+_SIMPLE = (int, float, str, bytes, type(None), enum.Enum)
+# The last describes a field of a named tuple.
+_DESCRIPTORS = (types.MemberDescriptorType, types.GetSetDescriptorType, type(collections.namedtuple("Pair", "a").a))
+_BOOKKEEPING = ("_abc_impl", "_field_defaults")
+_CONSTRUCTORS = ("__init__", "__new__", "__post_init__")
 # A logger belongs to the process anyway.
 _OTHER_CONSTANTS = (logging.Logger, re.Pattern, range, decimal.Decimal, datetime.timedelta, datetime.timezone)
 _DEFINITIONS = (ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)
@@ -29,6 +35,11 @@ class Uses:
     def __init__(self) -> None:
         self.changes_globals = False
         self.nonlocals: set[str] = set()
+        self.fields: set[str] = {*vars(dsim.Context), *dsim.Context.__annotations__}
+        """The attributes of ordinary objects: those of a context or a dataclass, and those that a method sets on `self`."""
+        self.set_from_outside: set[str] = set()
+        self.changing_classes: set[str] = set()
+        """The classes in which more than the constructor sets attributes."""
         self.read_depths: dict[str, float] = {}
         """For each name, how many levels of nested containers are only read. Anything deeper may be changed."""
 
@@ -39,6 +50,10 @@ class Uses:
         defined |= {node.asname or node.name.partition(".")[0] for node in nodes if isinstance(node, ast.alias)}
         for node in nodes:
             self.changes_globals = self.changes_globals or _outlives_call(node, defined)
+            if isinstance(node, ast.Attribute) and not isinstance(node.ctx, ast.Load):
+                self._note_assignment(node, parents)
+            if isinstance(node, ast.ClassDef) and node.decorator_list:
+                self.fields.update(ast.unparse(each.target) for each in node.body if isinstance(each, ast.AnnAssign))
             if isinstance(node, (ast.Name, ast.Attribute)):
                 self._note(node.id if isinstance(node, ast.Name) else node.attr, _read_depth(node, parents, defined))
             elif isinstance(node, ast.alias) and node.asname:
@@ -47,6 +62,17 @@ class Uses:
                 self._note(node.value, 0)
             elif isinstance(node, ast.Nonlocal):
                 self.nonlocals.update(node.names)
+
+    def _note_assignment(self, node: Any, parents: dict[ast.AST, Any]) -> None:
+        if not (isinstance(node.value, ast.Name) and node.value.id == "self"):
+            self.set_from_outside.add(node.attr)
+            return
+        self.fields.add(node.attr)
+        scopes = []
+        while node := parents.get(node):
+            scopes += [node.name] if isinstance(node, _DEFINITIONS) else []
+        if scopes and scopes[0] not in _CONSTRUCTORS:
+            self.changing_classes.update(scopes)
 
     def _note(self, name: str, depth: float) -> None:
         self.read_depths[name] = min(depth, self.read_depths.get(name, depth))
@@ -90,30 +116,64 @@ def _read_depth(node: Any, parents: dict[ast.AST, Any], defined: set[str]) -> fl
 def is_stateless(modules: Iterable[types.ModuleType], uses: Uses, only_simple: bool) -> bool:
     """`only_simple` rules out loggers, tables and other objects, so that such a module is loaded in each life."""
     own = {module.__name__: module for module in modules}
-    seen: set[Any] = set()
+    files = {getattr(module, "__file__", None) for module in own.values()}
+    seen: set[int] = set()
+
+    def is_own(value: Any) -> bool:
+        return isinstance(value, (type, types.FunctionType)) and value.__module__ in own
 
     def has_only_constants(owner: Any) -> bool:
-        names = (name for name in vars(owner) if not (name[:2] == name[-2:] == "__" or name == "_abc_impl"))
-        return all(is_constant(vars(owner)[name], uses.read_depths.get(name, 0)) for name in names)
+        """Names such as `__dict__` and `_member_map_` are Python's bookkeeping, unless the solution uses them too."""
+        for name, value in getattr(owner, "__dict__", {}).items():
+            is_pythons = name in _BOOKKEEPING or (name[0] == name[-1] == "_" and name not in uses.read_depths)
+            is_written = isinstance(value, types.FunctionType) and value.__code__.co_filename in files
+            if not ((is_pythons and not is_written) or is_constant(value, uses.read_depths.get(name, 0))):
+                return False
+        return True
 
     def is_constant(value: Any, read_depth: float = 0) -> bool:
-        if isinstance(value, _SIMPLE + _DESCRIPTORS):
+        if isinstance(value, _DESCRIPTORS + (types.ModuleType,)) or id(value) in seen:
             return True
-        if isinstance(value, (tuple, frozenset)):
-            return all(is_constant(item, read_depth - 1) for item in value)
+        if isinstance(value, _SIMPLE + (tuple, frozenset)):
+            items = value if isinstance(value, (tuple, frozenset)) else ()
+            return all(is_constant(item, read_depth - 1) for item in items) and is_unchanged_instance(value)
         if isinstance(value, (staticmethod, classmethod)):
             return is_constant(value.__func__)
+        if isinstance(value, (property, types.DynamicClassAttribute)):
+            return is_constant((value.fget, value.fset))
+        if isinstance(value, types.BuiltinFunctionType):  # It may be a method, such as a list's `append`.
+            return value.__self__ is random.random.__self__ or is_constant(value.__self__)
         if type(value).__module__ in ("typing", "types", "__future__"):
             return not isinstance(value, types.SimpleNamespace)
         if isinstance(value, (type, types.FunctionType)):
-            if value.__module__ not in own or value in seen:
+            if not is_own(value):
                 return True
-            seen.add(value)
-            if isinstance(value, type):
-                return issubclass(value, (enum.Enum, tuple)) or has_only_constants(value)
-            is_rebound = not uses.nonlocals.isdisjoint(value.__code__.co_freevars)
-            return not is_rebound and all(is_constant(cell.cell_contents) for cell in value.__closure__ or ())
+            seen.add(id(value))
+            return has_only_constants(value) and (is_constant_class if isinstance(value, type) else is_constant_function)(value)
         return not only_simple and is_unchanged_object(value, read_depth)
+
+    def is_constant_class(cls: Any) -> bool:
+        members = cls.__members__.values() if issubclass(cls, enum.Enum) else ()
+        return is_constant((*cls.__bases__, *members, *getattr(cls, "_field_defaults", {}).values()))
+
+    def is_constant_function(function: Any) -> bool:
+        if function.__code__.co_filename.startswith("<"):  # A dataclass has written it.
+            return True
+        defaults = (*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values())
+        is_rebound = not uses.nonlocals.isdisjoint(function.__code__.co_freevars)
+        return not is_rebound and is_constant((*defaults, *(cell.cell_contents for cell in function.__closure__ or ())))
+
+    def is_unchanged_instance(value: Any) -> bool:
+        """An enum's member may have attributes like any other object, and so may a subclass of `str` or `tuple`."""
+        if not is_own(type(value)):
+            return True
+        seen.add(id(value))
+        if any(cls.__name__ in uses.changing_classes for cls in type(value).__mro__):
+            return False
+        if not uses.set_from_outside.isdisjoint(getattr(value, "__dict__", ())):
+            return False
+        content = value.value if isinstance(value, enum.Enum) else None
+        return is_constant((type(value), content)) and has_only_constants(value)
 
     def is_unchanged_object(value: Any, read_depth: float) -> bool:
         if type(value) in (list, set, dict, types.MappingProxyType):
@@ -121,12 +181,15 @@ def is_stateless(modules: Iterable[types.ModuleType], uses: Uses, only_simple: b
             return read_depth > 0 and all(is_constant(item, read_depth - 1) for item in items)
         if dataclasses.is_dataclass(value):
             is_frozen = value.__dataclass_params__.frozen and "__setattr__" not in uses.read_depths
-            return is_frozen and all(is_constant(getattr(value, each.name, None)) for each in dataclasses.fields(value))
+            fields = (getattr(value, each.name, None) for each in dataclasses.fields(value))
+            return is_frozen and is_constant((type(value), *fields))
         if isinstance(value, types.MethodType):  # Such as `from random import uniform`.
             return value.__self__ is random.random.__self__
         return isinstance(value, _OTHER_CONSTANTS) or type(value) is object
 
     try:
-        return not uses.changes_globals and all(map(has_only_constants, own.values()))
+        # An attribute that no ordinary object has may be one of a class, a function or a module under another name.
+        may_change_shared = uses.changes_globals or not uses.set_from_outside <= uses.fields
+        return not may_change_shared and all(map(has_only_constants, own.values()))
     except (RecursionError, ValueError):  # A table contains itself, or a closure's variable has no value yet.
         return False
