@@ -14,7 +14,7 @@ import { OUT_OF_MEMORY, type ChildMessage, type Job, type Openings } from './mes
 import { watchMemory } from './memory-limit.ts';
 import { prepareJob } from './prepare.ts';
 import { splitIntoParts, ParallelRunner, type Part } from './parallel-runner.ts';
-import { Retries, type Attempt } from './retries.ts';
+import { isSlow, Retries, type Attempt } from './retries.ts';
 import { watchCalls } from './slow-calls.ts';
 import { isMeasured, longestRun, slowdownOf } from './time-limit.ts';
 import { Turns } from './turns.ts';
@@ -170,7 +170,7 @@ class ProcessGrader implements Grader {
      */
     const used: Spare[] = [];
     const runner = new ParallelRunner(parts, cores, options, (part, sink, stopped, wanted) => {
-      const work = ({ cases, patience, allowance }: Attempt, events: EventSink): Promise<GradingOutcome> => {
+      const work = async ({ cases, patience, allowance }: Attempt, events: EventSink): Promise<GradingOutcome> => {
         const supervision = {
           signal: stopped,
           debug,
@@ -178,7 +178,12 @@ class ProcessGrader implements Grader {
           patience,
           limits: debug ? undefined : request.limits,
         };
-        return this.runJob({ ...job, cases, allowance }, request, { kind, used }, supervision, events);
+        const runJob = (asksEveryReply: boolean): Promise<GradingOutcome> =>
+          this.runJob({ ...job, cases, allowance, asksEveryReply }, request, { kind, used }, supervision, events);
+        if (!request.asksEveryReply || !job.program) return runJob(false);
+        // The limits are set for runs with the reply cache, so doing without it mustn't cost a slow solution its points.
+        const outcome = await runJob(true);
+        return isSlow(outcome) ? runJob(false) : outcome;
       };
       // A debugged job doesn't take a turn, because it may pause for hours and would block other runs.
       if (debug) return work({ cases: part, patience: 1, allowance: 1 }, sink);

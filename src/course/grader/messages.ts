@@ -44,6 +44,8 @@ export interface Job {
   readonly seconds: number | null;
   /** Where the limit counts elapsed time, the cases may take this many times as long as usual. The default is 1. */
   readonly allowance?: number;
+  /** As in `GradeRequest`. */
+  readonly asksEveryReply?: boolean;
   /** Whether the child writes to its log of calls (`call-log.ts`). */
   readonly logsCalls?: boolean;
   /** The memory limit in megabytes, or null for no limit. */

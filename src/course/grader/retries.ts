@@ -82,6 +82,6 @@ export class Retries {
 }
 
 /** Whether the time ran out although every call returned. */
-function isSlow(outcome: GradingOutcome): boolean {
+export function isSlow(outcome: GradingOutcome): boolean {
   return outcome.kind === 'timed-out' && outcome.hangs === undefined;
 }

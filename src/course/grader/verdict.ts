@@ -139,6 +139,11 @@ export interface GradeRequest {
    * need that. Otherwise, cases may share them, which is faster.
    */
   readonly isolated?: boolean;
+  /**
+   * Whether a program is asked for every reply, also in a life that the reply cache knows. That is slower, but shows
+   * state which outlives a life.
+   */
+  readonly asksEveryReply?: boolean;
   /** Stops after the first case that doesn't pass, and doesn't run it again for its account. */
   readonly untilFailure?: boolean;
   /** Runs `t.seeds` only with this seed, which is a failure's. */

@@ -55,7 +55,7 @@ export function openSandbox(
       : withBuffersCounted(opened, job.memory, () => process.exit(OUT_OF_MEMORY));
   const logCall = job.logsCalls ? createCallWriter((method) => methodIn(job, method)) : undefined;
   const program = { ...counted, onEvent: logCall };
-  const cacheSize = (job.memory ?? 0) * 2 ** 20 * CACHE_SHARE;
+  const cacheSize = job.asksEveryReply ? 0 : (job.memory ?? 0) * 2 ** 20 * CACHE_SHARE;
   const bulk = shortcuts && takesShortcuts ? { ...program, start: shortcuts.startWithShortcuts(cacheSize) } : program;
   // Without this, an interruption between two cases would end the process.
   process.on('SIGINT', interrupt);

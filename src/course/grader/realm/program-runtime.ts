@@ -76,7 +76,7 @@ interface RemoteLife {
 
 /** What a run with shortcuts uses. */
 interface Shortcuts {
-  readonly cache: ReplyCache;
+  readonly cache: ReplyCache | undefined;
   readonly prefetch: ShowPrefetch;
 }
 
@@ -84,7 +84,7 @@ export interface ProcessProgram extends Program {
   /**
    * Returns a `start` that takes the protocol's shortcuts, if the program knows them. It is for the many runs of a case,
    * in which nobody looks at the places behind effects.
-   * @param cacheSize in bytes
+   * @param cacheSize of the reply cache in bytes, or 0 for none
    */
   startWithShortcuts(cacheSize: number): Program['start'];
   /** Whether the shortcuts have misled the tests. Nothing can run after that. */
@@ -104,7 +104,7 @@ export function processProgram(exchange: Exchange, entry: string, files: Readonl
     isRemote: true,
     start: (host, run) => startProgram(connection, host, run),
     startWithShortcuts(cacheSize) {
-      const shortcuts = { cache: new ReplyCache(cacheSize), prefetch: new ShowPrefetch() };
+      const shortcuts = { cache: cacheSize > 0 ? new ReplyCache(cacheSize) : undefined, prefetch: new ShowPrefetch() };
       return (host, run) => startProgram(connection, host, run, connection.hasShortcuts ? shortcuts : undefined);
     },
     hasDiverged: () => connection.hasDiverged,

@@ -1,7 +1,9 @@
-/** Chooses a submission's language and entry. A starter that was left untouched counts only if there is nothing else. */
+/** Ranks the files that could be a submission's entry. A starter that was left untouched counts only if there is nothing else. */
+import { ownerPattern } from '../../../course/grader/languages/declarations.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
+import { folderOf } from '../../../course/grader/languages/projects/layout.ts';
 import { findEntries } from '../../../course/grader/languages/projects/project.ts';
-import { findMovedEntries } from '../../../course/grader/languages/projects/ranking.ts';
+import { asideness, findMovedEntries } from '../../../course/grader/languages/projects/ranking.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
 import { withoutLayout } from '../../../course/pack/tokens.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
@@ -13,43 +15,71 @@ export interface Candidate {
   readonly sources: readonly SourceFile[];
 }
 
-/** Finds the first language that has an entry, since a project may also have scripts or a report's JavaScript. */
-export function chooseLanguage(
-  candidates: readonly Candidate[],
-  exercise: Exercise,
-): Pick<Candidate, 'language'> | undefined {
-  return search(candidates, exercise);
+/** The files that fit equally well as the entry. */
+interface Rank {
+  readonly language: Language | undefined;
+  readonly entries: readonly string[];
+}
+
+/** Finds the entry that fits best. A project may also have scripts in another language, or a report's JavaScript. */
+export function findBestEntries(candidates: readonly Candidate[], exercise: Exercise): Rank {
+  const changed = candidates.map((candidate) => withoutLeftovers(candidate, exercise));
+  const search = (among: readonly Candidate[], list: typeof listEntries): Rank | undefined =>
+    among
+      .map((candidate) => ({ language: candidate.language, entries: list(candidate, exercise) }))
+      .find(({ entries }) => entries.length > 0);
+  const begun = candidates.filter((_, index) => changed[index]!.sources.length > 0);
+  const language = begun[0]?.language;
+  // Code in another language counts even without an entry, whereas a lone script may be a report's.
+  const found =
+    search(changed, listEntries) ?? search(changed, listRenamed) ?? search(language ? begun : candidates, listEntries);
+  return found ?? { language, entries: [] };
 }
 
 /**
  * Finds the path of the entry, if there is one.
- * @throws UserError if there are several
+ * @throws SeveralSolutions
  */
 export function chooseEntry(candidate: Candidate, exercise: Exercise): string | undefined {
-  const { entries = [] } = search([candidate], exercise) ?? {};
-  if (entries.length > 1) throw new UserError(severalSolutions(entries));
+  const { entries } = findBestEntries([candidate], exercise);
+  if (entries.length > 1) throw new SeveralSolutions(entries);
   return entries[0];
 }
 
-function search(
-  candidates: readonly Candidate[],
-  exercise: Exercise,
-): { readonly language: Language | undefined; readonly entries: readonly string[] } | undefined {
-  const changed = candidates.map((candidate) => withoutLeftovers(candidate, exercise));
-  for (const [among, list] of [
-    [changed, listEntries],
-    [changed, listRenamed],
-    [candidates, listEntries],
-  ] as const)
-    for (const candidate of among) {
-      const entries = list(candidate, exercise);
-      if (entries.length > 0) return { language: candidate.language, entries };
-    }
-  return undefined;
+/**
+ * Lists the entry of each attempt in one language, the best first. There are as many attempts as there are versions of
+ * one export, because a solution in several files declares each export once. Backups and tests don't count.
+ */
+export function listAttempts(candidate: Candidate, exercise: Exercise): readonly string[] {
+  const { language, sources: changed } = withoutLeftovers(candidate, exercise);
+  const isCompiled = (path: string): boolean =>
+    path.endsWith('.js') && changed.some((file) => file.path === path.replace(/js$/, 'ts'));
+  const sources = changed.filter(({ path }) => asideness(path) === 0 && !isCompiled(path));
+  const versions = exercise.request.exports.map((name) => {
+    const pattern = ownerPattern(language ?? null, name);
+    return sources.filter(({ text }) => text.split('\n').some((line) => pattern.test(line)));
+  });
+  const declaring = versions.flat().map(({ path }) => path);
+  const ranked = rankAll({ language, sources }, exercise).filter((entry) =>
+    declaring.some((path) => path.startsWith(folderOf(entry))),
+  );
+  // An exercise with one file accepts it under any name, but nothing ranks two such names.
+  const others = new Set(declaring.filter((path) => !ranked.includes(path)));
+  const renamed = !language && exercise.files.length === 1 && others.size === 1 ? others : [];
+  return [...new Set([...ranked, ...renamed])].slice(0, Math.max(0, ...versions.map(({ length }) => length)));
 }
 
-export function severalSolutions(paths: readonly string[]): string {
-  return `There are several solutions: ${paths.join(', ')}. Keep the one that counts.`;
+function rankAll({ language, sources }: Candidate, exercise: Exercise): readonly string[] {
+  const best = listEntries({ language, sources }, exercise);
+  const rest = sources.filter(({ path }) => !best.includes(path));
+  return best.length > 0 ? [...best, ...rankAll({ language, sources: rest }, exercise)] : [];
+}
+
+/** Nothing tells these files apart, so the instructor has to choose. */
+export class SeveralSolutions extends UserError {
+  constructor(paths: readonly string[]) {
+    super(`There are several solutions: ${paths.join(', ')}. Keep the one that counts.`);
+  }
 }
 
 /**

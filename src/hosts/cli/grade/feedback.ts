@@ -9,6 +9,7 @@ import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
+import { describeAttempts } from './attempts.ts';
 import type { Exercise } from './exercise.ts';
 import { descriptionOf, hasPoints, pointsOf, reasonOf, worthOf, type Grade } from './grades.ts';
 import { isShown, unreleased, type Release } from './release.ts';
@@ -113,6 +114,7 @@ function buildPage(
     title,
     parts: [
       { kind: 'text', text: `${score(exercise.cases)}.` },
+      ...describeAttempts(grade).map((text): Part => ({ kind: 'text', text })),
       ...(grade.problem === null
         ? []
         : ([

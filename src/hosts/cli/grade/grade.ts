@@ -18,12 +18,14 @@ import {
 import { INTERRUPTED, NOT_GRADED, type CommandContext } from '../command-context.ts';
 import { complainOfSlow } from '../slow-loading.ts';
 import { UsageError } from '../usage-error.ts';
+import { gradeBestAttempt } from './attempts.ts';
 import { findExercise, type Exercise } from './exercise.ts';
 import { buildFeedback, pageNamesOf, runFileOf } from './feedback.ts';
 import { folderForPages } from './feedback-folder.ts';
 import { briefGradebook, enterGrades, openGradebook, type Gradebook } from './gradebook.ts';
 import { formatGradescopeResults } from './gradescope.ts';
 import { isPassed, type Grade, type Grades } from './grades.ts';
+import type { Learner } from './handed-in.ts';
 import { describeFirstFailure, formatGradesAsJson, formatGradesAsJunit, formatTable } from './outputs.ts';
 import { lookLikeTeams } from './platforms.ts';
 import { selectSubmissions } from './regrade.ts';
@@ -115,7 +117,8 @@ export async function grade(args: readonly string[], context: CommandContext): P
   const earlier =
     values.csv === undefined ? undefined : openGradebook(values.csv, exercise, isUpdate, values.brief, all);
   const submissions = values.only ? selectSubmissions(all, values.only) : all;
-  if (submissions.some(({ code }) => typeof code !== 'string' && code.language))
+  const attempts = submissions.flatMap((each) => each.attempts ?? [each]);
+  if (attempts.some(({ code }) => typeof code !== 'string' && code.language))
     context.complain(
       'Submissions in Python, Java and Go run with your permissions on this machine. Grade untrusted code in a container: docs/teaching/class.md shows how.',
     );
@@ -131,10 +134,12 @@ export async function grade(args: readonly string[], context: CommandContext): P
   });
   const work: Work = { exercise, grader, jobs, timeLimitFactor, release, signal: stopping.signal, context };
   try {
-    const grades = await gradeAll(submissions, work);
+    const graded = await gradeAll(submissions, work);
+    const grades = graded.map((each) => each.grade);
     if (stopping.signal.aborted) return INTERRUPTED;
+    const counted = all.map((each) => ({ ...each, code: graded[submissions.indexOf(each)]?.code ?? each.code }));
     report(
-      { exercise, grades, similarities: findSimilarities(all, exercise), release },
+      { exercise, grades, similarities: findSimilarities(counted, exercise), release },
       { ...values, isUpdate },
       earlier,
       context,
@@ -143,7 +148,7 @@ export async function grade(args: readonly string[], context: CommandContext): P
       const pages = folderForPages(values.feedback, exercise, grades);
       if (pages !== values.feedback)
         context.complain(`${values.feedback} has the pages of another exercise, so these are in ${pages}.`);
-      const runs = values['no-runs'] ? new Set<string>() : await writeRuns(pages, submissions, grades, work);
+      const runs = values['no-runs'] ? new Set<string>() : await writeRuns(pages, graded, work);
       if (stopping.signal.aborted) return INTERRUPTED;
       for (const [file, text] of buildFeedback(exercise, grades, runs, release))
         context.writeFile(path.join(pages, file), text);
@@ -235,12 +240,17 @@ interface Work {
   readonly context: CommandContext;
 }
 
-async function gradeAll(submissions: readonly Submission[], work: Work): Promise<readonly Grade[]> {
-  const grades: Grade[] = [];
+/** A grade, with the code that has earned it. */
+interface Graded extends Pick<Submission, 'code'> {
+  readonly grade: Grade;
+}
+
+async function gradeAll(submissions: readonly Submission[], work: Work): Promise<readonly Graded[]> {
+  const graded: Graded[] = [];
   await forEach([...submissions.entries()], 'submissions', work, async ([index, submission]) => {
-    grades[index] = await gradeOne(submission, work);
+    graded[index] = await gradeOne(submission, work);
   });
-  return grades;
+  return graded;
 }
 
 /** Processes several items at a time, with progress, until the user interrupts. */
@@ -259,9 +269,16 @@ async function forEach<Item>(
   });
 }
 
-async function gradeOne({ code, ...learner }: Submission, work: Work): Promise<Grade> {
-  if (typeof code === 'string') return { ...learner, problem: code, cases: [] };
-  const verdict = await work.grader.grade(requestFor(code, work), { signal: work.signal });
+async function gradeOne({ code, attempts, ...learner }: Submission, work: Work): Promise<Graded> {
+  if (typeof code === 'string') return { code, grade: { ...learner, problem: code, cases: [] } };
+  const grade = (each: Code, cases: readonly string[]): Promise<Grade> => gradeCode(learner, each, cases, work);
+  return attempts
+    ? gradeBestAttempt(attempts, work.exercise, grade)
+    : { code, grade: await grade(code, work.exercise.request.cases) };
+}
+
+async function gradeCode(learner: Learner, code: Code, cases: readonly string[], work: Work): Promise<Grade> {
+  const verdict = await work.grader.grade({ ...requestFor(code, work), cases }, { signal: work.signal });
   const fault = whyUngraded(verdict);
   if (fault !== undefined) return { ...learner, problem: fault, cases: [], isPending: true };
   const problem = problemOf(verdict);
@@ -271,21 +288,21 @@ async function gradeOne({ code, ...learner }: Submission, work: Work): Promise<G
 
 function requestFor(code: Code, { exercise: { request }, timeLimitFactor }: Work): GradeRequest {
   const { limits } = request;
-  return { ...request, ...code, isolated: true, limits: { ...limits, seconds: limits.seconds * timeLimitFactor } };
+  return {
+    ...request,
+    ...code,
+    isolated: true,
+    asksEveryReply: true,
+    limits: { ...limits, seconds: limits.seconds * timeLimitFactor },
+  };
 }
 
 /** Writes the failing runs beside the pages. @returns the names of the files */
-async function writeRuns(
-  folder: string,
-  submissions: readonly Submission[],
-  grades: readonly Grade[],
-  work: Work,
-): Promise<ReadonlySet<string>> {
+async function writeRuns(folder: string, graded: readonly Graded[], work: Work): Promise<ReadonlySet<string>> {
   const { exercise, grader, release, signal, context } = work;
   const { failedInRuns, recordRun } = await import('./failing-runs.ts');
-  const pages = pageNamesOf(grades);
-  const failed = grades.flatMap((grade, index) => {
-    const { code } = submissions[index]!;
+  const pages = pageNamesOf(graded.map((each) => each.grade));
+  const failed = graded.flatMap(({ code, grade }, index) => {
     if (typeof code === 'string') return [];
     return failedInRuns(exercise, grade, release).map((run) => ({ run, code, page: pages[index]! }));
   });

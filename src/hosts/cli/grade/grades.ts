@@ -15,6 +15,8 @@ export interface Grade extends Learner {
   readonly isPending?: boolean;
   /** Every case in the exercise's order; empty if there is a problem. */
   readonly cases: readonly CaseResult[];
+  /** The entries of the attempts, as they were handed in, if there were several. */
+  readonly attempts?: { readonly counted: string; readonly others: readonly string[] };
   /** Writes the exercise's texts for the submission's language. Missing if there was no code to grade. */
   readonly wording?: Wording | undefined;
 }

@@ -9,6 +9,7 @@ import { detailsOf, failureText } from '../../../course/grader/story.ts';
 import { truncate } from '../../../course/grader/truncate.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
+import { describeAttempts } from './attempts.ts';
 import { hasPoints, isPassed, isPublished, pointsOf, type Grade, type Grades } from './grades.ts';
 import { isShown } from './release.ts';
 import { groupSimilarLearners } from './similar.ts';
@@ -34,7 +35,7 @@ export function formatTable({ exercise, grades, similarities }: Grades): string 
   const points = alignColumns(
     grades.map((grade) => `${grade.isPending ? '?' : pointsOf(exercise.cases, grade)} of ${most} points`),
   );
-  const rows = grades.map((grade, index) => {
+  const rows = grades.flatMap((grade, index) => {
     const [first = '', ...others] = remarksOf(grade);
     const more = others.length > 0 ? ` (and ${others.length} more)` : '';
     // A refusal ends with its remedy, and nothing else in the output repeats it.
@@ -47,7 +48,8 @@ export function formatTable({ exercise, grades, similarities }: Grades): string 
       first !== '' && `${isCutOff ? shortened(inLine(first)) : inLine(truncate(first))}${more}`,
       isPublished(similarities, grade) && "the course's own solution",
     ];
-    return `  ${parts.filter(Boolean).join('  ')}`.trimEnd();
+    const notes = describeAttempts(grade).map((note) => `    ${inLine(note)}`);
+    return [`  ${parts.filter(Boolean).join('  ')}`.trimEnd(), ...notes];
   });
   const graded = grades.filter(({ cases }) => cases.length > 0);
   const failing = exercise.cases.flatMap(({ id, title }) => {
@@ -134,6 +136,7 @@ export function formatGradesAsJson({ exercise, grades, similarities }: Grades): 
     passed: grade.isPending ? null : passedOf(grade),
     points: grade.isPending ? null : pointsOf(exercise.cases, grade),
     problem: grade.problem,
+    attempts: grade.attempts,
     isPublishedSolution: isPublished(similarities, grade),
     cases: grade.cases.map(({ id, state, message, location, expected, actual, seed, account }) => ({
       id,

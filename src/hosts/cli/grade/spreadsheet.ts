@@ -2,6 +2,7 @@
 import { LONGEST_VALUE, truncate } from '../../../course/grader/truncate.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
+import { describeAttempts } from './attempts.ts';
 import { formatCsv, type Cell, type Sheet } from './csv.ts';
 import { hasPoints, pointsOf, type Grades } from './grades.ts';
 import { passedOf, remarksOf } from './outputs.ts';
@@ -60,7 +61,7 @@ export function buildDetailedSheet({ exercise, grades }: Grades): Omit<Sheet, 's
       ...(withPoints ? [grade.isPending ? '' : pointsOf(exercise.cases, grade), pointsOf(exercise.cases)] : []),
       grade.isPending ? '' : passedOf(grade),
       exercise.cases.length,
-      truncate(remarksOf(grade).join('; '), LONGEST_VALUE),
+      formatRemark(grade, remarksOf(grade)),
       ...results.map((result) => result?.state ?? ''),
       ...results.flatMap((result) => details.map(([, detail]) => (result && detail(result)) ?? '')),
       exercise.id,
@@ -92,10 +93,14 @@ export function buildScoreSheet({ exercise, grades, release = 'visible' }: Grade
       grade.learner,
       ...(withIds ? [grade.id ?? ''] : []),
       grade.isPending ? '' : pointsOf(exercise.cases, grade),
-      truncate(remarks.join('; '), LONGEST_VALUE),
+      formatRemark(grade, remarks),
     ];
   });
   return { head: ['learner', ...(withIds ? ['id'] : []), 'score', 'remark'], rows: rows.map((row) => row.map(asText)) };
+}
+
+function formatRemark(grade: Grade, remarks: readonly string[]): string {
+  return truncate([...describeAttempts(grade), remarks.join('; ')].filter(Boolean).join(' '), LONGEST_VALUE);
 }
 
 /** A text that a spreadsheet would read as a formula gets an apostrophe in front. */

@@ -1,17 +1,26 @@
 /** Finds each learner's solution among the files that they handed in. */
 import path from 'node:path';
+import { messageOf } from '../../../shared/contract/errors.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { languages, type Language } from '../../../course/grader/languages/language.ts';
 import { folderOf } from '../../../course/grader/languages/projects/layout.ts';
 import { asideness } from '../../../course/grader/languages/projects/ranking.ts';
-import { isCode, isCodeIn, isProjectFile, languageAmong, LEARNER_FILE } from '../../../course/grader/learner-files.ts';
+import { isCode, isCodeIn, isProjectFile, LEARNER_FILE } from '../../../course/grader/learner-files.ts';
 import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
 import { escapeRegExp } from '../../../course/grader/patterns.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
 import { decodeLeniently } from '../read-text.ts';
 import { UsageError } from '../usage-error.ts';
-import { chooseEntry, chooseLanguage, isStarter, severalSolutions, starterIn, type Candidate } from './entry.ts';
+import {
+  chooseEntry,
+  findBestEntries,
+  isStarter,
+  listAttempts,
+  SeveralSolutions,
+  starterIn,
+  type Candidate,
+} from './entry.ts';
 import { givenInLanguage, type Exercise } from './exercise.ts';
 import { readClass, readOne, type HandedFile, type HandedIn, type Learner } from './handed-in.ts';
 import { detectOtherExercise } from './other-exercise.ts';
@@ -24,9 +33,17 @@ export interface Code {
   readonly sources: readonly SourceFile[];
 }
 
+export interface Attempt {
+  readonly code: Code;
+  /** The entry's path among the files that were handed in. */
+  readonly origin: string;
+}
+
 export interface Submission extends Learner {
   /** The solution, or the reason why there is nothing to grade, with a remedy. */
   readonly code: Code | string;
+  /** All attempts, if there are several. The first one fits best, and has `code`. */
+  readonly attempts?: readonly Attempt[];
 }
 
 /**
@@ -62,53 +79,100 @@ export function readSubmission(place: string, exercise: Exercise): Promise<Submi
 
 /** The code in a learner's own copy, which may still be the starter. @throws UsageError */
 export async function readCopy(place: string, exercise: Exercise): Promise<Code> {
-  const { code } = await extractCode(readOne(place).files, exercise).catch((error: Error) => {
-    throw new UsageError(error.message);
-  });
-  return code;
+  try {
+    return (await extractBest(await readFiles(readOne(place).files), exercise)).code;
+  } catch (error) {
+    throw new UsageError(messageOf(error));
+  }
 }
 
-interface Extracted {
-  readonly code: Code;
-  /** The entry's path among the files that were handed in. */
-  readonly origin: string;
+/** A learner's files, and the code among them in each language. */
+interface Files {
+  readonly all: readonly HandedFile[];
+  readonly candidates: readonly Candidate[];
+}
+
+async function readFiles(handedIn: HandedIn['files']): Promise<Files> {
+  const all = (await handedIn()).toSorted(byPath);
+  const candidates: Candidate[] = [];
+  for (const language of [undefined, ...languages]) {
+    const own = all.filter((file) => (language ? isCodeIn(language, file.path) : LEARNER_FILE.test(file.path)));
+    candidates.push({ language, sources: await readNeeded(own) });
+  }
+  return { all, candidates };
 }
 
 async function loadSubmission({ files, ...learner }: HandedIn, exercise: Exercise): Promise<Submission> {
-  const extracted = await extractCode(files, exercise).catch((error: Error) => error.message);
-  if (typeof extracted === 'string') return { ...learner, code: extracted };
-  const { code, origin } = extracted;
-  const problem = `${origin} is the starter, as it was handed out. Hand in the file that you changed.`;
-  const own = code.sources.filter((file) => isCode(file.path));
-  return { ...learner, code: isStarter(own, starterIn(code.language, exercise)) ? problem : code };
+  try {
+    const attempts = await extractAttempts(await readFiles(files), exercise);
+    const { code, origin } = attempts[0]!;
+    const own = code.sources.filter((file) => isCode(file.path));
+    if (isStarter(own, starterIn(code.language, exercise)))
+      throw new UserError(`${origin} is the starter, as it was handed out.`, 'Hand in the file that you changed.');
+    return { ...learner, code, ...(attempts.length > 1 && { attempts }) };
+  } catch (error) {
+    return { ...learner, code: messageOf(error) };
+  }
 }
 
 /**
- * Extracts the solution from a learner's files.
+ * Extracts every attempt that differs from the others, the best fit first.
  * @throws UserError that says why there is nothing to grade
  */
-async function extractCode(handedIn: HandedIn['files'], exercise: Exercise): Promise<Extracted> {
-  const all = (await withoutStarter(await handedIn(), exercise)).toSorted(byPath);
-  const language = await findLanguage(all, exercise);
-  return language ? readProject(all, language, inLanguage(exercise, language)) : readTypeScript(all, exercise);
-}
-
-async function findLanguage(files: readonly HandedFile[], exercise: Exercise): Promise<Language | undefined> {
-  const candidates: Candidate[] = [];
-  for (const language of [undefined, ...languages]) {
-    const own = files.filter((file) => (language ? isCodeIn(language, file.path) : LEARNER_FILE.test(file.path)));
-    candidates.push({ language, sources: await readNeeded(own) });
+async function extractAttempts(files: Files, exercise: Exercise): Promise<readonly Attempt[]> {
+  const best = extractBest(files, exercise);
+  const attempts = await best.then(
+    (attempt) => [attempt],
+    (error: unknown) => (error instanceof SeveralSolutions ? Promise.reject(error) : []),
+  );
+  for (const candidate of files.candidates) {
+    const entries = listAttempts(candidate, exercise);
+    for (const origin of entries) {
+      const own = files.all.filter(({ path }) => path === origin || !entries.includes(path));
+      const other = await extract(own, candidate.language, exercise, origin).catch(() => undefined);
+      if (other && !attempts.some((each) => isSameAttempt(each, other))) attempts.push(other);
+    }
   }
-  const chosen = chooseLanguage(candidates, exercise);
-  return chosen ? chosen.language : languageAmong(files.map((file) => file.path));
+  return attempts.length > 0 ? attempts : [await best];
 }
 
-async function readProject(all: readonly HandedFile[], language: Language, exercise: Exercise): Promise<Extracted> {
+function isSameAttempt(one: Attempt, other: Attempt): boolean {
+  const entryOf = ({ code }: Attempt): string | undefined => code.sources.find(({ path }) => path === code.entry)?.text;
+  const isIn =
+    ({ code }: Attempt) =>
+    (file: SourceFile) =>
+      code.sources.some(({ text }) => text === file.text);
+  return one.origin === other.origin || (entryOf(one) === entryOf(other) && other.code.sources.every(isIn(one)));
+}
+
+/** @throws UserError that says why there is nothing to grade */
+function extractBest({ all, candidates }: Files, exercise: Exercise): Promise<Attempt> {
+  return extract(all, findBestEntries(candidates, exercise).language, exercise);
+}
+
+/** @param entry by default, the one that fits best */
+function extract(
+  all: readonly HandedFile[],
+  language: Language | undefined,
+  exercise: Exercise,
+  entry?: string,
+): Promise<Attempt> {
+  return language
+    ? readProject(all, language, inLanguage(exercise, language), entry)
+    : readTypeScript(all, exercise, entry);
+}
+
+async function readProject(
+  all: readonly HandedFile[],
+  language: Language,
+  exercise: Exercise,
+  chosen?: string,
+): Promise<Attempt> {
   const files = all.filter((file) => isProjectFile(language, file.path));
-  const sources = await readNeeded(await withoutNumbers(files, exercise), language.entry);
+  const sources = await readNeeded(chosen ? files : await withoutNumbers(files, exercise), language.entry);
   const code = sources.filter((file) => isCodeIn(language, file.path));
   requireContent(code);
-  const origin = chooseEntry({ language, sources }, exercise);
+  const origin = chosen ?? chooseEntry({ language, sources }, exercise);
   if (origin !== undefined)
     return { origin, code: { entry: origin, language: { ...language, entry: origin }, sources } };
   const { entry } = language;
@@ -120,13 +184,13 @@ async function readProject(all: readonly HandedFile[], language: Language, exerc
   throw explainMissingEntry(all, code, exercise);
 }
 
-async function readTypeScript(all: readonly HandedFile[], exercise: Exercise): Promise<Extracted> {
+async function readTypeScript(all: readonly HandedFile[], exercise: Exercise, chosen?: string): Promise<Attempt> {
   const { entry } = exercise.request;
   const scripts = all.filter((file) => LEARNER_FILE.test(file.path));
-  const files = await readNeeded((await withoutNumbers(scripts, exercise)).toSorted(byPath), entry);
+  const files = await readNeeded((chosen ? scripts : await withoutNumbers(scripts, exercise)).toSorted(byPath), entry);
   // If the exercise has one file and the learner handed in one, that is the answer, whatever its name.
   const only = exercise.files.length === 1 && files.length === 1 ? files[0] : undefined;
-  const origin = only?.path ?? chooseEntry({ language: undefined, sources: files }, exercise);
+  const origin = chosen ?? only?.path ?? chooseEntry({ language: undefined, sources: files }, exercise);
   if (origin === undefined) throw explainMissingEntry(all, files, exercise);
   const isNamed = `/${origin}`.toLowerCase().endsWith(`/${entry}`.toLowerCase());
   const root = isNamed ? origin.slice(0, -entry.length) : folderOf(origin);
@@ -177,14 +241,6 @@ async function readNeeded(files: readonly HandedFile[], entry?: string): Promise
   return sources;
 }
 
-/** Learners who work in another language leave the TypeScript starter unchanged. */
-async function withoutStarter(files: readonly HandedFile[], exercise: Exercise): Promise<readonly HandedFile[]> {
-  const inTypeScript = files.filter((file) => LEARNER_FILE.test(file.path));
-  const others = files.filter((file) => !inTypeScript.includes(file));
-  if (inTypeScript.length === 0 || !others.some((file) => isCode(file.path))) return files;
-  return isStarter(await readNeeded(inTypeScript), exercise.starter) ? others : files;
-}
-
 function inLanguage(exercise: Exercise, { id, entry }: Language): Exercise {
   return { ...exercise, ...givenInLanguage(exercise, id), files: [entry], request: { ...exercise.request, entry } };
 }
@@ -214,7 +270,7 @@ async function withoutNumbers(
   }
   return [...versions].map(([name, [first, ...others]]) => {
     if (others.some((other) => texts.get(other.path) !== texts.get(first!.path)))
-      throw new UserError(severalSolutions([first!, ...others].map((file) => file.path)));
+      throw new SeveralSolutions([first!, ...others].map((file) => file.path));
     return { ...first!, path: name };
   });
 }

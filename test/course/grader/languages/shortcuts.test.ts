@@ -21,6 +21,7 @@ class Sum:
         print("asking")
         try: return await ask(self.total)
         except Exception as error: return str(error)
+    def is_fresh(self): return calls[0] <= 500
     def calls(self): return calls[0]
     def on_command(self, command): self.total += 1
     def inspect(self): return self.total
@@ -41,6 +42,7 @@ class Sum:
     System.out.println("asking");
     try { return ask.apply(total); } catch (RuntimeException error) { return error.getMessage(); }
   }
+  boolean isFresh() { return calls() <= 500; }
   int calls() { return Integer.getInteger("calls", 0); }
   void onCommand(String command) { total++; }
   int inspect() { return total; }
@@ -49,12 +51,11 @@ class Sum:
   [
     go,
     `package main
-import "fmt"
-var calls = []int{0}
+import ("fmt"; "os")
 type Sum struct{ total int }
 func NewSum() *Sum { return &Sum{} }
 func (s *Sum) Add(ask func(string) int) int {
-	calls[0]++
+	os.Setenv("CALLS", os.Getenv("CALLS")+".")
 	s.total += ask("é\\t")
 	fmt.Println("total", s.total)
 	return s.total
@@ -65,7 +66,8 @@ func (s *Sum) Fetch(ask func(int) (string, error)) string {
 	if err != nil { return err.Error() }
 	return answer
 }
-func (s *Sum) Calls() int { return calls[0] }
+func (s *Sum) IsFresh() bool { return s.Calls() <= 500 }
+func (s *Sum) Calls() int { return len(os.Getenv("CALLS")) }
 func (s *Sum) OnCommand(command string) { s.total++ }
 func (s *Sum) Inspect() int { return s.total }
 func main() { Run(NewSum) }`,
@@ -92,6 +94,14 @@ const CASES = `
         const calls = sum.call('calls');
         if (life >= 198) sum.call('add', t.callback(() => life));
         t.expect.equal(calls, life === 199 ? 1 : 0, 'The last life sees what the process keeps.');
+      });
+  },
+  outlives: (t) => {
+    for (let life = 0; life < 600; life++)
+      t.seeds(1, (t) => {
+        const sum = t.learner.create('Sum');
+        sum.call('add', t.callback(() => 1));
+        t.expect.ok(sum.call('isFresh'), 'Nothing outlives a life.');
       });
   },
   promised: (t) => {
@@ -135,7 +145,28 @@ for (const [language, text] of SOLUTIONS)
     it('are given up for a program whose replies change late in a case', async () =>
       assert.deepEqual(await expectToPass('diverges'), ['total 198', 'total 199']));
 
+    it('leave out the cache for a grade, so that state shows however late it goes wrong', async () => {
+      const own = { cases: ['outlives'], language, sources: [file(language.entry, text)], asksEveryReply: true };
+      const verdict = await grader.grade({ ...request('', CASES), ...own });
+      assert.notEqual(resultOf(verdict, 'outlives').state, 'passed');
+    });
+
     it('call an async callback without waiting for its promise', () => expectToPass('promised'));
 
     it('show the state after each event', () => expectToPass('shown'));
   });
+
+describe('a grade that runs out of time without the reply cache', () => {
+  before(needs(python));
+
+  it('gets a second try with it', async () => {
+    const slow = 'def work():\n    return sum(range(150_000)) > 0\n';
+    const cases = `first: (t) => {},
+      many: (t) => { for (let life = 0; life < 4_000; life++) t.seeds(1, (t) => void t.learner.call('work')); },`;
+    const grader = sourceGrader();
+    const own = { language: python, sources: [file(python.entry, slow)], limits: { seconds: 2, memory: 128 } };
+    const verdict = await grader.grade(request('', cases, { ...own, isolated: true, asksEveryReply: true }));
+    grader.dispose();
+    assert.equal(resultOf(verdict, 'many').message, '');
+  });
+});

@@ -1,0 +1,100 @@
+import assert from 'node:assert/strict';
+import { inProject } from '../../../../scripts/lib/project.ts';
+import { gradeBestAttempt } from '../../../../src/hosts/cli/grade/attempts.ts';
+import { findExercise } from '../../../../src/hosts/cli/grade/exercise.ts';
+import { buildFeedback } from '../../../../src/hosts/cli/grade/feedback.ts';
+import { formatGradescopeResults } from '../../../../src/hosts/cli/grade/gradescope.ts';
+import { formatGradesAsJson, formatTable } from '../../../../src/hosts/cli/grade/outputs.ts';
+import { buildScoreSheet, formatGradesAsCsv } from '../../../../src/hosts/cli/grade/spreadsheet.ts';
+import { readSubmission } from '../../../../src/hosts/cli/grade/submissions.ts';
+import { Disk } from '../../../transcripts/kit/disk.ts';
+import { BROKEN, EXERCISE, UNLIKE } from './results.ts';
+
+describe('the attempts in a submission', () => {
+  let exercise;
+  before(async () => void (exercise = await findExercise('lamport-clocks', inProject('exercises/core'))));
+
+  const CODE = {
+    ts: 'export class LamportClock {}\nexport const compare = 0; //',
+    js: 'export class LamportClock {}\nexport const compare = 0; //',
+    py: 'class LamportClock: pass\ndef compare(): pass #',
+    java: 'class Solution {} class LamportClock {} //',
+    go: 'package main\ntype LamportClock int\nfunc main() { Run(NewLamportClock) } //',
+  };
+
+  /** @param attempts the paths of files that solve the exercise, each in its own way */
+  async function read(attempts: string, others = {}) {
+    const disk = new Disk();
+    for (const path of attempts.split(' ').filter(Boolean)) disk.write({ [path]: CODE[path.split('.').at(-1)] + path });
+    disk.write(others);
+    const submission = await readSubmission(disk.folder, exercise);
+    disk.remove();
+    return submission.attempts?.map(({ origin }) => origin).join(' ') ?? submission.code.entry ?? submission.code;
+  }
+
+  for (const attempts of [
+    'index.ts solution.py Solution.java solution.go',
+    'index.ts second/index.ts',
+    'index.ts clock.ts',
+    'solution.py mine.py',
+    'Solution.java src/Solution.java',
+  ])
+    it(`are ranked: ${attempts}`, async () => assert.equal(await read(attempts), attempts));
+
+  it('are one, if the other is a backup, compiled, a copy or a helper', async () => {
+    assert.equal(await read('index.ts old/index.ts backup/solution.py index.js'), 'index.ts');
+    assert.equal(await read('', { 'index.ts': CODE.ts, 'copy/index.ts': CODE.ts }), 'index.ts');
+    assert.equal(await read('clock.ts', { 'index.ts': "export * from './clock.ts';" }), 'index.ts');
+    const helpers = { 'util/index.ts': 'export {};', 'plot.py': 'print(1)', 'demo.ts': 'new LamportClock(compare);' };
+    assert.equal(await read('index.ts', helpers), 'index.ts');
+  });
+
+  it('leave out a file that was emptied', async () =>
+    assert.equal(await read('solution.py', { 'index.ts': '' }), 'solution.py'));
+
+  it('are left to the instructor if nothing tells the first two apart', async () =>
+    assert.match(await read('a/index.ts b/index.ts solution.py'), /^There are several solutions: a\/index\.ts, b\//));
+});
+
+describe('the choice among attempts', () => {
+  /** @param passes the cases that each attempt passes */
+  async function choose(passes: readonly string[], exercise = EXERCISE) {
+    const runs: string[] = [];
+    const attempts = passes.map((_, code) => ({ code, origin: `${code}.ts` }));
+    const { grade } = await gradeBestAttempt(attempts, exercise, async (code, ids) => {
+      runs.push(`${code}: ${ids.join(' ')}`);
+      const cases = ids.map((id) => ({ id, state: passes[code].includes(id) ? 'passed' : 'failed' }));
+      return { cases, isPending: passes[code] === 'busy' };
+    });
+    return { ...grade, runs };
+  }
+
+  it('goes by the points of the visible cases, and gives only the chosen attempt the others', async () => {
+    const { attempts, runs } = await choose(['starts lasts secret', 'counts', '', 'counts starts']);
+    assert.deepEqual(attempts, { counted: '1.ts', others: ['0.ts', '2.ts', '3.ts'] });
+    assert.deepEqual(runs, [
+      '0: counts starts',
+      '1: counts starts',
+      '2: counts starts',
+      '1: counts starts lasts secret',
+    ]);
+  });
+
+  it('keeps the first among equals, and if no case is visible', async () => {
+    assert.equal((await choose(['counts', 'counts secret'])).attempts.counted, '0.ts');
+    assert.deepEqual((await choose(['', 'secret'], { cases: EXERCISE.cases.slice(2) })).runs, ['0: lasts secret']);
+  });
+
+  it('gives no grade if an attempt could not be tried', async () =>
+    assert.equal((await choose(['starts', 'busy'])).isPending, true));
+
+  it('is told in every report', () => {
+    const attempts = { counted: 'solution.py', others: ['a.ts', 'b.ts'] };
+    const grades = { exercise: EXERCISE, grades: [{ ...BROKEN, attempts }], similarities: UNLIKE };
+    const pages = buildFeedback(EXERCISE, grades.grades, new Set());
+    const texts = [formatTable, formatGradesAsCsv, formatGradescopeResults].map((format) => format(grades));
+    for (const text of [...texts, buildScoreSheet(grades).rows.join(), ...pages.values()])
+      assert.match(text.replaceAll('\\', ''), /solution\.py was graded, and not a\.ts or b\.ts/);
+    assert.deepEqual(JSON.parse(formatGradesAsJson(grades)).submissions[0].attempts, attempts);
+  });
+});
