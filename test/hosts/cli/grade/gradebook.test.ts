@@ -88,6 +88,16 @@ describe('grades in a roster', () => {
         assert.deepEqual([added, column('Name')[0], column('remark')[0]], [[], 'Ada', 'graded']);
       });
 
+  it('take the first header under which anybody is listed', () => {
+    const headOf = (text) => parseRoster(text, [{ learner: 'Ada' }, { learner: 'Grace' }]).head.join();
+    assert.equal(headOf('ID,CS 101\nName,ID\nAda,1'), 'Name,ID');
+    assert.equal(headOf('Name,Section\nAda,A\nName,Email\nGrace,g'), 'Name,Section');
+    assert.equal(headOf('learner,remark\nAda,\nlearner,old remark'), 'learner,remark');
+  });
+
+  it("don't go to an earlier namesake who has another id", () =>
+    assert.deepEqual(enter('learner,id\nAda,1', [{ learner: 'Ada', id: '2' }]).added, ['Ada']));
+
   it('keep the first header if nobody is listed yet, and ours if they have been entered', () => {
     assert.equal(enter('Name,Role\nAda,Student', [{ learner: 'New' }]).head[0], 'Name');
     const { written } = enter('ID,CS 101\nName,ID\nAda,1', [{ learner: 'Ada' }]);
