@@ -49,6 +49,12 @@ describe('the calendar before an interview', () => {
     assert.deepEqual([calendar.has(mock('x')), calendar.has(mock('y'))], [true, false]);
   });
 
+  it('does not space mocks of different rounds', () =>
+    assert.equal(fill([mock('x'), mock('y', { round: 'technical' })]), 'x|y|||'));
+
+  it('rehearses the project on the day before the interview', () =>
+    assert.equal(fill([task('project-rehearsal', 'r', 10)]), '||||r'));
+
   it('leaves out a lesson that could only come after its coding round', () => {
     const round = task('coding', 'c', 60, { items: [{ packId: 'core', topicId: 'a' }] });
     assert.equal(fill([round, lesson(a, 5), lesson(b, 5)]), 'c|b|||');
