@@ -5,20 +5,21 @@
 import { dirname, join } from 'node:path';
 import { cacheFolder } from '../../shared/os/cache-folder.ts';
 import { runEveryCase, runIsolated, runParts } from './run-cases.ts';
-import { findErrorLine, LabChild, type Exit } from './child-process.ts';
-import { lastWordsIn } from './last-words.ts';
-import { ProgramBuilder } from './languages/program-builder.ts';
-import type { Variables } from './languages/toolchain-places.ts';
-import { ON_SLOW_MACHINE, outOfMemory, starved, timedOut, type Crash } from './limits.ts';
-import { OUT_OF_MEMORY, type ChildMessage, type Job, type Openings } from './messages.ts';
+import { LabChild } from './child-process.ts';
+import { explainEnd, interpretExit } from './crash-reason.ts';
+import { ProgramBuilder, type BuilderOptions } from './languages/program-builder.ts';
+import { ON_SLOW_MACHINE, outOfMemory, starved, timedOut } from './limits.ts';
+import type { ChildMessage, Job, Openings } from './messages.ts';
 import { watchMemory } from './memory-limit.ts';
 import { prepareJob } from './prepare.ts';
 import { splitIntoParts, ParallelRunner, type Part } from './parallel-runner.ts';
 import { Retries, type Attempt } from './retries.ts';
+import { runWithSecondTry, type RunJob } from './second-try.ts';
 import { watchCalls } from './slow-calls.ts';
 import { isMeasured, longestRun, slowdownOf } from './time-limit.ts';
 import { Turns } from './turns.ts';
 import { unlessAborted } from './unless-aborted.ts';
+import { UnsentOutput } from './unsent-output.ts';
 import { VerdictBuilder, type EventSink } from './verdict-builder.ts';
 import type { DebugOptions, GradeOptions, Grader, GradeRequest, GradingOutcome, Verdict } from './verdict.ts';
 
@@ -42,8 +43,9 @@ export interface GraderOptions {
   readonly watchesCalls?: boolean;
   /** Advice for users whose machine is too slow for the time limit. By default, it names the editor's setting. */
   readonly onSlowMachine?: string;
-  /** The user's present choice of toolchains, as in `findCandidates`. */
-  readonly chosenToolchains?: () => Variables;
+  readonly chosenToolchains?: BuilderOptions['chosen'];
+  /** Is told about a chosen toolchain that can't be used. The default is `warn`. */
+  readonly warnOfChoice?: (message: string) => void;
   /** Receives warnings about the machine that aren't part of a verdict, such as permissions that aren't enforced. */
   readonly warn?: (message: string) => void;
 }
@@ -108,6 +110,7 @@ class ProcessGrader implements Grader {
     this.programBuilder = new ProgramBuilder(join(dirname(options.childScript), 'languages'), {
       cache: cacheFolder('builds'),
       chosen: options.chosenToolchains,
+      warn: options.warnOfChoice ?? options.warn,
       warm: options.warm ?? true,
     });
   }
@@ -154,6 +157,7 @@ class ProcessGrader implements Grader {
       programBuilder: this.programBuilder,
       onSlowMachine: this.options.onSlowMachine ?? ON_SLOW_MACHINE,
       debug,
+      onWithdrawn: options.onWithdrawn,
     });
     // Canceling doesn't stop the build, because other runs may share it. It is released when it finishes.
     const prepared = await unlessAborted(preparing, signal);
@@ -178,7 +182,8 @@ class ProcessGrader implements Grader {
           patience,
           limits: debug ? undefined : request.limits,
         };
-        return this.runJob({ ...job, cases, allowance }, request, { kind, used }, supervision, events);
+        const run: RunJob = (each, heard) => this.runJob(each, request, { kind, used }, supervision, heard);
+        return runWithSecondTry({ ...job, cases, allowance }, events, run, this.programBuilder, request.isolated);
       };
       // A debugged job doesn't take a turn, because it may pause for hours and would block other runs.
       if (debug) return work({ cases: part, patience: 1, allowance: 1 }, sink);
@@ -210,8 +215,17 @@ class ProcessGrader implements Grader {
       ? { child: this.spawn(kind, !job.program), runs: 0 }
       : (used.pop() ?? this.takeSpare(kind));
     if (debug && !job.program) child.onListening(debug.onListening);
-    const ended = await this.supervise(child, job, supervision, builder);
-    const outcome = ended.kind === 'crashed' ? await this.explainCrash(ended, child, job, request) : ended;
+    const unsent = job.program && job.language?.toolchain ? new UnsentOutput(job.program) : undefined;
+    const ended = await this.supervise(
+      child,
+      { ...job, program: unsent?.command ?? job.program },
+      supervision,
+      builder,
+    );
+    const printed = (await unsent?.take()) ?? '';
+    const stderr = ended.kind === 'crashed' ? await child.errorOutput() : '';
+    const { outcome, output } = explainEnd(ended, { stderr, printed }, job, request.limits.memory);
+    if (output !== '') builder.handleEvent({ kind: 'output', text: output });
     if (!debug && runs + 1 < MAX_JOBS_PER_CHILD && canReuseChildAfter(outcome) && !child.wasInterrupted) {
       await child.rest();
       used.push({ child, kind, runs: runs + 1 });
@@ -221,21 +235,6 @@ class ProcessGrader implements Grader {
       await child.ended;
     }
     return outcome;
-  }
-
-  private async explainCrash(crash: Crash, child: LabChild, job: Job, request: GradeRequest): Promise<GradingOutcome> {
-    const { program, language, root } = job;
-    if (!program) return crash;
-    // Starting the runtime without the solution shows whose fault the crash was. Under a debugger, that start would
-    // hang.
-    const fault =
-      language && root === null
-        ? await this.programBuilder.findRuntimeFault(language, program, crash.isUnstarted)
-        : undefined;
-    if (crash.isUnstarted) return { kind: 'ungraded', message: fault ?? crash.message };
-    return fault === undefined
-      ? addCrashReason(crash, child, program.folder, request)
-      : { kind: 'ungraded', message: fault };
   }
 
   /**
@@ -404,52 +403,4 @@ function isSameKind(one: ChildKind, other: ChildKind): boolean {
 /** Whether the job ended without a limit or a crash, so that its child can be reused. A compile error counts, too. */
 function canReuseChildAfter({ kind }: GradingOutcome): boolean {
   return kind === 'completed' || kind === 'compile-error' || kind === 'missing-export';
-}
-
-/** Go's runtime reports a deadlock, but the other goroutines only wait for their turn. */
-const BLOCKED_ON_CHANNEL =
-  "A goroutine blocked on a channel or in a select, where the simulation can't let the others run. Wait with Await(func() bool { … }), a sync.WaitGroup or a sync.Cond instead.";
-
-/** Adds the reason for a crash, from what the learner's program wrote to stderr. */
-async function addCrashReason(
-  crash: Crash,
-  child: LabChild,
-  folder: string,
-  { limits, language }: GradeRequest,
-): Promise<GradingOutcome> {
-  const stderr = await child.errorOutput();
-  const error = findErrorLine(stderr);
-  if (error !== undefined && /out of memory|OutOfMemoryError|MemoryError/.test(error))
-    return outOfMemory(limits.memory, crash);
-  if (error?.includes('all goroutines are asleep'))
-    return { ...crash, message: `${crash.message} ${BLOCKED_ON_CHANNEL}` };
-  // Python, Java and Go print the reason on one line and then dump their stacks, so only that line is shown.
-  if (error !== undefined && language?.toolchain) return { ...crash, message: `${crash.message} ${error}` };
-  const written = lastWordsIn(stderr, folder);
-  return written === '' ? crash : { ...crash, message: `${crash.message} It wrote:\n${written}` };
-}
-
-/**
- * Turns a child's unexpected exit into an outcome.
- * @param hasBegun whether the child had received its job. An exit before that can't be the learner's fault
- */
-function interpretExit(
-  { code, signal, stderr, failure }: Exit,
-  limits: Supervision['limits'],
-  hasBegun: boolean,
-): GradingOutcome {
-  if (failure !== undefined)
-    return { kind: 'ungraded', message: `The process that runs your code could not be started: ${failure}.` };
-  if (code === OUT_OF_MEMORY || /heap out of memory|Allocation failed/i.test(stderr))
-    return outOfMemory(limits?.memory);
-  // This SIGINT is our own interruption at the time limit. It kills the child if it arrives between two cases.
-  if (signal === 'SIGINT' && limits) return timedOut(limits.seconds);
-  const reason = findErrorLine(stderr) ?? '';
-  const how = signal ? `signal ${signal}` : `exit code ${code ?? '?'}`;
-  // The grader stops listening before it kills a child, so these signals came from outside, such as the OOM killer.
-  const isKilled = signal === 'SIGKILL' || signal === 'SIGTERM';
-  return {
-    kind: hasBegun && !isKilled ? 'crashed' : 'ungraded',
-    message: `The process that ran your code ended unexpectedly (${how})${reason && `: ${reason}`}.`,
-  };
 }

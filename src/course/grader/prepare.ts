@@ -4,7 +4,7 @@ import type { ProgramBuilder } from './languages/program-builder.ts';
 import { findMovedEntries } from './languages/projects/ranking.ts';
 import { starved } from './limits.ts';
 import { TESTS_ENTRY, type Job } from './messages.ts';
-import type { DebugOptions, GradeRequest, GradingOutcome } from './verdict.ts';
+import type { DebugOptions, GradeOptions, GradeRequest, GradingOutcome } from './verdict.ts';
 
 export interface Preparation {
   /** Builds solutions in languages other than TypeScript. */
@@ -12,6 +12,7 @@ export interface Preparation {
   /** Advice for users whose machine is too slow for the time limit. */
   readonly onSlowMachine: string;
   readonly debug?: DebugOptions | undefined;
+  readonly onWithdrawn?: GradeOptions['onWithdrawn'];
 }
 
 /**
@@ -20,7 +21,7 @@ export interface Preparation {
  */
 export async function prepareJob(
   request: GradeRequest,
-  { programBuilder, onSlowMachine, debug }: Preparation,
+  { programBuilder, onSlowMachine, debug, onWithdrawn }: Preparation,
 ): Promise<{ readonly job: Job } | { readonly outcome: GradingOutcome }> {
   const { language } = request;
   if (debug && language && !language.debug)
@@ -28,11 +29,16 @@ export async function prepareJob(
   const entry = findEntry(request);
   const [code, tests] = await Promise.all([
     language && programBuilder
-      ? programBuilder.build({ ...language, ...(debug && language.debug) }, request.sources, {
-          memory: request.limits.memory,
-          tool: debug?.tool ?? '',
-          exports: request.exports,
-        })
+      ? programBuilder.build(
+          { ...language, ...(debug && language.debug) },
+          request.sources,
+          {
+            memory: request.limits.memory,
+            tool: debug?.tool ?? '',
+            exports: request.exports,
+          },
+          onWithdrawn,
+        )
       : compile(request.sources, entry),
     compile(request.tests, TESTS_ENTRY),
   ]);

@@ -166,6 +166,11 @@ export interface GradeOptions {
    * case may be running ahead of its turn.
    */
   readonly onSlowCall?: (caseId: string, method: string | undefined) => void;
+  /**
+   * With this, a compiler's error ends the run at once, and the second try goes on in the background. It is called if
+   * that try doesn't confirm the error, so that the caller can grade again.
+   */
+  readonly onWithdrawn?: (() => void) | undefined;
   readonly signal?: AbortSignal;
   readonly debug?: DebugOptions;
 }

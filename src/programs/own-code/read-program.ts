@@ -122,7 +122,8 @@ async function build(
 ): Promise<PreparedProgram> {
   // Some compilers require a certain file name.
   const named = sources.map((source) => (source.path === entry ? { ...source, path: language.entry } : source));
-  const built = await programBuilder.build(language, named, { ...USUAL_START, exports });
+  // No points are at stake, so a compiler's error is shown at once. The next start gets the second try's result.
+  const built = await programBuilder.build(language, named, { ...USUAL_START, exports }, () => undefined);
   if (built.kind === 'unable') throw new UserError(built.message);
   if (built.kind === 'failed') {
     const { file, line } = built.location;

@@ -9,6 +9,7 @@ import { compile } from '../../../src/course/grader/compile.ts';
 import { python } from '../../../src/course/grader/languages/language.ts';
 import { ProgramBuilder } from '../../../src/course/grader/languages/program-builder.ts';
 import type { Job } from '../../../src/course/grader/messages.ts';
+import { UnsentOutput } from '../../../src/course/grader/unsent-output.ts';
 import { ProcessGroup } from '../../../src/shared/os/process-group.ts';
 import { examples } from '../../harness/expected.ts';
 import { play, pretend, stopPretending } from './child/machine.ts';
@@ -63,9 +64,11 @@ async function played(input: string): Promise<string[]> {
   });
   mock.method(ProgramBuilder.prototype, 'build', async () => {
     const kind = isOn('slow') ? await new Promise<string>((resolve) => (finishBuild = resolve)) : 'built';
-    return { kind, command: { folder: 'copies' } };
+    return { kind, command: { folder: 'copies', env: {} } };
   });
   mock.method(ProgramBuilder.prototype, 'findRuntimeFault', async () => undefined);
+  // The output of an unfinished event would be read from the real disk, for which a script can't wait.
+  mock.method(UnsentOutput.prototype, 'take', async () => '');
   mock.method(ProgramBuilder.prototype, 'release', async () => log.push('release build'));
   mock.method(ProgramBuilder.prototype, 'dispose', async () => log.push('delete builds'));
   const idle = mock.method(LabChild.prototype, 'idle');
@@ -91,6 +94,7 @@ async function played(input: string): Promise<string[]> {
     to: (id) => (current = Number(id) - 1),
     ready: (...can) => say({ kind: 'ready', openings: Object.fromEntries(can.map((what) => [what, true])) }),
     program: (port) => say({ kind: 'program', pid: PIDS['program'], debugPort: port }),
+    begin: () => say({ kind: 'event', event: { kind: 'case-started', id: 'c' } }),
     report: (kind, message) => say({ kind: 'ended', outcome: { kind, ...(message && { message }) } }),
     write: (...words) => child().stderr.emit('data', words.join(' ').replace('…', ' '.repeat(19_995))),
     emit: (event) => child().emit(event, new Error()),

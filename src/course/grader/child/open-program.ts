@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { pathInside } from '../../../shared/os/same-file.ts';
 import type { Sandbox } from '../job/sandbox.ts';
 import { DRIVER_PACKAGE, restoreJdkNames } from '../languages/java-source.ts';
+import { READY } from '../languages/ready-line.ts';
 import type { Job } from '../messages.ts';
 import { compileProgram } from '../realm/context-runtime.ts';
 import type { Exchange } from '../realm/conversation.ts';
@@ -42,8 +43,13 @@ export function openProgram(
 ): OpenProgram {
   if (command) {
     const { pid, read, exchange: exchangeLines, close } = openLineExchange(command, script, limit);
+    let isReady = command.env['DSIM_READY'] === undefined;
+    const waitUntilReady = (): void => {
+      while (!isReady) isReady = read().trimEnd().endsWith(READY);
+    };
     // The JVM names the driver's classes in its errors, where the learner wrote those of the JDK.
     const exchange = (line: string): string => {
+      waitUntilReady();
       const answer = exchangeLines(line);
       return answer.includes(DRIVER_PACKAGE) ? restoreJdkNames(answer) : answer;
     };
@@ -56,6 +62,8 @@ export function openProgram(
       const { marking, stopIn } = makeStoppable(exchange);
       return { program: programBehind(marking), pid, debugPort: parsePort(read()), stopIn, close };
     }
+    // The grader hears of the program only after this, so it takes a slow start for a busy machine, and not for a hang.
+    waitUntilReady();
     const repeated = new Repeated();
     const program = programBehind(repeated.watch(exchange));
     return { program, pid, repeated, shortcuts: program, close };

@@ -38,7 +38,9 @@ export class Repeated {
       work();
       this.see = (event, answer) => {
         const before = answers[answerIndex++];
-        if (before !== undefined && before !== answer) found ??= { event, answers: [before, answer] };
+        if (before === undefined || before === answer || found) return;
+        const pair = [withoutPrints(before), withoutPrints(answer)] as const;
+        if (pair[0] !== pair[1]) found = { event, answers: pair };
       };
       work();
     } finally {
@@ -53,11 +55,22 @@ interface Answer {
   readonly value?: unknown;
 }
 
+/** Output decides no verdict, because a logger may print the real time, and an object its address. */
+function withoutPrints(line: string): string {
+  try {
+    const answer = JSON.parse(line) as Answer;
+    const did = answer.did?.filter(([kind]) => kind !== 'print');
+    return JSON.stringify(did ? { ...answer, did: did.length > 0 ? did : undefined } : answer);
+  } catch {
+    // The case itself reports a line that isn't JSON.
+    return line;
+  }
+}
+
 /** Describes what the learner's code did, by the name of the effect. */
 const DOINGS: Readonly<Record<string, string>> = {
   set: 'writes to the disk',
   send: 'sends a message',
-  print: 'prints',
   timer: 'sets a timer',
   alarm: 'sets a timer',
 };

@@ -45,13 +45,12 @@ export function openThread(command: ProgramCommand, script: string, limit?: Answ
     close();
     throw new ProgramNotStarted(first?.kind === 'refused' ? first.message : '');
   }
-  // The first answer includes the program's start, which only the job's own limit bounds.
-  let patience = Infinity;
+  // The first answer may include the program's start, which only the job's own limit bounds.
+  let nextPatience = Infinity;
   let ended: ProgramEnded | undefined;
-  const read = (): string => {
+  const read = (patience?: number): string => {
     if (ended) throw ended;
     const message = receive(patience);
-    patience = (limit?.seconds ?? Infinity) * 1_000;
     if (message?.kind === 'line') return message.text;
     if (!message) limit?.onOver();
     ended = new ProgramEnded('', () => Promise.resolve(message?.kind === 'ended' ? message.exit : undefined));
@@ -62,7 +61,9 @@ export function openThread(command: ProgramCommand, script: string, limit?: Answ
     read,
     exchange(line) {
       port.postMessage(`${line}\n`);
-      return read();
+      const patience = nextPatience;
+      nextPatience = (limit?.seconds ?? Infinity) * 1_000;
+      return read(patience);
     },
     close,
   };

@@ -45,10 +45,12 @@ export function describeFailure(failure: unknown, sources: Sources, lastCall: st
 }
 
 /**
- * Replaces the failure of a case in which a driver couldn't convert a value. Whatever the code did after that says
- * nothing about it.
+ * Replaces the failure of a case in which a driver couldn't convert a value, or load a standard module. Whatever the
+ * code did after that says nothing about it.
  */
 export function describeUnsupported(mistakes: readonly LearnerError[]): Failure | undefined {
+  const broken = findBrokenInstallation(mistakes);
+  if (broken !== undefined) return { state: 'errored', message: broken, isUngraded: true };
   const unsupported = mistakes.find(({ thrown }) => thrown.name === 'Unsupported');
   if (!unsupported) return undefined;
   return {
@@ -56,6 +58,11 @@ export function describeUnsupported(mistakes: readonly LearnerError[]): Failure 
     message: `The grader can't restore one of your values${describePlace(unsupported)}, so this test isn't graded. ${unsupported.thrown.message}`,
     isUngraded: true,
   };
+}
+
+/** Returns a driver's report that its language's installation lacks something that the code has asked for. */
+export function findBrokenInstallation(mistakes: readonly LearnerError[]): string | undefined {
+  return mistakes.find(({ thrown }) => thrown.name === 'Installation')?.thrown.message;
 }
 
 /** Names a value that has lost its type, if the code has thrown. Plain data is often enough, so it explains no more. */

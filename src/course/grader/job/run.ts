@@ -21,6 +21,7 @@ import {
   describeSecondPromise,
   describeUnhandled,
   describeUnsupported,
+  findBrokenInstallation,
   withLostType,
 } from './case-result.ts';
 import { explainFailure } from './explain.ts';
@@ -88,7 +89,7 @@ async function probeModules({ job, sources, sandbox, emit }: RunContext): Promis
   const collectRejections = watchRejections(realm, sandbox);
   const bench = new Bench(realm, 1);
   try {
-    sandbox.inTime(() => checkExports(bench, job, sources));
+    sandbox.inTime(() => checkExports(bench, realm, job, sources));
   } catch (error) {
     if (error instanceof TimeUp)
       throw new Unfit({
@@ -132,7 +133,7 @@ function runTopLevelTimers({ clock }: Bench, sandbox: Sandbox): readonly Learner
 /** Matches the names of errors that mean that a module can't be parsed or imported. */
 const LOAD_ERRORS = /^(?:Import|ModuleNotFound|Syntax|Indentation|Tab)Error$/;
 
-function checkExports(bench: Bench, job: Job, sources: Sources): void {
+function checkExports(bench: Bench, realm: Realm, job: Job, sources: Sources): void {
   const loaded = bench.life.load().settled;
   if (!loaded) throw new Error('A module is loaded at once.');
   if (loaded.kind === 'returned') {
@@ -157,6 +158,8 @@ function checkExports(bench: Bench, job: Job, sources: Sources): void {
       location: sources.declarationOf(wrongCase ?? missing),
     });
   }
+  const broken = findBrokenInstallation(realm.mistakes);
+  if (broken !== undefined) throw new Unfit({ kind: 'ungraded', message: broken });
   const { error } = loaded;
   if (!LOAD_ERRORS.test(error.thrown.name)) return;
   const [frame] = error.frames;

@@ -1,10 +1,12 @@
 /**
  * Keeps the latest build of what all solutions in a language share, because Java's takes longer than most gradings.
- * Builds are copied in and out, so a running grader doesn't depend on the cache. Any failure only costs a new build.
+ * Builds are copied in and out, so a running grader doesn't depend on the cache.
+ * An entry's only folder is named by its checksum. Any failure or damage only costs a new build.
  */
 import { createHash } from 'node:crypto';
 import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
+import { computeChecksum } from './folder-snapshot.ts';
 
 /**
  * Returns the path of a build's entry in the cache.
@@ -17,15 +19,17 @@ export async function entryFor(cache: string, sources: string, inputs: unknown):
   return path.join(cache, hash.digest('hex').slice(0, 16));
 }
 
-/** Copies an entry to a folder. @returns whether that has worked */
+/** Copies an entry to a folder, unless it is damaged. @returns whether that has worked */
 export async function restore(entry: string, folder: string): Promise<boolean> {
   try {
-    await cp(entry, folder, { recursive: true });
-    return true;
+    const [checksum = ''] = await readdir(entry);
+    await cp(path.join(entry, checksum), folder, { recursive: true });
+    if ((await computeChecksum(folder)) === checksum) return true;
   } catch {
-    await remove(folder);
-    return false;
+    // There is no such entry, or it can't be read.
   }
+  await remove(folder);
+  return false;
 }
 
 /** Makes a folder the cache's only entry. Entries come and go by renaming, so other processes never see half of one. */
@@ -35,9 +39,8 @@ export async function save(folder: string, entry: string): Promise<void> {
   try {
     await mkdir(cache, { recursive: true });
     scratch = await mkdtemp(`${cache}-`);
-    await cp(folder, path.join(scratch, 'new'), { recursive: true });
-    for (const name of await readdir(cache))
-      if (name !== path.basename(entry)) await rename(path.join(cache, name), path.join(scratch, name));
+    await cp(folder, path.join(scratch, 'new', await computeChecksum(folder)), { recursive: true });
+    for (const name of await readdir(cache)) await rename(path.join(cache, name), path.join(scratch, name));
     await rename(path.join(scratch, 'new'), entry);
   } catch {
     // The cache can't be written, or another process was faster.

@@ -1,22 +1,34 @@
-/** Says why a solution can't be built, and whether the fault is in the code or in the machine. */
+/** Says why a build has failed. `program-builder.ts` decides whether the code is to blame. */
+import path from 'node:path';
 import type { Ending } from '../../../shared/os/run-to-end.ts';
+import { withoutFolder } from '../last-words.ts';
 import type { Location, SourceFile } from '../verdict.ts';
+import { findCause } from './cause.ts';
+import type { Tools } from './command.ts';
 import { explainTwinError, qualifyTwins, restoreJdkNames } from './java-source.ts';
-import { withoutJvmNotes } from './jvm-notes.ts';
 import { explainImport, java, SOURCE_LIST, type Language } from './language.ts';
 import type { Project } from './projects/layout.ts';
+import { findMissingProgram } from './toolchain.ts';
 
-export type BuildFailure =
-  | { readonly kind: 'failed'; readonly message: string; readonly location: Location; readonly isTimedOut?: true }
-  /** Nothing can be run: the toolchain is missing, or it or the disk can't work. */
-  | { readonly kind: 'unable'; readonly message: string };
+/** Nothing can be run: the toolchain is missing, or it or the disk can't work. */
+interface Unable {
+  readonly kind: 'unable';
+  readonly message: string;
+}
 
-export type CodeFailure = Extract<BuildFailure, { kind: 'failed' }>;
+export interface CodeFailure {
+  readonly kind: 'failed';
+  readonly message: string;
+  readonly location: Location;
+  readonly isTimedOut?: true;
+  /** The same failure as a fault of the machine, which it is if the code is known to be right. */
+  readonly ifMachine?: Unable;
+}
+
+export type BuildFailure = CodeFailure | Unable;
 
 /** How long a build may take, in milliseconds. Go's first one compiles the standard library. */
 export const BUILD_MS = 180_000;
-/** Matches what compilers of any language say when the machine fails them. */
-const MACHINE_FAULT = /too many open files|cannot allocate memory|signal: killed|" was ended by SIG/i;
 /** Matches the end of a compiler's message that it can't write. Compilers have no exit code for that. */
 const DISK_FAULT =
   /(?:: |\()(?:no space left on device|read-only file system|dis[ck] quota exceeded|there is not enough space on the disk)[.)]?$|: error: error while writing /i;
@@ -39,50 +51,48 @@ export function unableToWrite(error: unknown, folder: string): BuildFailure {
 }
 
 /** Finds out whether a compiler has failed to write. javac reports that at a line of the solution. */
-export function findDiskFault({ stdout, stderr }: Ending, folder: string): BuildFailure | undefined {
+function findDiskFault({ stdout, stderr }: Ending, folder: string): BuildFailure | undefined {
   const lines = `${stderr}\n${stdout}`.split(/\r?\n/);
   // The line above a caret is the learner's own text.
   const reason = lines.find((line, index) => DISK_FAULT.test(line) && lines[index + 1]?.trim() !== '^');
   return reason === undefined ? undefined : unableToUse(folder, reason.trim());
 }
 
-export function unableAfter({ failure, stdout, stderr }: Ending, { title, toolchain, beside }: Language) {
-  const reason =
-    withoutJvmNotes(`${stderr}\n${stdout}`)
-      .trim()
-      .split(/:?\s*\n\s*/, 2)
-      .join(': ') || failure;
+export function unableAfter(ending: Ending, { language, installation }: Tools): Unable {
+  const { title, toolchain, beside } = language;
+  const missing = findMissingProgram(installation);
   // A language whose driver is built with the solution runs a new program from the temporary folder.
-  const isRefused = beside && /\b(?:EACCES|EPERM|UNKNOWN)\b/.test(failure ?? '');
-  const remedy = !toolchain
-    ? ''
-    : isRefused
-      ? ` ${process.platform === 'win32' ? BLOCKED_ON_WINDOWS : 'Set TMPDIR to a folder from which programs may run.'}`
-      : ` If that doesn't tell you what to fix, reinstall ${title}. ${toolchain.install}.`;
-  const message = `${title} doesn't work on this machine, which says nothing about the code. It reports "${reason}".${remedy}`;
-  return { kind: 'unable', message } as const;
+  const isRefused = beside && /\b(?:EACCES|EPERM|UNKNOWN)\b/.test(ending.failure ?? '');
+  const report =
+    missing === undefined
+      ? `It reports: ${findCause(ending)}`
+      : `${missing} is missing, so reinstall ${title}. ${toolchain?.install}.`;
+  const remedy =
+    process.platform === 'win32' ? BLOCKED_ON_WINDOWS : 'Set TMPDIR to a folder from which programs may run.';
+  const message = `${title} doesn't work on this machine, which says nothing about the code. ${report}`;
+  return { kind: 'unable', message: isRefused ? `${message} ${remedy}` : message };
 }
 
-export function explainBuildFailure(ending: Ending, language: Language, { entry, sources }: Project): BuildFailure {
-  const { failure = '', isTimedOut, stdout, stderr } = ending;
-  const { unable } = language.toolchain ?? {};
-  if (unable && new RegExp(unable.pattern, 'm').test(stderr)) return { kind: 'unable', message: unable.message };
-  const output = `${stderr}\n${stdout}`;
-  const located = parseFirstError(output, sources);
-  // javac names a line for every mistake in the code. Go's linker doesn't.
-  const isMachine = language.id === java.id || (language.toolchain && MACHINE_FAULT.test(output + failure));
-  if (!located && !isTimedOut && isMachine) return unableAfter(ending, language);
-  const otherwise = isTimedOut ? `The compiler did not end within ${BUILD_MS / 60_000} minutes.` : failure;
-  const error = located ?? {
-    message: output.trim().split(/\r?\n/, 1)[0] || otherwise,
-    location: { file: entry, line: 1, column: 1 },
+/** @param solution the folder in which the build ran */
+export function explainBuildFailure(ending: Ending, tools: Tools, project: Project, solution: string): BuildFailure {
+  const { language } = tools;
+  const top = { file: project.entry, line: 1, column: 1 };
+  if (ending.isTimedOut) {
+    const message = `The compiler did not end within ${BUILD_MS / 60_000} minutes.`;
+    return { kind: 'failed', message, location: top, isTimedOut: true };
+  }
+  const diskFault = findDiskFault(ending, path.dirname(path.dirname(solution)));
+  if (diskFault) return diskFault;
+  const output = `${ending.stderr}\n${ending.stdout}`;
+  const located = parseFirstError(output, project.sources);
+  const ifMachine = unableAfter(ending, tools);
+  // javac names a line for every mistake in the code. Go's linker doesn't, but it does say something.
+  if (!located && (language.id === java.id || (language.toolchain && output.trim() === ''))) return ifMachine;
+  const { message, location } = located ?? {
+    message: project.flaw ?? withoutFolder(findCause(ending), solution),
+    location: top,
   };
-  return {
-    kind: 'failed',
-    ...error,
-    message: explainImport(language, error.message),
-    ...(isTimedOut && { isTimedOut }),
-  };
+  return { kind: 'failed', message: explainImport(language, message), location, ifMachine };
 }
 
 /** Reports a missing entry file, but only if a command names it. Go, for example, builds all files of the folder. */
@@ -102,7 +112,7 @@ export function findMissingEntry({ build = [], run }: Language, { entry, sources
  * `Solution.java:12: error: cannot find symbol`, where a caret below the line shows the column, and another line names
  * the symbol.
  */
-export function parseFirstError(
+function parseFirstError(
   output: string,
   sources: readonly SourceFile[],
 ): { readonly message: string; readonly location: Location } | undefined {

@@ -4,6 +4,8 @@ import type { ProgramCommand } from '../messages.ts';
 import type { SourceFile } from '../verdict.ts';
 import { SOURCE_LIST, type Language } from './language.ts';
 import { folderOf, type Project } from './projects/layout.ts';
+import { READY } from './ready-line.ts';
+import { readVariable } from './toolchain-places.ts';
 import type { Installation } from './toolchain.ts';
 
 /** The variables of the user's environment that programs may see. */
@@ -18,10 +20,9 @@ const PASSED_ON = [
   'TMPDIR',
   'JAVA_HOME',
   'GOROOT',
-  // These say where Go keeps its build cache, or reads that setting.
+  // These say where Go keeps its build cache.
   'GOCACHE',
   'GOTMPDIR',
-  'GOENV',
   'XDG_CACHE_HOME',
   'XDG_CONFIG_HOME',
   'APPDATA',
@@ -69,10 +70,11 @@ export function fillCommand(
   const sources = sourcesAmong(copies, language).map((source) => path.join(solution, source));
   const env: Record<string, string> = {};
   for (const name of PASSED_ON) {
-    const value = process.env[name];
+    const value = readVariable(name);
     if (value !== undefined && name !== installation.hides) env[name] = value;
   }
   for (const [name, value] of Object.entries(language.env ?? {})) env[name] = fill(value);
+  if (language.toolchain) env['DSIM_READY'] = READY;
   return {
     file: installation.programs?.[file] ?? fill(file),
     args: args.flatMap((argument) => (argument === '{sources}' ? sources : fill(argument))),

@@ -43,6 +43,8 @@ export interface Language {
    * `{package}` its folder.
    */
   readonly build?: readonly string[];
+  /** The environment variable that tells `build` where to cache its work. */
+  readonly cacheVariable?: string;
   /** Starts a compiler that runs the arguments of `build` again and again, as `resident-compiler.ts` describes. */
   readonly compiler?: readonly string[];
   /**
@@ -65,6 +67,8 @@ export interface Language {
 export interface Toolchain {
   /** The commands that may start the toolchain, in the order in which they are tried. */
   readonly commands: readonly (readonly string[])[];
+  /** A regular expression for the names of programs with a version, which are tried after the commands. */
+  readonly versioned?: string;
   /** The environment variable that names an installation's folder. */
   readonly home?: string;
   /** How to ask such a command about its installation. */
@@ -84,8 +88,8 @@ export interface Toolchain {
   readonly caveat?: string;
   /** Advice for users whose toolchain is missing or too old. */
   readonly install: string;
-  /** A regular expression for output of a build that failed because of the machine, and what to say then. */
-  readonly unable?: { readonly pattern: string; readonly message: string };
+  /** How to name an installation that isn't found, as a clause. */
+  readonly choose: string;
 }
 
 /** The file that lists the sources for a command that names it after an `@`. Windows limits a command's length. */
@@ -105,6 +109,7 @@ export const python: Language = {
     method: '^\\s+(?:async\\s+)?def\\s+(?={name}\\b)',
   },
   support: ['dsim.py'],
+  empty: '',
   missingPackage: '^No module named',
   // Without installed packages (-S), Python starts sooner, and the same code runs everywhere.
   run: ['python3', '-S', ...PYTHON_DRIVER],
@@ -122,6 +127,8 @@ export const python: Language = {
   toolchain: {
     // On Windows, python.org installs only the last two.
     commands: [['python3'], ['python'], ['py', '-3']],
+    // uv and dnf add such a program, and leave an old python3 alone.
+    versioned: String.raw`^python3\.\d+`,
     probe: {
       args: [
         '-S',
@@ -136,6 +143,7 @@ export const python: Language = {
     atLeast: '3.10',
     caveat: "A Mac's own 3.9 is too old.",
     install: 'Install it from python.org, or with your package manager',
+    choose: 'choose it with "Python: Select Interpreter" or the variable DSIM_PYTHON',
   },
 };
 
@@ -218,6 +226,7 @@ export const java: Language = {
     method: '^\\s+(?:(?:public|private|protected|static|final)\\s+)*[\\w<>\\[\\], .?]+\\s(?={name}\\()',
   },
   support: ['Dsim.java'],
+  empty: 'class Solution {}\n',
   missingPackage: '^package \\S+ does not exist',
   prepare: [...JAVAC, WRITE_ARCHIVE, '-proc:none', '-d', '{shared}', `@${SOURCE_LIST}`],
   speedUp: WRITE_ARCHIVE,
@@ -273,6 +282,7 @@ export const java: Language = {
     },
     atLeast: '17',
     install: 'Install a JDK, for example from adoptium.net',
+    choose: 'name it in the setting java.configuration.runtimes or the variable DSIM_JAVA',
   },
 };
 
@@ -285,6 +295,12 @@ const GO_CONSTANT = String.raw`_\s|[eE]rr[A-Z]\w*\s+(?:error\s+)?=\s*&?[\w.]+\{|
  * The path of a built Go program. Windows only starts a program with this extension, and other systems don't mind it.
  */
 const GO_PROGRAM = '{solution}/program.exe';
+
+/**
+ * Without modules, Go never downloads another version of itself. Without the file of `go env -w`, it builds for this
+ * machine.
+ */
+const GO_DEFAULTS = { GO111MODULE: 'off', GOENV: 'off', GOFLAGS: '' };
 
 const GO_FILES = [
   'dsim.go',
@@ -314,7 +330,7 @@ export const go: Language = {
   // The driver is one package, so the editor needs all of its files.
   support: GO_FILES,
   manifest: 'go.mod',
-  beside: [...GO_FILES, 'dsim_sync.go'],
+  beside: [...GO_FILES, 'dsim_start.go', 'dsim_sync.go'],
   empty: 'package main\n\nfunc main() { Run() }\n',
   missingPackage: '^cannot find package',
   forbidden: [
@@ -344,15 +360,17 @@ export const go: Language = {
   ],
   // Debug information takes a quarter of a build's time, and stack traces don't need it.
   build: ['go', 'build', '-gcflags=-dwarf=false', '-ldflags=-w', '-o', GO_PROGRAM, './{package}'],
+  cacheVariable: 'GOCACHE',
   run: [GO_PROGRAM],
   debug: {
     build: ['go', 'build', '-gcflags=-N -l', '-o', GO_PROGRAM, './{package}'],
     run: ['{tool}', 'exec', '--headless', '--listen=127.0.0.1:0', '--api-version=2', GO_PROGRAM],
   },
   env: {
-    GO111MODULE: 'off',
+    ...GO_DEFAULTS,
     GOPATH: '{language}/gopath',
-    GOFLAGS: '',
+    // Otherwise, an import such as net/http would need a C compiler.
+    CGO_ENABLED: '0',
     GOMAXPROCS: '2',
     GOMEMLIMIT: '{memory}MiB',
     // Heaps this small would be collected all the time, in the compiler as in the solution.
@@ -362,15 +380,10 @@ export const go: Language = {
   toolchain: {
     commands: [['go']],
     home: 'GOROOT',
-    // Without modules, Go never downloads another version of itself.
-    probe: { args: ['version'], env: { GO111MODULE: 'off' }, beforeVersion: '^go version (?:devel )?go' },
+    probe: { args: ['version'], env: GO_DEFAULTS, beforeVersion: '^go version (?:devel )?go' },
     atLeast: '1.19',
     install: 'Install it from go.dev',
-    unable: {
-      pattern: '^(?:build cache is (?:required|disabled)|failed to initialize build cache)',
-      message:
-        'Go has no folder for its build cache. Set GOCACHE to the absolute path of a folder that you can write to.',
-    },
+    choose: 'name it in the setting go.goroot or the variable DSIM_GO',
   },
 };
 

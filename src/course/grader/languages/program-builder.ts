@@ -1,315 +1,312 @@
-/** Puts solutions in other languages into folders of their own, builds them, and says how to start them. */
+/**
+ * Builds solutions in other languages, keeps the latest ones, and says how to start them. It blames the code for a
+ * failure only if an empty program works and the code then fails again, both in a fresh folder without cached builds.
+ */
 import { createHash } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { realPath } from '../../../shared/os/real-path.ts';
-import { runToEnd, type Ending } from '../../../shared/os/run-to-end.ts';
-import type { Job, ProgramCommand } from '../messages.ts';
+import type { ProgramCommand } from '../messages.ts';
 import type { SourceFile } from '../verdict.ts';
-import { entryFor, restore, save } from './build-cache.ts';
-import {
-  BUILD_MS,
-  explainBuildFailure,
-  findDiskFault,
-  findMissingEntry,
-  parseFirstError,
-  unableAfter,
-  unableToWrite,
-  type BuildFailure,
-} from './build-failure.ts';
+import { findMissingEntry, unableAfter, type BuildFailure } from './build-failure.ts';
+import { BuildFolder, type BuildOrder, type Built, type FolderOptions } from './build-folder.ts';
+import { USUAL_START, type Start, type Tools } from './command.ts';
 import { findForbidden } from './forbidden.ts';
-import { fillCommand, sharedFolderOf, USUAL_START, withSourceList, type Start, type Tools } from './command.ts';
-import { DRIVER_PACKAGE } from './java-source.ts';
-import { explainImport, type Language } from './language.ts';
+import type { Language } from './language.ts';
 import type { Project } from './projects/layout.ts';
 import { findProject } from './projects/project.ts';
 import { describeLeftOut, explainPrunedFailure } from './pruning.ts';
-import { ResidentCompiler } from './resident-compiler.ts';
 import type { Variables } from './toolchain-places.ts';
-import { findInstallation, type Installation } from './toolchain.ts';
+import { findInstallation, findMissingProgram, type Installation } from './toolchain.ts';
 
-type Built =
-  | ({ readonly kind: 'built'; readonly command: ProgramCommand } & Pick<Job, 'entry' | 'sources' | 'leftOut'>)
-  | BuildFailure;
-
-/** How many built programs are kept, so that the next run of the same code needs no build. */
+/** How many builds are kept, so that the next run of the same code needs none. */
 const KEPT = 8;
-/** The name of the file with a language's empty solution. */
-const EMPTY = 'dsim_empty';
 
 export interface BuilderOptions {
-  /** Where its folder for programs goes. The default is the temporary folder. */
+  /** Where its folders for programs go. The default is the temporary folder. */
   readonly parent?: string | undefined;
   /** Where shared builds outlast this process. */
   readonly cache?: string;
-  /** The user's present choice of toolchains, as in `findCandidates`. */
-  readonly chosen?: (() => Variables) | undefined;
+  /** The user's present choice of a language's toolchain, as in `readChoices`. */
+  readonly chosen?: ((language: Language) => Variables | Promise<Variables>) | undefined;
+  /** Is told once about each toolchain that the user has chosen, and that can't be used. */
+  readonly warn?: ((message: string) => void) | undefined;
   /** Whether to keep a compiler running for the next build, where the language has one. */
   readonly warm?: boolean;
+}
+
+/** One version of a solution. */
+interface Build {
+  /** The first answer, which may be a compiler's error that the second try hasn't confirmed yet. */
+  readonly early: Promise<Built>;
+  readonly final: Promise<Built>;
+  /** How many runs use it. A class is graded on all cores, and each learner has a program. */
+  uses: number;
+}
+
+/** A program on the disk. */
+interface Program {
+  readonly order: BuildOrder;
+  readonly folder: BuildFolder;
+  /** The build that shares it between runs; undefined if it serves only one. */
+  build?: Build;
 }
 
 export class ProgramBuilder {
   /** The folder with a folder for each language. */
   private readonly languages: string;
-  private readonly parent: string;
-  private readonly cache: string | undefined;
-  private readonly chosen: () => Variables;
-  private readonly built = new Map<string, Promise<Built>>();
-  /** How many runs use a program. A class is graded on all cores, and each learner has a program. */
-  private readonly uses = new Map<string, number>();
-  private readonly prepared = new Map<string, Promise<Ending>>();
+  private readonly options: Omit<BuilderOptions, 'cache'> & Omit<FolderOptions, 'isFresh'>;
+  /** The builds that runs may share, the least recently used first. */
+  private readonly kept = new Map<string, Build>();
+  private readonly programs = new Map<string, Program>();
+  /** Each language's folder for first tries, and the one for second tries. */
+  private readonly folders = { usual: new Map<string, BuildFolder>(), fresh: new Map<string, BuildFolder>() };
+  private readonly allFolders: BuildFolder[] = [];
   private readonly installations = new Map<string, Promise<Installation>>();
-  private readonly warm: boolean;
-  /** The resident compiler of the installation that was used last. */
-  private resident: { readonly key: string; readonly compiler: ResidentCompiler } | undefined;
-  /** Ends the compilers that are running. */
+  private readonly warnings = new Set<string>();
   private readonly disposal = new AbortController();
-  private place: Promise<string> | undefined;
 
-  constructor(languages: string, { parent = tmpdir(), cache, chosen = () => ({}), warm = false }: BuilderOptions = {}) {
-    this.warm = warm;
-    this.cache = cache;
-    this.chosen = chosen;
+  constructor(languages: string, { parent = tmpdir(), cache, ...options }: BuilderOptions = {}) {
     this.languages = languages;
-    this.parent = parent;
+    this.options = { ...options, parent, cache, signal: this.disposal.signal };
     // Each running compiler adds a listener, and a class's submissions are built on all cores.
     setMaxListeners(0, this.disposal.signal);
   }
 
-  /** Builds a program, unless the same code has been built before. Its files stay until it is released. */
-  async build(language: Language, files: readonly SourceFile[], start: Start = USUAL_START): Promise<Built> {
+  /**
+   * Builds a program, unless the same code has been built before. Its files stay until it is released.
+   * @param onWithdrawn with it, a compiler's error is returned without waiting for the second try. It is called if that
+   * try doesn't confirm the error
+   */
+  async build(
+    language: Language,
+    files: readonly SourceFile[],
+    start: Start = USUAL_START,
+    onWithdrawn?: () => void,
+  ): Promise<Built> {
     const { pruned, ...project } = findProject(language, files, start.exports ?? []);
-    const whole = await this.buildProject(language, project, start);
+    const whole = await this.buildProject(language, project, start, onWithdrawn);
     if (!pruned || whole.kind !== 'failed' || whole.isTimedOut) return whole;
     const leftOut = describeLeftOut(project, pruned, whole);
-    const built = await this.buildProject(language, pruned, start);
+    const built = await this.buildProject(language, pruned, start, onWithdrawn);
     if (built.kind === 'failed') return explainPrunedFailure(built, whole, leftOut);
     if (built.kind === 'unable') return built;
     // Only the driver notices that a method is missing.
     return { ...built, leftOut, command: { ...built.command, env: { ...built.command.env, DSIM_LEFT_OUT: leftOut } } };
   }
 
-  private async buildProject(language: Language, project: Project, start: Start): Promise<Built> {
-    const tools = await this.toolsOf(language);
-    const { problem } = tools.installation;
-    if (problem !== undefined) return { kind: 'unable', message: problem };
-    if (this.disposal.signal.aborted) return { kind: 'unable', message: 'The build was stopped.' };
-    const key = createHash('sha256')
-      .update(JSON.stringify([tools, project, start]))
-      .digest('hex')
-      .slice(0, 16);
-    this.uses.set(key, (this.uses.get(key) ?? 0) + 1);
-    const building =
-      this.built.get(key) ??
-      this.buildIn(key, tools, project, start).catch((error: unknown) => unableToWrite(error, this.parent));
-    // Puts the program last in the order in which programs are forgotten.
-    this.built.delete(key);
-    this.built.set(key, building);
-    const built = await building;
-    if (built.kind === 'unable') {
-      // The machine may be fixed by the next run, perhaps with another installation.
-      this.built.delete(key);
-      this.installations.clear();
-    }
-    if (built.kind !== 'built') await this.forget(key);
-    return built;
+  /** Builds a program that has failed to start once more, if an empty one starts. The new one has to be released. */
+  async rebuild(command: ProgramCommand): Promise<Built> {
+    const { order, build } = this.programs.get(command.folder)!;
+    if (build) await this.forget(build);
+    const built = await this.tryAgain(order, true);
+    return built.kind === 'built' ? { ...built, command: { ...built.command, env: command.env } } : built;
   }
 
   /**
-   * Starts a language's runtime without any event, so that none of the learner's code runs.
-   * @param isUnstarted whether the system has refused to start this very command
+   * Starts an empty program in the language of one that has crashed.
+   * @param isUnstarted whether the system has refused to start this very command, which then takes the empty one's place
    * @returns what is wrong with the machine, if even that fails
    */
-  async findRuntimeFault(
-    language: Language,
-    command: ProgramCommand,
-    isUnstarted = false,
-  ): Promise<string | undefined> {
-    if (!language.toolchain) return undefined;
-    // A driver that is compiled together with the solution needs an empty one.
-    const built = language.empty === undefined || isUnstarted ? undefined : await this.buildEmpty(language);
-    if (built && built.kind !== 'built') return built.message;
-    const ending = await this.run(built?.command ?? command);
-    if (built) await this.release(built.command);
-    if (ending.failure === undefined) return undefined;
-    // An update may have moved the installation.
-    this.installations.clear();
-    return unableAfter(ending, language).message;
+  async findRuntimeFault(command: ProgramCommand, isUnstarted = false): Promise<string | undefined> {
+    const { order, folder } = this.programs.get(command.folder)!;
+    const { language } = order.tools;
+    if (language.empty === undefined) return undefined;
+    if (isUnstarted) return (await this.tryStart(folder, command, order.tools))?.message;
+    const empty = await this.buildProject(language, emptyProject(language), USUAL_START);
+    if (empty.kind !== 'built') return empty.message;
+    const fault = await this.tryStart(folder, empty.command, order.tools);
+    await this.release(empty.command);
+    return fault?.message;
   }
 
   /** Releases a program's files. Call it once for each program that was built, when that no longer runs. */
-  release({ folder }: ProgramCommand): Promise<void> {
-    return this.forget(path.basename(folder));
+  async release(command: ProgramCommand): Promise<void> {
+    const build = this.programs.get(command.folder)?.build;
+    await (build ? this.endUse(build) : this.remove(command));
   }
 
   async dispose(): Promise<void> {
     this.disposal.abort();
-    this.resident?.compiler.dispose();
-    await this.remove('.');
+    await Promise.all(this.allFolders.map((folder) => folder.dispose()));
   }
 
-  private async buildIn(key: string, tools: Tools, project: Project, start: Start): Promise<Built> {
-    const { language } = tools;
+  private async buildProject(
+    language: Language,
+    project: Project,
+    start: Start,
+    onWithdrawn?: () => void,
+  ): Promise<Built> {
+    const tools = await this.toolsOf(language);
+    const { problem } = tools.installation;
+    if (problem !== undefined) return { kind: 'unable', message: problem };
+    if (this.disposal.signal.aborted) return STOPPED;
     const refused = findMissingEntry(language, project) ?? findForbidden(language, project.running);
     if (refused) return refused;
-    const { entry, sources, copies, placeDriver = (file) => file } = project;
-    const solution = path.join(await this.createPlace(), key);
-    const driver = await this.readDriver(language, language.beside ?? []);
-    await writeFiles(solution, [...withSourceList(copies, language, language.build), ...driver.map(placeDriver)]);
-    const shared = await this.prepare(tools, solution);
-    const ending =
-      shared?.failure === undefined
-        ? await (language.build && this.compile(tools, fillCommand(tools, language.build, solution, project), project))
-        : shared;
-    if (ending?.failure !== undefined) {
-      // Neither a failed shared build nor a timeout says anything about the code, so the next run tries again.
-      if (ending === shared || ending.isTimedOut) this.built.delete(key);
-      if (ending.isTimedOut) return explainBuildFailure(ending, language, project);
-      return (
-        findDiskFault(ending, this.parent) ??
-        (ending === shared ? unableAfter(ending, language) : this.explainFailure(ending, language, project))
-      );
+    const order = { tools, project, start };
+    const key = createHash('sha256').update(JSON.stringify(order)).digest('hex');
+    const known = this.kept.get(key);
+    const build = known ?? this.begin(order);
+    build.uses++;
+    // Puts the build last in the order in which builds are forgotten.
+    this.kept.delete(key);
+    this.kept.set(key, build);
+    const built = await (onWithdrawn ? Promise.race([build.final, build.early]) : build.final);
+    if (built.kind === 'built') {
+      if (!known || (await this.programs.get(built.command.folder)!.folder.isIntact(built.command))) return built;
+      await this.forget(build);
+      await this.endUse(build);
+      return this.buildProject(language, project, start, onWithdrawn);
     }
-    return { kind: 'built', command: fillCommand(tools, language.run, solution, project, start), entry, sources };
+    const settled = build.final.then(async (final) => {
+      // The machine may be fixed by the next run, perhaps with another installation.
+      if (final.kind === 'unable') this.installations.clear();
+      if (final.kind !== 'built' && !isCodeFailure(final)) await this.forget(build);
+      await this.endUse(build);
+      if (isCodeFailure(built) && !isCodeFailure(final) && !this.disposal.signal.aborted) onWithdrawn?.();
+    });
+    if (onWithdrawn) settled.catch(() => undefined);
+    else await settled;
+    return built;
   }
 
-  private async compile(tools: Tools, build: ProgramCommand, project: Project): Promise<Ending> {
-    const { compiler } = tools.language;
-    if (!compiler || !this.warm || this.disposal.signal.aborted) return this.run(build);
-    const folder = path.join(build.folder, `${sharedFolderOf(tools)}-compiler`);
-    const command = fillCommand(tools, compiler, folder, project);
-    const key = JSON.stringify(command);
-    if (this.resident?.key !== key) {
-      this.resident?.compiler.dispose();
-      this.resident = { key, compiler: new ResidentCompiler(command) };
-    }
-    return (await this.resident.compiler.run(build)) ?? this.run(build);
+  private begin(order: BuildOrder): Build {
+    const first = this.tryFirst(order);
+    const final = first.then(async (tried) => {
+      // A compiler that has taken minutes gets no second try, because that would double the wait.
+      const built = tried.kind === 'built' || 'isTimedOut' in tried ? tried : await this.tryAgain(order, false);
+      if (built.kind === 'built') this.programs.get(built.command.folder)!.build = build;
+      return built;
+    });
+    const early = first.then((tried) => (isCodeFailure(tried) ? tried : final));
+    early.catch(() => undefined);
+    const build: Build = { early, final, uses: 0 };
+    return build;
+  }
+
+  private async tryFirst(order: BuildOrder): Promise<Built> {
+    return this.buildIn(await this.folderFor('usual', order.tools), order, this.options.warm);
   }
 
   /**
-   * Creates the folder for all programs, once. After a failure, the next build tries again. Its path has no links,
-   * because Go's stack frames and debugger know a file only by its real path.
+   * The empty program comes between the two tries, so a fault of the machine that outlasts the first try hits it, too.
+   * @param isStarted whether the empty program also has to start
    */
-  private createPlace(): Promise<string> {
-    if (!this.place) {
-      this.place = mkdir(this.parent, { recursive: true }).then(() =>
-        mkdtemp(path.join(realPath(this.parent), 'dsim-')),
-      );
-      this.place.catch(() => (this.place = undefined));
+  private async tryAgain(failed: BuildOrder, isStarted: boolean): Promise<Built> {
+    if (this.disposal.signal.aborted) return STOPPED;
+    const { language, installation } = failed.tools;
+    // An update may have moved the installation.
+    if (findMissingProgram(installation) !== undefined) this.installations.clear();
+    const tools = await this.toolsOf(language);
+    if (tools.installation.problem !== undefined) return { kind: 'unable', message: tools.installation.problem };
+    const folder = await this.folderFor('fresh', tools);
+    const fault = language.empty === undefined ? undefined : await this.tryEmpty(folder, tools, isStarted);
+    if (fault) {
+      await this.retire('fresh', tools, folder);
+      return fault;
     }
-    return this.place;
-  }
-
-  private readDriver({ id }: Language, names: readonly string[]): Promise<SourceFile[]> {
-    return Promise.all(
-      names.map(async (name) => ({ path: name, text: await readFile(path.join(this.languages, id, name), 'utf8') })),
-    );
-  }
-
-  private buildEmpty(language: Language): Promise<Built> {
-    return this.build(language, [{ path: EMPTY + language.extension, text: language.empty ?? '' }]);
-  }
-
-  /**
-   * Decides whether the code or the toolchain made a build fail. A broken toolchain names no line of the solution, or
-   * misses the packages of its own standard library.
-   */
-  private async explainFailure(ending: Ending, language: Language, project: Project): Promise<Built> {
-    const failure = explainBuildFailure(ending, language, project);
-    if (failure.kind !== 'failed' || language.empty === undefined) return failure;
-    if (project.entry === EMPTY + language.extension) return unableAfter(ending, language);
-    const error = parseFirstError(`${ending.stderr}\n${ending.stdout}`, project.sources);
-    if (error && explainImport(language, error.message) === error.message) return failure;
-    const empty = await this.buildEmpty(language);
-    if (empty.kind !== 'built') return empty;
-    await this.release(empty.command);
-    return failure;
-  }
-
-  /** Builds what all solutions in a language share. */
-  private prepare(tools: Tools, solution: string): Promise<Ending> | undefined {
-    const { prepare } = tools.language;
-    if (!prepare) return undefined;
-    const shared = path.join(solution, sharedFolderOf(tools));
-    let prepared = this.prepared.get(shared);
-    if (!prepared) {
-      prepared = this.restoreOrBuild(tools, prepare, shared);
-      this.prepared.set(shared, prepared);
-      void prepared.then(
-        ({ failure }) => failure !== undefined && this.prepared.delete(shared),
-        () => this.prepared.delete(shared),
-      );
+    const built = await this.buildIn(folder, { ...failed, tools });
+    const { usual, fresh } = this.folders;
+    if (built.kind === 'built' && !isStarted && fresh.get(language.id) === folder) {
+      // The usual folder or a cache may stay damaged, so later builds begin here.
+      const replaced = usual.get(language.id);
+      usual.set(language.id, folder);
+      fresh.delete(language.id);
+      await replaced?.retire();
     }
-    return prepared;
+    return built;
   }
 
-  private async restoreOrBuild(tools: Tools, prepare: readonly string[], shared: string): Promise<Ending> {
-    const build = (): Promise<Ending> => this.buildShared(tools, prepare, `${shared}-sources`);
-    if (this.cache === undefined) return build();
-    const { language, installation, driver } = tools;
-    const entry = await entryFor(path.join(this.cache, language.id), driver, [prepare, installation.version]);
-    if (await restore(entry, shared)) return { failure: undefined, isTimedOut: false, stdout: '', stderr: '' };
-    const ending = await build();
-    if (ending.failure === undefined) await save(shared, entry);
-    return ending;
+  private async tryEmpty(folder: BuildFolder, tools: Tools, isStarted: boolean): Promise<BuildFailure | undefined> {
+    const empty = await folder.build({ tools, project: emptyProject(tools.language), start: USUAL_START });
+    if (empty.kind !== 'built') return empty.kind === 'failed' ? (empty.ifMachine ?? empty) : empty;
+    const fault = isStarted ? await this.tryStart(folder, empty.command, tools) : undefined;
+    await folder.remove(empty.command.folder);
+    return fault;
   }
 
-  /**
-   * Runs the shared build, which only Java has. Its sources get their package here, because the learner's `Dsim.java`
-   * has none.
-   */
-  private async buildShared(tools: Tools, prepare: readonly string[], folder: string): Promise<Ending> {
-    const { language } = tools;
-    const driver = await this.readDriver(language, await readdir(tools.driver));
-    const copies = driver.map((file) => ({ ...file, text: `package ${DRIVER_PACKAGE}; ${file.text}` }));
-    await writeFiles(folder, withSourceList(copies, language, prepare));
-    const compile = (command: readonly string[]): Promise<Ending> =>
-      this.run(fillCommand(tools, command, folder, { entry: language.entry, copies }));
-    const ending = await compile(prepare);
-    if (ending.failure === undefined || ending.isTimedOut || language.speedUp === undefined) return ending;
-    return compile(prepare.filter((argument) => argument !== language.speedUp));
+  /** Starts a program without any event, so that a driver ends at once. */
+  private async tryStart(
+    folder: BuildFolder,
+    command: ProgramCommand,
+    tools: Tools,
+  ): Promise<BuildFailure | undefined> {
+    const ending = await folder.run(command);
+    if (ending.failure === undefined) return undefined;
+    this.installations.clear();
+    return unableAfter(ending, tools);
   }
 
-  private run({ file, args, folder, env }: ProgramCommand): Promise<Ending> {
-    return runToEnd([file, ...args], { cwd: folder, env, timeout: BUILD_MS, signal: this.disposal.signal });
+  private async buildIn(folder: BuildFolder, order: BuildOrder, isWarm?: boolean): Promise<Built> {
+    const built = await folder.build(order, isWarm);
+    if (built.kind === 'built') this.programs.set(built.command.folder, { order, folder });
+    return built;
+  }
+
+  /** Returns one of a language's two folders, and replaces it first if it has been damaged. */
+  private async folderFor(kind: 'usual' | 'fresh', tools: Tools): Promise<BuildFolder> {
+    const { id } = tools.language;
+    const known = this.folders[kind].get(id);
+    if (known && !(await known.isIntact())) await this.retire(kind, tools, known);
+    let folder = this.folders[kind].get(id);
+    if (!folder) {
+      folder = new BuildFolder({ ...this.options, isFresh: kind === 'fresh' });
+      this.folders[kind].set(id, folder);
+      this.allFolders.push(folder);
+    }
+    return folder;
+  }
+
+  private async retire(kind: 'usual' | 'fresh', { language }: Tools, folder: BuildFolder): Promise<void> {
+    if (this.folders[kind].get(language.id) !== folder) return;
+    this.folders[kind].delete(language.id);
+    await folder.retire();
   }
 
   private async toolsOf(language: Language): Promise<Tools> {
-    const chosen = this.chosen();
+    const chosen = (await this.options.chosen?.(language)) ?? {};
     const key = JSON.stringify([language.id, chosen]);
     const finding = this.installations.get(key) ?? findInstallation(language, chosen);
     this.installations.set(key, finding);
-    const installation = await finding;
+    const { warning, ...installation } = await finding;
     // A missing toolchain may be installed by the next run.
     if (installation.problem !== undefined) this.installations.delete(key);
+    if (warning !== undefined && !this.warnings.has(warning)) {
+      this.warnings.add(warning);
+      this.options.warn?.(warning);
+    }
     return { language, installation, driver: path.join(this.languages, language.id) };
   }
 
-  /** Ends a use of a program, and deletes the oldest that nobody uses if there are too many. */
-  private async forget(key: string): Promise<void> {
-    this.uses.set(key, (this.uses.get(key) ?? 0) - 1);
-    const oldest = [...this.built.keys()].find((each) => this.uses.get(each) === 0);
-    if (this.built.size <= KEPT || oldest === undefined) return;
-    this.built.delete(oldest);
-    this.uses.delete(oldest);
-    await this.remove(oldest);
+  /** Ends a use of a build, and forgets the oldest one that nobody uses if there are too many. */
+  private async endUse(build: Build): Promise<void> {
+    build.uses--;
+    const kept = [...this.kept.values()];
+    if (!kept.includes(build)) return this.forget(build);
+    const oldest = kept.find(({ uses }) => uses === 0);
+    if (oldest && kept.length > KEPT) await this.forget(oldest);
   }
 
-  /** Deletes a folder of the builder's. If the disk doesn't allow that, grading still goes on. */
-  private async remove(folder: string): Promise<void> {
-    // A compiler may write one last file.
-    const options = { recursive: true, force: true, maxRetries: 3 };
-    await this.place?.then((place) => rm(path.join(place, folder), options)).catch(() => undefined);
+  /** Keeps later runs from sharing a build, and deletes its program unless that is still in use. */
+  private async forget(build: Build): Promise<void> {
+    for (const [key, each] of this.kept) if (each === build) this.kept.delete(key);
+    const built = build.uses === 0 ? await build.final : undefined;
+    if (built?.kind === 'built') await this.remove(built.command);
+  }
+
+  private async remove({ folder }: ProgramCommand): Promise<void> {
+    const program = this.programs.get(folder);
+    this.programs.delete(folder);
+    await program?.folder.remove(folder);
   }
 }
 
-async function writeFiles(folder: string, files: readonly SourceFile[]): Promise<void> {
-  await mkdir(folder, { recursive: true });
-  for (const { path: file, text } of files) {
-    const target = path.join(folder, file);
-    await mkdir(path.dirname(target), { recursive: true });
-    await writeFile(target, text);
-  }
+const STOPPED = { kind: 'unable', message: 'The build was stopped.' } as const;
+
+function isCodeFailure(built: Built): boolean {
+  return built.kind === 'failed' && !built.isTimedOut;
+}
+
+function emptyProject(language: Language): Project {
+  return findProject(language, [{ path: language.entry, text: language.empty ?? '' }], []);
 }

@@ -2,7 +2,7 @@
 import { lstatSync, readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import type { Language } from './language.ts';
+import type { Toolchain } from './language.ts';
 import { USUAL_FOLDERS } from './usual-folders.ts';
 
 /** Environment variables. */
@@ -14,43 +14,81 @@ export interface Candidate {
   readonly isOnPath: boolean;
 }
 
+/** A program or an installation's folder that the user has named. */
+export interface Choice {
+  readonly place: string;
+  /** Where the user has named it, as the subject of a sentence. */
+  readonly origin: string;
+}
+
 /** Without a JDK or Apple's developer tools, these open an installer. What they would start is in a usual folder. */
 const MAC_STUBS = ['/usr/bin/javac', '/usr/bin/python3'];
 
 /** The variable that names the user's choice of programs or installation folders, in a list like the PATH. */
-export function variableFor({ id }: Pick<Language, 'id'>): string {
+function variableFor(id: string): string {
   return `DSIM_${id.toUpperCase()}`;
 }
 
+/** Reads the user's choice for a language. @param chosen variables that replace those of the environment */
+export function readChoices(id: string, chosen: Variables = {}): readonly Choice[] {
+  const variable = variableFor(id);
+  const read = variable in chosen ? (name: string) => chosen[name] : readVariable;
+  const origins = listIn(read(`${variable}_ORIGINS`));
+  return listIn(read(variable)).map((place, index) => ({ place, origin: origins[index] ?? variable }));
+}
+
+/** Writes choices as the variables that `readChoices` reads, so that they also reach threads and terminals. */
+export function writeChoices(id: string, choices: readonly Choice[]): Readonly<Record<string, string>> {
+  const list = (key: keyof Choice): string => choices.map((choice) => choice[key]).join(path.delimiter);
+  return choices.length === 0
+    ? {}
+    : { [variableFor(id)]: list('place'), [`${variableFor(id)}_ORIGINS`]: list('origin') };
+}
+
+/** On Windows, names ignore case, but not in a thread's copy of the environment, which has `Path` for `PATH`. */
+export function readVariable(name: string): string | undefined {
+  const { env, platform } = process;
+  const isSame = (each: string): boolean => platform === 'win32' && each.toUpperCase() === name.toUpperCase();
+  return env[name] ?? env[Object.keys(env).find(isSame) ?? name];
+}
+
+/** Finds the programs that a choice may mean. */
+export function* findChosen({ commands }: Toolchain, place: string): Generator<Candidate> {
+  const name = path.basename(place);
+  if (name === place) return yield* lookIn(listPath(), true, [[name]]);
+  yield* lookIn([path.dirname(place)], false, [[name]]);
+  yield* lookIn([path.join(place, 'bin'), path.join(place, 'Scripts'), place], false, commands);
+}
+
 /**
- * Finds the user's choice, then what is on the PATH, in a variable such as `JAVA_HOME`, and in the usual folders. It
- * only looks as far as the caller asks.
- * @param chosen variables that go before those of the environment
+ * Finds what is on the PATH, in a variable such as `JAVA_HOME`, and in the usual folders. It only looks as far as the
+ * caller asks.
  */
-export function* findCandidates({ id, toolchain }: Language, chosen: Variables): Generator<Candidate> {
-  const { commands = [], home } = toolchain ?? {};
-  const onPath = listIn(process.env['PATH']).filter((folder) => path.isAbsolute(folder));
-  function* lookIn(folders: readonly string[], isOnPath: boolean, wanted = commands): Generator<Candidate> {
-    for (const [name = '', ...args] of wanted)
-      for (const folder of folders) {
-        const file = path.join(folder, withExtension(name));
-        const isStub = process.platform === 'darwin' && MAC_STUBS.includes(file);
-        if (!isStub && mayBeProgram(file)) yield { command: [file, ...args], isOnPath };
-      }
+export function* findCandidates(id: string, { commands, versioned, home }: Toolchain): Generator<Candidate> {
+  function* search(folders: readonly string[], isOnPath: boolean): Generator<Candidate> {
+    yield* lookIn(folders, isOnPath, commands);
+    if (versioned === undefined) return;
+    const pattern = new RegExp(String.raw`${versioned}(?:\.exe)?$`);
+    for (const folder of folders)
+      for (const name of listNewestFirst(folder)) if (pattern.test(name)) yield* lookIn([folder], isOnPath, [[name]]);
   }
-  const variable = variableFor({ id });
-  for (const place of [...listIn(chosen[variable]), ...listIn(process.env[variable])]) {
-    const name = path.basename(place);
-    if (name === place) yield* lookIn(onPath, true, [[name]]);
-    else {
-      yield* lookIn([path.dirname(place)], false, [[name]]);
-      yield* lookIn([path.join(place, 'bin'), path.join(place, 'Scripts'), place], false);
-    }
-  }
-  yield* lookIn(onPath, true);
-  for (const folder of listIn(home && process.env[home])) yield* lookIn([path.join(folder, 'bin')], false);
+  yield* search(listPath(), true);
+  for (const folder of listIn(home && readVariable(home))) yield* search([path.join(folder, 'bin')], false);
   const { unix = [], [process.platform]: own = [] } = USUAL_FOLDERS[id] ?? {};
-  for (const pattern of process.platform === 'win32' ? own : [...own, ...unix]) yield* lookIn(expand(pattern), false);
+  for (const pattern of process.platform === 'win32' ? own : [...own, ...unix]) yield* search(expand(pattern), false);
+}
+
+function* lookIn(folders: readonly string[], isOnPath: boolean, commands: Toolchain['commands']): Generator<Candidate> {
+  for (const [name = '', ...args] of commands)
+    for (const folder of folders) {
+      const file = path.join(folder, withExtension(name));
+      const isStub = process.platform === 'darwin' && MAC_STUBS.includes(file);
+      if (!isStub && mayBeProgram(file)) yield { command: [file, ...args], isOnPath };
+    }
+}
+
+function listPath(): readonly string[] {
+  return listIn(readVariable('PATH')).filter((folder) => path.isAbsolute(folder));
 }
 
 /** Windows allows quotes around an entry. */
@@ -58,11 +96,11 @@ function listIn(value = ''): readonly string[] {
   return value.split(path.delimiter).flatMap((entry) => entry.replace(/^"(.*)"$/, '$1') || []);
 }
 
-function withExtension(name: string): string {
+export function withExtension(name: string): string {
   return process.platform === 'win32' && !/\.exe$/i.test(name) ? `${name}.exe` : name;
 }
 
-function mayBeProgram(file: string): boolean {
+export function mayBeProgram(file: string): boolean {
   try {
     return lstatSync(file, { throwIfNoEntry: false })?.isDirectory() === false;
   } catch (error) {
@@ -74,7 +112,7 @@ function mayBeProgram(file: string): boolean {
 /** The folders that match a pattern of `USUAL_FOLDERS`, the newest version first. */
 function expand(pattern: string): readonly string[] {
   const [start = '', ...names] = pattern.split('/');
-  const root = start === '' ? '/' : start === '~' ? homedir() : process.env[start.slice(1)];
+  const root = start === '' ? '/' : start === '~' ? homedir() : readVariable(start.slice(1));
   return names.reduce(
     (folders, name) => folders.flatMap((folder) => matchesIn(folder, name).map((each) => path.join(folder, each))),
     root ? [root] : [],
@@ -82,10 +120,14 @@ function expand(pattern: string): readonly string[] {
 }
 
 function matchesIn(folder: string, name: string): readonly string[] {
-  if (!name.endsWith('*')) return [name];
+  return name.endsWith('*') ? listNewestFirst(folder).filter((each) => each.startsWith(name.slice(0, -1))) : [name];
+}
+
+function listNewestFirst(folder: string): readonly string[] {
   try {
-    const names = readdirSync(folder).filter((each) => each.startsWith(name.slice(0, -1)));
-    return names.sort(new Intl.Collator('en', { numeric: true }).compare).reverse();
+    return readdirSync(folder)
+      .sort(new Intl.Collator('en', { numeric: true }).compare)
+      .reverse();
   } catch {
     return [];
   }

@@ -7,7 +7,8 @@
  */
 type Patterns = Readonly<Record<string, readonly string[]>>;
 
-const CONDA = ['~/miniconda3', '~/anaconda3', '~/miniforge3'];
+const condaIn = (...parents: readonly string[]): readonly string[] =>
+  parents.flatMap((parent) => ['miniconda3', 'anaconda3', 'miniforge3', 'conda'].map((name) => `${parent}/${name}`));
 const JDK_VENDORS = ['Eclipse Adoptium', 'Microsoft', 'Java', 'Amazon Corretto', 'Zulu', 'BellSoft'];
 
 export const USUAL_FOLDERS: Readonly<Record<string, Patterns>> = {
@@ -19,7 +20,7 @@ export const USUAL_FOLDERS: Readonly<Record<string, Patterns>> = {
       '$SystemDrive/Python3*',
       '~/scoop/apps/python*/current',
       '~/.pyenv/pyenv-win/versions/*',
-      ...CONDA,
+      ...condaIn('~', '$ProgramData'),
     ],
     darwin: [
       '/Library/Frameworks/Python.framework/Versions/*/bin',
@@ -28,7 +29,12 @@ export const USUAL_FOLDERS: Readonly<Record<string, Patterns>> = {
       '/Library/Developer/CommandLineTools/usr/bin',
       '/Applications/Xcode.app/Contents/Developer/usr/bin',
     ],
-    unix: ['/usr/local/bin', '~/.local/bin', '~/.pyenv/versions/*/bin', ...CONDA.map((folder) => `${folder}/bin`)],
+    unix: [
+      '/usr/local/bin',
+      '~/.local/bin',
+      '~/.pyenv/versions/*/bin',
+      ...condaIn('~', '/opt').map((folder) => `${folder}/bin`),
+    ],
   },
   java: {
     win32: [
@@ -47,6 +53,7 @@ export const USUAL_FOLDERS: Readonly<Record<string, Patterns>> = {
   go: {
     win32: ['$ProgramFiles/Go/bin', '~/scoop/apps/go/current/bin', '~/sdk/go*/bin'],
     darwin: ['/opt/homebrew/bin'],
-    unix: ['/usr/local/go/bin', '/usr/local/bin', '/usr/lib/go-*/bin', '/snap/bin', '~/sdk/go*/bin'],
+    // The go in /snap/bin prints nothing to a child of VS Code's own snap.
+    unix: ['/usr/local/go/bin', '/usr/local/bin', '/usr/lib/go-*/bin', '/snap/go/current/bin', '~/sdk/go*/bin'],
   },
 };

@@ -54,9 +54,10 @@ describe('a program in a process of its own', () => {
     ],
     'returns other values each time': [['{ value: n }'], differs('hand_off returns', '2:5')],
     'differs only after it fails': [
-      [`{ did: [['print', n > 3 && n, [['save', ${HERE}, 3]]]] }`],
-      differs('save prints', '3:3'),
+      [`{ did: [['set', 'k', String(n > 3 && n), [['save', ${HERE}, 3]]]] }`],
+      differs('save writes to the disk', '3:3'),
     ],
+    'prints other values each time': [[`{ value: 'right', did: [['print', n]] }`], 'passed: '],
     'ends while its runs are compared': [
       ['null'],
       'crashed: Your program ended while hand_off was running (exit code 0). @a:2:5',
@@ -129,7 +130,7 @@ describe('a program in a process of its own', () => {
       'f sends a message: [1,"a","b"], [1,2,3]',
     );
     for (const kind of ['timer', 'alarm']) assert.equal(first(`["${kind}",1,2]`, ''), 'f sets a timer: 2, undefined');
-    assert.equal(first('["print",["g","a",2,0],["g",1,2]]', '["print",1]'), 'f prints: ["g",1,2], undefined');
+    assert.equal(first('["send",["g","a",2,0],["g",1,2]]', '["send",1]'), 'f sends a message: ["g",1,2], undefined');
   });
 });
 

@@ -1,5 +1,14 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { entryFor, restore, save } from '../../../../src/course/grader/languages/build-cache.ts';
@@ -25,6 +34,18 @@ describe('the cache of shared builds', () => {
     writeFileSync(at('sources', 'A'), 'changed');
     assert.deepEqual([await restore(await entry(), at('other')), existsSync(at('other'))], [false, false]);
   });
+
+  for (const [damage, act] of [
+    ['deleted', rmSync],
+    ['changed', (file: string) => writeFileSync(file, 'BUILT')],
+  ] as const)
+    it(`doesn't restore a build of which a file was ${damage}, and replaces it`, async () => {
+      await save(at('built'), await entry());
+      act(at(globSync('cache/java/*/*/A', { cwd: root })[0]));
+      assert.deepEqual([await restore(await entry(), at('copy')), existsSync(at('copy'))], [false, false]);
+      await save(at('built'), await entry());
+      assert.ok(await restore(await entry(), at('copy')));
+    });
 
   it('keeps only the latest build, even if it is saved twice', async () => {
     for (const version of ['17', '21', '21']) await save(at('built'), await entry(version));

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { findErrorLine } from '../../../../src/course/grader/child-process.ts';
-import { unableAfter } from '../../../../src/course/grader/languages/build-failure.ts';
-import { java } from '../../../../src/course/grader/languages/language.ts';
+import { findCause } from '../../../../src/course/grader/languages/cause.ts';
 
 describe("a JVM's notes", () => {
   const stderr = [
@@ -14,7 +13,7 @@ describe("a JVM's notes", () => {
   ].join('\r\n');
 
   it("don't displace the cause of a failed build", () =>
-    assert.match(unableAfter({ stdout: '', stderr }, java).message, /It reports "error: Invalid filename: \?\?"\./));
+    assert.equal(findCause({ stdout: '', stderr }), 'error: Invalid filename: ??'));
 
   it("don't displace the cause of a crash", () => assert.equal(findErrorLine(stderr), 'error: Invalid filename: ??'));
 });

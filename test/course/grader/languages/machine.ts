@@ -10,8 +10,8 @@ import { java } from '../../../../src/course/grader/languages/language.ts';
 import { ProcessGroup } from '../../../../src/shared/os/process-group.ts';
 import { prepareReaper } from '../../../../src/shared/os/reaper.ts';
 
-/** What a tool prints and its exit code, or what happens while it hangs. */
-export type Answer = readonly [stdout: string, stderr?: string, code?: number] | (() => unknown);
+/** What a tool prints and its exit code. A function may return that, and otherwise the tool hangs. */
+export type Answer = readonly [stdout: string, stderr?: string, code?: number] | ((options: SpawnOptions) => unknown);
 
 export const JAVAC_PROBE = ['javac', ...java.toolchain!.probe.args].join(' ');
 
@@ -22,7 +22,7 @@ const BIN = path.resolve('/made-up');
 export function hidePrograms(except?: string): { restore(): void } {
   const { lstatSync } = fs;
   const hidden = mock.method(fs, 'lstatSync', (file: string, options?: object) => {
-    if (!/^(?:python3?|py|javac|go)(?:\.exe)?$/.test(path.basename(String(file)))) return lstatSync(file, options);
+    if (!/^(?:python[\d.]*|py|javac?|go)(?:\.exe)?$/.test(path.basename(String(file)))) return lstatSync(file, options);
     return path.dirname(file) === except ? { isDirectory: () => false } : undefined;
   });
   syncBuiltinESMExports();
@@ -43,11 +43,12 @@ export function fakeMachine() {
     const command = [path.dirname(file) === BIN ? path.basename(file, '.exe') : file, ...args].join(' ');
     machine.started.push(command);
     machine.options = options;
-    const [, answer] = Object.entries(machine.tools).find(([start]) => command.startsWith(start)) ?? [];
+    const [, tool] = Object.entries(machine.tools).find(([start]) => command.startsWith(start)) ?? [];
     const child = Object.assign(new EventEmitter(), { stdout: new PassThrough(), stderr: new PassThrough() });
     setImmediate(() => {
-      if (!answer) return child.emit('error', { code: 'ENOENT' });
-      if (typeof answer === 'function') return answer();
+      if (!tool) return child.emit('error', { code: 'ENOENT' });
+      const answer = typeof tool === 'function' ? tool(options) : tool;
+      if (!Array.isArray(answer)) return undefined;
       child.stdout.emit('data', answer[0]);
       child.stderr.emit('data', answer[1] ?? '');
       return child.emit('close', answer[2] ?? 0, null);

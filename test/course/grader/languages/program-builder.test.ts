@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { mock } from 'node:test';
@@ -20,6 +20,15 @@ const INSTALLED: Record<string, Answer> = {
   'python3 -S': ['Python 3.12\nat /real'],
   '': [''],
 };
+
+/** A compiler that fails for every solution but the empty one. */
+function failingForCode(stdout: string, stderr: string): Answer {
+  return ({ cwd }) => {
+    const entry = [go, java].find((each) => existsSync(path.join(cwd, each.entry)));
+    const isEmpty = entry && readFileSync(path.join(cwd, entry.entry), 'utf8').includes(entry.empty);
+    return isEmpty || /java-[^\\/]*$/.test(cwd) ? [''] : [stdout, stderr, 1];
+  };
+}
 
 describe('the builder of programs', () => {
   const machine = fakeMachine();
@@ -56,7 +65,7 @@ describe('the builder of programs', () => {
     await complaint(compiled);
     assert.equal(kept(), 'afhijkl');
     for (const name of 'mnopqrs') await complaint(compiled, name);
-    assert.deepEqual([kept(), readdirSync(path.dirname(class_[0]!.folder)).length], ['a', 8]);
+    assert.deepEqual([kept(), readdirSync(path.dirname(class_[0]!.folder)).length], ['a', 1]);
     await builder.dispose();
     assert.equal(kept(), '');
   });
@@ -110,14 +119,22 @@ describe('the builder of programs', () => {
   });
 
   it("fills in a language's command, and passes on only what toolchains need of the environment", async () => {
-    const names = `PATH HOME USERPROFILE LOCALAPPDATA SystemRoot TEMP TMP TMPDIR JAVA_HOME GOROOT GOCACHE GOTMPDIR GOENV
+    const names = `PATH HOME USERPROFILE LOCALAPPDATA SystemRoot TEMP TMP TMPDIR JAVA_HOME GOROOT GOCACHE GOTMPDIR
       XDG_CACHE_HOME XDG_CONFIG_HOME APPDATA`.split(/\s+/);
     const [{ env }, passed] = [process, Object.fromEntries(names.map((name) => [name, tmpdir()]))];
     process.env = { ...passed, EDITOR: 'vi' };
     const own = { ...text, run: ['{tool}', '-m{memory}'], env: { ...go.env, ...python.env } };
     const built = await builder.build(own, [], { memory: 7, tool: 'x' }).finally(() => (process.env = env));
     assert.ok(built.kind === 'built');
-    const inGo = { GO111MODULE: 'off', GOFLAGS: '', GOMAXPROCS: '2', GOMEMLIMIT: '7MiB', GOGC: '400' };
+    const inGo = {
+      GO111MODULE: 'off',
+      GOENV: 'off',
+      CGO_ENABLED: '0',
+      GOFLAGS: '',
+      GOMAXPROCS: '2',
+      GOMEMLIMIT: '7MiB',
+      GOGC: '400',
+    };
     const inPython = { PYTHONHASHSEED: '0', PYTHONDONTWRITEBYTECODE: '1', PYTHONUTF8: '1', TZ: 'UTC' };
     assert.deepEqual(built.command.env, {
       ...passed,
@@ -141,14 +158,10 @@ describe('the builder of programs', () => {
 
   it("reports a compiler's first complaint about the learner's files", async () => {
     const advice = 'The tests run without installed packages: use the standard library and your own files.';
-    // What all solutions in Java share has to be built first.
-    await build('', java);
-    // The empty solution, which shows that Go works, has to be built first, too.
-    await builder.findRuntimeFault(go, await build('', go));
     for (const [language, stdout, stderr, expected] of [
       [compiled, 'a.x:13:1: more', 'c.x:1:1: ours\n./a.x:12:5: undefined: x', 'in/a.x:12:5 undefined: x'],
       [compiled, 'b.x:7: bad\nf();\nmore', '', 'b.x:7:1 bad'],
-      [go, '', '.x:1: no linker\nat all', 'solution.go:1:1 .x:1: no linker'],
+      [go, '', '# _/tmp/a\nno linker\n\tat all', 'solution.go:1:1 no linker'],
       [
         go,
         '',
@@ -171,8 +184,8 @@ describe('the builder of programs', () => {
       [compiled, '', 'C:\\work\\in\\b.x:2: error: bad', 'in/b.x:2:1 bad'],
       [compiled, '', '', 'solution.txt:1:1 "cc" exited with code 1.'],
     ] as const) {
-      machine.tools[''] = [stdout, stderr, 1];
-      assert.equal(await complaint(language, expected), expected);
+      machine.tools[''] = failingForCode(stdout, stderr);
+      assert.equal(await complaint(language, `func main() {} // ${expected}`), expected);
     }
   });
 
@@ -180,14 +193,14 @@ describe('the builder of programs', () => {
     machine.tools = {};
     assert.match(await complaint(go), /^unable: This needs Go 1\.19 /);
     machine.tools = { ...INSTALLED, '': ['', 'build cache is required, but could not be located', 1] };
-    assert.match(await complaint(go), /^unable: Go has no folder for its build cache\. Set GOCACHE /);
+    assert.match(await complaint(go), /^unable: Go doesn't work on this machine.*: build cache is required, but/);
     machine.tools = INSTALLED;
     assert.equal(await complaint(go), 'built');
   });
 
   it('tries again after a failure to build what solutions share', async () => {
     machine.tools[''] = ['', 'disk full', 1];
-    assert.match(await complaint(java), /^unable: Java doesn't work on this machine.*"disk full"/);
+    assert.match(await complaint(java), /^unable: Java doesn't work on this machine.*It reports: disk full$/);
     machine.tools = INSTALLED;
     assert.equal(await complaint(java), 'built');
   });
@@ -204,9 +217,9 @@ describe('the builder of programs', () => {
 
   it("blames the machine if a runtime doesn't start without the solution, or a disk is full", async () => {
     const command = await build('', java);
-    assert.equal(await builder.findRuntimeFault(java, command), undefined);
+    assert.equal(await builder.findRuntimeFault(command), undefined);
     machine.tools[''] = ['', 'write /tmp/a: no space left on device', 1];
-    assert.match(await builder.findRuntimeFault(java, command), /^Java doesn't work on this machine/);
+    assert.match(await builder.findRuntimeFault(command), /^Java doesn't work on this machine/);
     assert.match(await complaint(java, 'another'), /^unable: The solution can't be built in /);
     assert.match(await complaint(go), /^unable: The solution can't be built in /);
   });
@@ -215,7 +228,7 @@ describe('the builder of programs', () => {
     await build('', java);
     machine.tools[''] = ['', 'Solution.java:15: error: error while writing Till: No space left on device', 1];
     assert.ok((await complaint(java, 'a')).startsWith(`unable: The solution can't be built in ${tmpdir()},`));
-    machine.tools[''] = ['', 'Solution.java:1: error: bad\nf() // Then: No space left on device\n^', 1];
+    machine.tools[''] = failingForCode('', 'Solution.java:1: error: bad\nf() // Then: No space left on device\n^');
     assert.equal(await complaint(java, 'b'), 'Solution.java:1:1 bad');
   });
 
@@ -244,15 +257,109 @@ describe('the builder of programs', () => {
   it("blames the machine for a crash in Go only if an empty solution doesn't start either", async () => {
     const command = await build('', go);
     machine.tools = { [command.file]: ['', 'panic: in init()', 2], ...INSTALLED };
-    assert.equal(await builder.findRuntimeFault(go, command), undefined);
+    assert.equal(await builder.findRuntimeFault(command), undefined);
     machine.tools[''] = ['', 'fatal error: failed to reserve page summary memory', 2];
-    assert.match(await builder.findRuntimeFault(go, command), /^Go doesn't work on this machine.*failed to reserve/);
+    assert.match(await builder.findRuntimeFault(command), /^Go doesn't work on this machine.*failed to reserve/);
   });
 
   it("blames the machine if it refuses to start the solution's own program", async () => {
     const command = await build('', go);
     machine.tools = { [command.file]: ['', 'blocked by policy', 1], ...INSTALLED };
-    assert.match(await builder.findRuntimeFault(go, command, true), /^Go doesn't work on this machine.*by policy/);
+    assert.match(await builder.findRuntimeFault(command, true), /^Go doesn't work on this machine.*by policy/);
+  });
+
+  describe('after a failed build', () => {
+    const ERROR = ['', 'solution.go:2:1: bad', 1] as const;
+    /** Answers Go's builds in turn, and then lets them work. @returns where each one ran, and with which cache */
+    function answer(...answers: Answer[]) {
+      const builds: { root: string; cache: string | undefined }[] = [];
+      const compile = ({ cwd, env }) => (
+        builds.push({ root: path.dirname(cwd), cache: env.GOCACHE }),
+        answers.shift() ?? ['']
+      );
+      machine.tools = { 'go build': compile, ...INSTALLED };
+      return builds;
+    }
+
+    it('tries an empty program and then the code, in a fresh folder with its own cache, and stays there', async () => {
+      const builds = answer(ERROR);
+      assert.equal(await complaint(go), 'built');
+      assert.equal(await complaint(go, 'edited'), 'built');
+      const [first, ...later] = builds;
+      const fresh = { root: later[0].root, cache: path.join(later[0].root, 'cache') };
+      assert.deepEqual(later, [fresh, fresh, fresh]);
+      assert.equal(existsSync(first.root), false);
+    });
+
+    it('blames the code if it fails again, and remembers that', async () => {
+      const builds = answer(['', 'file in use', 1], [''], ERROR);
+      assert.deepEqual([await complaint(go), await complaint(go)], ['solution.go:2:1 bad', 'solution.go:2:1 bad']);
+      assert.equal(builds.length, 3);
+    });
+
+    it("doesn't blame it for a fault that lasts two builds, and begins anew after that", async () => {
+      const builds = answer(ERROR, ERROR, ERROR);
+      assert.match(await complaint(go), /^unable: Go doesn't work on this machine.*It reports: solution.go:2:1: bad$/);
+      assert.equal(await complaint(go), 'built');
+      assert.notEqual(builds[3].root, builds[1].root);
+    });
+
+    it("doesn't blame it if the compiler says nothing", async () => {
+      answer(['', '', 1], [''], ['', '', 1]);
+      assert.match(await complaint(go), /^unable: Go doesn't work on this machine.*exited with code 1\.$/);
+    });
+
+    it("leaves the build's folder out of a message", async () => {
+      const mixed = ({ cwd }) =>
+        readFileSync(`${cwd}/solution.go`, 'utf8') === go.empty ? [''] : ['', `two packages in ${cwd}`, 1];
+      machine.tools = { 'go build': mixed, ...INSTALLED };
+      assert.equal(await complaint(go, 'func main() {}'), 'solution.go:1:1 two packages in .');
+    });
+
+    for (const [outcome, answers, withdrawals] of [
+      ['built', [ERROR], 1],
+      ['unable', [ERROR, ERROR, ERROR, ERROR], 1],
+      ['failed', [ERROR, [''], ERROR], 0],
+    ] as const)
+      it(`returns the error before the second try if it's asked to, and withdraws it if that is ${outcome}`, async () => {
+        const builds = answer(...answers);
+        const [files, onWithdrawn] = [[{ path: go.entry, text: '' }], mock.fn()];
+        assert.equal((await builder.build(go, files, undefined, onWithdrawn)).message, 'bad');
+        assert.equal(builds.length, 1);
+        assert.equal((await builder.build(go, files)).kind, outcome);
+        assert.equal(onWithdrawn.mock.callCount(), withdrawals);
+      });
+
+    it('advises a reinstallation only if a program of the installation is missing', async () => {
+      machine.tools = { [JAVAC_PROBE]: ['javac 21', 'java.home = /gone'] };
+      assert.match(await complaint(java), /bin.javac is missing, so reinstall Java\. Install a JDK/);
+    });
+  });
+
+  it('builds a program anew if one of its files has changed, or if it has failed to start', async () => {
+    const first = await build('a');
+    writeFileSync(path.join(first.folder, 'written by the program'), '');
+    assert.equal((await build('a')).folder, first.folder);
+    writeFileSync(path.join(first.folder, text.entry), 'damaged');
+    const second = await build('a');
+    const { command: third } = await builder.rebuild(second);
+    const all = [first, second, third, await build('a')];
+    assert.equal(new Set(all.map(({ folder }) => folder)).size, 4);
+    for (const command of [first, ...all]) await builder.release(command);
+    assert.deepEqual(
+      all.map(({ folder }) => existsSync(folder)),
+      [false, false, false, true],
+    );
+  });
+
+  it('warns once of a choice that it has passed over', async () => {
+    const warn = mock.fn();
+    builder = new ProgramBuilder(LANGUAGES, { chosen: () => ({ DSIM_GO: 'gone' }), warn });
+    for (const code of 'ab') await build(code, go);
+    assert.deepEqual(
+      warn.mock.calls.map((call) => call.arguments),
+      [['DSIM_GO names gone, which is no installation of Go.\nThe tests use Go 1.22 instead.']],
+    );
   });
 
   it('ends a compiler after three minutes, or when it is disposed of', async () => {
@@ -263,7 +370,7 @@ describe('the builder of programs', () => {
     machine.tools = INSTALLED;
     assert.equal(await complaint(compiled), 'built');
     machine.tools = { cc: () => builder.dispose() };
-    assert.equal(await complaint(compiled, 'another'), 'solution.txt:1:1 "cc" was ended by SIGKILL.');
+    assert.equal(await complaint(compiled, 'another'), 'unable: The build was stopped.');
     assert.equal(await complaint(text), 'unable: The build was stopped.');
   });
 

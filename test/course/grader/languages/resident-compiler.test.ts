@@ -75,9 +75,9 @@ describe("Java's resident compiler", () => {
 
   it('reports the same error as javac, and then builds the corrected code with its findings', async () => {
     const wrong = [file('Solution.java', 'class Solution {\n  int größe = "ü";\n}')];
-    const failure = await warm.build(java, wrong);
+    const failure = await warm.build(java, wrong, undefined, () => undefined);
     assert.equal(failure.kind, 'failed');
-    assert.deepEqual(failure, await cold.build(java, wrong));
+    assert.deepEqual(failure, await cold.build(java, wrong, undefined, () => undefined));
     const text = 'class Solution { boolean f(String a) { return a == "a"; } }';
     const { folder } = (await warm.build(java, [file('Solution.java', text)])).command;
     assert.match(readFileSync(path.join(folder, 'dsim-lint.txt'), 'utf8'), /by identity/);

@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { mock } from 'node:test';
 import { go, java, python } from '../../../../src/course/grader/languages/language.ts';
-import { findCandidates } from '../../../../src/course/grader/languages/toolchain-places.ts';
+import { findCandidates, findChosen, readChoices } from '../../../../src/course/grader/languages/toolchain-places.ts';
 import { stopPretending } from '../child/machine.ts';
 
 describe('the places of a toolchain', () => {
@@ -25,7 +25,8 @@ describe('the places of a toolchain', () => {
     mock.method(fs, 'readdirSync', readdir);
     syncBuiltinESMExports();
     try {
-      return [...findCandidates(language, chosen)].map(
+      const named = readChoices(language.id, chosen).flatMap(({ place }) => [...findChosen(language.toolchain, place)]);
+      return [...named, ...findCandidates(language.id, language.toolchain)].map(
         ({ command, isOnPath }) => command.join(' ') + (isOnPath ? '*' : ''),
       );
     } finally {
@@ -44,13 +45,42 @@ describe('the places of a toolchain', () => {
       '/usr/lib/jvm/jdk-8/bin/javac',
       '/home/.sdkman/candidates/java/current/bin/javac',
     ];
-    const env = { PATH: '/first:relative::/second', JAVA_HOME: '/jdk', DSIM_JAVA: '/named/javac17' };
+    const env = { PATH: '/first:relative::/second', JAVA_HOME: '/jdk', DSIM_JAVA: '/first' };
     const files = [...found.map((file) => file.replace('*', '')).sort(), 'relative/javac'];
-    assert.deepEqual(tried(java, 'linux', env, files, { DSIM_JAVA: '/set' }), found);
+    assert.deepEqual(tried(java, 'linux', env, files, { DSIM_JAVA: '/set:/named/javac17' }), found);
   });
 
   it('include a program that the user has named without a folder', () =>
     assert.deepEqual(tried(go, 'linux', { PATH: '/bin', DSIM_GO: 'go1.22' }, ['/bin/go1.22']), ['/bin/go1.22*']));
+
+  it("include Python's versioned names after the plain ones, the newest first", () => {
+    const names = [
+      '/bin/python3',
+      '/bin/python3.9',
+      '/bin/python3.12',
+      '/bin/python3.12-config',
+      '/home/.local/bin/python3.13',
+    ];
+    assert.deepEqual(tried(python, 'linux', { PATH: '/bin' }, names), [
+      '/bin/python3*',
+      '/bin/python3.12*',
+      '/bin/python3.9*',
+      '/home/.local/bin/python3.13',
+    ]);
+  });
+
+  for (const [language, file] of [
+    [python, '/opt/miniconda3/bin/python3'],
+    [go, '/snap/go/current/bin/go'],
+  ] as const)
+    it(`include ${file}`, () => assert.deepEqual(tried(language, 'linux', {}, [file]), [file]));
+
+  it("are found in a thread's copy of the environment, whose names keep their case on Windows", () => {
+    const env = { Path: 'C:\\a', PROGRAMDATA: 'C:\\Data' };
+    const files = ['C:\\a\\python.exe', 'C:\\Data\\anaconda3\\python.exe'];
+    assert.deepEqual(tried(python, 'win32', env, files), [`${files[0]}*`, files[1]]);
+    assert.deepEqual(tried(python, 'linux', { Path: '/bin' }, ['/bin/python3']), []);
+  });
 
   it("leave out a Mac's stub of javac, and have the JDK that it would start", () => {
     const jdk = '/Library/Java/JavaVirtualMachines/temurin-21.jdk/Contents/Home/bin/javac';

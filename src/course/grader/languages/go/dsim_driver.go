@@ -23,7 +23,11 @@ var (
 	dsimEffects   []any
 	dsimLives     = map[int]*dsimLife{}
 	dsimFunctions = map[string]reflect.Value{}
+	// dsimPrinted has what the solution has printed since the last reply. It has been read up to dsimPrintedTo.
+	dsimPrinted   *os.File
 	dsimPrintedTo int64
+	// dsimPrintedAtStart has the output of init and main, which every life shows, as a restarted process would.
+	dsimPrintedAtStart []any
 	// dsimIsTracing is set while the tests replay a failure, and want to know the lines behind each effect.
 	dsimIsTracing bool
 	// dsimBatch has the messages of the last line that haven't been read, and dsimReplies the replies to the others.
@@ -135,7 +139,8 @@ func dsimServe(exports []any) {
 			dsimTypes[dsimKindOf(each)] = each
 		}
 	}
-	os.Stdout = dsimPrinted()
+	dsimReadPrinted()
+	dsimPrintedAtStart = dsimEffects
 	for message := dsimRead(); message != nil; message = dsimRead() {
 		each := dsimEventOf(message)
 		dsimIsTracing = each.Trace
@@ -143,25 +148,14 @@ func dsimServe(exports []any) {
 	}
 }
 
-// dsimPrinted is a file that takes what the solution prints. Each process has its own, since cases run in parallel.
-func dsimPrinted() *os.File {
-	file, err := os.CreateTemp(".", "output")
-	if err != nil {
-		return os.Stderr
-	}
-	// The file stays usable without a name. Windows refuses, and there it goes with the folder.
-	_ = os.Remove(file.Name())
-	return file
-}
-
 // dsimReadPrinted notes the lines that the solution has printed since the last time.
 func dsimReadPrinted() {
-	end, err := os.Stdout.Seek(0, io.SeekCurrent)
+	end, err := dsimPrinted.Seek(0, io.SeekCurrent)
 	if err != nil || end == dsimPrintedTo {
 		return
 	}
 	text := make([]byte, end-dsimPrintedTo)
-	count, _ := os.Stdout.ReadAt(text, dsimPrintedTo)
+	count, _ := dsimPrinted.ReadAt(text, dsimPrintedTo)
 	dsimPrintedTo = end
 	for _, line := range strings.Split(strings.TrimSuffix(string(text[:count]), "\n"), "\n") {
 		dsimEffects = append(dsimEffects, []any{"print", line})
@@ -178,6 +172,9 @@ func dsimWrite(reply map[string]any) {
 	if dsimBatch != "" {
 		dsimReplies = append(dsimReplies, '\t')
 		return
+	}
+	if dsimPrintedTo > 0 && dsimPrinted.Truncate(0) == nil {
+		dsimPrintedTo, _ = dsimPrinted.Seek(0, io.SeekStart)
 	}
 	_, _ = dsimOutput.Write(append(dsimReplies, '\n'))
 	dsimReplies = dsimReplies[:0]
@@ -207,6 +204,7 @@ func dsimAnswer(each dsimEvent) map[string]any {
 	dsimEffects = nil
 	if each.Begin != nil {
 		dsimLives[each.Life] = dsimNewLife(each.Begin)
+		dsimEffects = append(dsimEffects, dsimPrintedAtStart...)
 	}
 	dsimPresent = dsimLives[each.Life]
 	dsimPresent.now = each.Now

@@ -1,7 +1,3 @@
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,8 +19,9 @@ final class DsimDriver {
   private static int event;
 
   public static void main(String[] args) {
+    if (System.getenv("DSIM_READY") != null) System.out.println(System.getenv("DSIM_READY"));
     DsimModules.open();
-    System.setOut(new PrintStream(new Lines(), true, StandardCharsets.UTF_8));
+    DsimOutput.capture();
     DsimTasks.begin(DsimDriver::receive);
   }
 
@@ -122,6 +119,7 @@ final class DsimDriver {
   }
 
   private static void write(String fields) {
+    DsimOutput.endLine();
     DsimWire.write(fields, effects);
     effects.setLength(0);
   }
@@ -160,22 +158,5 @@ final class DsimDriver {
 
   static int number(Object value) {
     return value == null ? 0 : ((Number) value).intValue();
-  }
-
-  /** Collects the solution's output by lines. */
-  private static final class Lines extends OutputStream {
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-
-    @Override
-    public void write(int letter) {
-      if (letter != '\n') {
-        line.write(letter);
-        return;
-      }
-      String text = line.toString(StandardCharsets.UTF_8);
-      line.reset();
-      // A life that ends may still print in a `finally`.
-      DsimLife.running().did("print", text, DsimModules.callers());
-    }
   }
 }

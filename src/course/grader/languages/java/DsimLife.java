@@ -90,7 +90,7 @@ final class DsimLife implements Dsim.Driver {
   /** The solution, which is loaded when it is first needed. */
   DsimModules modules() {
     if (modules == null) {
-      modules = DsimModules.load();
+      modules = DsimOutput.load();
       DsimModules.warn(this);
     }
     return modules;

@@ -171,7 +171,7 @@ final class DsimModules extends ClassLoader {
   /** Describes an error in the form that the tests receive. */
   static Map<String, Object> describe(Throwable error) {
     if (error instanceof OutOfMemoryError) {
-      System.err.println(error);
+      DsimOutput.ERRORS.println(error);
       Runtime.getRuntime().halt(1);
     }
     List<Object> exports = new ArrayList<>();

@@ -37,6 +37,7 @@ final class DsimWire {
     if (effects.length() > 0) replies.append(fields.isEmpty() ? "\"did\":[" : ",\"did\":[").append(effects).append(']');
     replies.append(next < 0 ? "}\n" : "}\t");
     if (next >= 0) return;
+    DsimOutput.markSent();
     try {
       out.write(replies.toString().getBytes(StandardCharsets.UTF_8));
     } catch (IOException error) {

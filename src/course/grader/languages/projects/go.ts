@@ -6,12 +6,15 @@
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { SourceFile } from '../../verdict.ts';
 import { applyEdits } from '../source-text.ts';
+import { shadowPrints } from './go-prints.ts';
 import { isIgnored, readUnit, type Unit } from './go-unit.ts';
 import { fileNameOf, FIT, folderOf, type Layout, type Project } from './layout.ts';
 import { keepLowest, sharedDepth } from './ranking.ts';
 
 /** Takes the place of the package `sync`, whose locks would block outside of virtual time. It is in `go/gopath`. */
 const SYNC_TWIN = 'dsim/sync';
+
+const NO_MAIN = 'There is no func main. As in the starter, main has to call Run with your constructors and functions.';
 
 /** Finds the folder that an import names; undefined if it isn't one of the project's. */
 type Locate = (imported: string, from: Unit) => string | undefined;
@@ -37,7 +40,11 @@ export const goLayout: Layout = {
         entry: entry.path,
         sources: used.map(({ path, text }) => ({ path, text })),
         running: used.map((unit) => ({ path: unit.path, text: unit.code })),
-        copies: used.map((unit) => ({ path: unit.path, text: rewriteImports(unit, locate) })),
+        copies: [
+          ...used.map((unit) => ({ path: unit.path, text: rewriteImports(unit, locate) })),
+          ...shadowPrints(used),
+        ],
+        ...(!main.declared.includes('main') && { flaw: NO_MAIN }),
         placeDriver: ({ path, text }) => ({
           path: (home ?? main).folder + path,
           text: text.replace('package main', `package ${home?.package ?? 'main'}`),

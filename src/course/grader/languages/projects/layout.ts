@@ -22,6 +22,8 @@ export interface Project {
   readonly copies: readonly SourceFile[];
   /** Moves a file of the driver to where this project needs it, if the two are compiled together. */
   readonly placeDriver?: (file: SourceFile) => SourceFile;
+  /** A mistake for which the compiler names no line. It explains such a failure. */
+  readonly flaw?: string;
   /** The same project without the files that it doesn't seem to need. It is built if the whole fails or is refused. */
   readonly pruned?: Project;
 }

@@ -16,7 +16,7 @@ from typing import Any, Callable
 
 import dsim
 
-from . import awaits, scheduler, threads, virtual, wire
+from . import awaits, logs, scheduler, threads, virtual, wire
 from .fitting import Fit, fitter, revive_lost
 from .life import Context, Life, Store
 from .loop import Task
@@ -223,20 +223,6 @@ def end(number: int) -> None:
     life.loop.unregister_tasks()
 
 
-class Output:
-    """Collects the output of `print` by lines."""
-
-    _line = ""
-
-    def write(self, text: str) -> int:
-        *lines, self._line = (self._line + text).split("\n")
-        for line in lines:
-            wire.did("print", line, wire.callers())
-        return len(text)
-
-    def flush(self) -> None: ...
-
-
 def revive_error(error: dict[str, str]) -> BaseException:
     """An error of the tests. If the solution has an error class of that name, it is one of those."""
     own = getattr(wire.exports, error["name"], None)
@@ -257,10 +243,10 @@ def main() -> None:
         from . import debugger
 
         debugger.wait(sys.argv[3])
-    sys.stdout = Output()
     os.linesep = "\n"  # What a solution prints or returns is the same on Windows.
     virtual.install(lambda: read_life().now, lambda: read_life().seed)
     threads.install(is_debugged)
+    logs.install(lambda: present)
     warnings._warn_unawaited_coroutine = awaits.never_awaited
     sys.set_coroutine_origin_tracking_depth(2)
     gc.disable()  # So objects are deleted at the same moment in every run.
@@ -275,10 +261,13 @@ def main() -> None:
         opaque=revive_lost,
     )
     revivers["async"] = AsyncCallback
-    for number, line in enumerate(iter(wire.read, "")):
-        wire.write(answer(line))
-        if number % _EVENTS_BETWEEN_COLLECTIONS == 0:
-            gc.collect()
+    if ready := os.environ.get("DSIM_READY"):
+        os.write(1, f"{ready}\n".encode())
+    with wire.output.capture():
+        for number, line in enumerate(iter(wire.read, "")):
+            wire.write(answer(line))
+            if number % _EVENTS_BETWEEN_COLLECTIONS == 0:
+                gc.collect()
 
 
 main()

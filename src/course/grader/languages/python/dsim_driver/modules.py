@@ -35,6 +35,8 @@ class Program:
         self.codes: dict[str, types.CodeType] = {}
         self.specs: dict[str, ModuleSpec] = {}
         self.shared: types.ModuleType | None = None
+        self.printed: list[str] = []
+        """What the shared module has printed while it was loaded, which every life shows."""
         self.uses = Uses()
         self.may_share = True
         self.has_read_life = False
@@ -43,6 +45,8 @@ class Program:
 
     def load(self) -> types.ModuleType:
         if self.shared:
+            for effect in self.printed:
+                wire.did_json(effect)
             return self.shared
         for name in self.specs:
             sys.modules.pop(name, None)
@@ -51,6 +55,7 @@ class Program:
         self.has_read_life = False
         before = (random.getstate(), wire.count_effects())
         module = importlib.import_module(self.imports.entry)
+        self.printed = wire.list_prints(before[1])
         depends_on_life = self.has_read_life or before != (random.getstate(), wire.count_effects())
         modules = [sys.modules.get(name) for name in self.codes]
         self.may_share = None not in modules and is_stateless(modules, self.uses, only_simple=depends_on_life)

@@ -6,9 +6,11 @@ import functools
 import os
 import re
 import sys
+from json.encoder import encode_basestring_ascii as quote
 from types import FrameType, ModuleType
 from typing import Any, Callable
 
+from .output import Output
 from .paths import spelled_in
 from .values import dumps, dumps_result, loads, read_fields
 
@@ -55,6 +57,15 @@ def did_here(parts: str) -> None:
     _effects.append(f"[{parts}]" if is_brief else f'[{parts},[{",".join(_callers())}]]')
 
 
+output = Output(lambda: ",".join(_callers()), lambda line, places: did_json(f'["print",{quote(line)},[{places}]]'))
+
+
+def list_prints(start: int) -> list[str]:
+    """The lines that were printed since there were this many effects, as effects."""
+    output.end_line()
+    return [effect for effect in _effects[start:] if effect.startswith('["print"')]
+
+
 def note(name: str, message: str) -> None:
     """Notes a possible reason for a failure, in the line that is running."""
     did("mistake", {"name": name, "message": message, "frames": callers()})
@@ -67,10 +78,14 @@ def count_effects() -> int:
 def forget() -> None:
     """Coroutines of an ended life may still run their `finally` when they are collected. That has no effect."""
     _effects.clear()
+    if output.is_used:
+        output.drop_line()
 
 
 def write(reply: str) -> None:
     """Answers with an object, to which it adds the effects."""
+    if output.is_used:
+        output.end_line()
     if _effects:
         reply = f'{reply[:-1]}{"" if reply == "{}" else ","}"did":[{",".join(_effects)}]}}'
         _effects.clear()
@@ -80,6 +95,8 @@ def write(reply: str) -> None:
     if _replies:
         reply = "\t".join((*_replies, reply))
         _replies.clear()
+    if output.is_used:
+        output.mark_sent()
     os.write(_output, f"{reply}\n".encode())
 
 
@@ -139,6 +156,9 @@ def describe(error: BaseException) -> dict[str, Any]:
         trace = trace.tb_next
     if isinstance(error, SyntaxError) and error.filename:
         frames.append(["", own(error.filename) or error.filename, error.lineno or 1])
+    # The standard library is the installation's, so a module of it that can't be loaded is no fault of the solution.
+    if isinstance(error, ImportError) and error.name in sys.stdlib_module_names and error.name not in sys.modules:
+        note("Installation", f"This Python can't load a module of its standard library, so the code isn't graded. It reports: {error}")
     names = vars(exports) if exports else {}
     message = error.msg if isinstance(error, SyntaxError) else str(error)
     if isinstance(error, (AttributeError, TypeError)) and re.search(r"'(coroutine|Future)'|unpack.* coroutine", message):

@@ -1,0 +1,65 @@
+/** Decides whether a program's crash is the code's fault or the machine's, by running it once more. */
+import type { ProgramBuilder } from './languages/program-builder.ts';
+import type { Crash } from './limits.ts';
+import type { Job, ProgramCommand } from './messages.ts';
+import type { EventSink } from './verdict-builder.ts';
+import type { GradeEvent, GradingOutcome } from './verdict.ts';
+
+export type RunJob = (job: Job, sink: EventSink) => Promise<GradingOutcome>;
+
+type Builder = Pick<ProgramBuilder, 'rebuild' | 'findRuntimeFault' | 'release'>;
+
+/**
+ * Runs a job. A program that crashes before its first case is built anew for the second try. After a later crash, the
+ * same program gets one, but only for a grade: a learner who waits would otherwise wait twice for every crash.
+ * @param isGrade whether the job has one case, whose result costs points
+ */
+export async function runWithSecondTry(
+  job: Job,
+  sink: EventSink,
+  run: RunJob,
+  builder: Builder,
+  isGrade = false,
+): Promise<GradingOutcome> {
+  let hasBegun = false;
+  const handleEvent = (event: GradeEvent): void => {
+    hasBegun ||= event.kind === 'case-started';
+    sink.handleEvent(event);
+  };
+  const first = await run(job, { handleEvent });
+  const { program } = job;
+  if (first.kind !== 'crashed' || !program) return first;
+  // Under a debugger, every start would wait for the debugger again.
+  if (job.root !== null) return first.isUnstarted ? ungraded(first.message) : first;
+  if (hasBegun) {
+    const fault = await builder.findRuntimeFault(program);
+    if (fault !== undefined) return ungraded(fault);
+    if (!isGrade) return first;
+    // The first try has shown the case's output.
+    const second = await run(job, {
+      handleEvent: (event) => (event.kind === 'output' ? undefined : sink.handleEvent(event)),
+    });
+    return isUnstarted(second) ? explainRefusal(second, program, builder) : second;
+  }
+  const built = await builder.rebuild(program);
+  if (built.kind !== 'built') return ungraded(built.message);
+  try {
+    const second = await run({ ...job, program: built.command }, sink);
+    return isUnstarted(second) ? await explainRefusal(second, built.command, builder) : second;
+  } finally {
+    await builder.release(built.command);
+  }
+}
+
+function isUnstarted(outcome: GradingOutcome): outcome is Crash {
+  return outcome.kind === 'crashed' && outcome.isUnstarted === true;
+}
+
+/** A program that the system refuses to start has run none of the learner's code. */
+async function explainRefusal({ message }: Crash, program: ProgramCommand, builder: Builder): Promise<GradingOutcome> {
+  return ungraded((await builder.findRuntimeFault(program, true)) ?? message);
+}
+
+function ungraded(message: string): GradingOutcome {
+  return { kind: 'ungraded', message };
+}
