@@ -1,6 +1,8 @@
-/** Reads which toolchains the user has named in the settings of the Python, Java and Go extensions. */
+/** Reads which toolchains the user has chosen in the Python, Java and Go extensions. */
 import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import * as v from 'valibot';
+import { readChoices, writeChoices, type Choice } from '../../course/grader/languages/toolchain-places.ts';
 import { homeFolder } from '../../shared/os/platform.ts';
 import type { VsCode } from './host.ts';
 
@@ -19,37 +21,76 @@ const GoTools = v.pipe(
   v.transform(({ go }) => [go]),
 );
 
-/** The settings behind each of the grader's variables, the preferred one first. */
+/** The settings for each language, the preferred one first. */
 const SETTINGS = {
-  DSIM_PYTHON: [['python', 'defaultInterpreterPath', Place]],
-  DSIM_JAVA: [
+  python: [['python', 'defaultInterpreterPath', Place]],
+  java: [
     ['java', 'configuration.runtimes', Runtimes],
     ['java', 'jdt.ls.java.home', Place],
     ['java', 'home', Place],
   ],
-  DSIM_GO: [
+  go: [
     ['go', 'alternateTools', GoTools],
     ['go', 'goroot', Place],
   ],
 } as const;
 
+const PYTHON_EXTENSION = 'ms-python.python';
+/** How long the tests wait for that extension's start, in milliseconds. After that, they look for Python themselves. */
+const ACTIVATION_MS = 10_000;
+/** What that extension has in its setting, and answers, as long as the user has chosen nothing. */
+const NO_CHOICE = 'python';
+
+interface PythonApi {
+  readonly environments?: { getActiveEnvironmentPath(resource?: unknown): { readonly path: string } };
+}
+
 /**
- * The settings, as the environment variables with which the grader and `dsim` choose a toolchain. A workspace that
- * isn't trusted has no say: neither its settings count, nor paths that are relative to it.
+ * The user's choices, as the environment variables with which the grader and `dsim` choose a toolchain. A workspace that
+ * isn't trusted has no say: neither its settings count, nor its selected interpreter, nor paths that are relative to it.
  */
-export function readChosenToolchains({ workspace }: VsCode): Readonly<Record<string, string>> {
+export function readChosenToolchains(vscode: VsCode): Readonly<Record<string, string>> {
+  const { workspace } = vscode;
   const root = workspace.isTrusted ? workspace.workspaceFolders?.[0]?.uri.fsPath : undefined;
+  const resolve = (places: readonly string[], origin: string): readonly Choice[] =>
+    places.flatMap((written) => resolvePlace(written, root) ?? []).map((place) => ({ place, origin }));
   const chosen: Record<string, string> = {};
-  for (const [variable, settings] of Object.entries(SETTINGS)) {
-    const places = settings.flatMap(([section, name, schema]) => {
+  for (const [id, settings] of Object.entries(SETTINGS)) {
+    const named = settings.flatMap(([section, name, schema]) => {
       const configuration = workspace.getConfiguration(section);
       const value = workspace.isTrusted ? configuration.get(name) : configuration.inspect(name)?.globalValue;
       const parsed = v.safeParse(schema, value);
-      return parsed.success ? parsed.output.flatMap((place) => resolvePlace(place, root) ?? []) : [];
+      return parsed.success ? resolve(parsed.output, `The setting ${section}.${name}`) : [];
     });
-    if (places.length > 0) chosen[variable] = places.join(path.delimiter);
+    // The extension falls back on its setting, which is then the place to correct.
+    const selected = resolve(
+      id === 'python' ? readSelectedPython(vscode) : [],
+      "The Python extension's selection",
+    ).filter(({ place }) => place !== named[0]?.place);
+    // These variables replace the user's own, which therefore come last in them.
+    Object.assign(chosen, writeChoices(id, [...selected, ...named, ...readChoices(id)]));
   }
   return chosen;
+}
+
+/** Like `readChosenToolchains`, but first starts the Python extension if that is the language, or may be. */
+export async function askChosenToolchains(
+  vscode: VsCode,
+  languageId = 'python',
+): Promise<Readonly<Record<string, string>>> {
+  const isWanted = languageId === 'python' && vscode.workspace.isTrusted;
+  const extension = isWanted ? vscode.extensions.getExtension(PYTHON_EXTENSION) : undefined;
+  if (extension?.isActive === false)
+    await Promise.race([extension.activate(), setTimeout(ACTIVATION_MS, undefined, { ref: false })]).catch(
+      () => undefined,
+    );
+  return readChosenToolchains(vscode);
+}
+
+function readSelectedPython({ workspace, extensions }: VsCode): readonly string[] {
+  const extension = workspace.isTrusted ? extensions.getExtension<PythonApi | undefined>(PYTHON_EXTENSION) : undefined;
+  const api = extension?.isActive ? extension.exports?.environments : undefined;
+  return api ? [api.getActiveEnvironmentPath(workspace.workspaceFolders?.[0]?.uri).path] : [];
 }
 
 /** @returns an absolute path, or a program's name for the PATH; undefined if it needs a workspace and has none */
@@ -58,7 +99,7 @@ function resolvePlace(written: string, root: string | undefined): string | undef
     .replace(/^(?:~(?=[\\/])|\$\{userHome\})/, homeFolder)
     .replace(/^\$\{workspace(?:Folder|Root)\}/, '.')
     .replace(/\$\{env:(\w+)\}/g, (_, name: string) => process.env[name] ?? '');
-  if (place === '') return undefined;
+  if (place === '' || place === NO_CHOICE) return undefined;
   if (path.isAbsolute(place) || /^\w[\w.-]*$/.test(place)) return place;
   return root && path.resolve(root, place);
 }

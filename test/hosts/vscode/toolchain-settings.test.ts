@@ -1,19 +1,83 @@
 import assert from 'node:assert/strict';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { readChosenToolchains } from '../../../src/hosts/vscode/toolchain-settings.ts';
+import { mock } from 'node:test';
+import { readChoices } from '../../../src/course/grader/languages/toolchain-places.ts';
+import { askChosenToolchains, readChosenToolchains } from '../../../src/hosts/vscode/toolchain-settings.ts';
 
 const ROOT = path.resolve('/work');
 
-function chosen(isTrusted: boolean, user: object, ofWorkspace: object = {}) {
+function editor(isTrusted: boolean, user: object, ofWorkspace: object = {}, python?: object) {
   const getConfiguration = (section) => ({
     get: (name) => ({ ...user, ...ofWorkspace })[`${section}.${name}`],
     inspect: (name) => ({ globalValue: user[`${section}.${name}`], workspaceValue: ofWorkspace[`${section}.${name}`] }),
   });
-  return readChosenToolchains({
+  return {
     workspace: { isTrusted, workspaceFolders: [{ uri: { fsPath: ROOT } }], getConfiguration },
-  });
+    extensions: { getExtension: (id) => (id === 'ms-python.python' ? python : undefined) },
+  };
 }
+
+/** The variables with the places, without those that say where they come from. */
+function chosen(...setup: Parameters<typeof editor>) {
+  const variables = Object.entries(readChosenToolchains(editor(...setup)));
+  return Object.fromEntries(variables.filter(([name]) => !name.endsWith('_ORIGINS')));
+}
+
+/** The Python extension before its start. */
+function pythonExtension(selected: string) {
+  const environments = { getActiveEnvironmentPath: ({ fsPath }) => ({ path: fsPath === ROOT ? selected : '' }) };
+  return {
+    isActive: false,
+    async activate() {
+      Object.assign(this, { isActive: true, exports: { environments } });
+    },
+  };
+}
+
+describe('the interpreter that is selected in the Python extension', () => {
+  afterEach(() => mock.reset());
+  const SETTING = { 'python.defaultInterpreterPath': '/default' };
+  const choices = async (...setup: Parameters<typeof editor>) =>
+    readChoices('python', await askChosenToolchains(editor(...setup))).map(
+      ({ origin, place }) => `${origin}: ${place}`,
+    );
+
+  it("goes before the setting and the user's variable, which all reach another thread", async () => {
+    mock.property(process, 'env', { DSIM_PYTHON: '/own' });
+    assert.deepEqual(await choices(true, SETTING, {}, pythonExtension('/selected')), [
+      "The Python extension's selection: /selected",
+      'The setting python.defaultInterpreterPath: /default',
+      'DSIM_PYTHON: /own',
+    ]);
+  });
+
+  it('is the setting if both name the same', async () =>
+    assert.deepEqual(await choices(true, SETTING, {}, pythonExtension('/default')), [
+      'The setting python.defaultInterpreterPath: /default',
+    ]));
+
+  it("is no choice as long as it is the extension's default", async () =>
+    assert.deepEqual(
+      await choices(true, { 'python.defaultInterpreterPath': 'python' }, {}, pythonExtension('python')),
+      [],
+    ));
+
+  it("isn't needed if the extension fails to start", async () =>
+    assert.deepEqual(
+      await choices(true, {}, {}, { isActive: false, activate: () => Promise.reject(new Error()) }),
+      [],
+    ));
+
+  it("isn't asked for in an untrusted workspace, nor for another language", async () => {
+    const extension = pythonExtension('/selected');
+    await askChosenToolchains(editor(true, {}, {}, extension), 'go');
+    await askChosenToolchains(editor(false, {}, {}, extension));
+    assert.equal(extension.isActive, false);
+    await extension.activate();
+    assert.deepEqual(await choices(false, {}, {}, extension), []);
+  });
+});
 
 describe("the toolchains in other extensions' settings", () => {
   it('are read for each language, with the default JDK first', () => {

@@ -10,7 +10,7 @@ import type { PackProblem } from '../../../course/pack/model.ts';
 import { showProblems } from '../course/diagnostics.ts';
 import { saveSources } from '../exercises/sources.ts';
 import { readSetting } from '../settings.ts';
-import { readChosenToolchains } from '../toolchain-settings.ts';
+import { askChosenToolchains } from '../toolchain-settings.ts';
 import { startWork } from '../../threads/work-thread.ts';
 import { chooseExercise, choosePack, type AuthoringServices } from './own-packs.ts';
 
@@ -134,7 +134,7 @@ async function check(
   const input: CheckInput = {
     folder: pack.fsPath,
     builtInFolder: Uri.joinPath(extensionUri, 'exercises', 'core').fsPath,
-    toolchains: readChosenToolchains(vscode),
+    toolchains: await askChosenToolchains(vscode),
     ...(exercise !== undefined && { exercise }),
     scripts: {
       grading: script('lab-child.cjs'),

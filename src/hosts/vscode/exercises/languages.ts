@@ -55,8 +55,8 @@ export async function rememberLanguage({ workspace, ConfigurationTarget }: VsCod
 export async function findLanguageProblem(vscode: VsCode, id: string): Promise<string | undefined> {
   const language = languages.find((each) => each.id === id);
   const { findToolchainProblem } = await import('../../../course/grader/languages/toolchain.ts');
-  const { readChosenToolchains } = await import('../toolchain-settings.ts');
-  return language && findToolchainProblem(language, readChosenToolchains(vscode));
+  const { askChosenToolchains } = await import('../toolchain-settings.ts');
+  return language && findToolchainProblem(language, await askChosenToolchains(vscode, id));
 }
 
 /**

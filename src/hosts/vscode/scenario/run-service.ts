@@ -209,7 +209,8 @@ export class RunService implements Disposable {
       import('../../../programs/own-code/programs.ts'),
       import('../toolchain-settings.ts'),
     ]).then(
-      ([{ Programs }, { readChosenToolchains }]) => new Programs({ script }, () => readChosenToolchains(vscode)),
+      ([{ Programs }, { askChosenToolchains }]) =>
+        new Programs({ script }, ({ id }) => askChosenToolchains(vscode, id)),
     ));
   }
 }

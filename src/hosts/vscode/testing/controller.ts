@@ -150,7 +150,9 @@ export class ExerciseTesting implements Disposable {
     if (!options?.isShownOnPage) this.results.testsRan();
     const { items, rounds, copyResults, running, failingRuns, status } = this;
     const announce = (graded: GradedRun): void => this.gradeEmitter.fire(graded);
-    const services = { ...this.services, items, rounds, copyResults, running, failingRuns, status, announce };
+    const runAgain = (cases: readonly vscode.TestItem[], how: RunOptions): Promise<void> =>
+      this.run(new this.services.vscode.TestRunRequest(cases, undefined, request.profile, false, true), how);
+    const services = { ...this.services, items, rounds, copyResults, running, failingRuns, status, announce, runAgain };
     return runTests(services, run, request, options);
   }
 

@@ -1,4 +1,5 @@
 /** Attaches a debugger of VS Code to the process with the learner's code. */
+import path from 'node:path';
 import type * as vscode from 'vscode';
 import { messageOf } from '../../../shared/contract/errors.ts';
 import { isInside } from '../../../shared/os/same-file.ts';
@@ -32,10 +33,22 @@ export function createDebugSetup(vscode: VsCode, log: vscode.LogOutputChannel, f
             chosen.extensions[0],
           )
         : l10n.t('VS Code has no debugger for solutions in {0}.', language?.title ?? '');
-      inBackground(vscode, offerHelp(vscode, message, chosen?.extensions[0], failed));
+      inBackground(
+        vscode,
+        offerHelp(vscode, message, chosen && ['workbench.extensions.installExtension', chosen.extensions[0]], failed),
+      );
       throw new UserError(message);
     }
     const tool = await chosen.toolOf?.(await extension.activate());
+    if (chosen.onDemand && !path.isAbsolute(tool ?? '')) {
+      const message = l10n.t(
+        'Debugging needs {0}, which is not installed. Choose it from the tools of the extension "{1}", and debug again.',
+        chosen.onDemand.title,
+        chosen.title,
+      );
+      inBackground(vscode, offerHelp(vscode, message, [chosen.onDemand.command], failed));
+      throw new UserError(message);
+    }
     return {
       root: folder.fsPath,
       tool,
@@ -90,21 +103,17 @@ export function cancelOnMovingOn(vscode: VsCode, { folder, found }: GradableCopy
   return listeners;
 }
 
-/** @param extension the one that is missing, if there is any for the language */
+/** @param installer the command that installs what is missing, with its arguments */
 async function offerHelp(
   { window, commands, l10n }: VsCode,
   message: string,
-  extension: string | undefined,
+  installer: readonly [string, ...string[]] | undefined,
   failed: vscode.TestItem | undefined,
 ): Promise<void> {
   const install = l10n.t('Install');
   const repeat = l10n.t('Repeat This Run in a Terminal');
-  const choice = await window.showWarningMessage(
-    message,
-    ...(extension === undefined ? [] : [install]),
-    ...(failed ? [repeat] : []),
-  );
-  if (choice === install) await commands.executeCommand('workbench.extensions.installExtension', extension);
+  const choice = await window.showWarningMessage(message, ...(installer ? [install] : []), ...(failed ? [repeat] : []));
+  if (installer && choice === install) await commands.executeCommand(...installer);
   if (choice === repeat) await commands.executeCommand(commandId('repeatFailingRun'), failed);
 }
 

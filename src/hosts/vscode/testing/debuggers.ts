@@ -8,6 +8,8 @@ export interface EditorDebugger {
   readonly extensions: readonly [string, ...string[]];
   /** Asks the extension for the program or package that has to run with the learner's code. */
   readonly toolOf?: (api: unknown) => Promise<string | undefined>;
+  /** A tool that the extension installs only on demand, with its command for that. Until then, it has no path. */
+  readonly onDemand?: { readonly title: string; readonly command: string };
   /** Whether a run can make it stop in the failing call. */
   readonly stopsInCall?: true;
   /** Creates the configuration with which VS Code attaches. @param root the learner's folder */
@@ -64,6 +66,7 @@ export const DEBUGGERS: Readonly<Record<string, EditorDebugger>> = {
   go: {
     title: 'Go',
     extensions: ['golang.go'],
+    onDemand: { title: 'Delve (dlv)', command: 'go.tools.install' },
     toolOf: async (api) => (api as GoTools).settings.getExecutionCommand('dlv')?.binPath,
     attach: ({ host, port, folder }, root) => ({
       type: 'go',

@@ -10,6 +10,7 @@ import { digestOf } from '../../../engine/sim/digest.ts';
 import { unlessAborted } from '../../../course/grader/unless-aborted.ts';
 import type { CaseResult, Grader, GradeRequest, RecordOrder } from '../../../course/grader/verdict.ts';
 import { yieldToEventLoop } from '../../../shared/os/platform.ts';
+import { isSameFile } from '../../../shared/os/same-file.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Session } from '../../../simulation/sessions/session.ts';
 import type { CourseService } from '../course/course-service.ts';
@@ -327,4 +328,13 @@ export class FailingRuns {
 
 function keyOf({ folder }: GradableCopy, caseId: string): string {
   return `${folder.toString()} ${caseId}`;
+}
+
+/** Whether an editor has other code than was tested, so that the failure's lines may have moved. */
+export function isEditedSince({ workspace, Uri }: VsCode, { copy, sources }: FailedTest): boolean {
+  return sources.some(({ path, text }) => {
+    const file = Uri.joinPath(copy.folder, path);
+    const document = workspace.textDocuments.find(({ uri }) => isSameFile(uri, file));
+    return document !== undefined && document.getText().replaceAll('\r', '') !== text.replaceAll('\r', '');
+  });
 }

@@ -4,7 +4,7 @@ import type * as vscode from 'vscode';
 import { createGrader } from '../../../course/grader/grader.ts';
 import type { Grader } from '../../../course/grader/verdict.ts';
 import type { VsCode } from '../host.ts';
-import { readChosenToolchains } from '../toolchain-settings.ts';
+import { askChosenToolchains } from '../toolchain-settings.ts';
 
 export function createEditorGrader(host: VsCode, extensionUri: vscode.Uri, log: vscode.LogOutputChannel): Grader {
   const childScript = host.Uri.joinPath(extensionUri, 'dist', 'lab-child.cjs').fsPath;
@@ -12,7 +12,8 @@ export function createEditorGrader(host: VsCode, extensionUri: vscode.Uri, log: 
     childScript,
     cores: availableParallelism(),
     watchesCalls: true,
-    chosenToolchains: () => readChosenToolchains(host),
+    chosenToolchains: ({ id }) => askChosenToolchains(host, id),
+    warnOfChoice: (message) => void host.window.showWarningMessage(message),
     warn: (message) => log.warn(message),
   });
 }

@@ -15,11 +15,12 @@ import type {
 import { Disposables } from '../disposables.ts';
 import { loadWording } from '../exercises/pack-content.ts';
 import { saveSources } from '../exercises/sources.ts';
+import { inBackground } from '../errors.ts';
 import type { VsCode } from '../host.ts';
 import { describeAdvance, saveResults, saveStates, type Achievement, type AchievementServices } from './achievement.ts';
 import { isFailure } from './copy-results.ts';
 import { debuggerFor } from './debuggers.ts';
-import type { FailingRuns } from './failing-runs.ts';
+import { isEditedSince, type FailingRuns } from './failing-runs.ts';
 import type { ExerciseItems, GradableCopy } from './items.ts';
 import { MESSAGE_CONTEXT } from './messages.ts';
 import { RunReporter } from './reporter.ts';
@@ -37,6 +38,8 @@ export interface RunServices extends AchievementServices {
   readonly status: ResultStatus;
   grader(): Promise<Grader>;
   announce(graded: GradedRun): void;
+  /** Starts a new run of an exercise's cases. */
+  runAgain(cases: readonly vscode.TestItem[], options: RunOptions): Promise<void>;
 }
 
 /** The outcome of running an exercise's tests, as the exercise's page and other listeners receive it. */
@@ -67,6 +70,8 @@ export interface RunOptions {
    * ends after the first one that fails.
    */
   readonly isShownOnPage?: boolean;
+  /** Whether a compiler's error is shown only once a second try has confirmed it. */
+  readonly waitsForSecondTry?: boolean;
   /** Cancels the run, and identifies it among the running tests. */
   readonly stop?: AbortController;
 }
@@ -133,7 +138,7 @@ async function gradeBatch(
   { exercise: exerciseItem, cases }: Batch,
   copy: GradableCopy,
   endedIds: Set<string>,
-  { debugging, only, more, isShownOnPage = false, stop = new AbortController() }: RunOptions,
+  { debugging, only, more, isShownOnPage = false, waitsForSecondTry, stop = new AbortController() }: RunOptions,
 ): Promise<void> {
   const { vscode, log, copyResults, running, failingRuns, status } = services;
   const { exercise } = copy.found;
@@ -205,10 +210,13 @@ async function gradeBatch(
   disposables.add(run.token.onCancellationRequested(() => stop.abort()));
   try {
     const urgent = step && { cases: stepIds, onResult: handleResult };
+    let onWithdrawn: (() => void) | undefined;
+    const withdrawn = new Promise<void>((resolve) => (onWithdrawn = resolve));
     const options: GradeOptions = {
       signal: gate ? AbortSignal.any([stop.signal, gate.signal]) : stop.signal,
       onEvent: handleEvent,
       onSlowCall: (id, method) => (slowMethods.set(id, method), showProgress()),
+      onWithdrawn: waitsForSecondTry || debugging ? undefined : onWithdrawn,
       urgent,
     };
     const finalRequest = { ...request, ...only };
@@ -248,12 +256,36 @@ async function gradeBatch(
     if (outcome.kind !== 'completed' && (startedId === undefined || outcome.kind === 'compile-error')) {
       const failedId = verdict.cases.findLast(({ state }) => isFailure(state))?.id;
       services.announce({ copy, failedId, isLoadError: true });
+      const rerun = (): Promise<void> =>
+        services.runAgain(cases, { isShownOnPage, waitsForSecondTry: true, ...(more !== undefined && { more }) });
+      inBackground(
+        vscode,
+        withdrawn.then(() => withdrawError(services, copy, request, rerun)),
+      );
       return status.fail(exercise.title, outcome.message);
     }
     await concludeRun(services, copy, verdict.cases, { report, itemsById, isRecorded: more === undefined });
   } finally {
     disposables.dispose();
   }
+}
+
+/** Takes back a compiler's error that the grader's second try hasn't confirmed, unless a later run has replaced it. */
+async function withdrawError(
+  { vscode, failingRuns, running, status, announce }: RunServices,
+  copy: GradableCopy,
+  { sources }: GradeRequest,
+  rerun: () => Promise<void>,
+): Promise<void> {
+  const shown = failingRuns.failedIn(copy).find((failed) => failed.sources === sources);
+  if (!shown || running.in(copy.folder)) return;
+  // A run saves the files, so it must not start while the learner is editing them.
+  if (!isEditedSince(vscode, shown)) return rerun();
+  const problem = vscode.l10n.t(
+    "The compiler's last error came from this machine, not from your code. Run the tests again.",
+  );
+  announce({ copy, problem, isUngraded: true });
+  status.fail(copy.found.exercise.title, problem);
 }
 
 interface Conclusion extends Pick<GradedRun, 'stoppedAfter'> {

@@ -30,6 +30,16 @@ describe('createDebugSetup', () => {
       ['workbench.extensions.installExtension', 'golang.go'],
     ]));
 
+  it("offers to install Delve, for which Go's extension has only a name until then", async () => {
+    const fake = createFake();
+    const api = { settings: { getExecutionCommand: (binPath: string) => ({ binPath }) } };
+    Object.assign(fake.vscode.extensions, { getExtension: () => ({ activate: async () => api }) });
+    fake.answers.message = 'Install';
+    await assert.rejects(begin(fake, go), /Debugging needs Delve \(dlv\), which is not installed\./);
+    await setImmediate();
+    assert.deepEqual(fake.executed, [['go.tools.install']]);
+  });
+
   it('offers to repeat the run in a terminal instead', async () =>
     assert.deepEqual(await commandsAfter(go, MISSING, REPEAT), [REPEATING]));
 

@@ -36,8 +36,11 @@ export async function exerciseInTestingView(changes = {}) {
     results: [],
     outcome: { kind: 'completed' },
     requests: [],
-    async grade(request, { onEvent }) {
+    /** For each request, what withdraws its compiler's error. */
+    withdrawals: [],
+    async grade(request, { onEvent, onWithdrawn }) {
       grader.requests.push(request);
+      grader.withdrawals.push(onWithdrawn);
       await setImmediate();
       for (const { prints, ...result } of grader.results) {
         if (grader.outcome.kind !== 'compile-error') onEvent({ kind: 'case-started', id: result.id });

@@ -10,9 +10,8 @@ import { isInside, isSameFile } from '../../../../shared/os/same-file.ts';
 import { columnBeside } from '../../columns.ts';
 import { commandId, commandOf } from '../../commands.ts';
 import { inBackground } from '../../errors.ts';
-import type { VsCode } from '../../host.ts';
 import { isFailure, type CaseStates } from '../../testing/copy-results.ts';
-import type { FailedTest } from '../../testing/failing-runs.ts';
+import { isEditedSince, type FailedTest } from '../../testing/failing-runs.ts';
 import type { GradableCopy } from '../../testing/items.ts';
 import type { GradedRun } from '../../testing/run.ts';
 import type { Running } from '../../testing/running.ts';
@@ -398,13 +397,4 @@ export class WorkPage extends Page {
     }));
     return { decisions, approach: wording(approach), actions };
   }
-}
-
-/** Whether an editor has other code than was tested, so that the failure's lines may have moved. */
-function isEditedSince({ workspace, Uri }: VsCode, { copy, sources }: FailedTest): boolean {
-  return sources.some(({ path, text }) => {
-    const file = Uri.joinPath(copy.folder, path);
-    const document = workspace.textDocuments.find(({ uri }) => isSameFile(uri, file));
-    return document !== undefined && document.getText().replaceAll('\r', '') !== text.replaceAll('\r', '');
-  });
 }
