@@ -7,7 +7,10 @@ import type { GradeEvent, GradingOutcome } from './verdict.ts';
 
 export type RunJob = (job: Job, sink: EventSink) => Promise<GradingOutcome>;
 
-type Builder = Pick<ProgramBuilder, 'rebuild' | 'findRuntimeFault' | 'release'>;
+type Builder = Pick<ProgramBuilder, 'rebuild' | 'isIntact' | 'findRuntimeFault' | 'release'>;
+
+const DAMAGED =
+  'Files in the temporary folder were deleted or changed during the run, which says nothing about the code.';
 
 /**
  * Runs a job. A program that crashes before its first case is built anew for the second try. After a later crash, the
@@ -22,13 +25,20 @@ export async function runWithSecondTry(
   isGrade = false,
 ): Promise<GradingOutcome> {
   let hasBegun = false;
+  let hasPassed = false;
   const handleEvent = (event: GradeEvent): void => {
     hasBegun ||= event.kind === 'case-started';
+    hasPassed ||= event.kind === 'case-ended' && event.result.state === 'passed';
     sink.handleEvent(event);
   };
   const first = await run(job, { handleEvent });
   const { program } = job;
-  if (first.kind !== 'crashed' || !program) return first;
+  if (!program || first.kind === 'cancelled') return first;
+  if (first.kind !== 'crashed') {
+    // Java loads a class when it's first needed, so a deleted file looks like an error in the code.
+    const isInDoubt = isGrade && !hasPassed && job.language?.toolchain !== undefined;
+    return isInDoubt && !(await builder.isIntact(program)) ? ungraded(DAMAGED) : first;
+  }
   // Under a debugger, every start would wait for the debugger again.
   if (job.root !== null) return first.isUnstarted ? ungraded(first.message) : first;
   if (hasBegun) {

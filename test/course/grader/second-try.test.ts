@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { go } from '../../../src/course/grader/languages/language.ts';
 import { runWithSecondTry } from '../../../src/course/grader/second-try.ts';
 
 describe("a program's second try", () => {
@@ -9,7 +10,7 @@ describe("a program's second try", () => {
     refused: { kind: 'crashed', message: 'Refused.', isUnstarted: true },
   };
 
-  /** @param tries how each one ends, with `late` if that is in a case */
+  /** @param tries how each one ends, followed by `late` if that is in a case, or by the case's result */
   async function play(
     tries: string[],
     { isGrade = false, root = null, fault = undefined, program = { folder: 'old' } } = {},
@@ -20,21 +21,36 @@ describe("a program's second try", () => {
       log.push(`run ${job.program?.folder}`);
       if (late) sink.handleEvent({ kind: 'case-started' });
       if (late) sink.handleEvent({ kind: 'output' });
+      if (late?.endsWith('ed')) sink.handleEvent({ kind: 'case-ended', result: { state: late } });
       return OUTCOMES[end];
     };
     const builder = {
       rebuild: async () => (fault ? { kind: 'unable', message: fault } : { kind: 'built', command: { folder: 'new' } }),
       findRuntimeFault: async ({ folder }, isUnstarted) => (isUnstarted ? `No ${folder}.` : fault),
+      isIntact: async () => fault === undefined,
       release: async ({ folder }) => log.push(`release ${folder}`),
     };
     const sink = { handleEvent: ({ kind }) => log.push(kind) };
-    const { kind, message = '' } = await runWithSecondTry({ program, root }, sink, run, builder, isGrade);
+    const { kind, message = '' } = await runWithSecondTry({ program, root, language: go }, sink, run, builder, isGrade);
     return `${log.join(', ')}: ${kind} ${message}`.trim();
   }
 
   const [LATE, REBUILT] = ['run old, case-started, output', 'run old, run new, release new'];
   for (const [title, tries, options, expected] of [
     ["isn't for a timeout", ['hangs'], {}, 'run old: timed-out Hung.'],
+    ["isn't for a failed case", ['passes failed'], { isGrade: true }, `${LATE}, case-ended: completed`],
+    [
+      'gives way to no grade if files have changed under a failed case',
+      ['passes failed'],
+      { isGrade: true, fault: '' },
+      `${LATE}, case-ended: ungraded Files in the temporary folder were deleted or changed during the run, which says nothing about the code.`,
+    ],
+    [
+      "doesn't if the case has passed",
+      ['passes passed'],
+      { isGrade: true, fault: '' },
+      `${LATE}, case-ended: completed`,
+    ],
     ["isn't for TypeScript", ['crashes'], { program: null }, 'run undefined: crashed Crashed.'],
     ["isn't for a debugged run", ['crashes'], { root: '/' }, 'run old: crashed Crashed.'],
     ["isn't for a debugger that can't start", ['refused'], { root: '/' }, 'run old: ungraded Refused.'],

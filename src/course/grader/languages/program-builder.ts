@@ -120,6 +120,11 @@ export class ProgramBuilder {
     return fault?.message;
   }
 
+  /** Whether a program's files are still as they were built. */
+  isIntact(command: ProgramCommand): Promise<boolean> {
+    return this.programs.get(command.folder)!.folder.isIntact(command);
+  }
+
   /** Releases a program's files. Call it once for each program that was built, when that no longer runs. */
   async release(command: ProgramCommand): Promise<void> {
     const build = this.programs.get(command.folder)?.build;
@@ -153,7 +158,7 @@ export class ProgramBuilder {
     this.kept.set(key, build);
     const built = await (onWithdrawn ? Promise.race([build.final, build.early]) : build.final);
     if (built.kind === 'built') {
-      if (!known || (await this.programs.get(built.command.folder)!.folder.isIntact(built.command))) return built;
+      if (!known || (await this.isIntact(built.command))) return built;
       await this.forget(build);
       await this.endUse(build);
       return this.buildProject(language, project, start, onWithdrawn);

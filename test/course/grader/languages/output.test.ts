@@ -132,6 +132,16 @@ describe("a solution's output", function () {
       });
     });
 
+  describe("of Python's warnings", () => {
+    before(needs(python));
+
+    it('comes once in each life', async () => {
+      const code = 'import warnings\ndef warn(): warnings.warn("old")';
+      const { printed } = await run(python, code, ['warn', 'warn', 'crash', 'warn']);
+      assert.equal(printed.filter((line) => line.endsWith('UserWarning: old')).length, 2);
+    });
+  });
+
   describe('of a Go package', () => {
     before(needs(go));
 

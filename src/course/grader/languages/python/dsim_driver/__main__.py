@@ -196,6 +196,7 @@ def answer(line: str) -> str:
     if "begin" in event:
         lives[event["life"]] = Life(program, **event["begin"])
         random.seed(event["begin"]["seed"])
+        logs.forget_warnings()
     life = lives[event["life"]]
     if life is not present:
         present = life
@@ -248,6 +249,7 @@ def main() -> None:
     threads.install(is_debugged)
     logs.install(lambda: present)
     warnings._warn_unawaited_coroutine = awaits.never_awaited
+    sys.unraisablehook = lambda _: None  # Python would report how the coroutines of ended lives resist their deletion.
     sys.set_coroutine_origin_tracking_depth(2)
     gc.disable()  # So objects are deleted at the same moment in every run.
     gc.freeze()  # Collections needn't look at the standard library.

@@ -1,8 +1,9 @@
-"""Keeps a log line from appearing once for every life. Loggers outlast a crash here, and so do their handlers."""
+"""Shows a log line or a warning as a new process would. Loggers, their handlers and known warnings outlast a crash here."""
 
 from __future__ import annotations
 
 import logging
+import warnings
 from typing import Callable
 
 from . import wire
@@ -22,3 +23,9 @@ def install(find_life: Callable[[], object]) -> None:
         plain_add(logger, handler)
 
     logging.Logger.addHandler = add_handler
+
+
+def forget_warnings() -> None:
+    """Python shows a warning only once, until its filters change."""
+    with warnings.catch_warnings():
+        pass
