@@ -55,9 +55,11 @@ export function readVariable(name: string): string | undefined {
 /** Finds the programs that a choice may mean. */
 export function* findChosen({ commands }: Toolchain, place: string): Generator<Candidate> {
   const name = path.basename(place);
-  if (name === place) return yield* lookIn(listPath(), true, [[name]]);
-  yield* lookIn([path.dirname(place)], false, [[name]]);
-  yield* lookIn([path.join(place, 'bin'), path.join(place, 'Scripts'), place], false, commands);
+  if (name === place) yield* lookIn(listPath(), true, [[name]]);
+  else {
+    yield* lookIn([path.dirname(place)], false, [[name]]);
+    yield* lookIn([path.join(place, 'bin'), path.join(place, 'Scripts'), place], false, commands);
+  }
 }
 
 /**
