@@ -19,7 +19,7 @@ describe("a program's second try", () => {
     const run = async (job, sink) => {
       const [end, late] = tries.shift().split(' ');
       log.push(`run ${job.program?.folder}`);
-      if (late) sink.handleEvent({ kind: 'case-started' });
+      if (late && late !== 'loading') sink.handleEvent({ kind: 'case-started' });
       if (late) sink.handleEvent({ kind: 'output' });
       if (late?.endsWith('ed')) sink.handleEvent({ kind: 'case-ended', result: { state: late } });
       return OUTCOMES[end];
@@ -55,6 +55,12 @@ describe("a program's second try", () => {
     ["isn't for a debugged run", ['crashes'], { root: '/' }, 'run old: crashed Crashed.'],
     ["isn't for a debugger that can't start", ['refused'], { root: '/' }, 'run old: ungraded Refused.'],
     ['has a new build after a failed start', ['crashes', 'passes'], {}, `${REBUILT}: completed`],
+    [
+      'has one after output while the code loads, too',
+      ['crashes loading', 'passes'],
+      {},
+      'run old, output, run new, release new: completed',
+    ],
     ['blames the code if it fails, too', ['crashes', 'crashes'], {}, `${REBUILT}: crashed Crashed.`],
     ["doesn't if the system refuses it", ['refused', 'refused'], {}, `${REBUILT}: ungraded No new.`],
     ['needs an empty program that starts', ['crashes'], { fault: 'Broken.' }, 'run old: ungraded Broken.'],

@@ -40,8 +40,10 @@ describe('the cache of shared builds', () => {
     ['changed', (file: string) => writeFileSync(file, 'BUILT')],
   ] as const)
     it(`doesn't restore a build of which a file was ${damage}, and replaces it`, async () => {
+      mkdirSync(at('built', 'package'));
+      writeFileSync(at('built', 'package', 'B'), 'built');
       await save(at('built'), await entry());
-      act(at(globSync('cache/java/*/*/A', { cwd: root })[0]));
+      act(at(globSync('cache/java/*/*/package/B', { cwd: root })[0]));
       assert.deepEqual([await restore(await entry(), at('copy')), existsSync(at('copy'))], [false, false]);
       await save(at('built'), await entry());
       assert.ok(await restore(await entry(), at('copy')));

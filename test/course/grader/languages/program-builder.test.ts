@@ -352,6 +352,13 @@ describe('the builder of programs', () => {
     );
   });
 
+  it('looks for the toolchain again after a failed start if an update has moved it, but keeps its folder', async () => {
+    const first = await build('', python);
+    machine.tools['python3 -S'] = ['Python 3.13\nat /moved'];
+    assert.equal((await builder.rebuild(first)).command.file, path.normalize('/moved'));
+    assert.equal(path.dirname((await build('', python)).folder), path.dirname(first.folder));
+  });
+
   it('warns once of a choice that it has passed over', async () => {
     const warn = mock.fn();
     builder = new ProgramBuilder(LANGUAGES, { chosen: () => ({ DSIM_GO: 'gone' }), warn });
@@ -366,6 +373,7 @@ describe('the builder of programs', () => {
     mock.timers.enable({ apis: ['setTimeout'] });
     machine.tools = { cc: () => mock.timers.tick(180_000) };
     assert.equal(await complaint(compiled), 'solution.txt:1:1 The compiler did not end within 3 minutes.');
+    assert.deepEqual(machine.started, ['cc'], 'It gets no second try.');
     mock.timers.reset();
     machine.tools = INSTALLED;
     assert.equal(await complaint(compiled), 'built');
