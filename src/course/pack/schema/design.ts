@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { AREAS, FAILURES, ROLES } from '../../../shared/contract/conditions.ts';
 import { REVIEW_AREAS } from '../../../shared/contract/scorecard.ts';
+import { NOTE_STAGES } from '../../../shared/contract/stages.ts';
 import { SUBJECTS, type Subject } from '../../interview/stages/subjects.ts';
 import { FlowTask } from './flow.ts';
 import { list, markdown, slug, text, wholeNumber } from './parts.ts';
@@ -213,10 +214,13 @@ export const InterviewGuide = v.strictObject({
       v.strictObject({
         point: text('One thing that a good answer names.', 500),
         area: v.pipe(v.picklist(REVIEW_AREAS), v.description('Where the review lists it.')),
+        stage: v.exactOptional(
+          v.pipe(v.picklist(NOTE_STAGES), v.description('The stage whose note the review shows beside the point.')),
+        ),
       }),
       "Points on the API, the data model, security and cost, which follow the question's own in a round with stages.",
       0,
-      5,
+      9,
     ),
     [],
   ),
