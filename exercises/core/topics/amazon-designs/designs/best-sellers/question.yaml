@@ -150,5 +150,6 @@ interview:
   security: Publish ranks without counts, because the counts reveal a seller's business.
   cost: The minute of freshness is what costs. An hourly query in the data warehouse would replace the whole stream job.
   rubric:
-    - { area: api-and-data, point: "Keys the finished lists by category and window." }
+    - { area: api-and-data, stage: data-model, point: "Keys the finished lists by category and window." }
     - { area: failures, point: "Keeps serving the last lists while the counting is down, and monitors their age." }
+    - { area: api-and-data, stage: api, point: "Accepts only a category and one of the two fixed windows, not an arbitrary time range, so that all shoppers share the same cacheable responses." }

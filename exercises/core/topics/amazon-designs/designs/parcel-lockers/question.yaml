@@ -188,5 +188,6 @@ interview:
   security: With 60 valid codes in a million, one guess in 17,000 opens a door, so the keypad slows down after a few failures. Each site has its own certificate and hash key.
   cost: Compartments and rent cost far more than servers, so utilization is the metric to watch.
   rubric:
-    - { area: api-and-data, point: "Models a reservation as a state machine, from reserved to picked up or returned." }
+    - { area: api-and-data, stage: data-model, point: "Models a reservation as a state machine, from reserved to picked up or returned." }
     - { area: requirements, point: "Asks whether the sites are always online." }
+    - { area: api-and-data, stage: api, point: "Splits reserving into a temporary hold and a separate confirmation, because the customer chooses a site before placing the order and may never finish checkout." }

@@ -190,3 +190,6 @@ interview:
   rubric:
     - { area: requirements, point: "Asks how stale a price can be on the page, in search and at checkout." }
     - { area: failures, point: "Keeps product pages working while search or the update path is down." }
+    - { area: api-and-data, stage: api, point: "Returns only the best few offers with a product, and pages through the rest in a separate call, because some products have thousands of offers." }
+    - { area: api-and-data, stage: data-model, point: "Enforces one product per barcode or similar identifier, so that a second seller adds an offer to the existing product instead of creating a duplicate." }
+    - { area: api-and-data, stage: data-model, point: "Makes each size or color a product of its own, linked by a family ID, so that an offer refers to exactly one variant." }

@@ -173,5 +173,7 @@ interview:
   security: A guest's cart ID is a random token in a cookie. An account's cart is found through the session, never through an ID that the client may choose.
   cost: Requests cost more than storage. Create a guest's cart at the first add, so that visitors and crawlers cost nothing.
   rubric:
-    - { area: api-and-data, point: "Defines endpoints that read the cart and change one item, instead of replacing the whole cart." }
+    - { area: api-and-data, stage: api, point: "Defines endpoints that read the cart and change one item, instead of replacing the whole cart." }
     - { area: scaling, point: "Removes abandoned carts automatically." }
+    - { area: api-and-data, stage: api, point: "Finds the cart through the session or a guest's cookie, never through an ID in the URL, so that a client can't request another shopper's cart." }
+    - { area: api-and-data, stage: data-model, point: "Puts the 90-day expiry on the cart as a whole, because a TTL on each item would drop old items from a cart that is still in use." }

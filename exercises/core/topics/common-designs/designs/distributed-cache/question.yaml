@@ -133,5 +133,6 @@ interview:
   security: Authenticate services with mTLS, and give each a namespace with a memory quota.
   cost: Memory is the cost, and replicas double it. Compare that with the database capacity that a lost zone would need.
   rubric:
-    - { area: api-and-data, point: "Defines get, set with a TTL and delete, and treats a timeout as a miss." }
+    - { area: api-and-data, stage: api, point: "Defines get, set with a TTL and delete, and treats a timeout as a miss." }
     - { area: requirements, point: "Asks whether entries may be lost or stale." }
+    - { area: api-and-data, stage: data-model, point: "Prefixes every key with its service's namespace, so that services that share the cluster can't read or overwrite each other's entries." }

@@ -205,5 +205,6 @@ interview:
   security: Price orders on the server, authorize each transition by role, and share locations only during a delivery.
   cost: Courier time costs far more than servers. Among the technical costs, routing calls for ETAs come first.
   rubric:
-    - { area: api-and-data, point: "Copies prices into the order, so that a menu edit can't change it." }
+    - { area: api-and-data, stage: data-model, point: "Copies prices into the order, so that a menu edit can't change it." }
     - { area: requirements, point: "Asks what happens when the restaurant or the courier doesn't answer." }
+    - { area: api-and-data, stage: api, point: "Has the app send the total that the customer saw, and rejects the order if the current total differs, because a menu can be a minute stale." }

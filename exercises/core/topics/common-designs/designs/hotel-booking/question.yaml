@@ -276,4 +276,7 @@ interview:
   cost: Search dominates, because there are 49 searches per booking, and each checks hundreds of hotels.
   rubric:
     - { area: requirements, point: "Asks whether guests book a room or a room type, and whether overbooking is allowed." }
-    - { area: api-and-data, point: "Stores the confirmed price with the reservation." }
+    - { area: api-and-data, stage: data-model, point: "Stores the confirmed price with the reservation." }
+    - { area: api-and-data, stage: api, point: "Separates holding a room from paying for it, and returns the hold's expiry, so that the guest learns about a sold-out room before entering a card." }
+    - { area: api-and-data, stage: api, point: "Lets a hotel set its total allotment, never the number of rooms left, so that its update can't erase a booking made at the same moment." }
+    - { area: api-and-data, stage: data-model, point: "Stores a stay as dates in the hotel's time zone, and doesn't count the checkout day as a night, so that back-to-back stays don't overlap." }

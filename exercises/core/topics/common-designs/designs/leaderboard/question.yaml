@@ -172,4 +172,5 @@ interview:
   cost: The durable results cost more than the ranking, which takes 5 GB per replica.
   rubric:
     - { area: requirements, point: "Asks whether every player needs an exact rank, and how ties are handled." }
-    - { area: api-and-data, point: "Lets only game servers submit results." }
+    - { area: api-and-data, stage: api, point: "Lets only game servers submit results." }
+    - { area: api-and-data, stage: data-model, point: "Saves each season's final standings in a table of their own, because prizes need a fixed ranking that outlives the 90 days of match results." }

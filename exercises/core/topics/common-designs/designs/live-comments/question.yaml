@@ -146,5 +146,7 @@ interview:
   security: Rate-limit by account and stream, filter before the fan-out, and render comments as plain text.
   cost: Outbound bandwidth dominates, so sampling and compression save more than anything in the store.
   rubric:
-    - { area: api-and-data, point: "Defines posting, a live subscription, and history with a cursor." }
+    - { area: api-and-data, stage: api, point: "Defines posting, a live subscription, and history with a cursor." }
     - { area: requirements, point: "Asks whether every viewer has to see every comment." }
+    - { area: api-and-data, stage: api, point: "Has the app generate each comment's ID, so that a comment that is resent after a dropped connection is stored and shown only once." }
+    - { area: api-and-data, stage: data-model, point: "Stores each comment's position in the video, not only when it was posted, so that the replay and viewers whose video lags show it at the right moment." }

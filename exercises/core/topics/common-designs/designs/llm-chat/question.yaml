@@ -136,5 +136,6 @@ interview:
   security: Check the owner on every read and resumed stream. Don't share cached prefixes of private text between users.
   cost: Eighty servers cost $2,400 an hour, or about 0.13 cents an answer at the peak. Everything else is small beside that.
   rubric:
-    - { area: api-and-data, point: "Defines a streaming endpoint with a message ID, and a way to cancel an answer." }
+    - { area: api-and-data, stage: api, point: "Defines a streaming endpoint with a message ID, and a way to cancel an answer." }
     - { area: requirements, point: "Asks what should happen when demand exceeds the GPUs." }
+    - { area: api-and-data, stage: data-model, point: "Gives each answer a state, such as generating or complete, and allows only one generating answer per conversation, so that two tabs can't interleave their turns." }

@@ -128,5 +128,7 @@ interview:
   security: Redact secrets at ingest, authorize searches by service, and audit who searched for what.
   cost: Indexing and storing lines that are never read dominates, so compression, object storage and quotas matter most.
   rubric:
-    - { area: api-and-data, point: "Requires a time range for each search, and pages through results with a cursor." }
+    - { area: api-and-data, stage: api, point: "Requires a time range for each search, and pages through results with a cursor." }
     - { area: requirements, point: "Asks what engineers search for before choosing an index." }
+    - { area: api-and-data, stage: api, point: "Marks a response as partial when the search was cut short, so that an engineer doesn't take an empty result as proof that nothing was logged." }
+    - { area: api-and-data, stage: data-model, point: "Identifies each line by its source and position, such as agent, file and offset, because timestamp and text can't tell a resent line from one that was logged twice." }

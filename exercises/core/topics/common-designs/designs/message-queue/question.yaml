@@ -131,5 +131,6 @@ interview:
   security: Authorize each call against the queue's policy, sign receipts, and encrypt messages at rest.
   cost: Replication across zones and empty receives dominate, so offer batching and long polling.
   rubric:
-    - { area: api-and-data, point: "Defines send, receive and delete, with a receipt that identifies the delivery." }
-    - { area: api-and-data, point: "Says how messages are laid out on disk, and how their space is reclaimed." }
+    - { area: api-and-data, stage: api, point: "Defines send, receive and delete, with a receipt that identifies the delivery." }
+    - { area: api-and-data, stage: data-model, point: "Says how messages are laid out on disk, and how their space is reclaimed." }
+    - { area: api-and-data, stage: api, point: "Lets a receive wait for a message with long polling, so that idle consumers get new messages quickly without flooding the service with empty requests." }

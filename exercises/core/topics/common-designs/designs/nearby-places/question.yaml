@@ -142,5 +142,6 @@ interview:
   security: Round coordinates before logging them, verify owners before they edit, and rate-limit scrapers.
   cost: Search replicas are the main cost. They grow with the searches, not with the data.
   rubric:
-    - { area: api-and-data, point: "Defines a search endpoint with a position, a bounded radius and pagination." }
+    - { area: api-and-data, stage: api, point: "Defines a search endpoint with a position, a bounded radius and pagination." }
     - { area: failures, point: "Says what still works while the database or the indexer is down." }
+    - { area: api-and-data, stage: data-model, point: "Keys reviews by place and user, so that the database enforces one review per user for each place, even when two requests race." }

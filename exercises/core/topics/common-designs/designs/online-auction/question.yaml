@@ -225,5 +225,6 @@ interview:
   security: Take the bidder from the session, rate-limit by account, and hide bidders' identities from each other.
   cost: Views and open connections cost more than bids, and views can move to read replicas as they grow.
   rubric:
-    - { area: api-and-data, point: "Keeps every bid as a record, and the current highest bid on the auction." }
+    - { area: api-and-data, stage: data-model, point: "Keeps every bid as a record, and the current highest bid on the auction." }
     - { area: requirements, point: "Asks how ties and the closing time are decided." }
+    - { area: api-and-data, stage: api, point: "Answers a bid with the decision itself, and includes the current price in a rejection, so that an outbid buyer can bid again in the final seconds." }

@@ -131,5 +131,7 @@ interview:
   security: Treat the code, the compiler's work and the output as hostile. Keep credentials and expected answers out of the sandbox.
   cost: Runners dominate, and are mostly idle between contests unless the fleet follows the calendar.
   rubric:
-    - { area: api-and-data, point: "Has one endpoint that accepts a submission, and another that reads its verdict." }
+    - { area: api-and-data, stage: api, point: "Has one endpoint that accepts a submission, and another that reads its verdict." }
     - { area: requirements, point: "Asks whether the code can be trusted, and how bursty the load is." }
+    - { area: api-and-data, stage: api, point: "Takes an idempotency key with each submission, so that a browser's retry during a contest isn't judged and counted as a second submission." }
+    - { area: api-and-data, stage: data-model, point: "Keeps the hidden tests as immutable files in object storage, not in the database, so that runners can cache them instead of fetching 10 MB for every submission." }

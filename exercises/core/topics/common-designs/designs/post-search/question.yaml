@@ -153,5 +153,7 @@ interview:
   security: Check visibility when loading the results, because the index lags. Limit the words in a query and the depth of paging.
   cost: The archive is over 99% of the data and gets 5% of the searches, so it belongs on disks with fewer replicas.
   rubric:
-    - { area: api-and-data, point: "Pages through results with a cursor instead of an offset." }
+    - { area: api-and-data, stage: api, point: "Pages through results with a cursor instead of an offset." }
     - { area: requirements, point: "Asks how results are ranked, and how fresh they must be." }
+    - { area: api-and-data, stage: data-model, point: "Gives posts time-sortable IDs, such as UUIDv7, so that the ID alone gives the order by recency, without looking up a timestamp." }
+    - { area: api-and-data, stage: data-model, point: "Stores each like as a row keyed by post and user, not only as a count, so that a repeated like or unlike can't change the count twice." }

@@ -141,5 +141,6 @@ interview:
   security: Authenticate each broker's session, enforce its credit limit before sequencing, and keep brokers anonymous in market data.
   cost: Matching needs few cores. Standbys, the network and the distribution of market data cost more.
   rubric:
-    - { area: api-and-data, point: "Represents prices as integers, and separates the acknowledgment from execution reports." }
+    - { area: api-and-data, stage: api, point: "Represents prices as integers, and separates the acknowledgment from execution reports." }
     - { area: requirements, point: "Asks about the matching rule and the latency goal before choosing technology." }
+    - { area: api-and-data, stage: data-model, point: "Records each fill as a trade that refers to both the buy and the sell order, because one order can be filled in parts at different prices." }
