@@ -239,5 +239,7 @@ interview:
   security: Sign a token when the ad is shown, so clients can't invent impressions or change the price.
   cost: Two years of raw clicks are about 290 TB, so compress them in object storage.
   rubric:
-    - { area: api-and-data, point: "Keys the counts by ad and time window, apart from the raw clicks." }
+    - { area: api-and-data, stage: data-model, point: "Keys the counts by ad and time window, apart from the raw clicks." }
     - { area: trade-offs, point: "Says how forged clicks are kept off the invoice." }
+    - { area: api-and-data, stage: api, point: "Has the reporting endpoints say which counts are final, so that advertisers don't mistake the provisional numbers in a live chart for what they'll be billed." }
+    - { area: api-and-data, stage: data-model, point: "Stores the price on each raw click, so that an audit can reproduce an invoice even after the ad's price has changed." }

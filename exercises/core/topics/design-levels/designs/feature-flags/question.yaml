@@ -153,5 +153,7 @@ interview:
     - { id: technology, about: [technology], question: Which technology can I use?, answer: "Build it yourself. A database, object storage and a CDN are available." }
   security: A flag changes production, so authorize changes by team and let only our servers fetch the snapshot.
   rubric:
-    - { area: api-and-data, point: "Separates the API that changes flags from the call that evaluates them." }
+    - { area: api-and-data, stage: api, point: "Separates the API that changes flags from the call that evaluates them." }
     - { area: trade-offs, point: "Restricts who may change a flag." }
+    - { area: api-and-data, stage: api, point: "Makes each change conditional on the version that the engineer last saw, so that a stale edit can't turn a flag back on after someone else turned it off." }
+    - { area: api-and-data, stage: data-model, point: "Archives a flag instead of deleting it, and never reuses its name, because a new flag with that name could turn on old code." }

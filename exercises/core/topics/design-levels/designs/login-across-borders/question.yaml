@@ -187,5 +187,6 @@ interview:
     - { id: clients, about: [clients], question: Which clients are there?, answer: "Customers use browsers and our app, and may log in from a new device." }
   security: Keep the directory's key in a hardware security module, and keep email addresses out of the forwarding region's logs.
   rubric:
-    - { area: api-and-data, point: "Models the login as two steps, tied together by a short-lived ID." }
+    - { area: api-and-data, stage: api, point: "Models the login as two steps, tied together by a short-lived ID." }
     - { area: trade-offs, point: "Applies the residency rule to logs and backups, too." }
+    - { area: api-and-data, stage: data-model, point: "Encrypts the secret behind the one-time codes, whereas passwords and session tokens are hashed, because the server needs the secret itself to check a code." }

@@ -211,5 +211,6 @@ interview:
   security: Take the driver's identity from the session, and reveal a position only to the matched rider.
   cost: Route lookups cost the most, so shortlist by straight-line distance first.
   rubric:
-    - { area: api-and-data, point: "Makes requesting a ride asynchronous and safe to retry." }
-    - { area: api-and-data, point: "Gives rides and drivers explicit states, stored apart from the positions." }
+    - { area: api-and-data, stage: api, point: "Makes requesting a ride asynchronous and safe to retry." }
+    - { area: api-and-data, stage: data-model, point: "Gives rides and drivers explicit states, stored apart from the positions." }
+    - { area: api-and-data, stage: data-model, point: "Records every offer with its ride, driver and outcome, so that the next attempt doesn't ask a driver who has already declined that ride." }

@@ -241,5 +241,7 @@ interview:
     - { id: regions, about: [regions], question: Which regions does it run in?, answer: "The store runs in one region." }
   security: Keep card numbers off our servers, and compute the amount on the server.
   rubric:
-    - { area: api-and-data, point: "Has one endpoint that starts a payment, and another that reads its state." }
+    - { area: api-and-data, stage: api, point: "Has one endpoint that starts a payment, and another that reads its state." }
     - { area: trade-offs, point: "Keeps card numbers out of the shop by using the provider's tokens." }
+    - { area: api-and-data, stage: api, point: "Takes the cart's ID instead of an amount, and computes the total on the server, so that a client can't choose what it pays." }
+    - { area: api-and-data, stage: data-model, point: "Gives each payment attempt its own row, with at most one open or successful attempt per order, so that a customer can try another card only after a decline." }

@@ -138,5 +138,5 @@ interview:
     - { id: clients, about: [clients], question: Which clients are there?, answer: "The search box is on our website and in our apps." }
   security: Suggest a search only after many different people have made it, and render it as text.
   rubric:
-    - { area: api-and-data, point: "Uses a cacheable GET whose only input is the normalized prefix." }
-    - { area: api-and-data, point: "Separates the log of searches from the read-only index that serves suggestions." }
+    - { area: api-and-data, stage: api, point: "Uses a cacheable GET whose only input is the normalized prefix." }
+    - { area: api-and-data, stage: data-model, point: "Separates the log of searches from the read-only index that serves suggestions." }

@@ -159,5 +159,6 @@ interview:
   security: Use signed URLs that expire for uploads and private videos, and run the transcoder in a sandbox.
   cost: Viewers download 15 PB a day, so the CDN's price and hit rate matter most.
   rubric:
-    - { area: api-and-data, point: "Keeps a video's metadata and state in a database, and its bytes in object storage." }
+    - { area: api-and-data, stage: data-model, point: "Keeps a video's metadata and state in a database, and its bytes in object storage." }
     - { area: trade-offs, point: "Names bandwidth as the main cost, and says what lowers it." }
+    - { area: api-and-data, stage: api, point: "Checks a video's visibility and returns a signed playback URL that expires, so that a private video stays private even though the API never serves its bytes." }

@@ -221,5 +221,7 @@ interview:
   security: Never follow a link into our own network, and limit each response's size and time.
   cost: Storing up to 100 TB a month costs more than the ten workers, so compress the pages.
   rubric:
-    - { area: api-and-data, point: "Normalizes URLs before it compares or stores them." }
+    - { area: api-and-data, stage: data-model, point: "Normalizes URLs before it compares or stores them." }
     - { area: trade-offs, point: "Treats pages as untrusted, for example by limiting their size and refusing internal addresses." }
+    - { area: api-and-data, stage: api, point: "Gives the indexer a resumable feed that lists deletions as well as fetched pages, so that pages that are gone or newly disallowed leave the search index." }
+    - { area: api-and-data, stage: data-model, point: "Packs page contents into large files in object storage, and keeps each page's file and offset in a table, because a billion small uploads a month are expensive." }
