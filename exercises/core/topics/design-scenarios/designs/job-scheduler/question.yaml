@@ -227,5 +227,7 @@ interview:
   security: Refuse addresses inside our own network (SSRF), and sign each call.
   cost: The top-of-the-hour peak sizes the fleet, so spreading those jobs saves the most.
   rubric:
-    - { area: api-and-data, point: "Separates a job's definition from its runs in the data model." }
+    - { area: api-and-data, stage: data-model, point: "Separates a job's definition from its runs in the data model." }
     - { area: trade-offs, point: "Prevents SSRF by checking the resolved IP address of every call and redirect, or with an egress proxy." }
+    - { area: api-and-data, stage: api, point: "Takes a recurring schedule with a named time zone, not a UTC time or offset, so that 7:00 stays 7:00 when daylight saving time begins or ends." }
+    - { area: api-and-data, stage: data-model, point: "Moves finished runs to a separate history table, so that the table of pending work stays small while 30 days of outcomes accumulate." }

@@ -164,5 +164,7 @@ interview:
   security: Authorize each call against its namespace, and encrypt data in transit and at rest.
   cost: Disks set the server count, and replication triples it.
   rubric:
-    - { area: api-and-data, point: "Defines what get, put and delete return, including for a missing key and a retried write." }
+    - { area: api-and-data, stage: api, point: "Defines what get, put and delete return, including for a missing key and a retried write." }
     - { area: trade-offs, point: "Keeps teams from reading or overwriting each other's keys." }
+    - { area: api-and-data, stage: api, point: "Returns a version with each value, and lets a put be conditional on that version, so that callers can do a read-modify-write without losing a concurrent update." }
+    - { area: api-and-data, stage: data-model, point: "Stores the IDs of recent write requests alongside the items, so that a retried put is still recognized after a failover and can't overwrite a newer value." }

@@ -222,6 +222,8 @@ interview:
   security: Check that the caller owns the paying account. No database role may update or delete entries.
   cost: Old entries are nearly all of the data, so move past years to cheaper storage.
   rubric:
-    - { area: api-and-data, point: "Stores amounts as integers in the smallest unit, never as floating-point numbers." }
-    - { area: api-and-data, point: "Pages through an account's entries with a cursor." }
+    - { area: api-and-data, stage: data-model, point: "Stores amounts as integers in the smallest unit, never as floating-point numbers." }
+    - { area: api-and-data, stage: api, point: "Pages through an account's entries with a cursor." }
     - { area: trade-offs, point: "Says who may move money from an account, and what keeps insiders from changing entries." }
+    - { area: api-and-data, stage: api, point: "Requires a transfer's amount to be positive, because a negative amount would let the sender pull money out of someone else's account." }
+    - { area: api-and-data, stage: data-model, point: "Models a deposit as a transfer from an internal settlement account that may go negative, so that the books still balance when money enters the system." }

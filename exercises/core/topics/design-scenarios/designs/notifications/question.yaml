@@ -225,5 +225,8 @@ interview:
   security: Authorize which team may send which type, and keep sign-in codes out of logs.
   cost: Text messages cost far more than email or push, so reserve them for urgent notifications.
   rubric:
-    - { area: api-and-data, point: "Makes the API asynchronous: it returns an ID, and callers look up the status." }
+    - { area: api-and-data, stage: api, point: "Makes the API asynchronous: it returns an ID, and callers look up the status." }
     - { area: trade-offs, point: "Restricts who may send urgent notifications, or how many one customer can get." }
+    - { area: api-and-data, stage: api, point: "Accepts a campaign as one call that names a customer segment, so that marketing can track or cancel it as a whole instead of making 5 million calls." }
+    - { area: api-and-data, stage: data-model, point: "Keys preferences by customer, notification type and channel, so that unsubscribing from marketing email doesn't also block order confirmations or sign-in codes." }
+    - { area: api-and-data, stage: data-model, point: "Keeps a suppression list of addresses that hard-bounced or reported spam, apart from preferences, because sending to them hurts the store's sender reputation." }

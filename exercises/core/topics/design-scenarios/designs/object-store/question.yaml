@@ -220,5 +220,7 @@ interview:
   security: Authorize every request, share through signed URLs that expire, and encrypt at rest.
   cost: Erasure coding stores 1.7 bytes for each byte instead of 3, which saves about 640 disks.
   rubric:
-    - { area: api-and-data, point: "Lists names in pages with a cursor, from an index that is sorted by name." }
+    - { area: api-and-data, stage: api, point: "Lists names in pages with a cursor, from an index that is sorted by name." }
     - { area: trade-offs, point: "Says how access to a file is authorized, for example with signed URLs." }
+    - { area: api-and-data, stage: api, point: "Takes the client's checksum with each upload, and verifies it before confirming, so that bytes damaged in transit never become the stored file." }
+    - { area: api-and-data, stage: data-model, point: "Has files point to blocks, and maps blocks to disks in a separate table, so that replacing a failed disk doesn't rewrite millions of file rows." }

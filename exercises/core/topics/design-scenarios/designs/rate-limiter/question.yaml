@@ -204,5 +204,7 @@ interview:
     - { id: technology, about: [technology], question: Which technology can I use?, answer: "You can use an in-memory store such as Redis. A round trip to it takes under 1 ms." }
   security: Count by the authenticated customer, never by a header that the caller can forge.
   rubric:
-    - { area: api-and-data, point: "Keeps a small record for each customer, keyed by customer, and lets idle records expire." }
+    - { area: api-and-data, stage: data-model, point: "Keeps a small record for each customer, keyed by customer, and lets idle records expire." }
     - { area: trade-offs, point: "Limits by a verified identity, so that a caller can't evade the limit or spend another customer's." }
+    - { area: api-and-data, stage: api, point: "Returns the limit and the remaining allowance in the headers of successful responses too, so that clients can slow down before they're rejected." }
+    - { area: api-and-data, stage: data-model, point: "Stores the configured limits durably, apart from the counters, because a restart may lose the counts but must not lose an operator's settings." }

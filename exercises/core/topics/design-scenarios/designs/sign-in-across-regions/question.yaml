@@ -171,6 +171,7 @@ interview:
   security: Store only hashes of passwords and refresh tokens, and return the same error for a wrong password and an unknown email address.
   cost: Password hashing takes most of the CPU, and only at the peak.
   rubric:
-    - { area: api-and-data, point: "Separates signing in, renewing a token and signing out in the API." }
-    - { area: api-and-data, point: "Stores sessions so that all of one user's can be found and ended together." }
+    - { area: api-and-data, stage: api, point: "Separates signing in, renewing a token and signing out in the API." }
+    - { area: api-and-data, stage: data-model, point: "Stores sessions so that all of one user's can be found and ended together." }
     - { area: trade-offs, point: "Stores refresh tokens as hashes, or says how they're protected from theft." }
+    - { area: api-and-data, stage: api, point: "Returns the same error after the same delay for a wrong password and an unknown email address, so that signing in doesn't reveal who has an account." }

@@ -178,6 +178,8 @@ interview:
   security: Rate-limit creation by account, check new URLs against a list of malicious sites, and limit 404s by client so that codes can't be enumerated.
   cost: The CDN's requests cost more than everything else, because the data is small.
   rubric:
-    - { area: api-and-data, point: "Defines an endpoint that creates a link and one that redirects, with their status codes." }
-    - { area: api-and-data, point: "Makes the code the key of the links table, because every redirect looks up one code." }
+    - { area: api-and-data, stage: api, point: "Defines an endpoint that creates a link and one that redirects, with their status codes." }
+    - { area: api-and-data, stage: data-model, point: "Makes the code the key of the links table, because every redirect looks up one code." }
     - { area: trade-offs, point: "Says how abuse is limited, such as spam links or guessing codes." }
+    - { area: api-and-data, stage: api, point: "Takes an idempotency key when creating a link, because the URL alone can't distinguish a retry from someone shortening the same URL again on purpose." }
+    - { area: api-and-data, stage: data-model, point: "Keeps click counts in a separate table instead of a counter on the link's row, so that a redirect never has to update that row." }

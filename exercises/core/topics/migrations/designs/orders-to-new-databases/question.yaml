@@ -157,5 +157,7 @@ interview:
   security: Revoke the services' direct access, so that no write can bypass the order service.
   cost: Both sides run until the rollback window closes, so set that date in advance.
   rubric:
-    - { area: api-and-data, point: "Defines an interface for orders that hides which database holds them." }
+    - { area: api-and-data, stage: api, point: "Defines an interface for orders that hides which database holds them." }
     - { area: trade-offs, point: "Takes away direct access to the old table, so that no forgotten writer remains." }
+    - { area: api-and-data, stage: api, point: "Gives each write a request ID and a retryable error, so that callers can wait out a few read-only seconds without creating a second order." }
+    - { area: api-and-data, stage: data-model, point: "Generates new order numbers without the old database's sequence, for example as Snowflake IDs, so that they stay unique across 16 shards after that database is gone." }
