@@ -60,7 +60,7 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
       {talk ? (
         <BoardDefaults value={SAME_LAYOUT}>{talk}</BoardDefaults>
       ) : report ? (
-        <ReportView panel={panel} report={report} drafts={drafts} moves={moves} />
+        <ReportView panel={panel} report={report} moves={moves} />
       ) : (
         <Questions panel={panel} drafts={drafts} moves={moves} />
       )}

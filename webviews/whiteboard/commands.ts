@@ -147,7 +147,7 @@ export function buildLabelEdit({ drawing }: Model, id: string, label: string): S
   return arrow ? { action: 'label', from: arrow.from, to: arrow.to, label } : { action: 'rename', id, label };
 }
 
-/** What is in a frame stays, unless it is selected, too. */
+/** What is in a frame stays, unless it is selected, too. The rest keeps its place, which a new layout may mirror. */
 export function removeSelection(model: Model): void {
   model.attempt(async () => {
     const { selection, scene, drawing } = model;
@@ -161,7 +161,10 @@ export function removeSelection(model: Model): void {
     const caller = drawing.value.arrows.find(
       (each) => (ids.has(each.to) || arrows.includes(each)) && !ids.has(each.from),
     );
-    await model.change(targets.map((target) => ({ action: 'remove', target })));
+    await model.change(
+      targets.map((target) => ({ action: 'remove', target })),
+      true,
+    );
     model.announcement.value = `Deleted ${figures.map(({ text }) => text).join(', ') || 'the arrow'}.`;
     // The keyboard goes on from there.
     model.select(caller && model.view.attached.value?.element.matches(':focus-visible') ? [caller.from] : []);

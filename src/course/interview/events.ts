@@ -1,5 +1,6 @@
 /** What can happen to an interview, and what it asks its host to do. */
 import type { ChallengeMove, TrialResult } from '../../shared/contract/challenge-step.ts';
+import type { Mark } from '../../shared/contract/comparison.ts';
 import type { Answer, Level } from '../../shared/contract/questions.ts';
 import type { Correction, Format, Notes, StageWork } from '../../shared/contract/stages.ts';
 import type { Marker } from '../progress/open-answers.ts';
@@ -28,6 +29,8 @@ export type InterviewEvent =
   /** The run of a challenge has ended, or its thread has failed. */
   | { kind: 'ran'; result: TrialResult | undefined }
   | { kind: 'mark'; marks: Marks }
+  /** Marks a row of the comparison, or takes its mark back. */
+  | { kind: 'compare'; row: string; mark: Mark | null }
   // The following events come from a language model.
   /** A request has left, with so many input tokens. */
   | { kind: 'sent'; tokens: number }

@@ -1,6 +1,7 @@
 /** Reads the state of an interview in its context. It never changes; `step` makes the next one. */
 import type { Level, Said } from '../../shared/contract/questions.ts';
 import { Answers, type Asked } from './answers.ts';
+import type { Flaw } from './challenges/jobs.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
 import { isInWords } from './challenges/round.ts';
 import type { Entry } from './entry.ts';
@@ -59,6 +60,11 @@ export class Interview {
     return this.state.challenges;
   }
 
+  /** The flaws that the walk-through found, and that are still open. */
+  get flaws(): readonly Flaw[] {
+    return this.state.walked?.flaws ?? [];
+  }
+
   /** The drawing that the challenges test, with its fixes; empty if there is none. */
   get design(): string {
     return this.state.design || (this.entries.at(-1)?.design ?? '');
@@ -92,7 +98,7 @@ export class Interview {
 
   /** Whether the marks on the rubric decide the learner's progress on the scenario, because nothing else can. */
   get isDecidedByMarks(): boolean {
-    return !this.isGuided && !this.state.decision && !areDecisive(this.challenges);
+    return !this.isGuided && !this.state.decision && !areDecisive(this.challenges) && this.flaws.length === 0;
   }
 
   get hasBegun(): boolean {

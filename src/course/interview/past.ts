@@ -89,7 +89,7 @@ export function challengesOfMock({ challenges, panel }: PastInterview) {
 
 /** The headline of a mock's review, without its period. Undefined if the mock ended with a verdict. */
 export function headlineOfMock({ challenges, panel }: PastInterview): string | undefined {
-  return challenges && headlineOf(readRecord(panel));
+  return challenges && headlineOf(readRecord(panel)).fact;
 }
 
 /** What went wrong or was left out in a mock, the most important first. */

@@ -14,9 +14,11 @@ import type { Effect, InterviewEvent } from './events.ts';
 import { Interview } from './interview.ts';
 import { isWritten } from './material.ts';
 import { withoutStep } from './model-review.ts';
+import { findRow, type Row } from './report/comparison.ts';
 import { isOpenFlaw } from './report/outcome.ts';
 import { areDecisive, isCleared } from './report/standings.ts';
 import { metPoints } from './review.ts';
+import { countKeyQuestions } from './stages/forgotten.ts';
 import { turnsIn } from './stages/timetable.ts';
 import type { Context, State } from './state.ts';
 import { stagedSteps, WRITTEN_STEPS, type InterviewStep } from './steps.ts';
@@ -166,6 +168,7 @@ function textOf({ isSpoken, said, stages }: Interview): string {
 
 function inFeedback(interview: Interview, event: InterviewEvent): Interview | undefined {
   const { state, context, isFinished } = interview;
+  if (event.kind === 'compare') return withMark(interview, event);
   if (event.kind !== 'goOn' || isFinished) return undefined;
   // Reading doesn't count toward the next stage.
   return leave(interview, { stages: state.stages && { ...state.stages, since: context.now } });
@@ -182,17 +185,20 @@ function inChallenges(interview: Interview, event: InterviewEvent): Interview | 
 
 /** Results are recorded only now, because the tree shows them at once. */
 function beginReview(interview: Interview, effects: Effect[]): Interview {
-  const { answers, scenario, challenges, level, isGuided, isSpoken, state } = interview;
+  const { answers, scenario, challenges, flaws, level, isGuided, isSpoken, state, stages } = interview;
   const wrongEstimates = answers.numbers().estimates.filter(({ right }) => right === false).length;
+  const key = stages && countKeyQuestions(stages);
+  const fewQuestions = key?.areTooFew ? { asked: key.asked, of: key.of } : undefined;
   // The lists refresh when the progress changes, and read the stored interview then.
-  const ended = conclude(interview.with({ current: 0, level, wrongEstimates }), effects);
+  const ended = conclude(interview.with({ current: 0, level, wrongEstimates, fewQuestions }), effects);
   for (const asked of answers.asked) {
     const isRight = answers.feedbackOn(asked)?.correct ?? null;
     if (isRight !== null) effects.push({ kind: 'record', asked, isRight });
   }
   if (scenario.question.kind === 'design' && !isGuided) {
-    // Only a test can fail a scenario. One with a missed deep dive just stays open.
-    const isRight = challenges.some(isOpenFlaw) ? false : (areDecisive(challenges) && isCleared(challenges)) || null;
+    // Only a flaw in the design can fail a scenario. One with a missed deep dive just stays open.
+    const isFlawed = flaws.length > 0 || challenges.some(isOpenFlaw);
+    const isRight = isFlawed ? false : (areDecisive(challenges) && isCleared(challenges)) || null;
     const markedBy = challenges.find(({ dive }) => dive?.markedBy)?.dive?.markedBy;
     effects.push({ kind: 'record', asked: scenario, isRight, ...(markedBy && { markedBy }) });
   }
@@ -211,6 +217,11 @@ function inReview(interview: Interview, event: InterviewEvent, effects: Effect[]
     const review = state.review && withoutStep(state.review, shown.id);
     return conclude(cover(marked.with({ review }), shown, covered, 'self', effects), effects);
   }
+  if (event.kind === 'compare') {
+    const marked = withMark(interview, event);
+    const { point } = findRow(event.row, interview) ?? {};
+    return marked && conclude(point ? tick(marked, point, event.mark === 'does', effects) : marked, effects);
+  }
   if (event.kind !== 'reviewed') return undefined;
   const { level, practice } = event;
   const { estimates, summary, opinion } = event.review;
@@ -219,6 +230,31 @@ function inReview(interview: Interview, event: InterviewEvent, effects: Effect[]
   let reviewed = interview.with({ review: { points, estimates, summary, level, practice, ...(level && { opinion }) } });
   for (const asked of written) reviewed = cover(reviewed, asked, metPoints(points[asked.id]!), 'model', effects);
   return conclude(reviewed, effects);
+}
+
+/** Stores a mark on the comparison. Returns undefined if there is no such row. */
+function withMark(
+  interview: Interview,
+  { row: id, mark }: InterviewEvent & { kind: 'compare' },
+): Interview | undefined {
+  const row = findRow(id, interview);
+  const others = (interview.state.compared ?? []).filter((each) => each.id !== id);
+  return (
+    row && interview.with({ compared: mark ? [...others, { id, mark, strong: row.strong, topic: row.topic }] : others })
+  );
+}
+
+/** A point that the candidate's answer makes also counts toward its rubric. */
+function tick(
+  interview: Interview,
+  { asked, index }: NonNullable<Row['point']>,
+  isMade: boolean,
+  effects: Effect[],
+): Interview {
+  const { state, answers } = interview;
+  const marks = answers.marksOf(asked).map((mark, place) => (place === index ? isMade : mark === true));
+  const ticked = interview.with({ marks: { ...state.marks, [asked.id]: marks } });
+  return cover(ticked, asked, answers.coveredBy(asked, marks), 'self', effects);
 }
 
 /** @param covered the points of the rubric that the answer covers */

@@ -10,7 +10,8 @@ import { answerOf, transcriptOf } from './talk/conversation.ts';
 
 /** The written answers, for somebody who reviews them. What was said in the challenges belongs to the scenario's. */
 export function writtenIn(interview: Interview): Answered[] {
-  const { entries, said, isSpoken, challenges } = interview;
+  const { entries, said, isSpoken, challenges, flaws } = interview;
+  const found = [...flaws.map(({ headline }) => `The walk-through: ${headline}`), ...challenges.map(tellChallenge)];
   const discussion = discussionIn(interview);
   return interview.answers.written(isSpoken ? transcriptOf(said) : undefined).map((step, index) => {
     const design = index === 0 ? interview.design : entries.find(({ id }) => id === step.id)?.design;
@@ -19,7 +20,7 @@ export function writtenIn(interview: Interview): Answered[] {
       answer: step.transcript === undefined ? step.answer : answerOf(said),
       ...(design && { design }),
       ...(index === 0 && discussion.transcript !== '' && { discussion }),
-      ...(index === 0 && challenges.length > 0 && { happened: challenges.map(tellChallenge).join('\n') }),
+      ...(index === 0 && found.length > 0 && { happened: found.join('\n') }),
     };
   });
 }

@@ -10,6 +10,7 @@ import type { Agenda } from './challenges/agenda.ts';
 import { Round } from './challenges/round.ts';
 import type { Mistakes } from './mistakes.ts';
 import { SavedReview } from './model-review.ts';
+import { MarkedRow } from './report/marks.ts';
 import { SavedStages } from './stages/stages.ts';
 import { InterviewStep } from './steps.ts';
 import { Conversation } from './talk/conversation.ts';
@@ -30,6 +31,10 @@ export const State = v.object({
   review: v.optional(SavedReview),
   /** How many typed estimates were wrong when it ended, for the lists, which don't have the scenario to check them. */
   wrongEstimates: v.optional(v.number()),
+  /** How many of the key questions were asked, if that was too few. The lists can't count them either. */
+  fewQuestions: v.optional(v.object({ asked: v.number(), of: v.number() })),
+  /** The rows of the comparison that the candidate has marked, in that order. */
+  compared: v.optional(v.array(MarkedRow)),
   /** The level that the learner was preparing for when it ended. */
   level: v.optional(Level),
   /** The frozen verdict of an interview that an earlier version has ended. */

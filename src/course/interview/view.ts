@@ -1,6 +1,7 @@
 /** What the panel shows of a mock interview. Its solutions appear at the end. */
 import type { InterviewState } from '../../shared/contract/interview.ts';
 import type { QuestionView, ReaderState, TryoutsState } from '../../shared/contract/questions.ts';
+import type { Stage, StageFeedback } from '../../shared/contract/stages.ts';
 import { briefOf } from './brief.ts';
 import { buildInterviewAgenda } from './challenges/scenario.ts';
 import { viewOfChallenge } from './challenges/view.ts';
@@ -9,8 +10,10 @@ import { questionView } from '../practice/questions.ts';
 import { estimatesOf } from './answers.ts';
 import type { Interview } from './interview.ts';
 import { viewOfReview } from './model-review.ts';
+import { listComparisons, listComparisonsAfter } from './report/comparison.ts';
 import { reportOn } from './report/report.ts';
 import { isCleared } from './report/standings.ts';
+import { feedbackOnStage } from './stages/feedback.ts';
 import { outlookOf } from './stages/outlook.ts';
 import { viewOfStages } from './stages/view.ts';
 import { budgetOf } from './talk/budget.ts';
@@ -35,12 +38,13 @@ export function viewOfInterview(
   interview: Interview,
   { speaking = { partial: undefined, problem: null }, runs, learnerId, reader, complaint }: Viewer,
 ): InterviewState {
-  const { set, phase, answers, shown, entries, said, stages, challenges, scenario } = interview;
+  const { set, phase, answers, shown, entries, said, stages, challenges, flaws, scenario } = interview;
   const { current, review, decision, design, conversation } = interview.state;
   const isOver = phase.kind === 'review';
   const told = isOver ? answers.feedback : [];
   const report = isOver ? reportOn(interview) : undefined;
-  const isRight = report && !interview.isDecidedByMarks ? isCleared(challenges) : decision && decision.grade === 'hire';
+  const isSolved = isCleared(challenges) && flaws.length === 0;
+  const isRight = report && !interview.isDecidedByMarks ? isSolved : decision && decision.grade === 'hire';
   const challenge = phase.kind === 'challenges' && viewOfChallenge(buildInterviewAgenda(interview), interview.state);
   const models = reader?.models ?? [];
   // In a deep dive, and for the feedback on estimates, the model reads without a conversation on the screen.
@@ -70,6 +74,7 @@ export function viewOfInterview(
       estimates: estimatesOf(question).map(({ ask, unit }) => ({ ask, unit })),
     };
   });
+  const unread = phase.kind === 'feedback' ? phase.stage : undefined;
   const subjects = set.dives.map(({ id, title }) => ({ id, title }));
   return {
     topicId: shown.topic.topicId,
@@ -95,7 +100,7 @@ export function viewOfInterview(
     ...(interview.canHaveStages && set.posed && { posing: { ...set.posed, subjects } }),
     ...(stages && {
       stages: {
-        ...viewOfStages(stages, phase.kind === 'feedback' ? phase.stage : undefined),
+        ...viewOfStages(stages, unread, unread && buildFeedback(unread, interview)),
         outlook: outlookOf(interview),
       },
     }),
@@ -105,6 +110,15 @@ export function viewOfInterview(
     ...(isOver && entries.length > 0 && { dives: challenges.flatMap(({ dive }) => dive ?? []) }),
     ...(canRead && reader && { reader }),
     ...(decision && runs && { runs }),
-    ...(review && { review: viewOfReview(review, shown.id, { challenges, decision }) }),
+    ...(review && { review: viewOfReview(review, shown.id, { challenges, flaws, decision }) }),
   };
+}
+
+/** A one-stage mock has no review, and nothing to keep marks for. */
+function buildFeedback(stage: Stage, interview: Interview): StageFeedback {
+  const feedback = feedbackOnStage(stage, interview.stages!);
+  if (!interview.isGuided) return { ...feedback, comparisons: [] };
+  const compared = listComparisons(interview).flatMap(({ rows }) => rows.map(({ strong }) => strong));
+  const points = feedback.points.filter((point) => !compared.includes(point));
+  return { ...feedback, points, comparisons: listComparisonsAfter(stage, interview) };
 }

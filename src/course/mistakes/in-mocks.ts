@@ -1,14 +1,17 @@
-/** The open mistakes in mock interviews: challenges, estimates and clarifying questions. */
+/** The open mistakes in mock interviews: challenges, the comparison, estimates and clarifying questions. */
 import * as v from 'valibot';
 import { DiveOutcome } from '../../shared/contract/dives.ts';
 import type { CheckedEstimate } from '../../shared/contract/questions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
+import { Walked } from '../interview/challenges/jobs.ts';
 import { challengeOfDive, ChallengeRecord, recordOfDive } from '../interview/challenges/record.ts';
 import type { WrittenQuestion } from '../interview/material.ts';
 import { scenarioOf, type PastInterview } from '../interview/past.ts';
+import { MarkedRow, rowOfFlaw } from '../interview/report/marks.ts';
 import { chooseRemedy, subjectOf as subjectOfChallenge } from '../interview/report/remedy.ts';
 import { isRightAtFirst, wasMissed } from '../interview/report/standings.ts';
 import { forgottenFacts } from '../interview/stages/forgotten.ts';
+import { resolveTopic } from '../pack/built-in.ts';
 import type { Fact, Pack } from '../pack/model.ts';
 import { daysUntil } from '../practice/days.ts';
 import { checkEstimates } from '../practice/estimates.ts';
@@ -22,6 +25,8 @@ const ESTIMATION_TOPIC = 'estimation';
 /** What every version has stored alike. A part that is missing or can't be read costs only its own mistakes. */
 const Panel = v.object({
   challenges: v.fallback(v.array(ChallengeRecord), []),
+  walked: v.fallback(v.optional(Walked), undefined),
+  compared: v.fallback(v.array(MarkedRow), []),
   /** The deep dives of a mock from before there were challenges. */
   probing: v.fallback(v.object({ done: v.array(v.object({ outcome: DiveOutcome })) }), { done: [] }),
   stages: v.fallback(
@@ -47,6 +52,14 @@ interface Mock extends v.InferOutput<typeof Panel> {
   readonly scenario: WrittenQuestion | undefined;
 }
 
+/** A row of a mock's comparison that went wrong. */
+interface Missed {
+  readonly id: string;
+  readonly wrong: string;
+  readonly fix: string;
+  readonly topic: string | undefined;
+}
+
 /** @param past the finished interviews, the oldest first */
 export function mistakesInMocks(past: readonly PastInterview[], packs: readonly Pack[]): Mistake[] {
   const all = questionsOf(topicsOf(packs));
@@ -66,7 +79,12 @@ export function mistakesInMocks(past: readonly PastInterview[], packs: readonly 
       scenario: question?.kind === 'design' ? question : undefined,
     };
   });
-  return [...inChallenges(mocks, packs), ...inEstimates(mocks, packs), ...inClarifying(mocks)];
+  return [
+    ...inChallenges(mocks, packs),
+    ...inComparisons(mocks, packs),
+    ...inEstimates(mocks, packs),
+    ...inClarifying(mocks),
+  ];
 }
 
 /** A challenge stays open until it goes right at the first try, and not from memory. Scenarios share their deep dives. */
@@ -125,6 +143,47 @@ function fixOfDive({ dive, comparison, answers }: DiveOutcome, packs: readonly P
   if (answer) return `${answer.question} ${answer.explanation}`;
   const chosen = comparison.find(({ isChosen }) => isChosen) ?? fitting;
   return chosen?.when ? `${chosen.name}: ${chosen.when}` : '';
+}
+
+/**
+ * The flaws of a walk-through, and the points that the candidate marked as missed. Each stays open until a later mock
+ * about the scenario gets it right, and not from memory.
+ */
+function inComparisons(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
+  const open = new Map<string, { readonly mock: Mock; readonly row: Missed; readonly isFlaw: boolean }>();
+  for (const mock of mocks) {
+    const { key, interview, walked, compared } = mock;
+    for (const [place, earlier] of open) {
+      const isFresh = !interview.isGuided && daysUntil(interview.at, earlier.mock.interview.at) >= MIN_DAYS_BETWEEN;
+      const isRevisited = earlier.isFlaw ? walked !== undefined : compared.some(({ id }) => id === earlier.row.id);
+      if (earlier.mock.key === key && isFresh && isRevisited) open.delete(place);
+    }
+    for (const { id, strong, topic } of compared.filter(({ mark }) => mark === 'missed')) {
+      const row = { id, wrong: `You missed a point: ${strong}`, fix: strong, topic };
+      open.set(`${key}/${id}`, { mock, row, isFlaw: false });
+    }
+    for (const flaw of walked?.flaws ?? []) {
+      const { topic } = walked?.jobs.find(({ id }) => id === flaw.job) ?? {};
+      const row = { id: rowOfFlaw(flaw), wrong: flaw.headline, fix: flaw.remedy, topic };
+      open.set(`${key}/${row.id}`, { mock, row, isFlaw: true });
+    }
+  }
+  return [...open.values()].map(({ mock: { interview }, row: { wrong, fix, topic: name } }) => {
+    const ref = name === undefined ? undefined : resolveTopic(name, scenarioOf(interview)?.packId ?? '');
+    const topic = topicsOf(packs).find(({ packId, topicId }) => packId === ref?.packId && topicId === ref.topicId);
+    const { at, title } = interview;
+    return {
+      kind: 'challenge',
+      at,
+      mock: title,
+      title,
+      subject: title,
+      wrong: [wrong],
+      fix,
+      topic,
+      practice: undefined,
+    };
+  });
 }
 
 /** The latest number for each estimate of a scenario counts. Each mock gets the next calculation to practice. */

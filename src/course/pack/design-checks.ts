@@ -29,8 +29,8 @@ export function challengesOf({ conditions, challenges = [] }: DesignQuestion): r
   return withRaceFor(conditions?.flow, challenges);
 }
 
-/** The check of the paths in an interview, which goes on to ask every challenge. */
-export function boxesCheckOf(question: DesignQuestion): PathsCheck {
+/** The check behind an interview's walk-through. It leaves out the jobs that would give a challenge away. */
+export function jobsCheckOf(question: DesignQuestion): PathsCheck {
   const { conditions, challenges, interview } = question;
   const asked = conditions && !challenges ? withPartitioning(conditions, interview) : conditions;
   return withoutReplaced({ ...PATHS, conditions: asked }, challengesOf(question));

@@ -14,6 +14,7 @@ import { DesignFile } from './schema/questions.ts';
 import type { TopicFile } from './schema/topic.ts';
 import { GUIDE_SECTIONS } from './solution-sections.ts';
 import { parseYaml } from './yaml-document.ts';
+import { checkSameAs } from './same-as.ts';
 
 type Guide = NonNullable<DesignFile['interview']>;
 type ModelAnswers = Record<keyof typeof GUIDE_SECTIONS, string>;
@@ -92,6 +93,7 @@ async function loadDesign(loading: Loading, paths: DesignPaths, questionId: stri
       );
   const deepDives = await loadDeepDiveUses(loading, paths.deepDives, question);
   const challenges = await loadChallenges(loading, paths.challenges, { ...question, deepDives });
+  if (written.conditions && challenges) checkSameAs(loading, file, written.conditions, challenges);
   const drills = await loadDrills(loading, paths.drills, { ...question, challenges }, written.title ?? questionId);
   return {
     questionId,

@@ -1,7 +1,6 @@
 /** The rows of the Interview Questions page: interview questions first, then design scenarios. */
 import type { QuestionListState, QuestionRow } from '../../shared/contract/question-list.ts';
-import { challengesOfMock, headlineOfMock, scenarioOf, type PastInterview } from '../interview/past.ts';
-import { isOpenFlaw } from '../interview/report/outcome.ts';
+import { gapsOfMock, headlineOfMock, scenarioOf, type PastInterview } from '../interview/past.ts';
 import { conditionsOf } from '../pack/design-questions.ts';
 import { isInterviewQuestion, isOptional } from '../pack/interview-questions.ts';
 import type { DistributedSystemsTopic, Pack, Question } from '../pack/model.ts';
@@ -67,10 +66,9 @@ function resultOfMock({ topic, question }: TopicQuestion, past: readonly PastInt
     const ref = scenarioOf(mock);
     return ref?.packId === topic.packId && ref.topicId === topic.topicId && ref.questionId === question.questionId;
   });
-  const challenges = latest && challengesOfMock(latest);
-  if (!challenges) return {};
+  if (!latest?.challenges) return {};
   return {
-    result: challenges.some(isOpenFlaw) ? 'missed' : 'read',
+    result: gapsOfMock(latest).some(({ kind }) => kind === 'failed test' || kind === 'flaw') ? 'missed' : 'read',
     isSelfAssessed: false,
     mockResult: headlineOfMock(latest)!,
   };

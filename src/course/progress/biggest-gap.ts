@@ -18,7 +18,7 @@ import { listMissedChallenges } from './readiness.ts';
 
 export type Evidence =
   | { readonly kind: 'open flaw'; readonly test: string }
-  | { readonly kind: 'missed challenge'; readonly subject: string }
+  | { readonly kind: 'missed challenge'; readonly challenge: string; readonly mock: string }
   | { readonly kind: 'skipped stage'; readonly stage: PracticedStage }
   | { readonly kind: 'missed drill'; readonly drill: DesignDrill }
   | { readonly kind: 'wrong estimates' | 'missed question' };
@@ -74,14 +74,19 @@ function listMockSigns(progress: Progress, past: readonly PastInterview[], packs
   const flaws = listFlawsToPractice(past, progress, packs);
   const ofFlaws = flaws.flatMap(({ mock, challengeId, practice }): Sign[] => {
     const { subject = '', topic } = mock.challenges?.find(({ id }) => id === challengeId) ?? {};
-    const title = challengesOfMock(mock)?.find(({ id }) => id === challengeId)?.title ?? '';
-    const evidence = { kind: 'open flaw', test: title === '' ? subject : title } as const;
+    const evidence = { kind: 'open flaw', test: titleOf(challengeId, mock) || subject } as const;
     if (!practice) return unlessPracticed(topic, mock, evidence);
     return [{ subject: 'drillId' in practice ? subjectOfDrill(practice, packs) : practice.topic, evidence, practice }];
   });
   const ofChallenges = listMissedChallenges(past)
     .filter(({ mock, id }) => !flaws.some((flaw) => flaw.mock === mock && flaw.challengeId === id))
-    .flatMap(({ topic, mock, subject }) => unlessPracticed(topic, mock, { kind: 'missed challenge', subject }));
+    .flatMap(({ topic, mock, id, subject }) =>
+      unlessPracticed(topic, mock, {
+        kind: 'missed challenge',
+        challenge: titleOf(id, mock) || subject,
+        mock: mock.title,
+      }),
+    );
   const last = past.findLast(({ kind }) => kind === 'design');
   const ofStages = (last ? gapsOfMock(last) : []).flatMap((gap) => {
     if (gap.kind === 'wrong estimates') return unlessPracticed(STAGE_TOPICS.estimates, last!, { kind: gap.kind });
@@ -89,6 +94,11 @@ function listMockSigns(progress: Progress, past: readonly PastInterview[], packs
     return stages.flatMap((stage) => unlessPracticed(STAGE_TOPICS[stage], last!, { kind: 'skipped stage', stage }));
   });
   return [...ofFlaws, ...ofChallenges, ...ofStages];
+}
+
+/** The title that a challenge had on the screen. Empty if the mock hasn't stored it. */
+function titleOf(challengeId: string, mock: PastInterview): string {
+  return challengesOfMock(mock)?.find(({ id }) => id === challengeId)?.title ?? '';
 }
 
 /** A missed drill returns on another scenario, so only the latest play of each problem counts. */

@@ -358,11 +358,15 @@ export function countServers(count: number, { role }: Component): string {
   return counted(count, role === 'server' ? 'server' : 'node');
 }
 
-/** What the drawing states for a box, and for the calls of these boxes to it. A number that it leaves out is NaN. */
+/**
+ * What the drawing states for a box, and for the calls of these boxes to it. A number that it leaves out is NaN.
+ * @param attached the caches that only hang on the box, which is how people draw one inside its process
+ */
 export function drawnUses(
   box: Component,
   callers: readonly Component[],
   { design, source }: DesignModel,
+  attached: readonly Component[] = [],
 ): readonly Use[] {
   const isCall = ({ from, to }: { from: string; to: string }): boolean =>
     to === box.id && callers.some(({ id }) => id === from);
@@ -378,7 +382,8 @@ export function drawnUses(
   const own = [labelOf(box), ...(source?.chart.edges.filter(isCall).map(({ link }) => link.label) ?? [])];
   return MECHANISM_IDS.flatMap((mechanism) => {
     const { place } = MECHANISMS[mechanism];
-    const labels = place === 'target' || place === 'call' ? [...own, ...callers.map(labelOf)] : own;
+    const others = place === 'target' || place === 'call' ? callers : mechanism === 'local-copy' ? attached : [];
+    const labels = [...own, ...others.map(labelOf)];
     const stated = statedIn(place === 'call' ? calls : [box.drawnSettings], mechanism, box);
     const value = stated ?? amountIn(labels, mechanism);
     return value === undefined || value === Infinity

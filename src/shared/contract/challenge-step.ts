@@ -17,7 +17,7 @@ const Setup = v.object({
   questions: list(
     v.object({
       id: text,
-      kind: v.picklist(['box', 'choice', 'number']),
+      kind: v.picklist(['box', 'choice', 'number', 'yes or no']),
       text,
       options,
       advice: v.exactOptional(text),
@@ -73,7 +73,7 @@ export type TrialResult = v.InferOutput<typeof TrialResult>;
 
 /** A challenge that code decides: the candidate predicts, runs, fixes, and names the cost. Or the walk-through before them. */
 const TrialView = v.object({
-  kind: v.picklist(['load', 'incident', 'race', 'boxes', 'walk']),
+  kind: v.picklist(['load', 'incident', 'race', 'walk']),
   /** Whether holding earns nothing. */
   isDemonstration: v.optional(v.boolean()),
   /** Whether a language model takes the candidate's approach from their words, so that no list has to show. */
@@ -82,6 +82,8 @@ const TrialView = v.object({
   /** Only a load or an incident limits the board's fields, and names what its run will leave out. */
   fields: v.optional(TestFields),
   untested: v.optional(list(text)),
+  /** What the walk-through has found so far, which the candidate can still fix. */
+  findings: v.optional(list(text)),
   mechanisms: list(AppliedMechanism),
   /** For each operation, the path that the drawing has come to suggest instead of the confirmed one. */
   suggested: v.record(text, v.array(text)),

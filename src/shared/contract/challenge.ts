@@ -62,7 +62,7 @@ export interface ChallengeOption {
 export interface ChallengeQuestion {
   readonly id: string;
   /** The options of a `box` question are boxes. A `number` has none. */
-  readonly kind: 'box' | 'choice' | 'number';
+  readonly kind: 'box' | 'choice' | 'number' | 'yes or no';
   readonly text: string;
   readonly options: readonly ChallengeOption[];
   /** Text below the question that says how to answer. */

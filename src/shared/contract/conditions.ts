@@ -62,10 +62,11 @@ export interface Responsibility {
   readonly by?: readonly Role[];
   /** The kinds that do it without saying so, as a database keeps data. */
   readonly evident: readonly Role[];
-  /**
-   * Whether this responsibility is what the question is about, so that a mock asks about a drawing without a trace of
-   * it.
-   */
+  /** The id of a challenge's question about the same box, so that a walk-through asks only once. */
+  readonly sameAs?: string;
+  /** The id of the topic that teaches it. */
+  readonly topic?: string;
+  /** Whether this responsibility is what the question is about, so that every good drawing shows it. */
   readonly crux?: boolean;
   /**
    * The longest acceptable interval, in seconds. A box that only runs, or is only fed, less often than this doesn't do
@@ -109,6 +110,8 @@ export interface Conditions {
     readonly size?: number;
     /** What people write on the boxes and arrows that it takes, besides its name. */
     readonly words?: readonly string[];
+    /** The name of the same operation in the challenges, if it has another one there. */
+    readonly sameAs?: string;
   }[];
   /** How the busiest table can be partitioned. Only an interview sets this. */
   readonly partitioning?: Partitioning;

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { PosedQuestion, PosingState } from './any-question.ts';
 import { ChallengeMove, ChallengeView } from './challenge-step.ts';
+import { Mark } from './comparison.ts';
 import { DiveOutcome } from './dives.ts';
 import { Playback } from './live.ts';
 import { afterTask, continueMethod } from './next-step.ts';
@@ -72,6 +73,8 @@ export const interviewContract = {
     move: { params: v.object({ step: v.string(), move: ChallengeMove, design: v.string() }), result: InterviewState },
     /** Returns the playback of the open challenge's latest run. */
     playback: { params: v.null(), result: v.nullable(Playback), isConcurrent: true },
+    /** Marks a row of the comparison, or takes its mark back. */
+    compare: { params: v.object({ row: v.string(), mark: v.nullable(Mark) }), result: InterviewState },
     /** Opens what a "Practice" line of the review refers to. */
     practice: { params: Exercise, result: v.null() },
     /** Repeats the last run of a challenge in the review. */

@@ -51,7 +51,7 @@ export interface DesignQuestion {
   readonly options: readonly { readonly id: string; readonly label: string }[];
   /** The option that holds, and who says so. Missing while the question is open. */
   readonly answer?: { readonly option: string; readonly source: 'drawing' | 'candidate' };
-  /** Whether it's open because the drawing has none of the usual answers, so that it may hide a gap. */
+  /** Whether it's open because the drawing has none of the usual answers, so that it may hide a gap. Only `dsim design --json` shows it. */
   readonly isPressing?: true;
 }
 

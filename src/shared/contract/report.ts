@@ -1,5 +1,6 @@
 /** The review of a design interview: the facts about each stage, and what code has tested. */
 import * as v from 'valibot';
+import { ComparedRow, Comparison } from './comparison.ts';
 import { MarkedAnswer } from './dives.ts';
 import { CheckedEstimate } from './questions.ts';
 import { Exercise } from './scorecard.ts';
@@ -61,14 +62,17 @@ export const Report = v.object({
   title: text,
   /** How much of its time the interview took. */
   duration: v.optional(text),
-  /** What mattered most, as every list shows it. */
+  /** The worst fact, as every list shows it. */
   summary: text,
+  /** What follows from that fact, or else what held. It may be empty. */
+  details: text,
   /** The practice for the most important gap. */
   practice: v.optional(PracticeLink),
   stages: v.array(StageLine),
   tests: v.array(ReportedTest),
-  /** What no test has covered. */
-  untested: v.object({ title: text, reason: text }),
+  comparisons: v.array(Comparison),
+  /** The points of the shown question's rubric that no comparison has. */
+  otherPoints: v.array(ComparedRow),
   /** What the candidate left out, such as clarifying questions, a paragraph each. */
   omissions: v.array(text),
   /** Which drawings `drawing` can show. */

@@ -1,5 +1,6 @@
 /** A design round in its usual stages. */
 import * as v from 'valibot';
+import { Comparison } from './comparison.ts';
 import { Observation } from './scorecard.ts';
 
 const text = v.string();
@@ -69,7 +70,8 @@ export type Correction = v.InferOutput<typeof Correction>;
 
 export const StageFeedback = v.object({
   observations: v.array(Observation),
-  /** The points of the rubric that belong to the stage. */
+  comparisons: v.array(Comparison),
+  /** The other points of the rubric that belong to the stage. */
   points: v.array(text),
   /** The model answer as sanitized HTML; empty if the pack has none. */
   model: text,

@@ -58,23 +58,28 @@ export function* toldChallenge({ title, position, total, task }: ChallengeView):
   for (const { text, answer } of questions)
     yield `  ${text} ${answer ? `${answer.value} (says the ${answer.source})` : 'Open.'}`;
   yield* paths.map(({ operation, path }) => `  ${operation}: ${path.join(', ')}`);
+  yield* (task.findings ?? []).map((finding) => `  ✗ ${finding}`);
   if (obstacle !== undefined) yield `  ${obstacle}`;
   if (task.result) yield `  ${task.result.outcome}: ${task.result.fact}`;
 }
 
 export function* toldReport(report: Report) {
-  const { summary, stages, tests, untested, omissions, talks, estimates, miscalculations } = report;
+  const { summary, details, stages, comparisons, tests, omissions, talks, estimates, miscalculations } = report;
   yield report.practice ? `${summary} [${report.practice.label}]` : summary;
+  if (details !== '') yield details;
   yield* stages.map(
     ({ name, tone, facts, source }) => `  ${name} (${tone}): ${[...facts, source ?? []].flat().join('; ')}`,
   );
   yield* omissions;
+  for (const { title, own, rows } of comparisons) {
+    yield `  Compared: ${title} ${own.replaceAll('\n', ' ⏎ ')}`.trimEnd();
+    yield* rows.map(({ strong, mark }) => `    ${strong}${mark ? ` [${mark}]` : ''}`);
+  }
   for (const { label, title, flaw, paragraphs, practice } of tests) {
     yield `  ${label}: ${title}${flaw ? ` (${flaw})` : ''}`;
     yield* paragraphs.map((paragraph) => `    ${paragraph}`);
     if (practice) yield `    ${practice.label} [${Object.values(practice.exercise).join(' ')}]`;
   }
-  yield `  Not tested: ${untested.title}`;
   yield* talks.map(({ title, marks, weakChoices = [] }) => `  ${title}: ${[...weakChoices, marks].join(' ')}`);
   yield* estimates.map(({ ask, given, right }) => `  ${right === null ? '–' : right ? '✓' : '✗'} ${ask}: ${given}`);
   yield* miscalculations.map((text) => `  ✗ ${text}`);

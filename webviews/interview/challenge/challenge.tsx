@@ -6,7 +6,7 @@ import type { ChallengeProps } from './props.ts';
 import { Race } from './race.tsx';
 import { Run } from './run.tsx';
 
-const KINDS = { load: 'Load', incident: 'Incident', race: 'Race', boxes: 'Architecture', dive: 'Deep dive' } as const;
+const KINDS = { load: 'Load', incident: 'Incident', race: 'Race', dive: 'Deep dive' } as const;
 
 /** Give each challenge a key of its own. */
 export function Challenge({ initialDesign, ...props }: ChallengeProps & { readonly initialDesign: string }) {

@@ -122,20 +122,31 @@ function Confirmation({
   isBusy,
 }: ChallengeProps & { readonly trial: TrialView; readonly isBusy: boolean }) {
   const obstacle = isBusy ? 'Finish the path, and press Done.' : trial.setup.obstacle;
+  const { findings = [] } = trial;
+  const isFlawed = findings.length > 0;
   // Later, the candidate would know which approach the problem calls for.
   const canWait = !trial.setup.questions.some(({ kind, answer }) => kind === 'choice' && !answer);
   const confirm = (event: MouseEvent): void => void (event.detail > 1 || move({ kind: 'next' }));
   return (
     <div class="challenge-ask">
-      <p role="status">{obstacle ?? 'Is that how your design works?'}</p>
+      <div class="challenge-findings" role="status">
+        {findings.map((finding) => (
+          <p key={finding} class="challenge-result challenge-broke">
+            <span aria-hidden="true">✗</span> {finding}
+          </p>
+        ))}
+      </div>
+      <p role="status">
+        {obstacle ?? (isFlawed ? 'Fix that on the board, or go on with it.' : 'Is that how your design works?')}
+      </p>
       <div class="challenge-row">
-        <Button disabled={obstacle !== undefined} onClick={confirm}>
-          Yes, go on
+        <Button appearance={isFlawed ? 'secondary' : 'primary'} disabled={obstacle !== undefined} onClick={confirm}>
+          {isFlawed ? 'Go on' : 'Yes, go on'}
         </Button>
         {obstacle !== undefined && canWait && (
           <span class="challenge-exits">
             <button type="button" class="link" onClick={confirm}>
-              Settle it later
+              Go on anyway
             </button>
           </span>
         )}

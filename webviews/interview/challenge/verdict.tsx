@@ -14,15 +14,12 @@ const OUTCOMES = {
   unchecked: { sign: '–', words: 'Not checked' },
 } as const;
 
-const FLAW = { sign: '✗', words: 'The design has a flaw' } as const;
-
 /** The latest result and the hint. It takes the focus from the button that asked for them. */
-export function Result({ trial: { kind, result, hint, runs, isRunning } }: { readonly trial: TrialView }) {
+export function Result({ trial: { result, hint, runs, isRunning } }: { readonly trial: TrialView }) {
   const said = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => void (isRunning || said.current?.focus()), [runs, isRunning, hint]);
   if (!result && hint === undefined) return null;
-  // The check of the boxes runs nothing that could break.
-  const outcome = kind === 'boxes' && result?.outcome === 'broke' ? FLAW : OUTCOMES[result?.outcome ?? 'unchecked'];
+  const outcome = OUTCOMES[result?.outcome ?? 'unchecked'];
   return (
     <div ref={said} class="challenge-said" tabIndex={-1}>
       {result && (
@@ -166,12 +163,10 @@ export function Verdict({ view, trial, move, isOther, isBusy, isUnwritten }: Ver
     </Button>
   );
   const hasPredicted = result?.predicted !== undefined && result.report?.verdict === 'invalid';
-  const predicts = runs === 0 && kind !== 'boxes' && !hasPredicted;
+  const predicts = runs === 0 && !hasPredicted;
   return (
     <Ask text={obstacle ?? view.problem ?? nextStepOf(trial, predicts, isUnwritten)}>
-      {predicts
-        ? [run('It holds', 'held'), run('It breaks', 'broke')]
-        : run(kind === 'boxes' ? 'Check it' : 'Run it again')}
+      {predicts ? [run('It holds', 'held'), run('It breaks', 'broke')] : run('Run it again')}
       <span class="challenge-exits">
         {canHint && link('Hint', { kind: 'hint' })}
         {kind === 'race' && link('Something else', { kind: 'discuss' })}

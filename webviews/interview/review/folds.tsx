@@ -8,7 +8,7 @@ export interface Fold {
   readonly content: ComponentChildren;
 }
 
-export function Folds({ folds }: { readonly folds: readonly Fold[] }) {
+export function Folds({ folds, children }: { readonly folds: readonly Fold[]; readonly children: ComponentChildren }) {
   const [unfolded, setUnfolded] = useState<string | null>(null);
   const buttons = useRef<HTMLDivElement>(null);
   const card = useRef<HTMLElement>(null);
@@ -30,6 +30,7 @@ export function Folds({ folds }: { readonly folds: readonly Fold[] }) {
             {label}
           </button>
         ))}
+        <div class="review-again">{children}</div>
       </div>
       {shown && (
         <Card key={shown.label} title={shown.label} section={card}>

@@ -1,10 +1,9 @@
-/** A language model's opinion of the interview, or the ways to get one. */
+/** A language model's opinion of the interview, or the way to get one. */
 import type { Report } from '../../../src/shared/contract/report.ts';
 import { listed } from '../../../src/shared/util/text.ts';
 import { Button } from '../../kit/button.tsx';
 import { Markdown } from '../../kit/markdown.tsx';
 import { answeringPart } from '../../questions/answering.ts';
-import { CopyForAssistant } from '../../questions/copy-for-assistant.tsx';
 import { ModelChoice } from '../../questions/model-choice.tsx';
 import { UsageCount } from '../talk/usage.tsx';
 import { Card } from './card.tsx';
@@ -26,13 +25,13 @@ export function Opinion({ panel, opinion }: PanelProps & Pick<Report, 'opinion'>
         </p>
       </Card>
     );
+  if (!review && !reader?.models.length) return null;
   if (!review)
     return (
-      <Card title="Get a second opinion">
-        <p>Code can test your drawing, but it can't judge your API, data model or explanations.</p>
+      <section class="report-card" aria-label="Get a second opinion">
         {problem}
         <Readers panel={panel} />
-      </Card>
+      </section>
     );
   return (
     <Card title={opinion ? `${TITLE}: ${opinion.verdict}` : TITLE}>
@@ -64,9 +63,7 @@ function Readers({ panel }: PanelProps) {
         appearance="secondary"
         action={(name) => `Ask ${name} for a review`}
         onChoose={(model, level) => void panel.attempt('read', { model, level })}
-      >
-        <CopyForAssistant panel={panel} />
-      </ModelChoice>
+      />
       {usage && budget && <UsageCount usage={usage} budget={budget} />}
     </>
   );

@@ -12,19 +12,12 @@ const SIGNS: Readonly<Record<Outcome, string>> = {
   'not tested': '–',
 };
 
-export function Tests({ panel, tests, untested }: PanelProps & Pick<Report, 'tests' | 'untested'>) {
+export function Tests({ panel, tests }: PanelProps & Pick<Report, 'tests'>) {
   return (
     <ul class="report-rows">
       {tests.map((test) => (
         <Test key={test.id} panel={panel} test={test} />
       ))}
-      <li>
-        <OutcomeLabel outcome="not tested" label="Not tested" />
-        <div class="report-story">
-          <strong>{untested.title}</strong>
-          <p class="muted">{untested.reason}</p>
-        </div>
-      </li>
     </ul>
   );
 }
@@ -76,12 +69,7 @@ function Test({ panel, test }: PanelProps & { readonly test: ReportedTest }) {
           </button>
         )}
         {practice && (
-          <button
-            type="button"
-            class="review-link"
-            aria-label={`${practice.label}: ${title}`}
-            onClick={() => void panel.attempt('practice', practice.exercise)}
-          >
+          <button type="button" class="review-link" onClick={() => void panel.attempt('practice', practice.exercise)}>
             {practice.label}
           </button>
         )}

@@ -1,19 +1,21 @@
 /** Feedback on the stages: after each one in a guided round or a one-stage mock, and in the review. */
 import { STAGE_TITLES, type StageFeedback, type StagesState } from '../../../src/shared/contract/stages.ts';
 import { listed } from '../../../src/shared/util/text.ts';
-import type { AnsweringPanel } from '../../questions/answering.ts';
+import { answeringPart } from '../../questions/answering.ts';
 import { Illustrated } from '../../questions/illustrated.tsx';
+import { Comparisons } from '../review/comparison.tsx';
 import { Evidence } from '../review/evidence.tsx';
+import type { PanelProps } from '../review/exercise-link.tsx';
 import { clockOf } from './stage-bar.tsx';
 
 interface FeedbackProps {
-  readonly panel: AnsweringPanel;
+  readonly panel: PanelProps['panel'];
   readonly feedback: StageFeedback;
   readonly stages: StagesState;
 }
 
 export function Feedback({ panel, feedback, stages }: FeedbackProps) {
-  const { observations, points, model } = feedback;
+  const { observations, comparisons, points, model } = feedback;
   const own = stages.notes.find(({ stage }) => stage === stages.stage);
   return (
     <>
@@ -23,7 +25,8 @@ export function Feedback({ panel, feedback, stages }: FeedbackProps) {
         ))}
       </div>
       <Unasked {...stages} />
-      {own && (
+      <Comparisons panel={panel} comparisons={comparisons} />
+      {own && !comparisons.some((each) => each.own.includes(own.text)) && (
         <div>
           <h3>You wrote</h3>
           <p class="stage-note">{own.text}</p>
@@ -32,7 +35,7 @@ export function Feedback({ panel, feedback, stages }: FeedbackProps) {
       {model !== '' && (
         <div>
           <h3>A model answer</h3>
-          <Illustrated panel={panel} html={model} />
+          <Illustrated panel={answeringPart(panel)} html={model} />
         </div>
       )}
       {points.length > 0 && (

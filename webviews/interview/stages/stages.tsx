@@ -56,7 +56,7 @@ const TASKS: Readonly<Record<Exclude<Stage, 'deep-dives'>, { label: string; hint
   design: {
     label: 'Explain your drawing',
     hint: 'How each operation flows, and why you chose these parts. Saying it aloud is enough.',
-    rows: 4,
+    rows: 3,
   },
   'wrap-up': { label: 'Sum up', hint: 'The main trade-offs, security, cost, and what you would do next.', rows: 9 },
 };
@@ -80,7 +80,7 @@ export function CurrentStage(props: StageProps) {
         ) : conversation ? (
           <Talk {...props} conversation={conversation} />
         ) : feedback ? (
-          <Feedback panel={answeringPart(panel)} feedback={feedback} stages={stages} />
+          <Feedback panel={panel} feedback={feedback} stages={stages} />
         ) : stage === 'deep-dives' ? (
           <Change {...props} />
         ) : (
@@ -145,7 +145,11 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
       {isOpening && stages.opening !== '' && <p class="stage-prompt">{stages.opening}</p>}
       {isOpening && stages.opening === '' && <Html class="prose" html={scenario.prompt} />}
       {isOpening && clarifying}
-      {showsScenario && <Html class="prose stage-prompt" html={scenario.prompt} />}
+      {showsScenario && (
+        <div class="stage-scenario" role="region" aria-label="The scenario" tabIndex={0}>
+          <Html class="prose stage-prompt" html={scenario.prompt} />
+        </div>
+      )}
       {stage === 'design' && scenario.brief && <BriefView brief={scenario.brief} />}
       {notes.map((note) => (
         <WrittenField
@@ -154,7 +158,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
           field={`${scenario.id}/${note}`}
           label={`${STAGE_TITLES[note]} notes`}
           text={typed(note)}
-          rows={3}
+          rows={2}
           placeholder={TASKS[note].hint}
           isCode
         />

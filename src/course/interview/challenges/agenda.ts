@@ -3,15 +3,13 @@ import type { Dive } from '../../pack/deep-dives/dive.ts';
 import type { Claims } from '../deep-dives/claims.ts';
 import { roundsOf } from '../deep-dives/history.ts';
 import type { Mistakes } from '../mistakes.ts';
-import { challengeOfDive, type ChallengeRecord, type DiveChallenge } from './record.ts';
+import { challengeOfDive, type ChallengeRecord, type DiveChallenge, type Heading } from './record.ts';
 import type { Trial } from './trials.ts';
-import type { Proposer } from './walk.ts';
+import type { Walk } from './walk.ts';
 
 export type Planned = Trial | DiveChallenge;
 
-export interface Agenda {
-  /** What the candidate walks through before the first challenge. Without it, each challenge asks for itself. */
-  readonly walkthrough?: Proposer | undefined;
+export interface Agenda extends Walk {
   /** The planned challenges, in the order in which they are asked. */
   readonly challenges: readonly Planned[];
   /** All of the scenario's deep dives. Those that no challenge names fill the time that is left. */
@@ -35,7 +33,7 @@ export interface Agenda {
  * The challenges that are still to come, in order.
  * @param asked the challenges that have begun
  */
-export function challengesAfter(agenda: Agenda, asked: readonly Pick<Planned, 'id' | 'kind'>[]): Planned[] {
+export function challengesAfter(agenda: Agenda, asked: readonly Pick<Heading, 'id' | 'kind'>[]): Planned[] {
   const { challenges, room } = agenda;
   const planned = challenges.slice(0, room.challenges).filter(({ id }) => !asked.some((each) => each.id === id));
   const taken = [...asked, ...planned];

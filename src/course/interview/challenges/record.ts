@@ -4,7 +4,6 @@ import { Approach, Sizing, STANDINGS, type Standing } from '../../../shared/cont
 import { DiveOutcome, MarkedAnswer } from '../../../shared/contract/dives.ts';
 import { FlowReport } from '../../../shared/contract/flow-report.ts';
 import { FLOW_FAULTS } from '../../../shared/contract/flow.ts';
-import { PATHS } from '../../../design/checks/check.ts';
 
 /** The first flow that was unsafe. */
 const Unsafe = v.object({
@@ -35,6 +34,7 @@ export function isOnlyFailover(unsafe: Unsafe | undefined): boolean {
 
 export const ChallengeRecord = v.object({
   id: v.string(),
+  /** Earlier versions asked who does what in a challenge of the kind `boxes`. */
   kind: v.picklist(['load', 'incident', 'race', 'boxes', 'dive']),
   title: v.string(),
   subject: v.string(),
@@ -89,15 +89,6 @@ export type ChallengeRecord = v.InferOutput<typeof ChallengeRecord>;
 
 /** What names a challenge of any kind. */
 export type Heading = Readonly<Pick<ChallengeRecord, 'id' | 'kind' | 'title' | 'subject' | 'defining'>>;
-
-/** The heading of the check of the paths. */
-export const BOXES = {
-  id: PATHS.id,
-  kind: 'boxes',
-  title: PATHS.title,
-  subject: 'Architecture',
-  defining: false,
-} as const;
 
 export function headingOf({ id, kind, title, subject, defining }: Heading): Heading {
   return { id, kind, title, subject, defining };

@@ -16,10 +16,11 @@ import { DiveState, stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, divesBesides, type Agenda, type Planned } from './agenda.ts';
 import { hasHeld, moveInTrial, recordOfTrial, recordOfUnrunnable, startTrial, TrialState } from './attempts.ts';
 import { answerQuestion, askInWords, OpenQuestion, OPERATIONS, pointsPrompt, withPointsMarked } from './question.ts';
-import { BOXES, ChallengeRecord, recordOfDive, withAnswerInWords } from './record.ts';
+import { afterFixes, Walked } from './jobs.ts';
+import { ChallengeRecord, recordOfDive, withAnswerInWords } from './record.ts';
 import { settledStart } from './settlement.ts';
 import type { Trial } from './trials.ts';
-import { confirmSetup, proposedPaths, WALK, withMove, type Proposer } from './walk.ts';
+import { confirmSetup, proposedPaths, setUpWalk, WALK, withMove, type Proposer } from './walk.ts';
 
 export const Round = v.object({
   /** The drawing with all fixes; empty until the challenges begin. */
@@ -28,6 +29,8 @@ export const Round = v.object({
   approach: v.optional(Approach),
   /** The path that we proposed for each operation when the candidate last settled theirs. */
   proposed: v.optional(Approach.entries.paths),
+  /** What the walk-through has shown about the scenario's jobs. */
+  walked: v.optional(Walked),
   /** The challenges that have ended, in order. */
   challenges: v.optional(v.array(ChallengeRecord), []),
   /** What was said in the deep dives that have ended. */
@@ -79,12 +82,12 @@ export function idOfStep({ open }: Round): string {
 export function advance(agenda: Agenda, round: Round): Round {
   if (round.open?.kind === 'question' || (openTrial(agenda, round) ?? openDive(agenda, round))) return round;
   const hasBegun = round.challenges.length > 0 || round.proposed !== undefined || round.open?.kind === 'trial';
-  if (agenda.walkthrough && round.design !== '' && (!hasBegun || round.open?.kind === 'walk'))
+  if ((agenda.walkthrough ?? agenda.jobs) && round.design !== '' && (!hasBegun || round.open?.kind === 'walk'))
     return { ...round, open: { kind: 'walk' } };
   const [next] = challengesAfter(agenda, round.challenges);
   if (next) return begin(agenda, round, next);
   const { operations } = agenda;
-  if (!operations || round.operations) return { ...round, open: undefined };
+  if (!operations || round.operations) return { ...withFixes(agenda, round), open: undefined };
   const { title, ask } = OPERATIONS;
   return { ...round, open: askInWords(title, ask, extractPlainText(operations.solution), operations.rubric) };
 }
@@ -97,7 +100,7 @@ export function advance(agenda: Agenda, round: Round): Round {
 export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, design: string): Round {
   const round = redraw(agenda, before, design, move.kind === 'draw' ? move.field : undefined);
   if (move.kind === 'draw') return round;
-  if (round.open?.kind === 'walk' && agenda.walkthrough) return moveInWalk(agenda.walkthrough, round, move);
+  if (round.open?.kind === 'walk') return moveInWalk(agenda, round, move);
   if (round.open?.kind === 'question') return moveInQuestion(agenda, round, round.open, move);
   const open = openTrial(agenda, round);
   if (!open) return moveInDive(agenda, round, move);
@@ -108,7 +111,7 @@ export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, des
   }
   if (move.kind === 'discuss' && !hasHeld(state)) return discuss(agenda, round, open);
   const moved = moveInTrial(trial, state, move, design);
-  return { ...round, open: moved, ...settlePath(proposerFor(agenda, trial), round, moved.approach, move) };
+  return { ...round, open: moved, ...settlePath(agenda.walkthrough ?? trial, round, moved.approach, move) };
 }
 
 /** During a load or an incident, an edit of the drawing overrules what the candidate has said about the same fact. */
@@ -126,24 +129,27 @@ function discountDemonstration({ run }: Trial, state: TrialState): Partial<Chall
   return { standing: 'not checked', fact: `It held, but was only a demonstration. ${fact}` };
 }
 
-/** What proposes a trial's paths. The check of the boxes has operations of its own. */
-export function proposerFor({ walkthrough }: Agenda, trial: Trial): Proposer {
-  return (trial.kind !== 'boxes' && walkthrough) || trial;
-}
-
-function moveInWalk(walkthrough: Proposer, round: Round, move: ChallengeMove): Round {
+function moveInWalk(agenda: Agenda, round: Round, move: ChallengeMove): Round {
   const { design: text, approach: before = AS_DRAWN } = round;
   if (move.kind !== 'next') {
     const approach = withMove(before, move);
-    return { ...round, approach, ...settlePath(walkthrough, round, approach, move) };
+    return { ...round, approach, ...settlePath(agenda.walkthrough, round, approach, move) };
   }
-  const approach = confirmSetup(before, walkthrough.setUp({ text, variant: 0, approach: before }));
-  return { ...round, approach, proposed: proposedPaths(walkthrough, text, approach), open: undefined };
+  const { shared, walked } = setUpWalk(agenda, text, before);
+  const approach = confirmSetup(before, shared);
+  return { ...round, approach, walked, proposed: proposedPaths(agenda.walkthrough, text, approach), open: undefined };
+}
+
+/** A fix in a challenge can also clear a finding. Without a shared approach, a challenge knows nothing of the jobs. */
+function withFixes(agenda: Agenda, round: Round): Round {
+  const { design, approach = AS_DRAWN, walked } = round;
+  const last = walked && agenda.walkthrough && setUpWalk(agenda, design, approach).walked;
+  return last ? { ...round, walked: afterFixes(walked, last) } : round;
 }
 
 /** Naming a path settles it until the drawing suggests another one. */
 function settlePath(
-  proposer: Proposer,
+  proposer: Proposer | undefined,
   round: Round,
   approach: Approach,
   move: ChallengeMove,
@@ -236,7 +242,7 @@ function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Rou
 
 function close(round: Round, record: ChallengeRecord): Round {
   const { open } = round;
-  const carried = open?.kind === 'trial' && open.id !== BOXES.id && { approach: open.approach };
+  const carried = open?.kind === 'trial' && { approach: open.approach };
   return { ...round, ...carried, challenges: [...round.challenges, record], open: undefined };
 }
 
@@ -247,7 +253,7 @@ function begin(agenda: Agenda, round: Round, next: Planned): Round {
     return { ...round, open: { kind: 'dive', state: beginDive(agenda, round, next.dive, start) } };
   }
   const last = agenda.faced.findLast(({ id }) => id === next.id);
-  const approach = proposerFor(agenda, next) === next ? undefined : round.approach;
+  const approach = agenda.walkthrough && round.approach;
   return { ...round, open: startTrial(next.id, last ? (last.variant + 1) % next.variants : 0, approach) };
 }
 

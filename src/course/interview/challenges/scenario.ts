@@ -1,24 +1,19 @@
 /** The agenda of an interview, from its scenario and its format. */
 import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
-import { assumptionsIn } from '../../../shared/contract/judgment.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { buildIncidents } from '../../../design/checks/challenges/incidents.ts';
-import { setUpWalkthrough, buildWalkthrough } from '../../../design/checks/challenges/walkthrough.ts';
-import { assess } from '../../../design/checks/assess.ts';
-import { memoized } from '../../../shared/util/memoized.ts';
-import { cacheRecent } from '../../../design/drawing/reading/recent.ts';
+import { buildWalkthrough, listOperations, setUpWalkthrough } from '../../../design/checks/challenges/walkthrough.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
-import { boxesCheckOf, challengesOf } from '../../pack/design-checks.ts';
+import { challengesOf, jobsCheckOf } from '../../pack/design-checks.ts';
 import { readGoals } from '../any-question.ts';
 import { rolesIn } from '../deep-dives/claims.ts';
 import type { Interview } from '../interview.ts';
 import { withProposal } from './earlier-proposals.ts';
 import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
-import type { WrittenQuestion } from '../material.ts';
 import type { Agenda, Planned } from './agenda.ts';
-import { BOXES, challengeOfDive } from './record.ts';
-import { trialOfBoxes, trialOfRace, trialOfRun } from './trials.ts';
+import { challengeOfDive } from './record.ts';
+import { trialOfRace, trialOfRun } from './trials.ts';
 
 /** A candidate's own question gets all of its challenges, and no others. */
 const ROOM_FOR_CHOSEN = { challenges: Infinity, dives: 0 };
@@ -28,12 +23,13 @@ export function buildInterviewAgenda(interview: Interview): Agenda {
   const { question } = interview.scenario;
   const challenges = set.posed ? chosenChallenges(set.posed, interview) : plannedChallenges(interview);
   const room = set.posed ? ROOM_FOR_CHOSEN : roomIn(stages?.format);
-  const flaw = set.posed ? [] : challengeOfFlaw(interview);
+  const hasJobs = question.kind === 'design' && !set.posed;
   return {
     walkthrough: walkthroughFor(challenges.slice(0, room.challenges)),
-    challenges: challenges.toSpliced(room.challenges, 0, ...flaw),
+    jobs: hasJobs ? { check: jobsCheckOf(question), asksAboutKeys: !question.challenges } : undefined,
+    challenges,
     dives: set.dives,
-    room: { ...room, challenges: room.challenges + flaw.length },
+    room,
     operations: question.kind === 'design' ? question.operations : undefined,
     mistakes: set.mistakes,
     faced: set.faced,
@@ -43,28 +39,30 @@ export function buildInterviewAgenda(interview: Interview): Agenda {
   };
 }
 
-/** A scenario without challenges of its own begins with the check of the boxes, which is a walk-through too. */
 function walkthroughFor(planned: readonly Planned[]): Agenda['walkthrough'] {
   const trials = planned.filter((each) => each.kind !== 'dive');
-  if (trials.some(({ kind }) => kind === 'boxes')) return undefined;
   const walkthrough = buildWalkthrough(
     trials.flatMap(({ run }) => run ?? []),
     trials.find(({ race }) => race)?.race,
   );
-  return walkthrough && { setUp: ({ text, approach }) => setUpWalkthrough(walkthrough, text, approach) };
+  return (
+    walkthrough && {
+      operations: listOperations(walkthrough),
+      setUp: ({ text, approach }) => setUpWalkthrough(walkthrough, text, approach),
+    }
+  );
 }
 
 function plannedChallenges({ scenario: { question }, entries, set, stages, phase }: Interview): Planned[] {
   if (question.kind !== 'design' || !(question.challenges ?? entries[0]?.design)) return [];
   const flow = question.conditions?.flow;
-  const challenges = challengesOf(question).flatMap((challenge): Planned | [] => {
+  return challengesOf(question).flatMap((challenge): Planned | [] => {
     if (challenge.kind === 'dive') return set.dives.some(({ id }) => id === challenge.dive) ? challenge : [];
     if (challenge.kind === 'race') return flow ? trialOfRace(challenge, flow) : [];
     const prepared = phase.kind === 'review' ? withEarlierProposals(challenge, stages) : withoutProposals(challenge);
     const estimatedRate = stages && challenge.estimate && estimatedIn(stages).get(challenge.estimate);
     return trialOfRun({ ...prepared, ...(estimatedRate && { estimatedRate }) });
   });
-  return question.challenges ? challenges : [trialOfBoxes(boxesCheckOf(question)), ...challenges];
 }
 
 /** A preselected option would give the answer away, so a mock reads no choice from the drawing's labels. */
@@ -82,28 +80,6 @@ function withEarlierProposals(challenge: RunChallenge, stages: Stages | undefine
   const [estimates, dataModel] = [estimatedIn(stages), stages.workOf('data-model')?.text ?? ''];
   return { ...challenge, choices: challenge.choices.map((choice) => withProposal(choice, estimates, dataModel)) };
 }
-
-/**
- * After a scenario's challenges, the boxes only come up if the drawing shows a flaw, or may hide one. Once they have, they
- * stay on the agenda, so that a fix doesn't end the challenge.
- */
-function challengeOfFlaw({ scenario: { question }, entries, state }: Interview): Planned[] {
-  const design = state.design || entries[0]?.design;
-  if (question.kind !== 'design' || !question.challenges || !design) return [];
-  const isOpen = state.open?.kind === 'trial' && state.open.id === BOXES.id;
-  const hasBegun = isOpen || state.challenges.some(({ id }) => id === BOXES.id);
-  return hasBegun || flawFinderFor(question)(design) ? [trialOfBoxes(boxesCheckOf(question))] : [];
-}
-
-/** This is cached, because the agenda is made again for every event and view. */
-const flawFinderFor = memoized((question: WrittenQuestion) =>
-  cacheRecent((text) => {
-    const { outcome, results } = assess({ text }, [boxesCheckOf(question)]);
-    const { judgment } = results[0];
-    const mayHideFlaw = judgment.questions.some(({ isPressing }) => isPressing) || assumptionsIn(judgment).length > 0;
-    return outcome === 'flawed' || mayHideFlaw;
-  }),
-);
 
 /** The incidents come from the drawing as it was handed in, so that no fix makes one disappear. */
 function chosenChallenges(posed: PosedQuestion, { entries, set }: Interview): Planned[] {

@@ -1,9 +1,8 @@
 /** The checks as an interview asks them: one at a time, each with a screen on which the candidate confirms our reading. */
 import type { TrialResult, TrialView } from '../../../shared/contract/challenge-step.ts';
-import type { Approach, ChallengeQuestion, ChallengeSetup } from '../../../shared/contract/challenge.ts';
+import type { Approach, ChallengeSetup } from '../../../shared/contract/challenge.ts';
 import type { FlowReport } from '../../../shared/contract/flow-report.ts';
 import type { FlowTask } from '../../../shared/contract/flow.ts';
-import { assumptionsIn, counts, isUnchecked, type DesignQuestion } from '../../../shared/contract/judgment.ts';
 import type { Playback } from '../../../shared/contract/live.ts';
 import { variantsOf, type RaceChallenge, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
@@ -13,9 +12,8 @@ import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
 import { setUpRace } from '../../../design/checks/challenges/race-placement.ts';
 import type { Race } from '../../../design/checks/challenges/race.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
-import { assess } from '../../../design/checks/assess.ts';
-import type { Check, PathsCheck, Result, Submission } from '../../../design/checks/check.ts';
-import { BOXES, type Heading } from './record.ts';
+import type { Check, Result, Submission } from '../../../design/checks/check.ts';
+import type { Heading } from './record.ts';
 
 export interface TrialInput {
   readonly text: string;
@@ -50,8 +48,6 @@ export interface Trial extends Heading {
   play(input: TrialInput, pool: TrialPool): Promise<PlayedTrial | undefined>;
 }
 
-const NOTHING_TO_SET = { goals: [], questions: [], paths: [], givens: [], mechanisms: [] };
-
 export function trialOfRun(challenge: RunChallenge): Trial {
   return {
     ...challenge,
@@ -80,33 +76,6 @@ export function trialOfRace(race: RaceChallenge, task: FlowTask): Trial {
     variants: 1,
     setUp: ({ text, approach }) => setUpRace({ ...race, task }, text, approach),
     play: (input, pool) => play({ ...race, task }, input, pool),
-  };
-}
-
-/** Builds the trial that asks which box takes each responsibility. */
-export function trialOfBoxes(check: PathsCheck): Trial {
-  const setup = { ...NOTHING_TO_SET, situation: 'Walk me through your design. Which box does what?' };
-  return {
-    ...BOXES,
-    variants: 1,
-    setUp(input) {
-      const [{ judgment }] = assess(submissionFor(check, input), [check]).results;
-      const { questions, operations, sizes, outcome, reason, findings } = judgment;
-      return {
-        ...setup,
-        questions: questions.map(asChallengeQuestion),
-        paths: operations.map(({ name, rate, path, hops }) => ({
-          operation: name,
-          rate,
-          path,
-          hops: hops.map((hop) => ({ ...hop, waits: true })),
-        })),
-        givens: [...assumptionsIn(judgment), ...sizes],
-        ...(outcome === 'open' && !findings.some(isUnchecked) && { obstacle: reason }),
-        ...(questions.some(({ answer }) => !answer) && { obstacle: 'Answer the questions first.' }),
-      };
-    },
-    play: (input, pool) => play(check, input, pool),
   };
 }
 
@@ -142,10 +111,6 @@ function detailsOf(result: Result): Partial<PlayedTrial> {
     }
     case 'race':
       return detailsOfRace(result.report);
-    case 'paths': {
-      const flaws = result.judgment.findings.filter(counts).map(({ statement }) => statement);
-      return { notes: flaws.filter((flaw) => flaw !== result.fact) };
-    }
     default:
       return {};
   }
@@ -169,15 +134,5 @@ function detailsOfRace(report: FlowReport): Partial<PlayedTrial> {
       notes: problems,
       failure: null,
     },
-  };
-}
-
-function asChallengeQuestion({ id, text, options, answer }: DesignQuestion): ChallengeQuestion {
-  return {
-    id,
-    kind: 'choice',
-    text,
-    options,
-    ...(answer && { answer: { value: answer.option, source: answer.source } }),
   };
 }

@@ -1,6 +1,6 @@
 /** What the page shows of a challenge. It gets the hint and the cost only once the candidate may see them. */
 import type { ChallengeView, TrialView } from '../../../shared/contract/challenge-step.ts';
-import { AS_DRAWN, type Approach } from '../../../shared/contract/challenge.ts';
+import { AS_DRAWN, type Approach, type ChallengeSetup } from '../../../shared/contract/challenge.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import { buildTestFields } from '../../../design/checks/challenges/fields.ts';
 import { findUntested, tellUntested } from '../../../design/checks/challenges/untested.ts';
@@ -9,8 +9,8 @@ import { stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, type Agenda, type Planned } from './agenda.ts';
 import { countedAttempts, hasChanged, hasHeld, isFromEarlierScenario } from './attempts.ts';
 import { stepOfQuestion } from './question.ts';
-import { idOfStep, openDive, openTrial, proposerFor, type OpenTrial, type Round } from './round.ts';
-import { suggestedPaths, WALK, type Proposer } from './walk.ts';
+import { idOfStep, openDive, openTrial, type OpenTrial, type Round } from './round.ts';
+import { setUpWalk, suggestedPaths, WALK, type Proposer } from './walk.ts';
 
 /** What the page shows of the open challenge; undefined if there is none. */
 export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | undefined {
@@ -25,9 +25,12 @@ export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | u
     design,
     task,
   });
-  if (round.open?.kind === 'walk' && agenda.walkthrough) {
-    const shown = viewOfSetup(agenda.walkthrough, agenda.walkthrough, round, 0, round.approach ?? AS_DRAWN);
-    const task = { kind: 'walk', ...shown, runs: 0, isRunning: false, canHint: false, isSpoken } as const;
+  if (round.open?.kind === 'walk') {
+    const { approach = AS_DRAWN } = round;
+    const { setup, walked } = setUpWalk(agenda, design, approach);
+    const shown = viewOfSetup(setup, agenda.walkthrough, round, approach);
+    const findings = (walked?.flaws ?? []).map(({ headline, details }) => `${headline} ${details}`.trim());
+    const task = { kind: 'walk', ...shown, findings, runs: 0, isRunning: false, canHint: false, isSpoken } as const;
     return { ...WALK, position: 0, total: challengesAfter(agenda, challenges).length + last, design, task };
   }
   if (round.open?.kind === 'question') {
@@ -49,13 +52,11 @@ export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | u
 
 /** The candidate answers a suggested path before anything runs on the old one. */
 function viewOfSetup(
-  shown: Proposer,
-  proposer: Proposer,
+  setup: ChallengeSetup,
+  proposer: Proposer | undefined,
   { design: text, proposed = {} }: Round,
-  variant: number,
   approach: Approach,
 ): Pick<TrialView, 'setup' | 'suggested' | 'mechanisms' | 'names'> {
-  const setup = shown.setUp({ text, variant, approach });
   const suggested = suggestedPaths(proposer, text, approach, proposed);
   const doubted = setup.paths.find(({ operation }) => operation in suggested);
   return {
@@ -70,7 +71,7 @@ function viewOfTrial(agenda: Agenda, round: Round, { trial, state }: OpenTrial):
   const text = round.design;
   const { approach, variant, attempts, running, isHinted } = state;
   const last = attempts.at(-1);
-  const shown = viewOfSetup(trial, proposerFor(agenda, trial), round, variant, approach);
+  const shown = viewOfSetup(trial.setUp({ text, variant, approach }), agenda.walkthrough ?? trial, round, approach);
   const binding = trial.run && new Binding({ text, challenge: trial.run, variant, approach });
   const isChanged = hasChanged(state, text);
   const isEarlier = !isChanged && isFromEarlierScenario(trial, state, shown.setup);

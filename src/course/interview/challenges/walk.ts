@@ -1,13 +1,56 @@
 /** The walk-through that opens the challenges, and the paths that the candidate has confirmed since. */
 import type { ChallengeMove } from '../../../shared/contract/challenge-step.ts';
-import type { Approach, ChallengePath, ChallengeSetup } from '../../../shared/contract/challenge.ts';
+import type { Approach, ChallengePath, ChallengeQuestion, ChallengeSetup } from '../../../shared/contract/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
+import { withNothingYet } from '../../../design/checks/paths/jobs.ts';
+import { obstacleOfQuestions } from '../../../design/checks/challenges/setup.ts';
+import { judgeJobs, type JobsCheck, type Walked } from './jobs.ts';
 import type { Trial } from './trials.ts';
 
 export const WALK = { id: 'the walk-through', title: 'Walk me through it' } as const;
 
 /** What reads boxes and paths from a drawing. */
 export type Proposer = Pick<Trial, 'setUp'>;
+
+/** What the walk-through asks. */
+export interface Walk {
+  /** The boxes and paths that all challenges start from. Without them, each challenge asks for itself. */
+  readonly walkthrough?: (Proposer & { readonly operations: readonly string[] }) | undefined;
+  readonly jobs?: JobsCheck | undefined;
+}
+
+const NOTHING_TO_SET: ChallengeSetup = {
+  situation: '',
+  goals: [],
+  questions: [],
+  paths: [],
+  givens: [],
+  mechanisms: [],
+};
+const SITUATION = 'Here is how I read your drawing. Correct what I got wrong, because every check uses these answers.';
+
+/** The walk-through's screen, the part of it that the challenges share, and what it has found. */
+export function setUpWalk(
+  { walkthrough, jobs }: Walk,
+  text: string,
+  approach: Approach,
+): { setup: ChallengeSetup; shared: ChallengeSetup; walked: Walked | undefined } {
+  const shared = walkthrough?.setUp({ text, variant: 0, approach }) ?? NOTHING_TO_SET;
+  const judged = jobs && judgeJobs(jobs, text, approach, { ...shared, operations: walkthrough?.operations ?? [] });
+  const { questions, paths, givens } = judged ?? NOTHING_TO_SET;
+  const all = [...shared.questions, ...questions];
+  const isChoice = ({ kind }: ChallengeQuestion): number => Number(kind === 'choice');
+  const obstacle = shared.obstacle ?? obstacleOfQuestions(questions);
+  const setup = {
+    ...shared,
+    situation: SITUATION,
+    questions: all.map(withNothingYet).toSorted((one, other) => isChoice(one) - isChoice(other)),
+    paths: [...shared.paths, ...paths],
+    givens,
+    ...(obstacle !== undefined && { obstacle }),
+  };
+  return { setup, shared, walked: judged && { jobs: judged.jobs, flaws: judged.flaws } };
+}
 
 /** The ids of the boxes on each operation's path. */
 export type Paths = Approach['paths'];
@@ -39,8 +82,8 @@ export function confirmSetup(approach: Approach, { questions, paths }: Challenge
 }
 
 /** The paths that we would read from the drawing, had the candidate named none. */
-export function proposedPaths(proposer: Proposer, text: string, approach: Approach): Paths {
-  return byOperation(proposer.setUp({ text, variant: 0, approach: { ...approach, paths: {} } }).paths);
+export function proposedPaths(proposer: Proposer | undefined, text: string, approach: Approach): Paths {
+  return byOperation(proposer?.setUp({ text, variant: 0, approach: { ...approach, paths: {} } }).paths ?? []);
 }
 
 /**
@@ -48,8 +91,8 @@ export function proposedPaths(proposer: Proposer, text: string, approach: Approa
  * switch by ourselves.
  * @param seen our proposals at that time
  */
-export function suggestedPaths(proposer: Proposer, text: string, approach: Approach, seen: Paths): Paths {
-  if (Object.keys(approach.paths).length === 0) return {};
+export function suggestedPaths(proposer: Proposer | undefined, text: string, approach: Approach, seen: Paths): Paths {
+  if (!proposer || Object.keys(approach.paths).length === 0) return {};
   const changed = Object.entries(proposedPaths(proposer, text, approach)).filter(([operation, path]) => {
     const known = [approach.paths[operation], seen[operation]];
     return path.length > 0 && known.every((each) => each !== undefined && each.join() !== path.join());

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { Level, type Decision } from '../../../shared/contract/questions.ts';
 import { isOneStageMock, Stage } from '../../../shared/contract/stages.ts';
-import { Probing, roundFrom, Walkthroughs } from './round.ts';
+import { Probing, roundFrom, withoutOpenBoxes, Walkthroughs } from './round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import { withConversation } from './conversation.ts';
 import { earlierDecision, Flaw } from './decision.ts';
@@ -63,12 +63,10 @@ type Earlier = v.InferOutput<typeof Earlier>;
  * @throws ValiError if it is damaged, or from a newer version
  */
 export function migrate(stored: unknown, context: Context): State {
-  if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return v.parse(State, stored);
+  if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return withoutOpenBoxes(v.parse(State, stored));
   const isMatching = v.is(Matching, stored);
-  return fromEarlier(
-    isMatching ? { ...stored, conversation: { ...stored.conversation, awaited: undefined } } : stored,
-    context,
-  );
+  const earlier = isMatching ? { ...stored, conversation: { ...stored.conversation, awaited: undefined } } : stored;
+  return withoutOpenBoxes(fromEarlier(earlier, context));
 }
 
 function fromEarlier(stored: unknown, context: Context): State {

@@ -8,10 +8,28 @@ import { askNext } from '../deep-dives/probes.ts';
 import { DiveState, probeOf, appendLine } from '../deep-dives/state.ts';
 import { challengeFor, type Agenda } from '../challenges/agenda.ts';
 import { recordOfTrial, startTrial, type TrialState } from '../challenges/attempts.ts';
-import { BOXES, challengeOfDive, recordOfDive, type ChallengeRecord, type Heading } from '../challenges/record.ts';
+import { challengeOfDive, recordOfDive, type ChallengeRecord, type Heading } from '../challenges/record.ts';
 import type { Round } from '../challenges/round.ts';
 import type { TrialResult } from '../../../shared/contract/challenge-step.ts';
 import { IMPLIED_RACE } from '../../pack/legacy/conditions/index.ts';
+
+/** Through 0.7.0, a challenge of its own asked who does what. */
+const BOXES = {
+  id: 'the boxes',
+  kind: 'boxes',
+  title: 'Who does what',
+  subject: 'Architecture',
+  defining: false,
+} as const;
+
+/** An interview that was left in that challenge goes on in the walk-through, with its answers and paths. */
+export function withoutOpenBoxes<Stored extends Round>(round: Stored): Stored {
+  const { open, approach = AS_DRAWN } = round;
+  if (open?.kind !== 'trial' || open.id !== BOXES.id) return round;
+  const answers = { ...approach.answers, ...open.approach.answers };
+  const paths = { ...open.approach.paths, ...approach.paths };
+  return { ...round, approach: { ...approach, answers, paths }, open: { kind: 'walk' } };
+}
 
 /** The stored walkthroughs, by the id of the question or the change. */
 export const Walkthroughs = v.record(
@@ -52,7 +70,7 @@ export function roundFrom(agenda: Agenda, walkthroughs: Walkthroughs, probing: P
   const isWalked = rounds[0]?.result !== undefined || probing !== undefined || defensesIn(walkthroughs).length > 0;
   const walked = rounds.length > 0 && isWalked ? [recordOfWalkthroughs(walkthroughs)] : [];
   if (!probing) {
-    const first = agenda.challenges.find(({ id, kind }) => kind !== 'dive' && id !== walked[0]?.id);
+    const first = isWalked ? agenda.challenges.find(({ kind }) => kind !== 'dive') : BOXES;
     const confirmed = rounds.at(-1)?.confirmed;
     const open = first && confirmed && startTrial(first.id, 0, { ...AS_DRAWN, ...confirmed });
     return { design: '', challenges: walked, dives: [], open };

@@ -1,12 +1,16 @@
-/** What mattered most in a mock, in the one sentence that its review, Home and the lists share. */
-import type { Outcome } from '../../../shared/contract/report.ts';
+/** The worst fact about a mock, in the one sentence that its review, Home and the lists share. */
 import { counted } from '../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../shared/util/text.ts';
+import { splitSentences } from '../coverage.ts';
 import { findGaps, type Gap, type MockRecord, type PracticedStage } from './gaps.ts';
-import { isTest, outcomeOf } from './outcome.ts';
+import { outcomeOf } from './outcome.ts';
 
-/** After one of these gaps, the tests that held are beside the point. */
-const SERIOUS: ReadonlySet<Gap['kind']> = new Set(['failed tests', 'skipped stages', 'skipped tests']);
+export interface Headline {
+  /** The sentence has no period, because lists continue it with a date. */
+  readonly fact: string;
+  /** What the review adds below it. */
+  readonly details: string;
+}
 
 const STAGE_NAMES: Readonly<Record<PracticedStage, string>> = {
   requirements: 'requirements',
@@ -15,54 +19,91 @@ const STAGE_NAMES: Readonly<Record<PracticedStage, string>> = {
   'data-model': 'data model',
 };
 
-/** The sentence has no period, because lists continue it with a date. */
-export function headlineOf(record: MockRecord): string {
-  const gaps = findGaps(record);
-  if (gaps.some(({ kind }) => SERIOUS.has(kind))) {
-    const named = gaps.filter(({ kind }) => SERIOUS.has(kind) || kind === 'unwritten stages').slice(0, 2);
-    return capitalized(named.map(describeGap).join(', and '));
-  }
-  const outcomes = record.challenges.filter(isTest).map(outcomeOf);
-  const held = describeHeld(outcomes);
-  const caveats = gaps.slice(0, 1).map(describeGap);
-  if (held === undefined) return ['Nothing was tested', ...caveats].join(', and ');
-  const unrun = outcomes.filter((outcome) => outcome === 'not tested').length;
-  if (unrun > 0) caveats.unshift(`${unrun === 1 ? 'another' : `${unrun} others`} didn't run`);
-  return caveats.length === 0 ? held : `${held}, but ${caveats.join(', and ')}`;
+const TESTS = { load: 'load test', incident: 'incident', race: 'race' } as const;
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+export function headlineOf(record: MockRecord): Headline {
+  const [worst] = findGaps(record);
+  const { fact, details } = worst ? stateGap(worst) : stateCoverage(record);
+  return { fact: capitalized(fact).replace(/\.$/u, ''), details };
 }
 
-/** A gap as a clause, such as "you skipped the estimates". */
-export function describeGap(gap: Gap): string {
+/** The end of a sentence, such as "you skipped the estimates". */
+export function describeSkipped(stages: readonly PracticedStage[]): string {
+  return `you skipped ${listed(stages.map((stage) => `the ${STAGE_NAMES[stage]}`))}`;
+}
+
+function stateGap(gap: Gap): Headline {
+  const only = (fact: string): Headline => ({ fact, details: '' });
   switch (gap.kind) {
-    case 'failed tests': {
-      const [first, ...others] = gap.challenges;
-      if (others.length > 0) return `your design failed ${share(gap.challenges.length, gap.of, 'test')}`;
-      return first!.kind === 'boxes' ? 'your architecture has a flaw' : `your design failed the test “${first!.title}”`;
-    }
-    case 'skipped tests':
-      return `you skipped ${share(gap.challenges.length, gap.of, 'test')}`;
-    case 'unsolved dives':
-      return gap.challenges.length === 1
-        ? `you didn't solve the deep dive “${gap.challenges[0]!.title}”`
-        : `you left ${share(gap.challenges.length, gap.of, 'deep dive')} unsolved`;
+    case 'failed test':
+      return stateFailure(gap.challenge);
+    case 'flaw':
+      return { fact: gap.flaw.headline, details: gap.flaw.details };
     case 'skipped stages':
-      return `you skipped ${listed(gap.stages.map((stage) => `the ${STAGE_NAMES[stage]}`))}`;
-    case 'unwritten stages':
-      return `you wrote no ${gap.stages.map((stage) => STAGE_NAMES[stage]).join(' or ')}`;
+      return only(describeSkipped(gap.stages));
+    case 'skipped tests':
+      return only(`you skipped ${nameOrCount(gap, 'test')}`);
+    case 'unsolved dives':
+      return only(`you left ${nameOrCount(gap, 'deep dive')} unsolved`);
+    case 'weak approach':
+      return { fact: `you chose a weak approach: “${gap.name}”`, details: gap.unfit };
+    case 'missed point':
+      return only(`you missed a point: “${gap.row.strong.replace(/\.$/u, '')}”`);
+    case 'unusual box':
+      return {
+        fact: `you chose ${gap.job.box} as the box that ${gap.job.does}, which is unusual`,
+        details: `It may work, so be ready to defend it. ${gap.job.followUp}`,
+      };
+    case 'open job':
+      return only(`you didn't say which box ${gap.job.does}`);
     case 'wrong estimates':
-      return gap.count === 1 ? 'one of your estimates was wrong' : `${gap.count} of your estimates were wrong`;
+      return only(`${inWords(gap.count)} of your estimates ${gap.count === 1 ? 'was' : 'were'} wrong`);
+    case 'few questions':
+      return only(`you asked ${gap.asked === 0 ? 'none' : `only ${gap.asked}`} of the ${gap.of} key questions`);
   }
 }
 
-function describeHeld(outcomes: readonly Outcome[]): string | undefined {
-  const fixes = outcomes.filter((outcome) => outcome === 'broke, then held').length;
-  const held = outcomes.filter((outcome) => outcome === 'held').length + fixes;
-  if (held === 0) return undefined;
-  const subject = fixes === 0 ? 'Your design' : `After ${fixes === 1 ? 'a fix' : `${fixes} fixes`}, your design`;
-  return `${subject} held in ${held < outcomes.length ? counted(held, 'test') : share(held, held, 'test')}`;
+/** A result gives its cause first, and its figures after that. A design that is far too large has served its users. */
+function stateFailure({ title, fact, sizing }: MockRecord['challenges'][number]): Headline {
+  const told = sizing?.verdict === 'oversized' ? sizing.fact : fact;
+  const [first = `your design failed the test “${title}”`, second = ''] = splitSentences(told).map(({ text }) => text);
+  return { fact: first, details: `That was in “${title}”. ${second}`.trim() };
 }
 
-function share(count: number, total: number, noun: string): string {
-  if (count < total) return `${count} of ${total} ${noun}s`;
-  return total === 1 ? `the only ${noun}` : total === 2 ? `both ${noun}s` : `all ${total} ${noun}s`;
+/** Without a gap, the headline says how far the mock has looked, because it can't vouch for the rest. */
+function stateCoverage({ challenges, walked }: MockRecord): Headline {
+  const tests = challenges.filter(({ kind }) => kind in TESTS);
+  const held = tests.filter((test) => outcomeOf(test) !== 'not tested');
+  const fixes = held.filter((test) => outcomeOf(test) === 'broke, then held').length;
+  const counts = [
+    [walked.jobs.length, 'job'] as const,
+    ...Object.entries(TESTS).map(([kind, noun]) => [held.filter((test) => test.kind === kind).length, noun] as const),
+  ];
+  const covered = counts.flatMap(([count, noun]) => (count > 0 ? countInWords(count, noun) : []));
+  if (covered.length === 0) return { fact: 'Nothing was tested', details: '' };
+  const titlesOf = (some: typeof tests): string => listed(some.map(({ title }) => `“${title}”`));
+  const unrun = tests.filter((test) => !held.includes(test));
+  const found = fixes === 0 ? 'no flaw found' : `after ${countInWords(fixes, 'fix', 'fixes')}, no flaw is left`;
+  return {
+    fact: `${found} in ${listed(covered)}${unrun.length > 0 ? `, but ${titlesOf(unrun)} didn't run` : ''}`,
+    details:
+      held.length > 0
+        ? `Your drawing passed ${titlesOf(held)}, and nothing else ran on it.`
+        : 'Nothing ran on your drawing.',
+  };
+}
+
+function nameOrCount({ challenges, of }: Extract<Gap, { challenges: unknown }>, noun: string): string {
+  if (challenges.length === 1) return `the ${noun} “${challenges[0]!.title}”`;
+  if (challenges.length < of) return `${challenges.length} of ${of} ${noun}s`;
+  return of === 2 ? `both ${noun}s` : `all ${of} ${noun}s`;
+}
+
+function inWords(count: number): string {
+  return NUMBERS[count] ?? String(count);
+}
+
+function countInWords(count: number, one: string, many?: string): string {
+  return counted(count, one, many).replace(String(count), inWords(count));
 }

@@ -1,50 +1,88 @@
 /** Finds what teaches the subject of a challenge or a stage. */
 import type { PracticeLink } from '../../../shared/contract/report.ts';
-import { BUILT_IN_ID } from '../../pack/built-in.ts';
+import { capitalized } from '../../../shared/util/text.ts';
+import { resolveTopic } from '../../pack/built-in.ts';
+import { flowQuestionTitle } from '../../pack/flow-questions.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import type { Interview } from '../interview.ts';
 import { isWritten } from '../material.ts';
-import { STAGE_TOPICS, type Gap, type PracticedStage } from './gaps.ts';
+import { STAGE_TOPICS, topicOfStage, type Gap, type PracticedStage } from './gaps.ts';
 import { findDrillOrFlowQuestion, chooseRemedy } from './remedy.ts';
 
 const STAGE_LABELS: Readonly<Record<PracticedStage, string>> = {
-  requirements: 'Read about requirements',
-  estimates: 'Practice estimation',
-  api: 'Read about API design',
-  'data-model': 'Read about data modeling',
+  requirements: 'Learn: Requirements',
+  estimates: 'Practice: Estimation',
+  api: 'Learn: API design',
+  'data-model': 'Learn: Data modeling',
 };
 
-/** Where a gap leads: to the practice for its first stage or challenge. */
+/** Where a gap leads, if the pack names something that teaches it. */
 export function linkGapToPractice(gap: Gap, interview: Interview): PracticeLink | undefined {
-  if (!('challenges' in gap)) {
-    const stage = 'stages' in gap ? gap.stages[0]! : 'estimates';
-    const topicId = `${BUILT_IN_ID}/${STAGE_TOPICS[stage]}`;
-    return { label: STAGE_LABELS[stage], exercise: { kind: stage === 'estimates' ? 'quiz' : 'lesson', topicId } };
+  switch (gap.kind) {
+    case 'failed test':
+    case 'weak approach':
+      return linkToChallenge(gap.challenge.id, interview);
+    case 'skipped tests':
+    case 'unsolved dives':
+      return linkToChallenge(gap.challenges[0]!.id, interview);
+    case 'flaw':
+      return linkToLesson(gap.topic, interview);
+    case 'missed point':
+      return linkToLesson(gap.row.topic, interview);
+    case 'unusual box':
+    case 'open job':
+      return linkToLesson(gap.job.topic, interview);
+    case 'skipped stages':
+      return linkToStage(gap.stages[0]!);
+    case 'wrong estimates':
+      return linkToStage('estimates');
+    case 'few questions':
+      return linkToStage('requirements');
   }
-  const record = interview.challenges.find(({ id }) => id === gap.challenges[0]!.id)!;
-  if (!record.dive) return linkToPractice(record, interview);
-  return { label: 'Open the lesson', exercise: { kind: 'lesson', topicId: record.dive.topic } };
+}
+
+function linkToStage(stage: PracticedStage): PracticeLink {
+  const kind = stage === 'estimates' ? 'quiz' : 'lesson';
+  return { label: STAGE_LABELS[stage], exercise: { kind, topicId: topicOfStage(stage) } };
+}
+
+function linkToChallenge(id: string, interview: Interview): PracticeLink | undefined {
+  const record = interview.challenges.find((each) => each.id === id)!;
+  return record.dive ? linkToLesson(record.dive.topic, interview, record.title) : linkToPractice(record, interview);
+}
+
+/** @param subject names the lesson if it belongs to another pack */
+function linkToLesson(
+  topicId: string | undefined,
+  { scenario, set }: Interview,
+  subject?: string,
+): PracticeLink | undefined {
+  if (topicId === undefined) return undefined;
+  const stage = (Object.keys(STAGE_TOPICS) as PracticedStage[]).find((each) => topicOfStage(each) === topicId);
+  if (stage) return linkToStage(stage);
+  const title = [scenario, ...set.packQuestions].find(({ topic }) => topic.topicId === topicId)?.topic.title;
+  const name = title ?? subject ?? capitalized(resolveTopic(topicId, '').topicId.replaceAll('-', ' '));
+  return { label: `Learn: ${name}`, exercise: { kind: 'lesson', topicId } };
 }
 
 /** Where an open flaw leads: to its drill or flow question, or else to its lesson, if the pack has one. */
 export function linkToPractice(record: ChallengeRecord, interview: Interview): PracticeLink | undefined {
   const practice = findDrillOrFlowQuestion(record, interview.set.designDrills, findRemedy(record, interview).practice);
   if (practice && 'drillId' in practice) {
-    const { topicId, questionId, drillId } = practice;
-    return { label: 'Open the drill', exercise: { kind: 'design-drill', topicId, questionId, drillId } };
+    const { topicId, questionId, drillId, problem } = practice;
+    return { label: `Drill: ${problem}`, exercise: { kind: 'design-drill', topicId, questionId, drillId } };
   }
   if (practice) {
     const { topic, question } = practice;
     return {
-      label: 'Open Find the Race',
+      label: `Find the Race: ${flowQuestionTitle(question)}`,
       exercise: { kind: 'question', topicId: topic.topicId, questionId: question.questionId },
     };
   }
   const { topic } = interview.scenario;
   const ownLesson = interview.set.own === undefined && topic.lesson !== null ? topic.topicId : undefined;
-  const topicId = findTeachingTopic(record, interview) ?? ownLesson;
-  return topicId === undefined ? undefined : { label: 'Open the lesson', exercise: { kind: 'lesson', topicId } };
+  return linkToLesson(findTeachingTopic(record, interview) ?? ownLesson, interview, record.subject);
 }
 
 export function findRemedy(record: ChallengeRecord, { scenario: { question }, set }: Interview) {

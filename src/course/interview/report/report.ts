@@ -4,6 +4,7 @@ import { isBlank } from '../../../design/drawing/board/board.ts';
 import { titleOf } from '../../practice/interview.ts';
 import type { Interview } from '../interview.ts';
 import { describeOpinion } from '../model-review.ts';
+import { listComparisons, listOtherPoints } from './comparison.ts';
 import { chooseOwnDrawing, chooseStrongDrawing } from './drawings.ts';
 import { findGaps, readRecord } from './gaps.ts';
 import { headlineOf } from './headline.ts';
@@ -13,7 +14,6 @@ import { linkGapToPractice } from './practice.ts';
 import { describeDuration, listStageLines } from './stage-lines.ts';
 import { reportTalks } from './talks.ts';
 import { reportTest } from './tests.ts';
-import { tellUntested } from './untested.ts';
 
 /**
  * Builds the review. Returns undefined for a technical round, and for an interview that ended with the verdict of an
@@ -28,14 +28,17 @@ export function reportOn(interview: Interview): Report | undefined {
     .map((test) => reportTest(test, interview))
     .toSorted((one, other) => OUTCOMES.indexOf(one.outcome) - OUTCOMES.indexOf(other.outcome));
   const record = readRecord(interview.state);
+  const { fact, details } = headlineOf(record);
   return {
     title: `${set.own ?? titleOf(scenario.question)}${isGuided ? ' (guided)' : ''}`,
     duration: describeDuration(interview),
-    summary: `${headlineOf(record)}.`,
+    summary: `${fact}.`,
+    details,
     practice: findGaps(record).flatMap((gap) => linkGapToPractice(gap, interview) ?? [])[0],
     stages: listStageLines(interview),
     tests,
-    untested: tellUntested(challenges, scenario.question.challenges ?? []),
+    comparisons: listComparisons(interview),
+    otherPoints: listOtherPoints(interview),
     omissions: listOmissions(interview),
     drawings: [
       ...(isBlank(chooseOwnDrawing(interview).text) ? [] : (['own'] as const)),
@@ -43,6 +46,6 @@ export function reportOn(interview: Interview): Report | undefined {
     ],
     talks: reportTalks(interview),
     ...answers.numbers(review?.estimates),
-    opinion: review && describeOpinion(review, challenges),
+    opinion: review && describeOpinion(review, interview),
   };
 }

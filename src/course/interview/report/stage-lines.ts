@@ -1,36 +1,48 @@
 /** A line of facts for each stage of a mock. A stage is only green if code or a language model has checked it. */
-import type { StageLine } from '../../../shared/contract/report.ts';
-import type { Stage } from '../../../shared/contract/stages.ts';
+import type { CheckedEstimate } from '../../../shared/contract/questions.ts';
+import type { Outcome, StageLine } from '../../../shared/contract/report.ts';
+import { NOTE_STAGES, STAGE_TITLES, type Stage } from '../../../shared/contract/stages.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
+import type { ChallengeRecord } from '../challenges/record.ts';
 import type { Interview } from '../interview.ts';
+import { countKeyQuestions } from '../stages/forgotten.ts';
 import type { Stages } from '../stages/stages.ts';
-import { absenceOf, readRecord, type MockRecord } from './gaps.ts';
+import { isSkipped, readRecord, type MockRecord } from './gaps.ts';
 import { isTest, outcomeOf } from './outcome.ts';
+import { labelOutcome } from './tests.ts';
 
 type Line = Omit<StageLine, 'name'>;
 
 const MINUTE = 60_000;
 const SKIPPED: Line = { tone: 'failed', facts: ['Skipped'] };
-/** The candidate may have said it aloud, so it earns nothing and costs nothing. */
-const UNWRITTEN: Line = { tone: 'unchecked', facts: ['Nothing written'] };
 
+const TONES: Readonly<Record<Outcome, Line['tone']>> = {
+  'still breaks': 'failed',
+  'broke, then held': 'mixed',
+  held: 'good',
+  'not tested': 'unchecked',
+};
+
+/** Nobody has read an API, a data model or a wrap-up, so they only have a line if they were skipped. */
 export function listStageLines(interview: Interview): StageLine[] {
-  const { stages, state } = interview;
+  const { stages, state, challenges } = interview;
   const record = readRecord(state);
-  const unlessSkipped = (stage: Stage, describe: (stages: Stages) => Line): Line | undefined =>
-    stages?.workOf(stage) && (absenceOf(stage, record) === 'skipped' ? SKIPPED : describe(stages));
-  const lines = {
-    Requirements: unlessSkipped('requirements', describeQuestions),
-    Estimates: unlessSkipped('estimates', () => describeEstimates(interview)),
-    'API and data': stages?.workOf('api') && describeApiAndData(interview, record),
-    Design: describeDesign(interview),
-    Tests: describeTests(interview),
-    'Deep dives': describeDives(interview),
-    'Wrap-up': unlessSkipped('wrap-up', () => (absenceOf('wrap-up', record) ? UNWRITTEN : describeWords(interview))),
+  const lineOf = (stage: Stage, describe?: (stages: Stages) => Line): StageLine[] => {
+    const line = stages?.workOf(stage) && (isSkipped(stage, record) ? SKIPPED : describe?.(stages));
+    return line ? [{ name: STAGE_TITLES[stage], ...line }] : [];
   };
-  return Object.entries(lines).flatMap(([name, line]) => (line ? { name, ...line } : []));
+  const dives = describeDives(interview);
+  return [
+    ...lineOf('requirements', describeQuestions),
+    ...lineOf('estimates', () => describeEstimates(interview)),
+    ...NOTE_STAGES.flatMap((stage) => lineOf(stage)),
+    { name: 'Design', ...describeDesign(interview, record) },
+    ...challenges.filter(isTest).map(describeTest),
+    ...(dives ? [{ name: 'Deep dives', ...dives }] : []),
+    ...lineOf('wrap-up'),
+  ];
 }
 
 /** Such as "31 of 45 minutes". Undefined for an interview without stages, whose time isn't recorded. */
@@ -41,72 +53,61 @@ export function describeDuration({ stages }: Interview): string | undefined {
   return `${minutesOf('spent')} of ${minutesOf('planned')} minutes`;
 }
 
-/** Nobody asks everything in five minutes, so half of the key questions are enough. */
-function describeQuestions({ facts, unasked, forgotten }: Stages): Line {
-  const key = facts.filter(({ essential }) => essential);
-  if (key.length === 0) return { tone: 'unchecked', facts: ['Not checked'] };
-  const asked = key.filter((fact) => !unasked.includes(fact)).length;
-  // A fact that the candidate has stated, or may have asked for in other words, earns nothing and costs nothing.
+function describeQuestions(stages: Stages): Line {
+  const { asked, of, areTooFew } = countKeyQuestions(stages);
+  if (of === 0) return { tone: 'unchecked', facts: ['Not checked'] };
   const shortfall = asked === 0 ? 'failed' : 'mixed';
-  const tone = 2 * asked >= key.length ? 'good' : 2 * forgotten.length <= key.length ? 'unchecked' : shortfall;
-  return { tone, facts: [`${asked} of ${counted(key.length, 'key question')}`] };
+  const tone = areTooFew ? shortfall : 2 * asked >= of ? 'good' : 'unchecked';
+  return { tone, facts: [`${asked} of ${counted(of, 'key question')}`] };
 }
 
 function describeEstimates({ answers, state: { review } }: Interview): Line {
   const { estimates, miscalculations } = answers.numbers(review?.estimates);
-  const [right = 0, wrong = 0] = [true, false].map((is) => estimates.filter((each) => each.right === is).length);
-  const missing = estimates.length - right - wrong;
+  const count = (fits: (estimate: CheckedEstimate) => unknown): number => estimates.filter(fits).length;
+  const counts = {
+    right: count(({ right, isAssumed }) => right && !isAssumed),
+    wrong: count(({ right }) => right === false),
+    assumed: count(({ right, isAssumed }) => right && isAssumed),
+    missing: count(({ right }) => right === null),
+  };
+  const { right, wrong, missing } = counts;
+  const hasNumbers = missing < estimates.length;
+  const told = Object.entries(counts).flatMap(([name, number]) => (number > 0 ? `${number} ${name}` : []));
   const facts = [
-    ...(right + wrong > 0 ? [`${right} of ${estimates.length} right`] : []),
-    ...(right + wrong > 0 && missing > 0 ? [`${missing} missing`] : []),
+    ...(hasNumbers ? [told.join(', ')] : []),
     ...(miscalculations.length > 0 ? [counted(miscalculations.length, 'wrong formula')] : []),
   ];
   if (facts.length === 0) return { tone: 'unchecked', facts: ['Not checked'] };
-  const isFlawless = right === estimates.length && miscalculations.length === 0;
+  const flawless = right > 0 ? 'good' : 'unchecked';
   return {
-    tone: isFlawless ? 'good' : wrong > right ? 'failed' : 'mixed',
+    tone: wrong + missing + miscalculations.length === 0 ? flawless : wrong > right ? 'failed' : 'mixed',
     facts,
-    ...(answers.areSpoken && right + wrong > 0 && { source: 'As the model heard them' }),
+    ...(answers.areSpoken && hasNumbers && { source: 'As the model heard them' }),
   };
 }
 
-function describeApiAndData(interview: Interview, record: MockRecord): Line {
-  const [api, data] = [absenceOf('api', record), absenceOf('data-model', record)];
-  if (api && data) return api === 'skipped' ? SKIPPED : UNWRITTEN;
-  if (!api && !data) return describeWords(interview);
-  return { tone: 'mixed', facts: [api ? 'No API' : 'No data model'] };
-}
-
-/** Code reads no words, and a model's review marks the points of the whole answer rather than a stage. */
-function describeWords({ isSpoken }: Interview): Line {
-  return { tone: 'unchecked', facts: [isSpoken ? 'Answered' : 'Written'], source: 'Not checked' };
-}
-
-/** Only the tests say anything about the drawing. */
-function describeDesign({ design, stages }: Interview): Line {
+/** The walk-through takes the candidate's word for each box, so it can find a flaw but earns no tick. */
+function describeDesign({ design }: Interview, { walked: { jobs, flaws } }: MockRecord): Line {
   if (isBlank(design)) return { tone: 'failed', facts: ['No drawing'] };
-  const boxes = counted(readDesign(design).boxes.length, 'box', 'boxes');
-  const spent = stages?.workOf('design')?.spent;
-  return { tone: 'unchecked', facts: [spent ? `${boxes}, in ${Math.ceil(spent / MINUTE)} min` : boxes] };
+  const count = (standing: string): number => jobs.filter((job) => job.standing === standing).length;
+  const facts = [
+    ...(flaws.length > 0 ? [counted(flaws.length, 'flaw')] : []),
+    ...(count('unusual') > 0 ? [counted(count('unusual'), 'unusual choice')] : []),
+    ...(count('open') > 0 ? [`${counted(count('open'), 'job')} left open`] : []),
+  ];
+  if (facts.length > 0) return { tone: flaws.length > 0 ? 'failed' : 'mixed', facts };
+  if (jobs.length > 0) return { tone: 'unchecked', facts: [`${counted(jobs.length, 'job')}, by your word`] };
+  return { tone: 'unchecked', facts: [counted(readDesign(design).boxes.length, 'box', 'boxes')] };
 }
 
-function describeTests({ challenges }: Interview): Line {
-  const results = challenges.filter(isTest).map((test) => (test.isSkipped ? 'skipped' : outcomeOf(test)));
-  if (results.length === 0) return { tone: 'unchecked', facts: ['None'] };
-  const facts = (['still breaks', 'skipped', 'broke, then held', 'held', 'not tested'] as const).flatMap((result) => {
-    const { length } = results.filter((each) => each === result);
-    return length === 0 ? [] : `${length} ${result === 'still breaks' ? 'failed' : result}`;
-  });
-  if (results.includes('still breaks') || results.every((each) => each === 'skipped')) return { tone: 'failed', facts };
-  if (results.includes('skipped') || results.includes('broke, then held')) return { tone: 'mixed', facts };
-  if (!results.includes('held')) return { tone: 'unchecked', facts };
-  return { tone: results.includes('not tested') ? 'mixed' : 'good', facts };
+function describeTest(test: ChallengeRecord): StageLine {
+  return { name: test.title, tone: test.isSkipped ? 'failed' : TONES[outcomeOf(test)], facts: [labelOutcome(test)] };
 }
 
 function describeDives({ challenges }: Interview): Line | undefined {
   const dives = challenges.filter((each) => !isTest(each));
   if (dives.length === 0) return undefined;
-  if (dives.every(({ isSkipped }) => isSkipped)) return SKIPPED;
+  if (dives.every((dive) => dive.isSkipped)) return SKIPPED;
   const answers = dives.flatMap(({ dive }) => dive?.answers ?? []);
   const unaided = answers.filter(({ result }) => result === 'unaided').length;
   const unsolved = dives.filter(({ standing }) => standing === 'unsolved').length;

@@ -32,7 +32,7 @@ export function isCleared(challenges: readonly Ended[]): boolean {
 
 /**
  * Whether the challenges decide if a scenario counts as answered right. Otherwise the marks on its rubric do, as in a
- * quiz. The check of the boxes can never hold, so it only decides by finding a gap.
+ * quiz. A stored check of the boxes could never hold, so it only decides if it found a gap.
  */
 export function areDecisive(challenges: readonly Pick<ChallengeRecord, 'standing' | 'kind'>[]): boolean {
   return challenges.some((each) => each.kind !== 'boxes' || isChecked(each));

@@ -25,17 +25,19 @@ const AREAS: Readonly<Record<Stage, readonly ReviewArea[]>> = {
   api: [],
   // One area has the points of both stages, and would give this one away.
   'data-model': ['api-and-data'],
-  design: ['architecture', 'scaling', 'failures', 'trade-offs'],
-  'deep-dives': [],
+  // The design's points would answer the challenges.
+  design: [],
+  'deep-dives': ['architecture', 'scaling', 'failures', 'trade-offs'],
   'wrap-up': [],
 };
 
-export function feedbackOnStage(stage: Stage, stages: Stages): StageFeedback {
+export function feedbackOnStage(stage: Stage, stages: Stages): Omit<StageFeedback, 'comparisons'> {
   const { question, format } = stages;
   // In a whole round, the challenges test the drawing.
-  const found = stage === 'design' && isOneStageMock(format) ? reviewDrawing(stages) : (CHECKS[stage]?.(stages) ?? []);
+  const isDesignAlone = stage === 'design' && isOneStageMock(format);
+  const found = isDesignAlone ? reviewDrawing(stages) : (CHECKS[stage]?.(stages) ?? []);
   const notes = stage === 'design' ? NOTE_STAGES.filter((each) => stages.isNote(each)) : [];
-  const areas = [...notes, stage].flatMap((each) => AREAS[each]);
+  const areas = [...notes, isDesignAlone ? ('deep-dives' as const) : stage].flatMap((each) => AREAS[each]);
   const noteAnswers = notes.flatMap((note) => {
     const answer = modelAnswer(note, stages);
     return answer === '' ? [] : `**${STAGE_TITLES[note]}.**\n\n${answer}`;

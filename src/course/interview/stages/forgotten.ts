@@ -8,13 +8,27 @@ interface Asked {
 }
 
 /**
- * The essential facts that weren't given, except those that a question without an answer may have meant.
+ * The essential facts that weren't given, except those that a question may have meant.
  * @param summary the candidate's summary of the requirements. A candidate who has stated something there hasn't
  * forgotten it.
  */
 export function forgottenFacts(facts: readonly Fact[], asked: readonly Asked[], summary = ''): Fact[] {
   const stated = summary.split(/[.;,]\s|\n/u).flatMap((clause) => findAnsweringFacts(clause, facts));
   const mayMean = ({ facts: given, offered = [] }: Asked, { id, question }: Fact): boolean =>
-    given.length > 0 ? given.includes(id) : offered.includes(question);
+    given.includes(id) || offered.includes(question);
   return facts.filter((fact) => fact.essential && !stated.includes(fact) && !asked.some((each) => mayMean(each, fact)));
+}
+
+/**
+ * Counts the essential facts that the candidate asked for. Nobody asks everything in five minutes, so half of them are
+ * enough. A fact that they have stated, or may have asked for in other words, earns nothing and costs nothing.
+ */
+export function countKeyQuestions(stages: Readonly<Record<'facts' | 'unasked' | 'forgotten', readonly Fact[]>>): {
+  asked: number;
+  of: number;
+  areTooFew: boolean;
+} {
+  const key = stages.facts.filter(({ essential }) => essential);
+  const asked = key.filter((fact) => !stages.unasked.includes(fact)).length;
+  return { asked, of: key.length, areTooFew: 2 * stages.forgotten.length > key.length };
 }

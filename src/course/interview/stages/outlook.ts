@@ -27,14 +27,15 @@ export function outlookOf(interview: Interview): string[] {
       "We'll make a database, an outside service and a queue's consumer fail, if you draw them. Those runs are demonstrations, so holding earns nothing.",
     ];
   if (!stages.question.challenges)
-    return ["We'll ask which box does what, and check that for flaws. No traffic runs on your drawing."];
+    return ["You'll walk us through your design, and we'll check that for flaws. No traffic runs on your drawing."];
   return tellChallenges(challengesAfter(buildInterviewAgenda(interview), []), set.faced.length > 0);
 }
 
 function tellChallenges(planned: readonly Planned[], isRetake: boolean): string[] {
   const has = (kind: string): boolean => planned.some((each) => each.kind === kind);
   const tests = Object.entries(TESTS).flatMap(([kind, test]) => (has(kind) ? test : []));
-  if (tests.length === 0) return ["You'll discuss your design in deep dives. Nothing runs on your drawing."];
+  if (tests.length === 0)
+    return ["You'll walk us through your design, and discuss it in deep dives. Nothing runs on your drawing."];
   const dives = has('dive') ? ' The rest is discussion.' : '';
   const runs = planned.flatMap((each) => (each.kind !== 'dive' && each.run) || []);
   const costsMoney = runs.some(({ boxes }) => boxes.some(({ utilization }) => utilization?.atLeast !== undefined));

@@ -1,13 +1,16 @@
 /** What the page shows of the stages. It gets the fact sheet and the model answers only once the candidate may see them. */
-import { isOneStageMock, type Stage, type StagesState } from '../../../shared/contract/stages.ts';
-import { feedbackOnStage } from './feedback.ts';
+import { isOneStageMock, type Stage, type StageFeedback, type StagesState } from '../../../shared/contract/stages.ts';
 import type { Stages } from './stages.ts';
 
 /**
  * What the page shows of the stages.
  * @param unread the stage whose feedback is shown
  */
-export function viewOfStages(stages: Stages, unread: Stage | undefined): Omit<StagesState, 'outlook'> {
+export function viewOfStages(
+  stages: Stages,
+  unread: Stage | undefined,
+  feedback?: StageFeedback,
+): Omit<StagesState, 'outlook'> {
   const { format, current, pace, since, question, facts, forgotten } = stages;
   const showsFacts = unread === 'requirements' || (current === undefined && !isOneStageMock(format));
   return {
@@ -23,7 +26,7 @@ export function viewOfStages(stages: Stages, unread: Stage | undefined): Omit<St
       ...(offered && { offered }),
     })),
     notes: stages.ended.flatMap(({ stage, text }) => (text === '' ? [] : { stage, text })),
-    ...(unread && { feedback: feedbackOnStage(unread, stages) }),
+    ...(feedback && { feedback }),
     unasked: (showsFacts ? stages.unasked : []).map((fact) => ({
       question: fact.question,
       answer: fact.answer,

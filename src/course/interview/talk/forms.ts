@@ -4,6 +4,7 @@ import { buildPlacement } from '../../../design/checks/challenges/race-placement
 import { hasHeld } from '../challenges/attempts.ts';
 import { openTrial } from '../challenges/round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
+import { setUpWalk } from '../challenges/walk.ts';
 import type { Interview } from '../interview.ts';
 import { formOfRace } from './race-form.ts';
 import { formOfRun } from './run-form.ts';
@@ -15,7 +16,8 @@ export function buildOpenSetup(interview: Interview): { setup: ChallengeSetup; a
   const { design: text, open, approach: walked = AS_DRAWN } = interview.state;
   const tried = openTrial(agenda, interview.state);
   const { variant, approach } = tried?.state ?? { variant: 0, approach: walked };
-  const setup = (open?.kind === 'walk' ? agenda.walkthrough : tried?.trial)?.setUp({ text, variant, approach });
+  const setup =
+    open?.kind === 'walk' ? setUpWalk(agenda, text, approach).setup : tried?.trial.setUp({ text, variant, approach });
   return setup && { setup, approach };
 }
 

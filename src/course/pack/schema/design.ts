@@ -68,6 +68,10 @@ const Responsibility = v.strictObject({
     roles('The kinds of boxes that usually do it. Leave it out for a technique that any box may use.'),
   ),
   evident: v.optional(roles('The kinds of boxes that do it without saying so.'), []),
+  sameAs: v.exactOptional(
+    slug('The id of a challenge\'s box that is the same one, or "tables" for that of the race. A mock asks only once.'),
+  ),
+  topic: v.exactOptional(text('The id of the topic whose lesson teaches it.', 100)),
   crux: v.exactOptional(
     v.pipe(v.boolean(), v.description("Whether it's what the question is about, so that every good drawing shows it.")),
   ),
@@ -94,6 +98,7 @@ export const conditions = {
       ),
       size: v.exactOptional(wholeNumber(1, 1e12, 'Bytes that one of them carries.')),
       words: v.exactOptional(labelWords('What people write on the boxes and arrows that it takes, besides its name.')),
+      sameAs: v.exactOptional(text('Its name in the challenges, if it has another one there.', 60)),
     }),
     'The kinds of requests.',
     1,

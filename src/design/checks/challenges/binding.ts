@@ -145,8 +145,17 @@ export class Binding extends Layout {
       const callers = this.stops.flatMap((stop) => (stop.box === box && stop.caller?.box) || []);
       const fallback: Use[] =
         box === this.struck && this.drawnFallback ? [{ mechanism: 'fallback', box, value: 1 }] : [];
-      return [...drawnUses(box, callers, this.model).map((use) => this.withReplicas(use)), ...fallback];
+      const uses = drawnUses(box, callers, this.model, this.findAttachedCaches(box));
+      return [...uses.map((use) => this.withReplicas(use)), ...fallback];
     });
+  }
+
+  /** The caches that a box calls, except those that the run has as boxes of their own. */
+  private findAttachedCaches({ id }: Component): readonly Component[] {
+    const { connections, components } = this.model;
+    return connections
+      .flatMap(({ from, to }) => (from === id ? components.get(to)! : []))
+      .filter((cache) => cache.role === 'cache' && !this.boxes.includes(cache));
   }
 
   private findIgnored(drawn: readonly Use[]): readonly Use[] {

@@ -15,7 +15,7 @@ import { arrivalsOf } from './demand.ts';
 import type { Numbers } from './numbers.ts';
 import type { Route } from './routes.ts';
 import { levelOf } from './sampling.ts';
-import { spanOf, steadyFrom } from './timeline.ts';
+import { ONSET, spanOf, steadyFrom } from './timeline.ts';
 
 /** How one goal stands, for the playback. */
 export interface Reading extends GoalReading {
@@ -185,7 +185,6 @@ export function measure(binding: Binding, route: Route, trial: Trial, until: num
   const levels = levelsOf(traffic, binding.numbers).map((goal) => {
     const since = goal.kind === 'throughput' ? Math.max(start, steadyFrom(binding)) : start;
     const counted: Span = [since, Math.min(end, until)];
-    const window = binding.challenge.incident ? ` from ${since} s to ${end} s` : '';
     const isWaiting = until < trial.now && experienceOf(trial.users(counted), kindOf(traffic, trial)).requests === 0;
     const heading = { kind: goal.kind, subject: traffic.name };
     const pending = `${NAMES[goal.kind]} ${until <= since ? `counts from ${since} s` : 'not known yet'}`;
@@ -194,6 +193,9 @@ export function measure(binding: Binding, route: Route, trial: Trial, until: num
       goal.kind === 'done'
         ? judgeDelay(goal, binding, route, trial, until)
         : judgeLevel(goal, binding, route, trial, counted);
+    // A goal that was met ever since the fault began needs no seconds.
+    const needsWindow = binding.challenge.incident && (!judgment.isMet || since > ONSET);
+    const window = needsWindow ? ` from ${since} s to ${end} s` : '';
     const [seen, text] = tellValue(goal, judgment, window);
     return {
       ...heading,

@@ -119,7 +119,7 @@ function run(binding: Binding): ChallengeResult {
       ...cached,
       ...tellUntested(findUntested(binding)),
       ...tellRejections(binding),
-      ...(held ? [...tellSaturation(binding, gauges), tellBasis(binding)] : []),
+      ...(held ? tellSaturation(binding, gauges) : []),
     ],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
     ...(!challenge.isRough && { playback: buildPlayback(measured, metrics, fact) }),
@@ -161,12 +161,6 @@ function tellSaturation(binding: Binding, gauges: Gauges): readonly string[] {
       ? `${isHot ? 'The hot key in ' : ''}${binding.bearerOf(box).name} ran at full capacity, so the work that may wait piled up or was shed.`
       : [];
   });
-}
-
-/** Says which boxes were tested. A run that holds says nothing beyond what it ran. */
-function tellBasis({ targets }: Binding): string {
-  const boxes = listed([...new Set(targets.values())].map(({ name }) => name));
-  return `This run tested only ${boxes}, with the stated limits.`;
 }
 
 /** Reports the calculated overloads, because a small overload misses no goal before the run ends. */

@@ -73,8 +73,9 @@ function wayThrough(
     const isFetched = !model.connections.some(({ from, to }) => from === shortest.at(-2) && to === goal.id);
     const feeders = model.connections.flatMap(({ from, to }) => (to === goal.id ? model.components.get(from)! : []));
     const queues = isFetched ? feeders.filter(({ role }) => role === 'queue') : [];
+    const onward = before ? finderIn(model, before).chainTo(goal.id) : [];
     const ways = [
-      before && passesOn(before) ? finderIn(model, before).chainTo(goal.id) : [],
+      before && (passesOn(before) || (traffic.does === 'writes' && isFeed(onward, model))) ? onward : [],
       ...(named.some(({ id }) => shortest.includes(id)) ? [] : named.map((via) => through(via, goal))).filter(
         (way) => !isPolled(way, model) || isPolled(shortest, model),
       ),
@@ -105,6 +106,11 @@ function wayThrough(
 /** Whether a way goes against an arrow, from a store to the box that polls it. */
 function isPolled(way: readonly string[], { connections }: DesignModel): boolean {
   return way.slice(1).some((id, index) => !connections.some(({ from, to }) => from === way[index] && to === id));
+}
+
+/** Whether a way carries a store's changes on to another box, as change data capture does. */
+function isFeed(way: readonly string[], model: DesignModel): boolean {
+  return !isPolled(way, model) && way.slice(1, -1).every((id) => passesOn(model.components.get(id)!));
 }
 
 function passesOn(box: Component): boolean {

@@ -39,12 +39,12 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
       ...challenge.boxes.flatMap((target) => tellUtilization(target, binding)),
       ...tellOverload(binding),
       ...tellFleets(binding),
-      ...tellWindow(binding),
     ],
     questions,
     paths: paths.map((route) => pathOf(route, routes.length > 0 ? numbers.of(route.traffic.rate) : undefined)),
     limits: describeLimits(binding),
     givens: [
+      ...tellWindow(binding),
       ...binding.tiers.map(tellTier),
       ...tellRetries(binding),
       ...tellShedding(binding),

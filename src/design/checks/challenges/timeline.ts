@@ -65,13 +65,13 @@ export function tellBurstWindow(binding: Binding): string {
   return window === undefined ? '' : ` over the first ${duration(window * SECOND)}`;
 }
 
-/** The window, as a goal states it. */
+/** Says which seconds count toward the goals. */
 export function tellWindow(binding: Binding): readonly string[] {
   const [since, until] = windowOf(binding) ?? [];
   if (since === undefined) return [];
   const event = since === ONSET ? 'the fault begins' : 'the failover and its timeouts are over';
   const later = hasSteadyState(binding) ? ` (throughput from ${steadyFrom(binding)} s, in the steady state)` : '';
-  return [`Measured from ${since} s, when ${event}, until ${until} s${later}`];
+  return [`The goals count from ${since} s, when ${event}, until ${until} s${later}.`];
 }
 
 /** The state of the box that an incident strikes, in a word or two. Empty before and after its fault. */

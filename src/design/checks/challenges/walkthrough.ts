@@ -49,6 +49,11 @@ export function buildWalkthrough(runs: readonly RunChallenge[], race?: Race): Wa
   };
 }
 
+/** The names of the operations that it shows. */
+export function listOperations({ operations, race }: Walkthrough): readonly string[] {
+  return [...operations, ...(race ? parseRaceOperations(race) : [])].map(({ name }) => name);
+}
+
 /** An operation has a path once all of its boxes are named. */
 export function setUpWalkthrough(walkthrough: Walkthrough, text: string, approach: Approach): ChallengeSetup {
   const { boxes, choices, operations, race } = walkthrough;
@@ -76,8 +81,7 @@ export function setUpWalkthrough(walkthrough: Walkthrough, text: string, approac
   }
   const obstacle = obstacleOfQuestions(questions.asked) ?? obstacleOnPaths(routes);
   return {
-    situation:
-      'Here is how I read your drawing. Correct what I got wrong, because every challenge runs on these paths.',
+    situation: '',
     goals: [],
     questions: questions.asked,
     paths: routes.map((route) => pathOf(route)),

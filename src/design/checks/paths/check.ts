@@ -2,7 +2,7 @@
 import type { Conditions } from '../../../shared/contract/conditions.ts';
 import { counts, isUnchecked, type Finding, type Judgment } from '../../../shared/contract/judgment.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { runnable } from '../../drawing/model/model.ts';
+import { runnable, type DesignModel } from '../../drawing/model/model.ts';
 import { readModel } from '../../drawing/model/read-model.ts';
 import type { Check, Context, Found, PathsCheck } from '../check.ts';
 import { ownConditions } from '../general-conditions.ts';
@@ -43,6 +43,11 @@ export function withoutReplaced(check: PathsCheck, others: readonly Check[]): Pa
 /** The ids of the responsibilities that these checks test. */
 export function replacedBy(checks: readonly Check[]): readonly string[] {
   return checks.flatMap((check) => ('replaces' in check && check.replaces) || []);
+}
+
+/** The conditions that a drawing is judged under. Undefined if it would have to state its own, and can't run. */
+export function conditionsFor({ conditions }: PathsCheck, model: DesignModel): Conditions | undefined {
+  return conditions ?? (model.design && ownConditions(runnable(model)));
 }
 
 function judge(conditions: Conditions | undefined, { text, approach }: Context): Judgment {

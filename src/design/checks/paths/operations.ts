@@ -53,11 +53,15 @@ export function walkThrough(
   return { operation, ...askAboutPath(name, missed, confirmed) };
 }
 
+export function idOfPathQuestion(operation: string): string {
+  return `path ${operation}`;
+}
+
 /** People draw arrows in either direction, and read from copies, so only the candidate can tell. */
 function askAboutPath(name: string, missed: readonly Stop[], { answers }: Confirmations): Omit<Walked, 'operation'> {
   const names = listed([...new Set(missed.map(({ component }) => component.name))]);
   const question: DesignQuestion = {
-    id: `path ${name}`,
+    id: idOfPathQuestion(name),
     text:
       missed.length > 0
         ? `We see no path on which "${name}" reaches ${names}. Is there one?`

@@ -1,5 +1,5 @@
 /** The card "Where you stand": whether the learner keeps up, their biggest gap, and a line for each round and module. */
-import { describeGap } from '../../../course/interview/report/headline.ts';
+import { describeSkipped } from '../../../course/interview/report/headline.ts';
 import { refOf } from '../../../course/pack/design-drills/drill.ts';
 import { designDrillsOf } from '../../../course/pack/design-drills/offered.ts';
 import { countDaysBehind } from '../../../course/plan/standing.ts';
@@ -127,9 +127,9 @@ function describeEvidence({ l10n }: VsCode, evidence: Evidence, all: readonly Ev
     case 'open flaw':
       return l10n.t('your design failed the test “{0}” in a mock', evidence.test);
     case 'missed challenge':
-      return l10n.t("you missed a mock's challenge on “{0}” at the first try", evidence.subject);
+      return l10n.t('you missed “{0}” at the first try in the mock “{1}”', evidence.challenge, evidence.mock);
     case 'skipped stage':
-      return l10n.t('{0} in your last mock', describeGap({ kind: 'skipped stages', stages: [evidence.stage] }));
+      return l10n.t('{0} in your last mock', describeSkipped([evidence.stage]));
     case 'wrong estimates':
       return l10n.t('an estimate was wrong in your last mock');
     case 'missed drill':

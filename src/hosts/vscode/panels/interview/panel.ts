@@ -85,6 +85,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
     goOn: () => this.send({ kind: 'goOn' }),
     write: () => this.send({ kind: 'write' }),
     judge: ({ marks }) => this.send({ kind: 'mark', marks }),
+    compare: (marked) => this.send({ kind: 'compare', ...marked }),
     move: (made) => this.send({ kind: 'move', ...made }),
     playback: (_, signal) => this.session.runner.playback(this.interview, signal),
     show: ({ question }) => {

@@ -1,0 +1,109 @@
+/** Asks who does each of a scenario's jobs, and records what follows from the answers. Nothing runs, so it's no test. */
+import * as v from 'valibot';
+import type { Approach, ChallengeSetup } from '../../../shared/contract/challenge.ts';
+import { assumptionsIn, counts, type Finding } from '../../../shared/contract/judgment.ts';
+import { assess } from '../../../design/checks/assess.ts';
+import type { PathsCheck } from '../../../design/checks/check.ts';
+import { conditionsFor } from '../../../design/checks/paths/check.ts';
+import { asQuestion, assignJobs, listOtherPaths, type Asked } from '../../../design/checks/paths/jobs.ts';
+import { idOfPathQuestion } from '../../../design/checks/paths/operations.ts';
+import type { Assignment } from '../../../design/checks/paths/walkthrough.ts';
+import { readModel } from '../../../design/drawing/model/read-model.ts';
+
+const Job = v.object({
+  id: v.string(),
+  /** A phrase that completes "Which box …?" */
+  does: v.string(),
+  /**
+   * A job is `drawn` if its box's kind or label shows it, and `claimed` if only the candidate says so. It stays `open`
+   * if they name no box, and is `missing` if they say that none does it, or name one that can't.
+   */
+  standing: v.picklist(['drawn', 'claimed', 'unusual', 'open', 'missing']),
+  /** The name of its box. */
+  box: v.optional(v.string()),
+  remedy: v.string(),
+  /** What an interviewer asks about an unusual box. */
+  followUp: v.optional(v.string()),
+  topic: v.optional(v.string()),
+});
+export type Job = v.InferOutput<typeof Job>;
+
+const Flaw = v.object({
+  id: v.string(),
+  headline: v.string(),
+  /** What users notice. */
+  details: v.string(),
+  followUp: v.string(),
+  remedy: v.string(),
+  /** The id of the job that nothing does. */
+  job: v.optional(v.string()),
+});
+export type Flaw = v.InferOutput<typeof Flaw>;
+
+/** What a walk-through has shown. It is complete in itself, so a stored review stays as it was when the pack changes. */
+export const Walked = v.object({ jobs: v.array(Job), flaws: v.array(Flaw) });
+export type Walked = v.InferOutput<typeof Walked>;
+
+export interface JobsCheck {
+  readonly check: PathsCheck;
+  /** Whether it also asks how the stores are partitioned, which is otherwise up to the scenario's challenges. */
+  readonly asksAboutKeys: boolean;
+}
+
+type Judged = Walked & Pick<ChallengeSetup, 'questions' | 'paths' | 'givens'>;
+
+export function judgeJobs({ check, asksAboutKeys }: JobsCheck, text: string, approach: Approach, asked: Asked): Judged {
+  const model = readModel(text);
+  const conditions = conditionsFor(check, model);
+  if (!conditions || model.components.size === 0)
+    return { jobs: [], flaws: [], questions: [], paths: [], givens: model.design ? [] : [model.obstacle] };
+  const { confirmed, assignments, questions } = assignJobs(model, conditions, approach, asked);
+  const approaches = { [check.id]: { ...confirmed, mechanisms: [] } };
+  const [{ judgment }] = assess({ text, approaches, isConfirmed: true }, [check]).results;
+  const further = judgment.questions.flatMap((question) => {
+    if (assignments.some(({ responsibility }) => responsibility.id === question.id)) return [];
+    if (conditions.requests.some(({ name }) => idOfPathQuestion(name) === question.id))
+      return asQuestion(question, 'yes or no');
+    return asksAboutKeys ? asQuestion(question, 'choice') : [];
+  });
+  const jobs = assignments.map((assignment) => recordJob(assignment, judgment.findings));
+  return {
+    jobs,
+    flaws: judgment.findings.filter(counts).map((finding) => recordFlaw(finding, jobs)),
+    questions: [...questions, ...further],
+    paths: listOtherPaths(model, conditions, judgment.operations, asked),
+    givens: assumptionsIn(judgment),
+  };
+}
+
+function recordJob(assignment: Assignment, findings: readonly Finding[]): Job {
+  const { id, does, remedy, topic } = assignment.responsibility;
+  const doubt = findings.find((finding) => finding.id === `unchecked ${id}`);
+  const standing = doubt ? 'unusual' : standingOf(assignment);
+  return { id, does, standing, box: assignment.component?.name, remedy, followUp: doubt?.followUp, topic };
+}
+
+function standingOf({ responsibility, question: { answer }, component, isUnusual }: Assignment): Job['standing'] {
+  if (!answer) return 'open';
+  if (!component || isUnusual) return 'missing';
+  return answer.source === 'drawing' || responsibility.evident.includes(component.role) ? 'drawn' : 'claimed';
+}
+
+function recordFlaw({ id, headline, statement, followUp, remedy }: Finding, jobs: readonly Job[]): Flaw {
+  const job = jobs.find((each) => id === `gap ${each.id}` || id === `volatile ${each.id}`)?.id;
+  return { id, headline, details: statement.slice(headline.length).trim(), followUp, remedy, job };
+}
+
+/**
+ * What is left of a walk-through's findings after the fixes in the challenges. Nobody has confirmed how we read those
+ * fixes, so they can clear a finding but never add one.
+ */
+export function afterFixes(walked: Walked, last: Walked): Walked {
+  const isDoubted = ({ standing }: Job): boolean => standing !== 'drawn' && standing !== 'claimed';
+  const isKnown = ({ id, standing }: Job): boolean =>
+    walked.jobs.some((job) => job.id === id && job.standing === standing);
+  return {
+    jobs: last.jobs.filter((job) => !isDoubted(job) || isKnown(job)),
+    flaws: last.flaws.filter(({ id }) => walked.flaws.some((flaw) => flaw.id === id)),
+  };
+}

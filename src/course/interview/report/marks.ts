@@ -1,0 +1,23 @@
+/** The candidate's marks on the comparison, as they are stored. */
+import * as v from 'valibot';
+import { Mark } from '../../../shared/contract/comparison.ts';
+import type { Flaw } from '../challenges/jobs.ts';
+
+/** A marked row has its own text, because the lists and the record of mistakes read it without the pack. */
+export const MarkedRow = v.object({
+  id: v.string(),
+  mark: Mark,
+  strong: v.string(),
+  /** The id of the topic that teaches it. */
+  topic: v.optional(v.string()),
+});
+export type MarkedRow = v.InferOutput<typeof MarkedRow>;
+
+export function rowOfJob(id: string): string {
+  return `job ${id}`;
+}
+
+/** A job that nothing does has one row, and not two. */
+export function rowOfFlaw({ id, job }: Flaw): string {
+  return job === undefined ? id : rowOfJob(job);
+}
