@@ -1,6 +1,12 @@
 /** The reviews that three kinds of candidate get. Every statement in them has to be true of the runs above it. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+import { inProject } from '../../scripts/lib/project.ts';
+import { groupBy } from '../../src/shared/util/group-by.ts';
+import { listFindings, playHonestly } from '../course/interview/honest-candidate.ts';
 import { toldReport } from '../course/interview/interviewee.ts';
+import { corePack } from '../course/pack/loaded.ts';
 import { linesOf } from '../harness/expected.ts';
 import { standingInWords } from '../hosts/vscode/learner.ts';
 import { inEditor, type Editor } from './kit/editor.ts';
@@ -41,3 +47,29 @@ async function* reviewed(editor: Editor, candidate): AsyncIterable<string> {
 }
 
 transcripts('./reviews', Object.keys(REVIEWED), (name) => inEditor((editor) => reviewed(editor, REVIEWED[name])));
+
+const DESIGNS = groupBy<any, string>(
+  parse(readFileSync(inProject('test/fixtures/interview/designs.yaml'), 'utf8')),
+  ({ scenario }) => scenario,
+);
+
+/** No good design is faulted. A bad one has its flaw named, or at least on a row, and never gets a good one's headline. */
+async function* headlines(scenario: string): AsyncIterable<string> {
+  const summaries = { good: [], bad: [] };
+  for (const candidate of DESIGNS.get(scenario)) {
+    const { name, flaw, isOnlyCompared } = candidate;
+    const played = await playHonestly(await corePack(), candidate);
+    const { summary, details, practice, comparisons } = played.report;
+    const { flaws, doubts } = listFindings(played);
+    const told = isOnlyCompared ? comparisons.map(({ title }) => title) : [...flaws, ...doubts];
+    if (flaw) assert.match(told.join(' '), new RegExp(flaw, 'i'), name);
+    else assert.deepEqual(flaws, [], name);
+    if (!isOnlyCompared) summaries[flaw ? 'bad' : 'good'].push(summary);
+    yield `${name}: ${summary}${practice ? ` [${practice.label}]` : ''}`;
+    yield `  ${details}`;
+    yield* comparisons.flatMap(({ title, own }) => (title.endsWith('?') ? `  ${title} ${own}` : []));
+  }
+  for (const summary of summaries.bad) assert.ok(!summaries.good.includes(summary), summary);
+}
+
+transcripts('./headlines', [...DESIGNS.keys()], headlines);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { checksOf, checksWithTryoutOf, boxesCheckOf } from '../../../src/course/pack/design-checks.ts';
+import { checksOf, checksWithTryoutOf, jobsCheckOf } from '../../../src/course/pack/design-checks.ts';
 import { approachesFrom, refuseStrayAnswers } from '../../../src/design/checks/answers.ts';
 import { assess } from '../../../src/design/checks/assess.ts';
 import { FLOWS, OWN_CHECKS } from '../../../src/design/checks/check.ts';
@@ -148,7 +148,7 @@ describe('the verdict on a drawing and its flow', () => {
 });
 
 describe('a flow in an interview', () => {
-  const askedWith = (changes) => boxesCheckOf({ conditions: { ...BOOKING, ...changes } }).conditions.responsibilities;
+  const askedWith = (changes) => jobsCheckOf({ conditions: { ...BOOKING, ...changes } }).conditions.responsibilities;
 
   it('replaces only the responsibilities that it names', () => {
     const other = { ...ONE_HOLDER, id: 'other' };

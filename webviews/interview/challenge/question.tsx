@@ -9,9 +9,11 @@ interface QuestionProps extends Pick<ChallengeProps, 'move' | 'ownWords'> {
   readonly question: ChallengeQuestion;
   /** Whether a language model takes the answer from the conversation. */
   readonly isSpoken: boolean;
+  /** Whether the screen has already said that its answers are read from the drawing. */
+  readonly isReading?: boolean;
 }
 
-export function Question({ question, move, ownWords, isSpoken }: QuestionProps) {
+export function Question({ question, move, ownWords, isSpoken, isReading }: QuestionProps) {
   const { id, kind, text, options, unit, advice, answer } = question;
   /** The extension's answer lags behind the keys. */
   const typed = useSignal<string | null>(null);
@@ -42,7 +44,10 @@ export function Question({ question, move, ownWords, isSpoken }: QuestionProps) 
   return (
     <label class="challenge-question">
       <span>
-        {text} {answer && answer.source !== 'candidate' && <span class="muted small">(from your {answer.source})</span>}
+        {text}{' '}
+        {answer && answer.source !== 'candidate' && !isReading && (
+          <span class="muted small">(from your {answer.source})</span>
+        )}
       </span>
       {words !== '' && <span class="muted">Pick the closest to “{words}”</span>}
       {kind === 'number' ? (

@@ -59,6 +59,7 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
       move={move}
       ownWords={props.ownWords}
       isSpoken={trial.isSpoken === true}
+      isReading={isWalk}
     />
   );
   return (

@@ -1,6 +1,6 @@
 /** The walk-through that opens the challenges, and the paths that the candidate has confirmed since. */
 import type { ChallengeMove } from '../../../shared/contract/challenge-step.ts';
-import type { Approach, ChallengePath, ChallengeQuestion, ChallengeSetup } from '../../../shared/contract/challenge.ts';
+import type { Approach, ChallengePath, ChallengeSetup } from '../../../shared/contract/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { withNothingYet } from '../../../design/checks/paths/jobs.ts';
 import { obstacleOfQuestions } from '../../../design/checks/challenges/setup.ts';
@@ -38,13 +38,11 @@ export function setUpWalk(
   const shared = walkthrough?.setUp({ text, variant: 0, approach }) ?? NOTHING_TO_SET;
   const judged = jobs && judgeJobs(jobs, text, approach, { ...shared, operations: walkthrough?.operations ?? [] });
   const { questions, paths, givens } = judged ?? NOTHING_TO_SET;
-  const all = [...shared.questions, ...questions];
-  const isChoice = ({ kind }: ChallengeQuestion): number => Number(kind === 'choice');
   const obstacle = shared.obstacle ?? obstacleOfQuestions(questions);
   const setup = {
     ...shared,
     situation: SITUATION,
-    questions: all.map(withNothingYet).toSorted((one, other) => isChoice(one) - isChoice(other)),
+    questions: [...shared.questions, ...questions].map(withNothingYet),
     paths: [...shared.paths, ...paths],
     givens,
     ...(obstacle !== undefined && { obstacle }),

@@ -23,6 +23,7 @@ const Challenge = v.object({
   mistake: v.optional(v.string()),
   inWords: v.optional(v.unknown()),
   isSkipped: v.optional(v.boolean()),
+  isGap: v.optional(v.boolean()),
   dive: v.fallback(v.optional(v.object({ comparison: v.array(Approach) })), undefined),
 });
 type Challenge = v.InferOutput<typeof Challenge>;
@@ -97,10 +98,13 @@ export function findGaps(record: MockRecord): Gap[] {
   const jobs = (kind: 'unusual box' | 'open job', standing: Job['standing']): Gap[] =>
     walked.jobs.filter((job) => job.standing === standing).map((job) => ({ kind, job }));
   const stages = (Object.keys(STAGE_TOPICS) as PracticedStage[]).filter((stage) => isSkipped(stage, record));
+  const failed = tests.filter(isOpenFlaw).map((challenge) => ({ kind: 'failed test', challenge }) as const);
   const topicOf = ({ job }: Flaw): string | undefined => walked.jobs.find(({ id }) => id === job)?.topic;
   return [
-    ...tests.filter(isOpenFlaw).map((challenge): Gap => ({ kind: 'failed test', challenge })),
+    ...failed.filter(({ challenge }) => !challenge.isGap),
     ...walked.flaws.map((flaw): Gap => ({ kind: 'flaw', flaw, topic: topicOf(flaw) })),
+    // A test that couldn't run for lack of a box says less than the job that the box would do.
+    ...failed.filter(({ challenge }) => challenge.isGap),
     ...(stages.length > 0 ? [{ kind: 'skipped stages', stages } as const] : []),
     ...among('skipped tests', tests, (test) => test.isSkipped),
     ...among('unsolved dives', dives, ({ standing }) => standing === 'unsolved'),

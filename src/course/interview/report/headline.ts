@@ -64,11 +64,18 @@ function stateGap(gap: Gap): Headline {
   }
 }
 
-/** A result gives its cause first, and its figures after that. A design that is far too large has served its users. */
-function stateFailure({ title, fact, sizing }: MockRecord['challenges'][number]): Headline {
-  const told = sizing?.verdict === 'oversized' ? sizing.fact : fact;
-  const [first = `your design failed the test “${title}”`, second = ''] = splitSentences(told).map(({ text }) => text);
-  return { fact: first, details: `That was in “${title}”. ${second}`.trim() };
+/**
+ * A result gives its cause first, and its figures after that. An incident's begins one sentence earlier, with the fault.
+ * A design that is far too large has served its users, so its size is the fact.
+ */
+function stateFailure({ kind, title, fact, sizing, isGap }: MockRecord['challenges'][number]): Headline {
+  const isOversized = sizing?.verdict === 'oversized';
+  const sentences = splitSentences(isOversized ? sizing.fact : fact).map(({ text }) => text);
+  const length = kind === 'incident' && !isOversized && !isGap ? 2 : 1;
+  return {
+    fact: sentences.slice(0, length).join(' ') || `your design failed the test “${title}”`,
+    details: [`That was in “${title}”.`, ...sentences.slice(length, length + 1)].join(' '),
+  };
 }
 
 /** Without a gap, the headline says how far the mock has looked, because it can't vouch for the rest. */

@@ -32,7 +32,7 @@ export function reportOn(interview: Interview): Report | undefined {
   return {
     title: `${set.own ?? titleOf(scenario.question)}${isGuided ? ' (guided)' : ''}`,
     duration: describeDuration(interview),
-    summary: `${fact}.`,
+    summary: fact.endsWith('?”') ? fact : `${fact}.`,
     details,
     practice: findGaps(record).flatMap((gap) => linkGapToPractice(gap, interview) ?? [])[0],
     stages: listStageLines(interview),

@@ -71,6 +71,7 @@ conditions:
       does: keeps the sales until they are counted
       otherwise: A crash loses counts, and nothing can rebuild them.
       remedy: Append the sales to a durable log, and checkpoint the counts with the offsets.
+      topic: stream-processing
       area: failures
       operations: [sale]
       by: [queue, database, object store]
@@ -88,6 +89,7 @@ conditions:
       does: recognizes a sale that is reported twice
       otherwise: Every retry of the order system raises a product's rank.
       remedy: Deduplicate by the sale's ID before counting.
+      topic: idempotency
       area: failures
       words: [idempotency key, seen + id]
     - id: serve-lists

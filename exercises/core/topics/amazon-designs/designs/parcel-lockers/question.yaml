@@ -59,8 +59,8 @@ conditions:
   load: 2500
   requests:
     - { name: search, share: 20, does: reads, words: [GET, nearby, find, geo] }
-    - { name: reserve, share: 2, does: writes, words: [reserv, checkout, book] }
-    - { name: door event, share: 3, does: writes, words: [drop off, pickup, event, sync, mqtt, iot, kiosk, controller] }
+    - { name: reserve, sameAs: reserve a slot, share: 2, does: writes, words: [reserv, checkout, book] }
+    - { name: door event, sameAs: report a drop-off, share: 3, does: writes, words: [drop off, pickup, event, sync, mqtt, iot, kiosk, controller] }
   given: { users: hot key 0.1% }
   goals: ['p99 of "search" below 300 ms', errors below 1%, '"door event" done within 60 s', no accepted reservation lost]
   failures:
@@ -116,6 +116,8 @@ conditions:
       does: keeps the reservations durably
       otherwise: A restart forgets which parcels a site has been promised.
       remedy: Store each reservation in a replicated database before confirming it.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [reserve]
       by: [database]
@@ -126,6 +128,7 @@ conditions:
       does: verifies a pickup code while the site is offline
       otherwise: Customers can't get their parcels until the connection is back.
       remedy: Store hashes of the valid codes at the site, or use signed codes that the site can verify.
+      topic: aws-resilience
       area: failures
       words: [offline, local, on device, on site, sqlite, signed code, signed token, hmac, totp, cached code, store and forward]
       doubts: [online only, always online, thin client]

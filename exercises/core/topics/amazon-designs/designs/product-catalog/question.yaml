@@ -64,7 +64,7 @@ conditions:
   requests:
     - { name: view, share: 45, does: reads, words: [GET, detail, page] }
     - { name: search, share: 3, does: reads, words: [query, filter, facet, browse] }
-    - { name: update, share: 2, does: writes, words: [PUT, PATCH, edit, price, feed] }
+    - { name: update, sameAs: edit, share: 2, does: writes, words: [PUT, PATCH, edit, price, feed] }
   goals: ['p99 of "view" below 100 ms', errors below 1%, no accepted write lost]
   failures:
     - { when: a server crashes }
@@ -74,6 +74,8 @@ conditions:
       does: keeps the products and offers durably
       otherwise: A failure loses sellers' updates, and there is nothing to rebuild the index from.
       remedy: Keep them in a replicated database, partitioned by product.
+      topic: data-modeling
+      sameAs: store
       area: failures
       operations: [update]
       by: [database]
@@ -84,6 +86,7 @@ conditions:
       does: absorbs 9,000 views a second of one product
       otherwise: The product's partition is throttled in the middle of its deal.
       remedy: Cache products, and keep the hottest ones in each server or in a CDN.
+      topic: caching
       area: scaling
       operations: [view]
       by: [cache, cdn]
@@ -93,6 +96,7 @@ conditions:
       does: finds products by keywords and attributes
       otherwise: Each search scans 500 million products.
       remedy: Keep a search index with facets.
+      topic: search-and-location
       operations: [search]
       words: [search index, opensearch, elasticsearch, inverted, solr]
   flow:

@@ -72,6 +72,7 @@ conditions:
       does: narrows 50 million products down to a few candidates
       otherwise: Scoring the whole catalog takes 1,000 seconds of CPU time for each request.
       remedy: Precompute similar products or build a nearest neighbor index, and score only a few hundred candidates.
+      topic: search-and-location
       area: scaling
       operations: [recommend]
       words: [candidate, retriev, ann, nearest neighbor, knn, vector, faiss, hnsw, similar, item to item, precomput, shortlist, recall]
@@ -80,6 +81,7 @@ conditions:
       does: makes a shopper's latest views available within a minute
       otherwise: The recommendations ignore what the shopper is looking for right now.
       remedy: Stream events into a store of recent activity that each request reads.
+      topic: stream-processing
       operations: [event]
       words: [recent, session, real time, realtime, online feature, online store, feature store, flink, stream process, streaming, last viewed]
       within: 60

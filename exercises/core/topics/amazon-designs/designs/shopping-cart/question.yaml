@@ -64,7 +64,7 @@ conditions:
   load: 30000
   requests:
     - { name: view, share: 4, does: reads, size: 2000, words: [GET, read] }
-    - { name: change, share: 1, does: writes, size: 200, words: [POST, PUT, add, remove, update, write] }
+    - { name: change, sameAs: add an item, share: 1, does: writes, size: 200, words: [POST, PUT, add, remove, update, write] }
   given: { users: "1,000,000 keys, hot key 0.01%" }
   goals: [p99 below 100 ms, errors below 1%, no accepted item lost, no item stored twice]
   failures:
@@ -122,6 +122,8 @@ conditions:
       does: keeps the carts durably
       otherwise: A crash loses items that shoppers have added.
       remedy: Store each change in a database that is replicated across zones before confirming it.
+      topic: data-modeling
+      sameAs: carts
       area: failures
       operations: [view, change]
       by: [database]

@@ -65,7 +65,7 @@ conditions:
   load: 20000
   requests:
     - { name: availability, share: 18, does: reads, words: [GET, availab, product page, browse, read] }
-    - { name: order, share: 1, does: writes, words: [POST, checkout, place, reserv] }
+    - { name: order, sameAs: reserve stock, share: 1, does: writes, words: [POST, checkout, place, reserv] }
     - { name: stock change, share: 1, does: writes, words: [adjust, deliveries, damage, receipt, restock, stock event, stock update, ingest, delta] }
   given: { users: "1,000,000 keys, hot key 0.5%" }
   goals: [p99 below 500 ms, errors below 1%, no accepted order lost, every stored write is published]
@@ -154,6 +154,7 @@ conditions:
       does: keeps the orders durably
       otherwise: A restart loses orders that were confirmed.
       remedy: Store each order in a replicated database before confirming it.
+      topic: data-modeling
       area: failures
       operations: [order]
       by: [database]
@@ -164,12 +165,14 @@ conditions:
       does: recognizes an order that is sent twice
       otherwise: A retry reserves the units again, or the warehouse ships two parcels.
       remedy: Give each order an idempotency key, and let the warehouse deduplicate by shipment ID.
+      topic: idempotency
       area: failures
       words: [idempotency key]
     - id: hand-over
       does: keeps an order until its warehouse can take it
       otherwise: An order that is placed while the warehouse is down fails or is never shipped.
       remedy: Write shipments to an outbox with the order, and deliver them through a durable queue.
+      topic: messaging
       area: failures
       by: [queue, database, server]
       evident: [queue]

@@ -79,6 +79,7 @@ conditions:
       does: makes room when a node's memory is full
       otherwise: A full node rejects new entries or runs out of memory.
       remedy: Evict the least recently used entries, and remove expired ones.
+      topic: caching
       words: [lru, lfu, evict, tiny lfu, least recently, sieve, slru]
     - id: hot-key
       does: keeps the hottest key from overloading its node

@@ -59,7 +59,7 @@ conditions:
   load: 10000
   requests:
     - { name: browse, share: 19, does: reads, words: [GET, search, menu, restaurant] }
-    - { name: order, share: 1, does: charges, words: [POST, checkout, pay] }
+    - { name: order, sameAs: place an order, share: 1, does: charges, words: [POST, checkout, pay] }
   given: { users: "timeout 10 s, 1 retry", outside service: 400 ms }
   goals: ['p99 of "browse" below 500 ms', errors below 1%, no accepted order lost, nobody charged twice]
   failures:
@@ -70,6 +70,8 @@ conditions:
       does: keeps the orders durably
       otherwise: A crash forgets an order that the customer has paid for.
       remedy: Store each order and its state in a replicated database.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [order]
       by: [database]
@@ -80,18 +82,21 @@ conditions:
       does: moves an order on when a restaurant or a courier doesn't answer
       otherwise: The order is stuck, with a hold on the customer's card.
       remedy: Run the order as a saga, with a deadline for each state.
+      topic: saga
       area: failures
       words: [saga, workflow, orchestrat, state machine, temporal, step functions, sweep, timer, schedul]
     - id: locate
       does: finds the couriers near a restaurant
       otherwise: Each dispatch has to look at every courier.
       remedy: Keep the latest locations in an in-memory geospatial index.
+      topic: search-and-location
       area: scaling
       words: [geo, h 3, s 2, quadtree, spatial, cell, grid]
     - id: dispatch
       does: assigns a courier to each order
       otherwise: The food is cooked, and never picked up.
       remedy: Run a dispatcher that reserves a courier with a conditional update.
+      topic: search-and-location
       words: [dispatch, assign, matching, matcher]
   flow:
     ask: A restaurant accepts an order just as its three minutes run out. Another customer taps Order twice, and any server can crash. Walk me through accepting an order and placing one.

@@ -72,6 +72,8 @@ conditions:
       does: keeps the reservations and the inventory durably
       otherwise: A guest arrives with a confirmation that we have no record of.
       remedy: Keep reservations and inventory in one replicated, transactional database.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [book]
       by: [database]
@@ -82,11 +84,13 @@ conditions:
       does: releases a room that isn't paid for within ten minutes
       otherwise: Abandoned checkouts make the hotel look sold out.
       remedy: Give each hold an expiry, and let a sweeper return its nights.
+      topic: saga
       words: [expiry, sweep, "10 min"]
     - id: charge-once
       does: prevents a second charge after a retry
       otherwise: A double click or a redelivered message charges the card again.
       remedy: Use an idempotency key for the reservation, and at the provider.
+      topic: idempotency
       area: failures
       operations: [book]
       words: [idempotency key]
@@ -94,6 +98,7 @@ conditions:
       does: keeps searches off the booking database
       otherwise: Searches read 15 million inventory rows a second, and bookings queue behind them.
       remedy: Serve searches from an index or a cache that follows the database.
+      topic: cqrs
       area: scaling
       operations: [search]
       words: [search index, elasticsearch, opensearch, cache, redis, read replica]

@@ -61,7 +61,7 @@ conditions:
   load: 20000
   requests:
     - { name: ranking, share: 9, does: reads, words: [GET, rank, top, leaderboard] }
-    - { name: result, share: 1, does: writes, words: [POST, match, submit, points] }
+    - { name: result, sameAs: report a result, share: 1, does: writes, words: [POST, match, submit, points] }
   goals: ['p99 of "ranking" below 100 ms', errors below 1%, no accepted write lost]
   failures:
     - { when: a server crashes }
@@ -71,6 +71,8 @@ conditions:
       does: keeps the results and scores durably
       otherwise: A failover loses points that decide a prize.
       remedy: Commit each result to a replicated database, and derive the ranking from it.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [result]
       by: [database]
@@ -81,6 +83,7 @@ conditions:
       does: finds a player's rank among 50 million
       otherwise: Each lookup counts millions of rows.
       remedy: Keep the scores in a sorted set, or in a tree that stores counts.
+      topic: counting-at-scale
       area: scaling
       operations: [ranking]
       words: [sorted set, zset, zadd, zrank, zrevrank, skip list, segment tree, order statistic, histogram]

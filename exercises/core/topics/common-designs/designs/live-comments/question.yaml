@@ -70,6 +70,7 @@ conditions:
       does: keeps all comments for the replay
       otherwise: Comments vanish once they have scrolled by.
       remedy: Store each comment by stream and time before confirming it.
+      topic: data-modeling
       area: failures
       operations: [comment]
       by: [database, object store]
@@ -80,6 +81,8 @@ conditions:
       does: delivers new comments to the viewers
       otherwise: Four million viewers poll the service, or see comments late.
       remedy: Hold server-sent events or WebSocket connections, or let viewers poll batches through a CDN.
+      topic: real-time-delivery
+      sameAs: edge
       by: [server, gateway, cdn]
       words: [persistent connection, push gateway, push server, edge + fan out, cdn + poll, cdn + batch]
       doubts: [short poll]
@@ -87,6 +90,7 @@ conditions:
       does: gets a comment to every server that has viewers of its stream
       otherwise: A comment reaches only the viewers on its author's server.
       remedy: Publish to a channel for each stream, to which the connection servers subscribe.
+      topic: real-time-delivery
       operations: [comment]
       by: [pub/sub, queue, cache, cdn]
       evident: [pub/sub]
@@ -95,6 +99,7 @@ conditions:
       does: cuts the largest stream down to what a viewer can read
       otherwise: The largest stream alone needs 2 billion deliveries a second.
       remedy: Pick about ten comments a second for each stream before the fan-out, and send them in batches.
+      topic: overload
       area: scaling
       words: [sampl, downsampl, throttl, thinning, selector, curat, top 10, max 10, at most 10, cap, capped]
       doubts: [every comment + every viewer, all comments + all viewers]

@@ -61,7 +61,7 @@ conditions:
   load: 2000
   requests:
     - { name: open, share: 3, does: reads, words: [GET, history, list, read, load] }
-    - { name: message, share: 1, does: writes, words: [POST, send, prompt, generate, stream, inference] }
+    - { name: message, sameAs: paid message, share: 1, does: writes, words: [POST, send, prompt, generate, stream, inference] }
   given: { users: "hot key 0.01%, timeout 60 s", language model: "8 s, no rate limit" }
   goals: ['p99 of "open" below 500 ms', errors below 1%, no accepted message lost]
   failures:
@@ -72,6 +72,7 @@ conditions:
       does: keeps the conversations durably
       otherwise: A restart loses the history that users and the next prompt need.
       remedy: Store messages by conversation in a replicated database.
+      topic: data-modeling
       area: failures
       operations: [open, message]
       by: [database]
@@ -82,12 +83,14 @@ conditions:
       does: sends the answer to the user while it's being generated
       otherwise: Users see nothing for 8 seconds.
       remedy: Stream tokens over server-sent events or a WebSocket.
+      topic: serving-language-models
       words: [persistent connection, stream, chunked]
       doubts: [full answer, whole answer, complete answer, full response]
     - id: limit-users
       does: keeps one user from crowding out the others
       otherwise: One script can occupy the whole fleet.
       remedy: Give each user a quota of tokens and a limit on concurrent answers.
+      topic: overload
       area: scaling
       words: [quota, rate limit, per user, fair, token bucket, token budget, throttl]
 mistakes:

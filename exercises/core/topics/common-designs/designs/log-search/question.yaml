@@ -58,7 +58,7 @@ operations:
 conditions:
   load: 2010
   requests:
-    - { name: batch, share: 200, does: writes, words: [POST, ingest, agent, ship, collect] }
+    - { name: batch, sameAs: normal batch, share: 200, does: writes, words: [POST, ingest, agent, ship, collect] }
     - { name: search, share: 1, does: reads, words: [GET, query, engineer] }
   goals: ['p99 of "search" below 5 s', errors below 1%, '"batch" done within 30 s', no accepted batch lost]
   failures:
@@ -68,6 +68,7 @@ conditions:
       does: buffers batches durably before they're indexed
       otherwise: A slow or failed indexer loses logs, or pushes back on every server.
       remedy: Append batches to a replicated log such as Kafka.
+      topic: kafka
       area: failures
       operations: [batch]
       by: [queue]
@@ -77,6 +78,7 @@ conditions:
       does: keeps 30 days of logs
       otherwise: Last week's logs are gone when an engineer needs them.
       remedy: Store compressed chunks in object storage, partitioned by time.
+      topic: storage-engines
       by: [object store, database]
       evident: [object store, database]
       words: [chunk, archive, index]
@@ -84,6 +86,7 @@ conditions:
       does: narrows a search to the relevant logs
       otherwise: Each search scans 1.3 PB.
       remedy: Index the logs by service and time, or by their words.
+      topic: search-and-location
       area: scaling
       operations: [search]
       words: [index, catalog, elasticsearch, opensearch, loki, clickhouse, partition + time]

@@ -62,7 +62,7 @@ operations:
 conditions:
   load: 60000
   requests:
-    - { name: send, share: 1, does: writes, size: 2000, words: [producer, enqueue, publish, append] }
+    - { name: send, sameAs: message, share: 1, does: writes, size: 2000, words: [producer, enqueue, publish, append] }
     - { name: receive, share: 1, does: reads, size: 2000, words: [consumer, poll, dequeue] }
     - { name: delete, share: 1, does: writes, size: 100, words: [consumer, ack] }
   given: { users: "1,000,000 keys, hot key 0%" }
@@ -75,6 +75,7 @@ conditions:
       does: gives a message to another consumer if the first one crashes
       otherwise: A message is lost with the consumer that received it.
       remedy: Hide a received message for a visibility timeout, and remove it only when the consumer deletes it.
+      topic: messaging
       area: failures
       words: [visib, invisib, lease, in flight, inflight, redeliver, requeue, ack timeout, ack deadline, unacked]
       unless: [delete on receive, delete on read, deleted on receive, remove on receive]
@@ -82,6 +83,7 @@ conditions:
       does: has a message in a second zone before the send is confirmed
       otherwise: The loss of one server or zone loses confirmed messages.
       remedy: Replicate each partition across three zones, and confirm once a majority has the message.
+      topic: replication
       area: failures
       words: [synchronous replication, 2 of 3, two of three, acks all, in sync replica, isr, chain replication]
       doubts: [asynchronous replication, memory only]

@@ -71,6 +71,7 @@ conditions:
       does: keeps the places and reviews durably
       otherwise: A restart loses reviews, and nothing can rebuild the index.
       remedy: Keep them in a replicated database, and derive the index from it.
+      topic: data-modeling
       area: failures
       operations: [review]
       by: [database]
@@ -81,6 +82,7 @@ conditions:
       does: brings edits and ratings into search within five minutes
       otherwise: Search keeps showing closed places and old ratings.
       remedy: Feed the index by change data capture, or keep the spatial index in the database itself.
+      topic: cqrs
       words: [change data capture, indexer, index updat, index build, index worker, reindex, rebuild, refresh, sync, upsert, postgis, read replica]
       within: 300
     - id: find-by-location

@@ -72,6 +72,8 @@ conditions:
       does: keeps the accepted bids durably
       otherwise: A crash forgets the highest bid, and a lower one wins.
       remedy: Commit each bid to a replicated database or log before accepting it.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [bid]
       by: [database, queue]
@@ -82,11 +84,13 @@ conditions:
       does: closes each auction and names its winner
       otherwise: An auction that nobody looks at never ends, and its winner is never told.
       remedy: Run a job that closes due auctions with a conditional write.
+      topic: isolation
       words: [closer, closing, close, schedul, timer, cron, sweep, finaliz, settle, expir, delay queue, delayed, winner]
     - id: push-prices
       does: shows watchers a new highest bid within a second
       otherwise: Watchers bid against an old price, or 500,000 of them poll every second.
       remedy: Publish accepted bids to servers that hold the watchers' connections.
+      topic: real-time-delivery
       by: [server, gateway, cdn]
       words: [persistent connection, push gateway, push server, real time gateway, realtime]
       doubts: [short poll]

@@ -70,6 +70,7 @@ conditions:
       does: keeps submissions and verdicts durably
       otherwise: A crash loses a contestant's solution and its time.
       remedy: Store each submission in a replicated database before accepting it.
+      topic: data-modeling
       area: failures
       operations: [submission]
       by: [database]
@@ -80,12 +81,14 @@ conditions:
       does: isolates the submitted code
       otherwise: A submission can read the answers or take over the server.
       remedy: Run each submission in a fresh microVM or a locked-down container.
+      topic: lambda-inside
       operations: [submission]
       words: [sandbox, firecracker, gvisor, microvm, micro vm, container, docker, seccomp, isolat, lambda]
     - id: rank
       does: keeps the leaderboard
       otherwise: Each view of the leaderboard aggregates all of the contest's submissions.
       remedy: Update a sorted set with each verdict, or cache the standings.
+      topic: counting-at-scale
       area: scaling
       words: [leaderboard, sorted set, zset, ranking, standings]
 mistakes:

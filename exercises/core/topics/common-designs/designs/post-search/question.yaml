@@ -74,6 +74,7 @@ conditions:
       does: keeps the posts durably, apart from the index
       otherwise: Posting fails while search is down, and nothing can rebuild the index.
       remedy: Store posts in a database of their own, and derive the index from it.
+      topic: data-modeling
       area: failures
       operations: [post]
       by: [database, object store]
@@ -84,6 +85,7 @@ conditions:
       does: gets every post into the index, even after an outage
       otherwise: Posts that are written while search is down never become searchable.
       remedy: Feed the index from a durable log that change data capture or an outbox fills.
+      topic: cqrs
       area: failures
       operations: [post]
       by: [queue, server, database]
@@ -95,6 +97,7 @@ conditions:
       does: keeps each like from becoming a write to the index
       otherwise: The index spends most of its capacity on 20,000 updates a second.
       remedy: Count likes separately, and update the ranking in batches.
+      topic: counting-at-scale
       area: scaling
       words: [aggregat + like, batch + like, like + count, like + window, like + flush, like + every, rollup, milestone, rerank]
       doubts: [per like, each like, every like]
@@ -102,6 +105,8 @@ conditions:
       does: finds the posts that contain a word
       otherwise: Each search scans 55 TB of text.
       remedy: Build an inverted index, sharded by time and document.
+      topic: search-and-location
+      sameAs: index
       operations: [search]
       words: [inverted, posting list, postings, elasticsearch, opensearch, lucene, solr, vespa, search index, index shard, full text, search cluster, hot index, recent index]
       doubts: [full scan, table scan, ilike, sql like, like query]

@@ -71,6 +71,8 @@ conditions:
       does: stores each order durably before acknowledging it
       otherwise: A crash forgets orders and trades that brokers have acted on.
       remedy: Append each order to a replicated log first.
+      topic: event-sourcing
+      sameAs: journal
       area: failures
       operations: [order]
       by: [queue, database]
@@ -81,6 +83,7 @@ conditions:
       does: puts each symbol's orders in one sequence
       otherwise: Two buyers match the same resting order, and time priority means nothing.
       remedy: Give each symbol a sequencer and a single writer.
+      topic: time-and-order
       operations: [order]
       words: [sequencer, single writer, single thread, partition + symbol, shard + symbol, per symbol, raft]
       doubts: ["read, then write"]
@@ -88,12 +91,15 @@ conditions:
       does: matches buy orders with sell orders
       otherwise: Orders are stored, but never trade.
       remedy: Run a matching engine that holds the order books in memory.
+      topic: event-sourcing
+      sameAs: book
       operations: [order]
       words: [matching, matcher, order book]
     - id: market-data
       does: publishes trades and prices
       otherwise: Traders can't see the market, or have to poll the engine.
       remedy: Publish the engine's output through separate market data servers.
+      topic: messaging
       words: [market data, feed, multicast, ticker, quote, persistent connection]
 mistakes:
   - answer: Keep the order book in a database, and match in a transaction.

@@ -64,7 +64,7 @@ operations:
 conditions:
   load: 70000
   requests:
-    - { name: click, share: 1, does: writes, size: 200, words: [event] }
+    - { name: click, sameAs: count a click, share: 1, does: writes, size: 200, words: [event] }
   given: { users: "hot key 10%, timeout 2 s, 2 retries, backoff 1 s, retry budget" }
   goals: [done within 30 s, errors below 1%, no accepted click lost, no click stored twice]
   failures:
@@ -76,6 +76,7 @@ conditions:
       does: stores each click durably before it's counted
       otherwise: A crash or a burst loses clicks that advertisers would have paid for.
       remedy: Append each click to a replicated log such as Kafka.
+      topic: kafka
       area: failures
       operations: [click]
       by: [queue]
@@ -86,6 +87,7 @@ conditions:
       does: aggregates the clicks within a minute
       otherwise: Each click updates a row, and a popular ad's row gets 7,000 updates a second.
       remedy: Aggregate in a stream processor, and write the sums.
+      topic: stream-processing
       area: scaling
       operations: [click]
       by: [server, database]
@@ -96,6 +98,7 @@ conditions:
       does: keeps the raw clicks, so that an invoice can be audited
       otherwise: The sums can't be checked or recomputed.
       remedy: Archive the raw clicks, and recompute the invoice from them.
+      topic: event-sourcing
       area: failures
       by: [object store, database]
       evident: [object store]
@@ -105,6 +108,7 @@ conditions:
       does: counts a click that arrives a day late
       otherwise: Late clicks are dropped, or billed to the wrong day.
       remedy: Count by event time, and reconcile from the raw clicks after the last one can have arrived.
+      topic: stream-processing
       words: [event time, late, watermark, reconcil, batch, recompute, recount, daily, nightly]
       unless: [drop late, late + dropped]
       doubts: [processing time, arrival time]

@@ -67,7 +67,7 @@ conditions:
   load: 2330
   requests:
     - { name: check, share: 6, does: reads, words: [rule, evaluat, query, schedul] }
-    - { name: alarm, share: 1, does: writes, words: [alert, page, notif, firing] }
+    - { name: alarm, sameAs: page, share: 1, does: writes, words: [alert, page, notif, firing] }
   goals: [p99 below 1 s, errors below 1%]
   failures:
     - { when: a server crashes, meanwhile: ['errors of "alarm" below 1%'] }
@@ -77,6 +77,7 @@ conditions:
       does: checks the rules
       otherwise: No rule is ever checked.
       remedy: Run rule evaluators that query the metrics every 30 s.
+      topic: what-users-suffer
       operations: [check]
       by: [server]
       words: [evaluat, rule, checker, ruler]
@@ -84,6 +85,7 @@ conditions:
       does: keeps checking a rule when one server is lost
       otherwise: Rules go unchecked during exactly the outage that they should report.
       remedy: Let two independent servers check every rule.
+      topic: failure-detection
       area: failures
       words: [replica, redundan, x 2, "2 x", pair, twice, ha, active active, standby, failover, reassign, multi az, two zones, "2 az", "3 az", per zone, per az, zone b, region b, lease]
       unless: [single evaluator]
@@ -93,6 +95,7 @@ conditions:
       does: groups one outage's 20,000 alerts into a few pages
       otherwise: A network failure rings every phone many times, and the root cause is buried.
       remedy: Deduplicate and group alerts, and inhibit those that share a root cause.
+      topic: what-users-suffer
       area: scaling
       operations: [alarm]
       words: [group, dedup, inhibit, suppress, correlat, aggregat, alertmanager, storm]
@@ -102,6 +105,8 @@ conditions:
       does: rings a phone
       otherwise: Alerts fire, but no engineer is paged.
       remedy: Call through a paging provider, with a second one as a fallback.
+      topic: what-users-suffer
+      sameAs: provider
       operations: [alarm]
       by: [outside service, server, client]
       evident: [outside service]
@@ -110,6 +115,7 @@ conditions:
       does: notices when the alerting system itself is down
       otherwise: Silence looks the same as health.
       remedy: Send a heartbeat to a dead man's switch that runs somewhere else.
+      topic: failure-detection
       area: failures
       words: [dead man, deadman, watchdog, heartbeat, meta monitor, canary]
 mistakes:

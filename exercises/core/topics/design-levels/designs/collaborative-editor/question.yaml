@@ -66,7 +66,7 @@ conditions:
   # Two thirds of the peak, because no design runs with more.
   load: 1000000
   requests:
-    - { name: change, share: 1, does: writes, size: 100, words: [edit, ops, operation, update, delta] }
+    - { name: change, sameAs: save an edit, share: 1, does: writes, size: 100, words: [edit, ops, operation, update, delta] }
   given: { users: "2,000,000 keys, hot key 0%" }
   goals: [delivered within 500 ms, errors below 1%, no confirmed change lost, no change stored twice]
   failures:
@@ -130,6 +130,7 @@ conditions:
       does: pushes other people's changes to a browser
       otherwise: Browsers have to poll, so changes take longer than half a second.
       remedy: Keep a WebSocket from each browser to the document's server.
+      topic: real-time-delivery
       operations: [change]
       by: [server, gateway]
       words: [persistent connection, webrtc]
@@ -138,6 +139,7 @@ conditions:
       does: merges changes that are made at the same time
       otherwise: One person's typing overwrites another's.
       remedy: Transform the operations (OT), or use a CRDT.
+      topic: crdts
       operations: [change]
       words: [ot, operational transform, transform, crdt, yjs, automerge, rebase]
       doubts: [last write wins, lww, overwrit, whole doc, full doc, last writer]
@@ -146,6 +148,7 @@ conditions:
       does: brings all editors of a document together
       otherwise: People on different servers don't see each other's changes, or see them in different orders.
       remedy: Route each document to one server that orders its changes, or relay them over pub/sub.
+      topic: real-time-delivery
       operations: [change]
       words: [by doc, per doc, doc id, document id, owner, sticky, consistent hash, pub sub, sequencer, lease]
       doubts: [round robin, any server]
@@ -153,6 +156,8 @@ conditions:
       does: stores each change before it's confirmed
       otherwise: A crash loses what people have typed.
       remedy: Append each change to a durable log before confirming it, and take snapshots.
+      topic: event-sourcing
+      sameAs: tables
       area: failures
       operations: [change]
       by: [database, queue]
@@ -164,6 +169,7 @@ conditions:
       does: keeps what someone types while offline
       otherwise: An hour of typing is lost with the connection.
       remedy: Keep unconfirmed changes in the browser's storage, and send them again with their IDs.
+      topic: crdts
       area: failures
       words: [offline, indexed db, local storage, pending, local queue, local buffer, unack, outbox]
 mistakes:

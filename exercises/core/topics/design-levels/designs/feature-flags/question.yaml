@@ -85,6 +85,7 @@ conditions:
       does: keeps the flags durably
       otherwise: A restart forgets the rules.
       remedy: Keep the rules, with their history, in a database.
+      topic: data-modeling
       area: failures
       operations: [change a flag]
       by: [database, object store]
@@ -95,6 +96,7 @@ conditions:
       does: gets a change to 5,000 servers within ten seconds
       otherwise: A flag can't be switched off in an emergency.
       remedy: Publish a versioned snapshot that servers poll every few seconds, or stream the changes.
+      topic: aws-resilience
       words: [poll, push, stream, sse, watch, subscribe, pub sub, relay, every 5 s]
       unless: [at startup + only]
       doubts: [on deploy, redeploy]

@@ -63,7 +63,7 @@ operations:
 conditions:
   load: 3600
   requests:
-    - { name: save, share: 1, does: writes, size: 4000000, words: [upload, PUT, commit, POST, notif, changed] }
+    - { name: save, sameAs: commit an edited file, share: 1, does: writes, size: 4000000, words: [upload, PUT, commit, POST, notif, changed] }
     - { name: fetch, share: 2, does: reads, size: 4000000, words: [download, GET, pull] }
   given: { users: hot key 0.1% }
   goals: ['"save" delivered within 10 s', errors below 1%, no saved version lost]
@@ -76,15 +76,17 @@ conditions:
       does: keeps the files' contents durably
       otherwise: There is no durable storage for the contents.
       remedy: Keep the chunks in an object store.
+      topic: files-and-edge
       area: failures
       operations: [save, fetch]
-      by: [object store, database]
+      by: [object store]
       evident: [object store]
       words: [block store, content address]
     - id: send-changes
       does: sends only the part of a file that has changed
       otherwise: Each save uploads all 40 MB, which is 4 PB a day.
       remedy: Split files into content-addressed chunks, and upload only the new ones.
+      topic: files-and-edge
       area: scaling
       operations: [save]
       words: [chunk, block, delta, rsync, diff]
@@ -94,6 +96,8 @@ conditions:
       does: keeps the list of files and their versions
       otherwise: Devices can't tell what has changed, and a later save erases an earlier one.
       remedy: Keep a journal of versions in a database, and keep both sides of a conflict.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [save, fetch]
       by: [database]
@@ -104,6 +108,7 @@ conditions:
       does: tells the other devices about a change
       otherwise: Ten million devices have to poll, so changes are either late or very expensive.
       remedy: Keep a connection or a long poll open from each device.
+      topic: real-time-delivery
       operations: [save]
       by: [server, gateway]
       words: [persistent connection, notif, push]

@@ -69,8 +69,8 @@ operations:
 conditions:
   load: 16600
   requests:
-    - { name: order, share: 1, does: writes, words: [cart, reserv, checkout, POST, buy, stock, inventory] }
-    - { name: browse, share: 1, does: reads, words: [GET, catalog, product, article, static] }
+    - { name: order, sameAs: console order, share: 1, does: writes, words: [cart, reserv, checkout, POST, buy, stock, inventory] }
+    - { name: browse, sameAs: count the stock, share: 1, does: reads, words: [GET, catalog, product, article, static] }
   given: { users: hot key 0% }
   goals: [p99 below 1 s, errors below 1%, no accepted order lost]
   failures:
@@ -81,6 +81,8 @@ conditions:
       does: keeps the orders durably
       otherwise: A restart forgets orders that were paid for.
       remedy: Keep orders and reservations in a replicated database.
+      topic: data-modeling
+      sameAs: orders
       area: failures
       operations: [order]
       by: [database]
@@ -91,6 +93,7 @@ conditions:
       does: puts an unpaid console back on sale
       otherwise: One buyer in five never pays, so 10,000 consoles stay unsold.
       remedy: Give each reservation an expiry, and return expired ones to the stock.
+      topic: saga
       words: [expiry, restock]
       unless: [never expir]
   flow:

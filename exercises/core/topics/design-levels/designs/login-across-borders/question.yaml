@@ -74,6 +74,7 @@ conditions:
       does: keeps each customer's data in their home region only
       otherwise: Personal data leaves the home region, which the law forbids.
       remedy: Give each region its own account database, with no replication between regions.
+      topic: partitioning
       by: [database]
       words: [home region, per region, regional, each region]
       unless: [replicated + all regions, replicated + pii]
@@ -83,6 +84,7 @@ conditions:
       does: sends a traveler's login to the home region
       otherwise: Travelers can't log in.
       remedy: Look up the home region by a keyed hash of the email address, and forward the login there.
+      topic: partitioning
       words: [directory, home region + look up, forward, proxy, router, routing, travel]
   flow:
     ask: A customer and a thief enter the same one-time code at the same instant. Walk me through the steps that accept a code.

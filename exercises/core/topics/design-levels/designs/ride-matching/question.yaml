@@ -65,8 +65,8 @@ operations:
 conditions:
   load: 250800
   requests:
-    - { name: position, share: 2500, does: writes, size: 100, words: [driver app, drivers, location, gps, ping] }
-    - { name: ride, share: 8, does: writes, words: [rider, match, request, dispatch, trip, offer] }
+    - { name: position, sameAs: location, share: 2500, does: writes, size: 100, words: [driver app, drivers, location, gps, ping] }
+    - { name: ride, sameAs: reserve a driver, share: 8, does: writes, words: [rider, match, request, dispatch, trip, offer] }
   given: { users: "1,000,000 keys, hot key 0%" }
   goals: ['p99 of "ride" below 1 s', errors below 1%]
   failures:
@@ -78,6 +78,8 @@ conditions:
       does: ingests 250,000 location updates a second
       otherwise: A disk-backed table gets 250,000 updates a second, of which only the latest for each driver matters.
       remedy: Keep only each driver's latest position, in memory, sharded by area.
+      topic: search-and-location
+      sameAs: locations
       area: scaling
       operations: [position]
       by: [cache, database]
@@ -88,6 +90,7 @@ conditions:
       does: finds the drivers near a rider
       otherwise: Each request has to look at a million drivers.
       remedy: Index the positions by geohash, H3 or S2 cell, or in a quadtree.
+      topic: search-and-location
       area: scaling
       operations: [ride]
       words: [geo, h 3, s 2, quadtree, spatial, postgis, cell, r tree, grid]
@@ -97,6 +100,7 @@ conditions:
       does: keeps the rides durably
       otherwise: A restart forgets who is driving whom.
       remedy: Keep each ride and its state in a replicated database.
+      topic: data-modeling
       area: failures
       operations: [ride]
       by: [database]

@@ -66,7 +66,7 @@ operations:
 conditions:
   load: 3000
   requests:
-    - { name: browse, share: 9, does: reads, words: [GET, catalog, product] }
+    - { name: browse, sameAs: view the order, share: 9, does: reads, words: [GET, catalog, product] }
     - { name: pay, share: 1, does: charges, words: [POST, checkout, order, charge] }
   given: { users: "timeout 10 s, 1 retry", outside service: 400 ms }
   goals: ['p99 of "browse" below 500 ms', errors below 1%, no accepted order lost, nobody charged twice]
@@ -79,6 +79,8 @@ conditions:
       does: stores the order before the provider is called
       otherwise: A crash during the call leaves a charge without an order.
       remedy: Store the order and the payment attempt first.
+      topic: idempotency
+      sameAs: tables
       area: failures
       operations: [pay]
       by: [database]
@@ -89,6 +91,8 @@ conditions:
       does: charges the card
       otherwise: Nobody ever pays.
       remedy: Call the payment provider.
+      topic: idempotency
+      sameAs: provider
       operations: [pay]
       by: [outside service, server]
       evident: [outside service]
@@ -97,6 +101,7 @@ conditions:
       does: resolves a payment whose outcome is unknown
       otherwise: A charged order counts as failed, or an unpaid one is shipped.
       remedy: Ask the provider for the outcome, or wait for its webhook, and ship only after that.
+      topic: saga
       area: failures
       by: [server, queue, database, outside service]
       words: [reconcil, webhook, callback, status check, query status, poll, sweep, retry, retries]

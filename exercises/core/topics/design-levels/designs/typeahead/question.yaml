@@ -82,6 +82,7 @@ conditions:
       does: collects what people search for
       otherwise: Nothing knows which searches are frequent.
       remedy: Log each search to a stream or to files.
+      topic: stream-processing
       by: [queue, object store, database]
       evident: [queue]
       words: [log, event, count, frequenc]
@@ -89,6 +90,7 @@ conditions:
       does: brings a new topic into the suggestions within an hour
       otherwise: The suggestions never change, or are a day late.
       remedy: Aggregate the log and publish a new index several times an hour.
+      topic: stream-processing
       by: [server]
       words: [aggregat, build, spark, flink, map reduce, count, trending, updater]
       within: 3600

@@ -66,7 +66,7 @@ operations:
 conditions:
   load: 250000
   requests:
-    - { name: watch a piece, share: 1800, does: reads, size: 2000000, words: [viewer, watch, play, stream, GET, hls, dash] }
+    - { name: watch a piece, sameAs: fetch a segment, share: 1800, does: reads, size: 2000000, words: [viewer, watch, play, stream, GET, hls, dash] }
     - { name: upload a piece, share: 1, does: writes, size: 5000000, words: [upload, creator, author, PUT, transcod, encod] }
   goals: ['p99 of "watch a piece" below 500 ms', errors below 1%]
   failures:
@@ -77,6 +77,8 @@ conditions:
       does: keeps the video files durably
       otherwise: There is no storage for 100 TB of new video a day.
       remedy: Keep originals and renditions in an object store.
+      topic: files-and-edge
+      sameAs: origin
       area: failures
       operations: [watch a piece, upload a piece]
       by: [object store]
@@ -85,6 +87,7 @@ conditions:
       does: transcodes an upload into all renditions
       otherwise: Viewers get the original, whatever their screen and connection.
       remedy: Run a fleet of transcoding workers.
+      topic: files-and-edge
       operations: [upload a piece]
       by: [server, outside service]
       words: [transcod, encod, convert, ffmpeg, mediaconvert]
@@ -92,6 +95,7 @@ conditions:
       does: queues transcoding tasks until a worker is free
       otherwise: The upload waits for transcoding, and a worker that dies loses the video.
       remedy: Put the transcoding tasks into a queue or a workflow that retries them.
+      topic: messaging
       area: failures
       by: [queue, server]
       evident: [queue]
@@ -100,6 +104,7 @@ conditions:
       does: divides one video among several workers
       otherwise: One core takes 20 minutes for a video that has to be ready in five.
       remedy: Split each upload into chunks, and transcode them in parallel.
+      topic: files-and-edge
       area: scaling
       words: [split, segmenter, chunker, parallel, chunk + transcod, segment + transcod, chunk + job, segment + job, chunk + task, segment + task, chunk + queue, segment + queue, per chunk, per segment]
       unless: [whole video, entire video, one worker per, one job per video, full video]

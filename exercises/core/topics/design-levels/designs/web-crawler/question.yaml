@@ -64,7 +64,7 @@ operations:
 conditions:
   load: 390
   requests:
-    - { name: page, share: 1, does: writes, size: 100000, words: [fetch, crawl, url] }
+    - { name: page, sameAs: fetch a page, share: 1, does: writes, size: 100000, words: [fetch, crawl, url] }
   given: { outside service: 500 ms }
   goals: [done within 20 s, no accepted page lost]
   failures:
@@ -135,6 +135,7 @@ conditions:
       does: holds the URLs that are waiting to be fetched
       otherwise: A restart forgets what was left to crawl.
       remedy: Keep a durable URL frontier.
+      topic: messaging
       area: failures
       operations: [page]
       by: [queue, database]
@@ -145,6 +146,7 @@ conditions:
       does: fetches the pages
       otherwise: No page is ever downloaded.
       remedy: Run a fleet of fetchers.
+      topic: overload
       operations: [page]
       by: [server]
       words: [fetch, crawler, download, spider]
@@ -158,6 +160,7 @@ conditions:
       does: stores the pages
       otherwise: The pages are fetched and thrown away.
       remedy: Write the pages to an object store.
+      topic: files-and-edge
       area: failures
       operations: [page]
       by: [object store, database]
@@ -167,6 +170,7 @@ conditions:
       does: remembers which URLs it has seen
       otherwise: Pages link to each other, so the crawler fetches the same ones forever.
       remedy: Check each link against a set of the hashes of seen URLs.
+      topic: counting-at-scale
       by: [database, cache]
       words: [seen, dedup, bloom, visited, known url, url table, url db, url store, url set, if absent, if not exists]
 mistakes:

@@ -155,6 +155,8 @@ conditions:
       does: keeps the messages durably
       otherwise: A message that was confirmed is gone after a restart, and an offline device never gets it.
       remedy: Store each message in a partitioned, replicated database before confirming it.
+      topic: data-modeling
+      sameAs: history
       area: failures
       operations: [send, catch up]
       by: [database]
@@ -166,6 +168,7 @@ conditions:
       does: holds the recipient's connection
       otherwise: "Nothing can reach a device, so it has to poll: either messages are late, or five million devices flood the servers."
       remedy: Keep a WebSocket from each device to a fleet of connection servers.
+      topic: real-time-delivery
       operations: [send]
       by: [server, gateway]
       words: [persistent connection]
@@ -174,6 +177,7 @@ conditions:
       does: gets a message to the server that its recipient is connected to
       otherwise: A message only reaches people who happen to be on the sender's server.
       remedy: Keep a registry of who is connected where, or publish to a channel that the recipient's server subscribes to.
+      topic: real-time-delivery
       operations: [send]
       by: [cache, pub/sub, database, queue]
       evident: [pub/sub]

@@ -68,7 +68,7 @@ operations:
 conditions:
   load: 14000
   requests:
-    - { name: job, share: 1, does: writes, words: [schedule, due, run, dispatch, execut] }
+    - { name: job, sameAs: run, share: 1, does: writes, words: [schedule, due, run, dispatch, execut] }
   given: { outside service: 1 s }
   goals: [done within 15 s, errors below 1%, no accepted job lost]
   failures: [{ when: a server crashes }]
@@ -136,6 +136,7 @@ conditions:
       does: keeps the jobs durably
       otherwise: A restart forgets the jobs.
       remedy: Store each job in a replicated database before confirming it.
+      topic: data-modeling
       area: failures
       operations: [job]
       by: [database]
@@ -147,12 +148,14 @@ conditions:
       does: finds the jobs that are due
       otherwise: Jobs are stored, but never started.
       remedy: Let schedulers scan an index of due times, each for its own partitions.
+      topic: data-modeling
       by: [server, cache]
       words: [due, poll, scan, dispatcher, scheduler, timer, timing wheel, sweep, watcher]
     - id: hand-over
       does: holds due jobs until a worker is free
       otherwise: A ten-minute job blocks the scheduler, and the jobs behind it start late.
       remedy: Put due jobs into a queue that a fleet of workers drains.
+      topic: messaging
       area: scaling
       operations: [job]
       by: [queue, database]

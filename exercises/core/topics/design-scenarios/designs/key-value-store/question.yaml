@@ -84,6 +84,7 @@ conditions:
       does: spreads the keys over the servers
       otherwise: One server holds 2 TB and does 20,000 operations a second, a small part of what is needed.
       remedy: Split the keys into many partitions by hash or range, and assign them to servers.
+      topic: partitioning
       area: scaling
       operations: [get, put]
       words: [sharding, ring, range, tablet]
@@ -92,6 +93,7 @@ conditions:
       does: has a second copy of a write before it's confirmed
       otherwise: A server that dies takes confirmed writes with it.
       remedy: Confirm a write once a majority of three replicas has it.
+      topic: quorums
       area: failures
       operations: [put]
       words: [synchronous replication, w 2, w 3, "2 of 3", chain repl*]
@@ -101,6 +103,7 @@ conditions:
       does: writes each value to disk
       otherwise: A power failure erases all replicas at once.
       remedy: Append each write to a write-ahead log before confirming it.
+      topic: storage-engines
       area: failures
       operations: [put]
       by: [database, server, object store]
@@ -111,6 +114,7 @@ conditions:
       does: notices a dead server and replaces its copies
       otherwise: The partitions of a dead server stay short of a copy, or without a leader, until the next failure loses them.
       remedy: Detect failures with heartbeats or gossip, elect a new leader, and rebuild the missing replicas.
+      topic: failure-detection
       area: failures
       words: [gossip, heartbeat, failure detect, failover, elect, raft, paxos, hinted, anti entropy, repair, rebalanc, placement, membership, controller, control plane, zookeeper, etcd, cluster manager, health]
 mistakes:

@@ -139,6 +139,7 @@ conditions:
       does: keeps the ledger durably
       otherwise: A restart loses money.
       remedy: Keep the ledger in a replicated, transactional database.
+      topic: data-modeling
       area: failures
       operations: [transfer, balance]
       by: [database]
@@ -150,6 +151,7 @@ conditions:
       does: can show any account's balance on any day of the last ten years
       otherwise: Auditors get today's balances and nothing else.
       remedy: "Never change an entry: append to a journal, and add daily snapshots."
+      topic: event-sourcing
       words: [entries, journal, append, immutable, snapshot, archive, warehouse, event store, history, audit log, audit trail, "10 years"]
       unless: [current balance + only]
       doubts: [in place, overwrit]

@@ -83,6 +83,7 @@ conditions:
       does: holds the metrics while the store is slow or down
       otherwise: Metrics are dropped exactly during the incidents that they're needed for.
       remedy: Put a log such as Kafka between the collectors and the store.
+      topic: messaging
       area: failures
       operations: [report]
       by: [queue]
@@ -92,6 +93,8 @@ conditions:
       does: stores 500,000 samples a second as time series
       otherwise: A row per sample overwhelms a general-purpose database.
       remedy: Use a sharded time-series store, which compresses each series in blocks.
+      topic: storage-engines
+      sameAs: store
       area: scaling
       operations: [report, chart]
       by: [database, object store]
@@ -101,6 +104,8 @@ conditions:
       does: evaluates the alert rules
       otherwise: Nobody is told when something is wrong.
       remedy: Evaluate the rules on the stream or on recent data, apart from the dashboards.
+      topic: what-users-suffer
+      sameAs: rules
       by: [server]
       words: [alert, alarm, rule]
       within: 60
@@ -108,6 +113,7 @@ conditions:
       does: downsamples old data to five-minute resolution
       otherwise: A year at full resolution takes 30 times the space, and a chart of it reads millions of points.
       remedy: Roll the data up into five-minute steps, and keep histograms so that percentiles can be merged.
+      topic: stream-processing
       area: scaling
       words: [downsampl, roll up, "5 min", five min*, "5 m", compact]
       unless: [average + p 99, avg + p 99]

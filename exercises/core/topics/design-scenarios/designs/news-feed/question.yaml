@@ -132,6 +132,8 @@ conditions:
       does: keeps the posts durably
       otherwise: A restart loses posts.
       remedy: Keep the posts in a partitioned, replicated database.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [post]
       by: [database]
@@ -142,6 +144,7 @@ conditions:
       does: knows who follows whom
       otherwise: Nothing can tell whose feed a post belongs in.
       remedy: Keep the follower graph in a store that can list both directions.
+      topic: data-modeling
       by: [database, cache]
       words: [follow*, graph, social, friend]
     - id: precompute

@@ -129,6 +129,7 @@ conditions:
       does: holds notifications durably until a provider takes them
       otherwise: A campaign arrives far faster than the provider sends, and whatever is waiting in memory is lost in a crash.
       remedy: Put notifications into a durable queue, and let workers send them.
+      topic: messaging
       area: failures
       operations: [sign-in code, campaign]
       by: [queue, database]
@@ -139,6 +140,7 @@ conditions:
       does: delivers to phones and mailboxes
       otherwise: Nothing ever leaves the system.
       remedy: Call the push, email and SMS providers from workers.
+      topic: messaging
       operations: [sign-in code, campaign]
       by: [outside service, server]
       evident: [outside service]
@@ -147,6 +149,7 @@ conditions:
       does: checks whether a customer has unsubscribed
       otherwise: Customers get marketing after they have opted out.
       remedy: Check the customer's preferences just before sending.
+      topic: data-modeling
       by: [database, cache]
       words: [preference, prefs, unsubscri*, opt out, opt in, consent, suppress]
 mistakes:

@@ -88,6 +88,8 @@ conditions:
       does: keeps the names of the files, and where their contents are
       otherwise: Nothing can find a file, or list files by prefix.
       remedy: Keep the metadata in a replicated database, sorted and partitioned by name.
+      topic: s3-inside
+      sameAs: tables
       operations: [download, upload]
       by: [database]
       words: [metadata, name, index, catalog, namespace]
@@ -97,6 +99,7 @@ conditions:
       does: keeps the 10 PB of contents
       otherwise: There is no storage for 10 PB of contents.
       remedy: Keep the contents on a fleet of storage nodes, separate from the metadata.
+      topic: s3-inside
       area: scaling
       operations: [download, upload]
       by: [object store, database, server]
@@ -107,6 +110,7 @@ conditions:
       does: keeps a file readable after a data center and another disk are lost
       otherwise: A fire and one disk failure are enough to lose files.
       remedy: Keep a copy in each of the three data centers, or erasure-code with enough parity fragments in the other two.
+      topic: s3-scale
       area: failures
       words: [erasure, reed solomon, "3 copies", three copies, "3 replicas", "3 x repl", "3 dc", three data center, "3 data center", each dc, per dc, dc 3, dc c]
       unless: ["2 copies", two copies, "2 x repl", single data center, "6 3"]
@@ -116,6 +120,7 @@ conditions:
       does: rebuilds what was on a dead disk
       otherwise: Disks fail every few weeks, and redundancy erodes until files are lost.
       remedy: Scrub the disks, and rebuild missing fragments in the background.
+      topic: s3-scale
       area: failures
       by: [server]
       words: [repair, scrub, rebuild, re repl*, heal, reconstruct]

@@ -64,7 +64,7 @@ operations:
 conditions:
   load: 200000
   requests:
-    - { name: call, share: 1, does: reads, words: [request, allow, check] }
+    - { name: call, sameAs: check a request against its limit, share: 1, does: reads, words: [request, allow, check] }
   given: { users: hot key 0.05% }
   goals: [p99 below 50 ms, errors below 1%]
   failures:
@@ -113,6 +113,7 @@ conditions:
       does: decides whether a request is within the customer's limit
       otherwise: Every request reaches the business logic, however many a customer sends.
       remedy: Check a token bucket or a sliding window in the gateway, or in middleware on each API server.
+      topic: overload
       operations: [call]
       by: [gateway, server, cache]
       words: [rate limit, limiter, token bucket, leaky bucket, sliding window, fixed window, throttl, gcra, "429"]
@@ -120,6 +121,8 @@ conditions:
       does: keeps one count for each customer across all 50 servers
       otherwise: Each server counts alone, so a customer gets either 50 times the limit or a fiftieth of it.
       remedy: Keep the buckets in a shared in-memory store, or route each customer to the same server.
+      topic: overload
+      sameAs: tables
       operations: [call]
       by: [cache]
       evident: [cache]
@@ -131,6 +134,7 @@ conditions:
       does: spreads 200,000 counter updates a second over several nodes
       otherwise: One node handles every request of every customer, so it overloads and takes the API down with it.
       remedy: Shard the counters by customer, or let servers take tokens in batches.
+      topic: partitioning
       area: scaling
       operations: [call]
       words: [sharding, cluster + redis, batch, lease, sticky, gossip, periodic, local + sync]

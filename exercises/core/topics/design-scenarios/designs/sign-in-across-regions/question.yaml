@@ -77,8 +77,8 @@ operations:
 conditions:
   load: 305000
   requests:
-    - { name: request, share: 60, does: reads, words: [app, api, verify, validate, token] }
-    - { name: sign in, share: 1, does: writes, words: [login, auth, identity, password, credential] }
+    - { name: request, sameAs: signed-in request, share: 60, does: reads, words: [app, api, verify, validate, token] }
+    - { name: sign in, sameAs: sign-in attempt, share: 1, does: writes, words: [login, auth, identity, password, credential] }
   given: { users: "15,000,000 keys, hot key 0%" }
   goals: ['p99 of "request" below 50 ms', errors below 1%]
   failures:
@@ -90,6 +90,8 @@ conditions:
       does: checks a request's session without leaving the region
       otherwise: 300,000 requests a second cross an ocean, and all of them fail with that one region.
       remedy: Issue signed tokens that each server verifies itself, or replicate the sessions to every region.
+      topic: region-loss
+      sameAs: sessions
       area: scaling
       operations: [request]
       words: [jwt, signed token, access token, verify + local, validate + local, public key, jwks, session + replica, session + global, session + cache]
@@ -99,6 +101,7 @@ conditions:
       does: keeps accounts and sessions when a region is lost
       otherwise: Everyone from the lost region is signed out, or can't sign in.
       remedy: Replicate accounts and refresh tokens to the other regions.
+      topic: region-loss
       area: failures
       operations: [sign in]
       by: [database]
@@ -108,6 +111,7 @@ conditions:
       does: makes "sign me out everywhere" take effect within a minute
       otherwise: A stolen token keeps working until it expires.
       remedy: Keep tokens short-lived, or push a list of revocations to every region.
+      topic: replication
       area: failures
       words: [revo, deny list, block list, blacklist, sign out, log out, invalidat, epoch, "60 s", "1 min", short lived]
       unless: [access token + 24 h]

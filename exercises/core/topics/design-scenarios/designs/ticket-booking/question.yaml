@@ -141,6 +141,8 @@ conditions:
       does: keeps the seats and orders durably
       otherwise: A restart forgets which seats are sold, and they're sold again.
       remedy: Keep seats, holds and orders in a replicated, transactional database.
+      topic: data-modeling
+      sameAs: orders
       area: failures
       operations: [hold, pay]
       by: [database]
@@ -151,12 +153,15 @@ conditions:
       does: frees a seat that isn't paid for within five minutes
       otherwise: Abandoned holds keep seats off the market for good.
       remedy: Store an expiry time with each hold, and treat an expired hold as free.
+      topic: saga
       words: [expiry, "5 min", five min*, held until]
       unless: [never expir]
     - id: charge
       does: takes the payment
       otherwise: Nobody ever pays for a seat.
       remedy: Call a payment provider once the seat is held.
+      topic: idempotency
+      sameAs: provider
       operations: [pay]
       by: [outside service, server]
       evident: [outside service]

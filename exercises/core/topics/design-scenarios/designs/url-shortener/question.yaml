@@ -63,7 +63,7 @@ conditions:
   load: 10000
   requests:
     - { name: redirect, share: 100, does: reads, size: 500, words: [GET, resolve, look up, read, visit] }
-    - { name: create, share: 1, does: writes, size: 500, words: [POST, shorten, write, new, key gen*, id gen] }
+    - { name: create, sameAs: shorten a URL, share: 1, does: writes, size: 500, words: [POST, shorten, write, new, key gen*, id gen] }
   goals: ['p99 of "redirect" below 50 ms', errors below 1%]
   failures:
     - { when: a store crashes, meanwhile: ['errors of "redirect" below 1%'] }
@@ -73,6 +73,8 @@ conditions:
       does: keeps the links durably
       otherwise: A restart loses links, and they are meant to last forever.
       remedy: Keep each code and its URL in a replicated database, with a cache only in front of it.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [redirect, create]
       by: [database, object store]
@@ -83,6 +85,7 @@ conditions:
       does: answers redirects on the visitor's own continent
       otherwise: One of the two continents waits for a round trip across the Atlantic, which alone takes more than 50 ms.
       remedy: Run the service with a copy of the links on both continents, or cache redirects at the edge.
+      topic: files-and-edge
       area: scaling
       operations: [redirect]
       by: [cdn, server, database, cache]

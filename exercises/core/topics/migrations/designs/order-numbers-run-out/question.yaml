@@ -65,9 +65,9 @@ operations:
 conditions:
   load: 550
   requests:
-    - { name: order, share: 1, does: writes, words: [POST, checkout, create] }
+    - { name: order, sameAs: use the store, share: 1, does: writes, words: [POST, checkout, create] }
     - { name: look up, share: 9, does: reads, words: [GET, read] }
-    - { name: convert rows, share: 1, does: writes, words: [backfill, migrat, batch] }
+    - { name: convert rows, sameAs: convert a row, share: 1, does: writes, words: [backfill, migrat, batch] }
   goals: ['p99 of "order" below 500 ms', 'errors of "order" below 1%', no accepted order lost]
   failures: [{ when: a server crashes }]
   responsibilities:
@@ -75,6 +75,7 @@ conditions:
       does: widens the column without locking the table
       otherwise: The table is locked for hours, and the shop takes no orders.
       remedy: Add a 64-bit column, write both, backfill in batches, and swap.
+      topic: migrations
       area: failures
       words: [backfill, gh ost, pt online, online schema, dual write, shadow, new column, trigger]
       unless: [alter + lock, in place + alter, maintenance window]
@@ -83,17 +84,20 @@ conditions:
       does: finds everyone who stores or reads order numbers
       otherwise: A service that nobody thought of breaks on the first large number.
       remedy: Trace who uses the numbers, and send canary orders with large ones.
+      topic: schema-evolution
       words: [canary, inventory, scan, audit, discover, trac, synthetic, test order, staging, registry, code search, contract test]
     - id: old-clients
       does: keeps old apps and partners working
       otherwise: A million phones and 300 partners break on the first large number.
       remedy: Version the API, and give old clients a number that they can read.
+      topic: schema-evolution
       words: [v 1, v 2, version, compat, legacy, alias, mapping, translat, adapter, shim]
       unless: [force upgrade + only]
     - id: switch
       does: decides when large numbers begin
       otherwise: Large numbers appear before everyone can read them, with no way to roll back.
       remedy: Create large numbers behind a flag, for a small share first.
+      topic: migrations
       area: failures
       words: [flag, rollout, ramp, gradual, toggle, switch*, gate]
       unless: [big bang, all at once]

@@ -69,7 +69,7 @@ conditions:
   load: 31000
   requests:
     - { name: read, share: 30, does: reads, words: [GET] }
-    - { name: change, share: 1, does: writes, words: [write, POST, update] }
+    - { name: change, sameAs: change an order, share: 1, does: writes, words: [write, POST, update] }
   given: { users: hot key 0.1% }
   goals: [p99 below 500 ms, errors below 1%, '"change" done within 10 s', no accepted order lost]
   failures: [{ when: a server crashes }]
@@ -78,12 +78,14 @@ conditions:
       does: decides for all five services which database an order is in
       otherwise: Each of five services has to switch by itself, and some write to the wrong side.
       remedy: Put one order service or data access layer in front of the table first.
+      topic: migrations
       by: [server, gateway]
       words: [order service, orders service, orders api, order api, access layer, dal, proxy, router, routing, facade, vitess]
     - id: follow-changes
       does: carries new changes over to the new databases
       otherwise: Changes that are made during the copy are lost.
       remedy: Stream the old database's change log into the new ones.
+      topic: migrations
       area: failures
       words: [change data capture, dual write, stream of changes]
       crux: true
@@ -91,6 +93,7 @@ conditions:
       does: copies the 3 billion old orders
       otherwise: The new databases only have the orders that changed lately.
       remedy: Backfill in throttled batches, without overwriting newer versions.
+      topic: migrations
       words: [backfill, snapshot, bulk, copy, copier, initial load]
       unless: [maintenance window]
       doubts: [downtime]
@@ -98,12 +101,14 @@ conditions:
       does: compares both sides before the switch
       otherwise: Missing or stale orders are found by customers.
       remedy: Compare the rows continuously, and shadow the reads.
+      topic: migrations
       area: failures
       words: [verif, compar, checksum, shadow, reconcil, diff, validat]
     - id: both-views
       does: finds a seller's orders when they are sharded by buyer
       otherwise: Each seller's page asks all 16 databases.
       remedy: Keep a second index or copy, keyed by seller.
+      topic: sharded-sql
       area: scaling
       words: [seller]
       doubts: [scatter]
