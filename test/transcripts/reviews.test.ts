@@ -1,4 +1,7 @@
-/** The reviews that three kinds of candidate get. Every statement in them has to be true of the runs above it. */
+/**
+ * The reviews that three kinds of candidate get, and the headlines of good and bad designs. Every statement in a review
+ * has to be true of the runs above it.
+ */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
@@ -46,8 +49,6 @@ async function* reviewed(editor: Editor, candidate): AsyncIterable<string> {
   );
 }
 
-transcripts('./reviews', Object.keys(REVIEWED), (name) => inEditor((editor) => reviewed(editor, REVIEWED[name])));
-
 const DESIGNS = groupBy<any, string>(
   parse(readFileSync(inProject('test/fixtures/interview/designs.yaml'), 'utf8')),
   ({ scenario }) => scenario,
@@ -72,4 +73,5 @@ async function* headlines(scenario: string): AsyncIterable<string> {
   for (const summary of summaries.bad) assert.ok(!summaries.good.includes(summary), summary);
 }
 
-transcripts('./headlines', [...DESIGNS.keys()], headlines);
+transcripts('./reviews', [...Object.keys(REVIEWED), ...DESIGNS.keys()], (name) =>
+ name in REVIEWED ? inEditor((editor) => reviewed(editor, REVIEWED[name])) : headlines(name));
