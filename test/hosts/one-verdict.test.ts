@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { checkChallenge } from '../../src/authoring/check/challenges.ts';
 import { checkFlows } from '../../src/authoring/check/flows.ts';
 import { buildInterviewAgenda } from '../../src/course/interview/challenges/scenario.ts';
+import { setUpWalk } from '../../src/course/interview/challenges/walk.ts';
 import { loadPack } from '../../src/course/pack/load-pack.ts';
 import { nodeFiles } from '../../src/course/pack/node-files.ts';
 import { AnswerAssessments } from '../../src/hosts/vscode/designs/answer-assessments.ts';
@@ -87,7 +88,7 @@ const ENTRY_POINTS = {
 
   async 'the mock'(text) {
     const set = { dives: [] };
-    const { challenges } = buildInterviewAgenda({
+    const agenda = buildInterviewAgenda({
       set,
       state: { challenges: [] },
       phase: { kind: 'challenges' },
@@ -95,9 +96,10 @@ const ENTRY_POINTS = {
       entries: [{ design: text }],
     });
     const outcomes = {};
-    for (const trial of challenges)
+    for (const trial of agenda.challenges)
       outcomes[trial.id] = (await trial.play({ text, variant: 0, approach: AS_DRAWN }, localPool())).outcome;
-    return { paths: flawIf(outcomes['the boxes'] === 'broke'), rush: outcomes.rush, seat: outcomes.seat };
+    const { flaws } = setUpWalk(agenda, text, AS_DRAWN).walked;
+    return { paths: flawIf(flaws.length > 0), rush: outcomes.rush, seat: outcomes.seat };
   },
 
   async 'the pack check'(text) {

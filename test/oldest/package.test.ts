@@ -75,7 +75,7 @@ for (const hasApi of [true, false])
       await chooseInterview(workbench, 'Design a URL shortener');
       const interview = await waitForPanel(workbench, 'Mock interview: design');
       await (hasApi ? talk : write)(interview);
-      await interview.getByRole('heading', { name: 'What we tested' }).waitFor();
+      await button(interview, 'The whole solution').waitFor();
       await button(interview, 'Copy for an assistant').waitFor();
       if (hasApi) await interview.getByText('This model flatters').waitFor();
       else assert.equal(await button(interview, /^Ask .* for a review/u).count(), 0);
@@ -109,7 +109,7 @@ async function write(interview: Frame): Promise<void> {
 
 /** Gives up on each challenge. */
 async function giveUpUntil(interview: Frame, finish: ReturnType<typeof button>): Promise<void> {
-  const next = button(interview, /^(?:I don't know|Yes, go on|Settle it later|Move on|Next challenge|Continue)$/);
+  const next = button(interview, /^(?:I don't know|Yes, go on|Go on anyway|Move on|Next challenge|Continue)$/);
   for (;;) {
     await next.or(finish).waitFor();
     if (await finish.isVisible()) break;

@@ -74,4 +74,5 @@ async function* headlines(scenario: string): AsyncIterable<string> {
 }
 
 transcripts('./reviews', [...Object.keys(REVIEWED), ...DESIGNS.keys()], (name) =>
- name in REVIEWED ? inEditor((editor) => reviewed(editor, REVIEWED[name])) : headlines(name));
+  name in REVIEWED ? inEditor((editor) => reviewed(editor, REVIEWED[name])) : headlines(name),
+);

@@ -163,7 +163,7 @@ describe('an interview with a language model', () => {
     await button('Finish and get the review').click();
     await page.getByRole('heading', { name: "The language model's opinion: at the senior bar" }).waitFor();
     await page.getByText('You ask first.').waitFor();
-    await button('Compare with a strong answer').click();
+    await button('The whole solution').click();
     await page.getByText('And then?').waitFor();
   });
 });

@@ -57,7 +57,7 @@ describe('the reducer of an interview', () => {
     assert.deepEqual(await play(MOCK), {
       phases: 'estimates design challenges questions wrap-up review',
       effects: ['keepText', 'keepText', 'keepText', 'keepInterview', 'record'],
-      result: "Your design held in 1 test, but another didn't run, and you wrote no API or data model.",
+      result: 'No flaw found in one job and one race.',
     }));
 
   it('gives feedback after each stage of a guided round, and records no result', async () => {
@@ -94,9 +94,22 @@ describe('the reducer of an interview', () => {
         removeFlow();
         assert.deepEqual(await resultsAfter([mark]), {
           recorded: [null, mark || null],
-          summary: 'Nothing was tested, and you wrote no API or data model.',
+          summary: 'No flaw found in one job.',
         });
       });
+
+    it('fails on a job that nothing does, whatever the marks', async () => {
+      removeFlow();
+      const mock = begin(MOCK);
+      for (const stage of BEFORE_DEPTH) mock.send(end(stage));
+      mock.send({ kind: 'move', ...moveOf(mock.view().challenge, { says: { 'keep-writes': 'no box' } }) });
+      while (!mock.interview().isFinished) mock.send(await nextEvent(mock));
+      mock.send({ kind: 'mark', marks: [true] });
+      assert.deepEqual(
+        mock.effects.flatMap(({ kind, isRight }) => (kind === 'record' ? [isRight] : [])),
+        [false],
+      );
+    });
 
     it("doesn't change in a guided round", async () => {
       removeFlow();
@@ -120,10 +133,7 @@ describe('the reducer of an interview', () => {
     const { phases, result } = await play(MOCK);
     assert.deepEqual(
       [phases, result],
-      [
-        'estimates design challenges wrap-up review',
-        'Your design held in the only test, but you wrote no API or data model.',
-      ],
+      ['estimates design challenges wrap-up review', 'No flaw found in one job and one race.'],
     );
     assert.match((await play({ mode: 'mock', minutes: 60 })).phases, /challenges questions wrap-up/);
   });
@@ -160,6 +170,15 @@ describe('the reducer of an interview', () => {
       { stage: 'api', planned: 3 * MINUTE, spent: MINUTE },
       { stage: 'design', planned: 13 * MINUTE, spent: null },
     ]);
+  });
+
+  it('takes a mock that was left in "Who does what" on in the walk-through, with its answers', () => {
+    const mock = begin(MOCK);
+    for (const stage of BEFORE_DEPTH) mock.send(end(stage));
+    const approach = { answers: { 'keep-writes': 'no box' }, paths: {}, mechanisms: [] };
+    const boxes = { kind: 'trial', id: 'the boxes', variant: 0, approach, attempts: [], isHinted: false };
+    const { task } = open(context, migrate({ ...mock.interview().saved, open: boxes }, context)).view().challenge;
+    assert.match(task.findings[0], /^Nothing keeps the writes durably\./);
   });
 
   it('stops the clock while it is closed', () => {

@@ -36,6 +36,16 @@ async function questionsOf(files: Files) {
 }
 
 describe('a design question in a folder of its own', () => {
+  it('reports a "sameAs" that names nothing in its challenges', async () => {
+    const problemsWith = (request: string, box: string) => {
+      const job = `{ id: keep, does: keeps, otherwise: Lost., remedy: Keep., sameAs: ${box} }`;
+      const conditions = CONDITIONS.replace('writes }]', `writes, sameAs: ${request} }], responsibilities: [${job}]`);
+      return listLoadProblems(withDesk({ ...challenged({ name: 'buy' }), 'question.yaml': QUESTION + conditions }));
+    };
+    assert.deepEqual(await problemsWith('buy', 'store'), []);
+    assert.match((await problemsWith('sell', 'tables')).join(), /have no "sell".*have no "tables"/su);
+  });
+
   it('loads like the same question at the end of questions.yaml, also with a BOM and CRLF', async () => {
     const entry = `${QUESTION}${CONDITIONS}solution: "Store it.\\n"\ndesign: ${JSON.stringify(DIAGRAM)}`;
     const list = `${SAMPLE['topics/order/questions.yaml']}  - ${entry.replaceAll('\n', '\n    ')}`;

@@ -42,6 +42,7 @@ export async function handInDesign(frame: Frame): Promise<void> {
   await frame.getByRole('textbox', { name: 'Your design as a Mermaid flowchart' }).fill(DESIGN);
   await press(frame, 'Hand in the design');
   await frame.getByRole('combobox', { name: 'Which box decides' }).selectOption('db');
+  await frame.getByRole('combobox', { name: 'Which box puts an unpaid console' }).selectOption('worker');
   await frame.getByText('Console order').waitFor();
 }
 
@@ -95,7 +96,7 @@ export async function playFlashSaleIn(frame: Frame, look?: (moment: string) => P
   await look?.('operations');
   await frame.getByRole('button', { name: 'Record 1 of' }).click();
   for (const name of ['Continue', 'Finish and get the review']) await press(frame, name);
-  await frame.getByRole('heading', { name: 'What we tested' }).waitFor();
+  await frame.getByRole('heading', { name: 'A strong answer' }).waitFor();
   return frame;
 }
 

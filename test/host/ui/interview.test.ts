@@ -49,7 +49,10 @@ describe('a mock interview with challenges, in the window', () => {
 
   it('plays a load, a race and two deep dives', async () => {
     const interview = await playFlashSale(workbench);
-    await interview.getByRole('heading', { name: 'You skipped the requirements, and you wrote no API' }).waitFor();
+    await interview.getByRole('heading', { name: 'You skipped the requirements.' }).waitFor();
+    await interview.getByRole('button', { name: 'I missed it' }).first().click();
+    await interview.getByRole('button', { name: 'I missed it', pressed: true }).waitFor();
+    await press(interview, 'What we tested');
     assert.equal(await interview.locator('.report-outcome', { hasText: 'Broke, then held' }).count(), 2);
     await interview.getByRole('button', { name: 'Your drawing' }).click();
     await interview.getByRole('img', { name: 'Your design', exact: true }).waitFor();

@@ -152,8 +152,12 @@ describe("a newcomer's way through a window", () => {
       await button('Done').press('Enter');
       await interview.getByText('Users → CDN → API → DynamoDB').first().waitFor();
 
-      await interview.getByRole('combobox', { name: 'Which box decides' }).selectOption({ label: 'None of my boxes' });
-      await interview.getByRole('button', { name: 'Yes, go on', disabled: false }).click();
+      await interview.getByRole('combobox', { name: 'Which box decides' }).selectOption({ label: 'Nothing yet' });
+      await interview
+        .getByRole('combobox', { name: 'Which box puts an unpaid' })
+        .selectOption({ label: 'Nothing yet' });
+      await interview.getByText('Fix that on the board').waitFor();
+      await button('Go on').click();
       await interview.getByRole('button', { name: 'It breaks', disabled: false }).click();
       assert.match(await interview.locator('.challenge-broke').innerText(), /You had no box for this/);
     });

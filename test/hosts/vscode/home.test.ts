@@ -52,7 +52,7 @@ describe('Home', () => {
       today.rows.flatMap(({ verb, label, state }) => (state === 'done' ? `${verb} ${label}` : [])),
       ['Mock Design a shopping cart'],
     );
-    assert.match(standingInWords(standing)[1], /^System design: 1 of 4 mocks\. Last: Your design held/);
+    assert.match(standingInWords(standing)[1], /^System design: 1 of 4 mocks\. Last: No flaw found in one load test/);
     await learner.mockInterview(cart);
     assert.match(
       standingInWords((await learner.home()).standing)[1],
@@ -137,7 +137,7 @@ describe('Home', () => {
       [gap, evidence, practice.label, practice.action],
       [
         'Your biggest gap: Clocks.',
-        "You missed a mock's challenge on “Hot keys” at the first try.",
+        'You missed “Peak” at the first try in the mock “Mock”.',
         'Practice Clocks',
         'openLesson sample/clocks/lesson',
       ],

@@ -85,8 +85,8 @@ describe('interviews that released versions stored', () => {
     const learner = await withStored();
     const onHome = (await learner.home()).interviews.map(({ detail }) => detail);
     assert.deepEqual(onHome, [
-      "Your design held in both tests, but you didn't solve the deep dive “Buyers who never pay”",
-      "Your design held in 2 tests, but another didn't run",
+      'You left the deep dive “Buyers who never pay” unsolved',
+      "No flaw found in one load test and one race, but “The inventory database dies mid-sale” didn't run",
       'Passed, by earlier rules',
       '10.5 of 15 points, judged by a language model',
     ]);

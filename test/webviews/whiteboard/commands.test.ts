@@ -222,6 +222,16 @@ describe('the commands of the whiteboard', () => {
       assert.deepEqual([model.failure.value, model.announcement.value, model.scene.moved.value.size], ['No.', '', 0]);
     });
 
+  it('keep the other boxes in their places after a deletion, even if the drawing has laid itself out', async () => {
+    const { model, settled } = openBoard(UNPLACED);
+    const corners = () => model.scene.places().map(({ id, x, y }) => [id, Math.round(x), Math.round(y)]);
+    const before = corners();
+    model.select(['api → db']);
+    removeSelection(model);
+    await settled();
+    assert.deepEqual([model.announcement.value, corners()], ['Deleted the arrow.', before]);
+  });
+
   it('give a figure the name that was typed', async () => {
     const { model } = await after([], [(each) => edit(each, buildLabelEdit(each, 'api', 'Shop'))]);
     assert.equal(model.scene.figure('api').text, 'Shop');

@@ -60,6 +60,7 @@ function stateGap(gap: Gap): Headline {
     case 'wrong estimates':
       return only(`${inWords(gap.count)} of your estimates ${gap.count === 1 ? 'was' : 'were'} wrong`);
     case 'few questions':
+      if (gap.of === 1) return only("you didn't ask the key question");
       return only(`you asked ${gap.asked === 0 ? 'none' : `only ${gap.asked}`} of the ${gap.of} key questions`);
   }
 }

@@ -201,7 +201,7 @@ describe('a deep dive whose open question a challenge has asked', () => {
 });
 
 describe('the walk-through', () => {
-  const questions = [{ id: 'row', answer: { value: 'db', source: 'drawing' } }];
+  const questions = [{ id: 'row', options: [], answer: { value: 'db', source: 'drawing' } }];
   const walkthrough = { setUp: (input) => ({ ...setUp(input), questions }) };
   const walking = agendaWith(dives, { challenges: [HOT, { ...HOT, id: 'slow' }], walkthrough });
   const after = (...moves) =>

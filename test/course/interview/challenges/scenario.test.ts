@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { buildInterviewAgenda } from '../../../../src/course/interview/challenges/scenario.ts';
+import { setUpWalk } from '../../../../src/course/interview/challenges/walk.ts';
 import { INITIAL_STATE } from '../../../../src/course/interview/state.ts';
 import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
 import { boxOffice, DESIGN, open, TEXT } from '../box-office.ts';
@@ -27,13 +28,10 @@ describe('the agenda of a scenario', () => {
     const context = await boxOffice();
     const [scenario] = context.set.questions;
     const questions = [{ ...scenario, question: { ...scenario.question, challenges: [LOAD] } }];
-    const boxesFor = (design) => {
-      const { interview } = open({ ...context, set: { ...context.set, questions } }, { ...INITIAL_STATE, design });
-      return buildInterviewAgenda(interview()).challenges.find(({ kind }) => kind === 'boxes');
-    };
-    assert.equal(boxesFor(DESIGN), undefined);
     const text = DESIGN.replace('PostgreSQL', 'Redis with AOF');
-    const setup = boxesFor(text).setUp({ text, variant: 0, approach: AS_DRAWN });
+    const { interview } = open({ ...context, set: { ...context.set, questions } }, { ...INITIAL_STATE, design: text });
+    const { jobs } = buildInterviewAgenda(interview());
+    const { setup } = setUpWalk({ jobs }, text, AS_DRAWN);
     assert.match(setup.givens[0], /^We assume that Redis.* keeps its data through a restart/);
     assert.equal(setup.questions[0].text, 'Which box keeps the writes durably?');
   });

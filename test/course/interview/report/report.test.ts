@@ -103,7 +103,7 @@ describe('the review of a design interview', () => {
       dive: { markedBy: 'self', answers: [{ result: 'missed' }], comparison: [] },
     };
     const { summary, tests, talks } = reportOn(HELD, dive, BROKEN);
-    assert.equal(summary, 'Your design failed the test “Title 1”.');
+    assert.equal(summary, 'Seen.');
     assert.deepEqual(
       tests.map(({ id }) => id),
       ['c1', 'c0'],
@@ -155,7 +155,8 @@ describe('the review of a design interview', () => {
     const { send, view, interview, effects } = finished(['held', 'held']);
     const { report } = view();
     send({ kind: 'mark', marks: [true] });
-    assert.deepEqual([view().report, effects], [report, [{ kind: 'keepInterview' }]]);
+    const otherPoints = report.otherPoints.map((row) => ({ ...row, mark: 'does' }));
+    assert.deepEqual([view().report, effects], [{ ...report, otherPoints }, [{ kind: 'keepInterview' }]]);
     assert.doesNotMatch(JSON.stringify([view(), summarizeInterview(interview()), interview().saved]), /hire/i);
   });
 
@@ -165,10 +166,14 @@ describe('the review of a design interview', () => {
   it('tells an assistant how each challenge ended', () =>
     assert.match(chatPrompt(writtenIn(finished(['unsolved']).interview())), /Title 0: still breaks\. Seen\./));
 
-  it('changes nothing but the opinion when a language model gives one', () => {
-    const { opinion, ...facts } = read(['held'], 'no-hire').report;
+  it('changes nothing but the opinion and the proposed marks when a language model gives one', () => {
+    const { opinion, otherPoints, ...facts } = read(['held'], 'no-hire').report;
     assert.deepEqual(opinion, { verdict: 'not yet at the senior bar' });
-    assert.deepEqual({ ...facts, opinion: undefined }, finished(['held']).view().report);
+    assert.partialDeepStrictEqual(otherPoints, [
+      { mark: 'does', proposal: `The language model found this in your answer. “${TEXT}”` },
+    ]);
+    const unread = finished(['held']).view().report;
+    assert.deepEqual({ ...facts, opinion: undefined, otherPoints: unread.otherPoints }, unread);
   });
 
   it("keeps that opinion when the candidate corrects the model's ticks", () => {
@@ -183,6 +188,17 @@ describe('the review of a design interview', () => {
     assert.match(report.opinion.caveat, /can't overrule a check: “Title 0” stayed unsolved/);
     assert.deepEqual([report.tests[0].outcome, review.summary], ['still breaks', '']);
     assert.equal(read(['held'], 'no-hire').report.tests[0].outcome, 'held');
+  });
+
+  it("doesn't let that opinion overrule the walk-through, and tells the model what that found", () => {
+    const walked = { jobs: [], flaws: [{ id: 'a', headline: 'Alone.', details: '', followUp: '', remedy: '' }] };
+    const review = { points: {}, summary: 'Fine.', practice: [], level: 'mid', opinion: 'hire' };
+    const mock = open(context, { ...finished(['held']).interview().state, walked, review });
+    assert.deepEqual(
+      [mock.view().report.opinion.caveat, mock.view().review.summary],
+      ["It can't overrule the walk-through: Alone.", ''],
+    );
+    assert.match(chatPrompt(writtenIn(mock.interview())), /The walk-through: Alone\./);
   });
 
   it('leaves out the opinion of a model that flatters', () =>

@@ -24,26 +24,52 @@ describe("the lines for a mock's stages", () => {
 
   it('are green only for what was checked, however much was written', async () => {
     const green = listStageLines((await finish()).interview()).filter(({ tone }) => tone === 'good');
-    assert.deepEqual(green, [{ name: 'Estimates', tone: 'good', facts: ['1 of 1 right'] }]);
+    assert.deepEqual(green, [{ name: 'Estimates', tone: 'good', facts: ['1 right'] }]);
   });
 
   it('count a wrong estimate, which the record keeps for the lists', async () => {
     const interview = (await finish({ number: '4000' })).interview();
-    assert.deepEqual([told(interview).Estimates, interview.saved.wrongEstimates], ['failed: 0 of 1 right', 1]);
+    assert.deepEqual([told(interview).Estimates, interview.saved.wrongEstimates], ['failed: 1 wrong', 1]);
   });
 
   it('tell a skipped stage from one that may have been said aloud', async () => {
-    const lineIn = async (isSpoken) => told((await finish({ text: '', isSpoken })).interview())['API and data'];
-    assert.deepEqual([await lineIn(true), await lineIn(false)], ['failed: Skipped', 'unchecked: Nothing written']);
+    const lineIn = async (isSpoken) => told((await finish({ text: '', isSpoken })).interview()).API;
+    assert.deepEqual([await lineIn(true), await lineIn(false)], ['failed: Skipped', undefined]);
   });
 
-  it('are green for the tests only if all of them ran', async () => {
-    const interview = (await finish()).interview();
-    const lineAfter = (...standings) =>
-      told(interview.with({ challenges: standings.map((standing) => ({ kind: 'load', standing })) })).Tests;
+  it('name each test, and are green only for one that held at once', async () => {
+    const standings = ['held', 'fixed when asked', 'unsolved', 'not checked'];
+    const challenges = standings.map((standing) => ({ kind: 'load', title: standing, standing }));
+    const lines = told((await finish()).interview().with({ challenges }));
     assert.deepEqual(
-      [lineAfter('held'), lineAfter('held', 'not checked')],
-      ['good: 1 held', 'mixed: 1 held,1 not tested'],
+      standings.map((title) => lines[title]),
+      ['good: Held', 'mixed: Broke, then held', 'failed: Still breaks', 'unchecked: Not tested'],
+    );
+  });
+
+  it("don't count an assumption as a right estimate", async () => {
+    const interview = (await finish()).interview();
+    const lineFor = (...estimates) =>
+      told(Object.create(interview, { answers: { value: { numbers: () => ({ estimates, miscalculations: [] }) } } }))
+        .Estimates;
+    const assumed = { right: true, isAssumed: true };
+    assert.deepEqual(
+      [lineFor({ right: true }, assumed), lineFor(assumed), lineFor({ right: true }, { right: null })],
+      ['good: 1 right, 1 assumed', 'unchecked: 1 assumed', 'mixed: 1 right, 1 missing'],
+    );
+  });
+
+  it('give the jobs no tick, and count what is wrong with them', async () => {
+    const interview = (await finish()).interview();
+    const {
+      jobs: [job],
+    } = interview.state.walked;
+    const flaw = { id: '', headline: '', details: '', followUp: '', remedy: '' };
+    const lineFor = (standing, ...flaws) =>
+      told(interview.with({ walked: { jobs: [{ ...job, standing }], flaws } })).Design;
+    assert.deepEqual(
+      [lineFor('drawn'), lineFor('unusual'), lineFor('open'), lineFor('missing', flaw)],
+      ['unchecked: 1 job, by your word', 'mixed: 1 unusual choice', 'mixed: 1 job left open', 'failed: 1 flaw'],
     );
   });
 

@@ -8,6 +8,9 @@ describe('an essential fact that the candidate never asked for', () => {
 
   it('is forgotten', () => assert.deepEqual(forgottenFacts(facts, [], 'Find a site.'), facts));
 
+  it("isn't forgotten if it was offered beside the answer to another one", () =>
+    assert.deepEqual(forgottenFacts(facts, [{ facts: ['other'], offered: ['Can we overbook?'] }]), []));
+
   it("isn't forgotten if their summary states it", () =>
     assert.deepEqual(forgottenFacts(facts, [], 'Find a site. Never overbook.'), []));
 });

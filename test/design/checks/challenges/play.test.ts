@@ -783,8 +783,8 @@ describe('a failover', () => {
 
   it('states the seconds that count, and shows only the fault outside them', () => {
     assert.equal(
-      setUp(...on('PostgreSQL')).goals.at(-1),
-      'Measured from 76 s, when the failover and its timeouts are over, until 90 s',
+      setUp(...on('PostgreSQL')).givens[0],
+      'The goals count from 76 s, when the failover and its timeouts are over, until 90 s.',
     );
     const { outcome, playback } = play(...on('PostgreSQL'));
     assert.deepEqual([outcome, playback.counted], ['held', [76, 90]]);

@@ -1,6 +1,5 @@
 /** The flow of a mock interview, from the question to the review. */
 import assert from 'node:assert/strict';
-import { BOXES } from '../../../../../src/course/interview/challenges/record.ts';
 import { faceChallenges } from '../../../../course/interview/interviewee.ts';
 import { until } from '../../../../harness/until.ts';
 import { fakeModel } from '../../fake.ts';
@@ -45,8 +44,6 @@ const FLOW_QUESTIONS = [
 ];
 const SAFE = withFlow('update seat in db', 'reply');
 
-const raceIn = (tests) => tests.find(({ id }) => id !== BOXES.id);
-
 /** @param flows the flows that the candidate hands in, one after another */
 async function play(...flows: string[]) {
   const learner = await learnerWith({ 'topics/order/questions.yaml': SCENARIO });
@@ -72,7 +69,7 @@ async function play(...flows: string[]) {
   }
   await panel.methods.move({ step, move: { kind: 'next' }, design: flows.at(-1) }, signal);
   const { report } = await panel.methods.endStage({ ...work, stage: 'wrap-up' }, signal);
-  return { shown, panel, ...raceIn(report.tests) };
+  return { shown, panel, ...report.tests[0] };
 }
 
 describe('the flow in a mock interview', () => {
@@ -130,13 +127,13 @@ describe('the flow after a conversation with a language model that would hire an
 
   it('holds if it is safe, and the review has the estimates that were said', async () => {
     const { tests, estimates } = await talk(SAFE);
-    assert.deepEqual([raceIn(tests).outcome, estimates[0].given], ['held', '40 /s']);
+    assert.deepEqual([tests[0].outcome, estimates[0].given], ['held', '40 /s']);
   });
 
   it('is unsolved with a race, and leads to the flow question for that race', async () => {
     const { learner, panel, tests } = await talk(RACY);
-    await panel.methods.practice(raceIn(tests).practice.exercise);
-    assert.deepEqual([raceIn(tests).outcome, learner.opened], ['still breaks', ['Find the Race: check-then-act']]);
-    assert.equal(raceIn(tests).practice.label, 'Open Find the Race');
+    await panel.methods.practice(tests[0].practice.exercise);
+    assert.deepEqual([tests[0].outcome, learner.opened], ['still breaks', ['Find the Race: check-then-act']]);
+    assert.equal(tests[0].practice.label, 'Find the Race: Check then act');
   });
 });

@@ -246,7 +246,7 @@ describe('a mock interview in its panel', () => {
       await handIn(panel);
       await panel.methods.answer(answer('10000'), signal);
       await faceChallenges(panel, { says: { 'write-once': 'no box' } });
-      assert.equal((await panel.state()).report.tests[0].outcome, 'still breaks');
+      assert.equal((await panel.state()).report.summary, 'Nothing recognizes a write that is sent a second time.');
     });
   });
 

@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.ts';
+import { loadWith } from './loads.ts';
+
+describe('a cache that is drawn as a box beside a service', () => {
+  function givensWith(box: string): readonly string[] {
+    const input = loadWith({}, { sized: false }, { does: 'reads', hitRate: 0.9, cachedBy: ['local copy'] });
+    return setUpChallenge({ ...input, text: `${input.text}\n  api --> ${box}` }).givens;
+  }
+
+  it("is in the service's process if its label says so", () =>
+    assert.match(givensWith('near[(Local cache)]').join(), /an in-process cache at API/));
+
+  it("isn't otherwise", () => assert.doesNotMatch(givensWith('near[(Redis)]').join(), /in-process/));
+});
+
+describe('the path that we propose for a write to two stores', () => {
+  function pathWith(arrows: string): string {
+    const input = loadWith({}, { box: 'db' }, { reaches: ['store', 'copy'] });
+    const [store] = input.challenge.boxes;
+    const challenge = { ...input.challenge, boxes: [store, { ...store, id: 'copy', box: 'new' }] };
+    const text = `${input.text}\n  api --> new[(DynamoDB)]\n  ${arrows}`;
+    return setUpChallenge({ ...input, challenge, text }).paths[0]!.path.join(' ');
+  }
+
+  it("follows the first store's changes, if the drawing carries them over", () =>
+    assert.equal(pathWith('db --> log[Kafka] --> apply[Worker] --> new'), 'u api db log apply new'));
+
+  it('stays a dual write if only a job or a third store lies between them', () => {
+    for (const arrows of ['job[Backfill job] --> db & new', 'db --> dump[(S3)] --> new'])
+      assert.equal(pathWith(arrows), 'u api db api new');
+  });
+});
