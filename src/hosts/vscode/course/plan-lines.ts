@@ -91,7 +91,7 @@ function labelTask(vscode: VsCode, progress: Progress, task: Task): TaskLabel {
       const { title, packId, topicId } = task.topic;
       return line(
         l10n.t('Review'),
-        commandOf('practice', l10n.t('{0}, weak in an earlier mock', title), { packId, topicId }),
+        commandOf('practice', l10n.t('Questions on {0}, from your mock', title), { packId, topicId }),
       );
     }
     case 'assessment': {
