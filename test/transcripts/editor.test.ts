@@ -302,8 +302,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.asks('answer', words('More servers.', '1,000'));
     yield* moves(editor, { kind: 'route', operation: 'order', path: ['users', 'api', 'db'] });
     yield* editor.reloads();
-    yield* moves(editor, { kind: 'run' });
-    yield* challenges(editor, { fix: SHOP.replace('2 at a time', '200 at a time') });
+    yield* challenges(editor);
     yield* editor.asks('judge', { marks: [true, false] });
     yield* editor.asks('show', { question: 1 });
     yield* editor.asks('judge', { marks: [true, false] });

@@ -12,7 +12,8 @@ async function* played(editor: Editor, candidate: Candidate): AsyncIterable<stri
   yield* interviews.take(candidate);
   const checked = reportIn(await interviews.state());
   yield* ['', ...toldReport(checked), ''];
-  assert.deepEqual(reportIn(await interviews.tickEverything()), checked, 'Ticking points has changed the result.');
+  const ticked = reportIn(await interviews.tickEverything());
+  assert.deepEqual(withoutMarks(ticked), withoutMarks(checked), 'Ticking points has changed the result.');
 
   for (const [kind, standIn] of Object.entries(candidate.points ? STAND_INS : {})) {
     const reply = (prompt: string) => JSON.stringify({ ...standIn(prompt, candidate.points), summary: 'So.' });
@@ -20,6 +21,11 @@ async function* played(editor: Editor, candidate: Candidate): AsyncIterable<stri
     assert.deepEqual(tests, checked.tests, 'A language model has overruled a check.');
     yield `With a model (${kind}): ${Object.values(opinion).join('. ')}`;
   }
+}
+
+/** The rows show the ticks, and the other points are those of the question that was ticked last. */
+function withoutMarks(report) {
+  return { ...report, comparisons: report.comparisons.map(({ title, own }) => [title, own]), otherPoints: [] };
 }
 
 function reportIn({ report, reader }: InterviewState) {

@@ -26,7 +26,8 @@ export function moveOf(
   const { fix = design, inDive = () => ({ kind: 'pass' }) } = habits;
   if (task.kind === 'dive') return { step, design, move: task.step ? inDive(task.step) : { kind: 'next' } };
   if (task.isRunning) return undefined;
-  if (task.result?.outcome === 'broke' && fix !== design) return { step, design: fix, move: { kind: 'draw' } };
+  const isFlawed = task.result?.outcome === 'broke' || Boolean(task.findings?.length);
+  if (isFlawed && fix !== design) return { step, design: fix, move: { kind: 'draw' } };
   return { step, design, move: moveInTrial(task, habits) };
 }
 

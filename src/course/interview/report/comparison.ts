@@ -103,10 +103,12 @@ function compareJobs(interview: Interview): Group[] {
 
 /** A tick from before there was a comparison, or from a language model, says that the answer makes the point. */
 function listPoints(asked: Asked, interview: Interview): Row[] {
+  // A question's own id differs from mock to mock, and a later mock has to find the same row.
+  const place = interview.answers.asked.findIndex(({ id }) => id === asked.id) + 1;
   const ticks = interview.answers.marksOf(asked);
   const reviewed = interview.state.review?.points[asked.id];
   return (isWritten(asked.question) ? asked.question.rubric : []).map((strong, index) => {
-    const id = `point ${index + 1} of ${asked.id}`;
+    const id = `point ${index + 1} of question ${place}`;
     const mark = markOf(id, interview) ?? (ticks[index] ? 'does' : undefined);
     return { id, strong, mark, proposal: describeProposal(reviewed?.[index]), point: { asked, index } };
   });

@@ -193,9 +193,9 @@ export function measure(binding: Binding, route: Route, trial: Trial, until: num
       goal.kind === 'done'
         ? judgeDelay(goal, binding, route, trial, until)
         : judgeLevel(goal, binding, route, trial, counted);
-    // A goal that was met ever since the fault began needs no seconds.
-    const needsWindow = binding.challenge.incident && (!judgment.isMet || since > ONSET);
-    const window = needsWindow ? ` from ${since} s to ${end} s` : '';
+    // If nothing has failed since the fault began, the seconds add nothing.
+    const isFlawless = goal.kind === 'errors' && judgment.value === 0 && since <= ONSET;
+    const window = binding.challenge.incident && !isFlawless ? ` from ${since} s to ${end} s` : '';
     const [seen, text] = tellValue(goal, judgment, window);
     return {
       ...heading,

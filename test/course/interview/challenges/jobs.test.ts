@@ -74,7 +74,9 @@ describe('the jobs in a walk-through', () => {
 
   it('ask how a store is sharded only where no challenge does', () => {
     const kinds = (asksAboutKeys) =>
-      walk(PLAIN, { load: 1_000_000, requests: [SHOP.requests[1]], asksAboutKeys }).setup.questions.map(({ kind }) => kind);
+      walk(PLAIN, { load: 1_000_000, requests: [SHOP.requests[1]], asksAboutKeys }).setup.questions.map(
+        ({ kind }) => kind,
+      );
     assert.deepEqual([kinds(true), kinds(false)], [['box', 'choice'], ['box']]);
   });
 

@@ -37,7 +37,7 @@ const scenarioWith = (guide: readonly string[], essential: string): string => `q
 
 /** Writes each stage's name as its note. @returns the mock, and what it compared after each stage */
 async function play({ guide = STAGED, essential = '3', mode = 'mock', says = {}, asks = true, since = 0 } = {}) {
-  const context = await contextFor(scenarioWith(guide, essential), 'seats');
+  const context = await contextFor(scenarioWith(guide, essential), 'seats', `${since}/seats`);
   const mock = open({ ...context, set: { ...context.set, since } });
   const feedback = {};
   mock.send({ kind: 'begin', format: { mode, minutes: 35 } });
@@ -127,7 +127,7 @@ describe("the review's comparison", () => {
       ['Locks', null],
     ])
       mark(strong, given);
-    assert.deepEqual(interview().state.covered.seats, [0]);
+    assert.deepEqual(interview().state.covered['0/seats'], [0]);
     assert.deepEqual(
       rows().flatMap((row) => (row.mark ? `${row.strong} ${row.mark}` : [])),
       ['Asks does', 'Counts differs'],
