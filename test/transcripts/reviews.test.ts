@@ -49,7 +49,7 @@ async function* reviewed(editor: Editor, candidate): AsyncIterable<string> {
   );
 }
 
-const DESIGNS = groupBy<any, string>(
+const DESIGNS = groupBy<Record<string, string>, string>(
   parse(readFileSync(inProject('test/fixtures/interview/designs.yaml'), 'utf8')),
   ({ scenario }) => scenario,
 );

@@ -223,10 +223,14 @@ describe('the commands of the whiteboard', () => {
     });
 
   it('keep the other boxes in their places after a deletion, even if the drawing has laid itself out', async () => {
-    const { model, settled } = openBoard(UNPLACED);
-    const corners = () => model.scene.places().map(({ id, x, y }) => [id, Math.round(x), Math.round(y)]);
+    const { model, settled } = openBoard('flowchart LR\n  users --> api --> db\n  users --> cdn --> db\n');
+    const corners = () =>
+      model.scene
+        .places()
+        .map(({ id, x, y }) => `${id} ${Math.round(x)} ${Math.round(y)}`)
+        .toSorted();
     const before = corners();
-    model.select(['api → db']);
+    model.select(['users → api']);
     removeSelection(model);
     await settled();
     assert.deepEqual([model.announcement.value, corners()], ['Deleted the arrow.', before]);
