@@ -98,6 +98,11 @@ describe('the jobs in a walk-through', () => {
       assert.deepEqual(after(PLAIN, undefined), ['drawn PostgreSQL']);
     });
 
+    it('take it beside a job that has a question of its own', () => {
+      const responsibilities = [{ ...KEEP, sameAs: 'store' }, ONCE];
+      assert.deepEqual(walk(PLAIN, { responsibilities, walkthrough: challengesWith('no box') }).flaws, ['gap keep']);
+    });
+
     it('are asked after all if that answer is no usual box', () => {
       assert.deepEqual(after(PLAIN, 'api'), ['keep: db', 'drawn PostgreSQL']);
       assert.deepEqual(after(PLAIN, 'something else', { keep: 'no box' }), ['keep: no box', 'missing', 'gap keep']);
