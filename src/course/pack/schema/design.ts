@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { AREAS, FAILURES, ROLES } from '../../../shared/contract/conditions.ts';
 import { REVIEW_AREAS } from '../../../shared/contract/scorecard.ts';
+import { NOTE_STAGES } from '../../../shared/contract/stages.ts';
 import { SUBJECTS, type Subject } from '../../interview/stages/subjects.ts';
 import { FlowTask } from './flow.ts';
 import { list, markdown, slug, text, wholeNumber } from './parts.ts';
@@ -67,6 +68,10 @@ const Responsibility = v.strictObject({
     roles('The kinds of boxes that usually do it. Leave it out for a technique that any box may use.'),
   ),
   evident: v.optional(roles('The kinds of boxes that do it without saying so.'), []),
+  sameAs: v.exactOptional(
+    slug('The id of a challenge\'s box that is the same one, or "tables" for that of the race. A mock asks only once.'),
+  ),
+  topic: v.exactOptional(text('The id of the topic whose lesson teaches it.', 100)),
   crux: v.exactOptional(
     v.pipe(v.boolean(), v.description("Whether it's what the question is about, so that every good drawing shows it.")),
   ),
@@ -93,6 +98,7 @@ export const conditions = {
       ),
       size: v.exactOptional(wholeNumber(1, 1e12, 'Bytes that one of them carries.')),
       words: v.exactOptional(labelWords('What people write on the boxes and arrows that it takes, besides its name.')),
+      sameAs: v.exactOptional(text('Its name in the challenges, if it has another one there.', 60)),
     }),
     'The kinds of requests.',
     1,
@@ -213,10 +219,13 @@ export const InterviewGuide = v.strictObject({
       v.strictObject({
         point: text('One thing that a good answer names.', 500),
         area: v.pipe(v.picklist(REVIEW_AREAS), v.description('Where the review lists it.')),
+        stage: v.exactOptional(
+          v.pipe(v.picklist(NOTE_STAGES), v.description('The stage whose note the review shows beside the point.')),
+        ),
       }),
       "Points on the API, the data model, security and cost, which follow the question's own in a round with stages.",
       0,
-      5,
+      9,
     ),
     [],
   ),

@@ -71,6 +71,7 @@ conditions:
       does: keeps the sales until they are counted
       otherwise: A crash loses counts, and nothing can rebuild them.
       remedy: Append the sales to a durable log, and checkpoint the counts with the offsets.
+      topic: stream-processing
       area: failures
       operations: [sale]
       by: [queue, database, object store]
@@ -88,6 +89,7 @@ conditions:
       does: recognizes a sale that is reported twice
       otherwise: Every retry of the order system raises a product's rank.
       remedy: Deduplicate by the sale's ID before counting.
+      topic: idempotency
       area: failures
       words: [idempotency key, seen + id]
     - id: serve-lists
@@ -150,5 +152,6 @@ interview:
   security: Publish ranks without counts, because the counts reveal a seller's business.
   cost: The minute of freshness is what costs. An hourly query in the data warehouse would replace the whole stream job.
   rubric:
-    - { area: api-and-data, point: "Keys the finished lists by category and window." }
+    - { area: api-and-data, stage: data-model, point: "Keys the finished lists by category and window." }
     - { area: failures, point: "Keeps serving the last lists while the counting is down, and monitors their age." }
+    - { area: api-and-data, stage: api, point: "Accepts only a category and one of the two fixed windows, not an arbitrary time range, so that all shoppers share the same cacheable responses." }

@@ -72,6 +72,7 @@ conditions:
       does: narrows 50 million products down to a few candidates
       otherwise: Scoring the whole catalog takes 1,000 seconds of CPU time for each request.
       remedy: Precompute similar products or build a nearest neighbor index, and score only a few hundred candidates.
+      topic: search-and-location
       area: scaling
       operations: [recommend]
       words: [candidate, retriev, ann, nearest neighbor, knn, vector, faiss, hnsw, similar, item to item, precomput, shortlist, recall]
@@ -80,6 +81,7 @@ conditions:
       does: makes a shopper's latest views available within a minute
       otherwise: The recommendations ignore what the shopper is looking for right now.
       remedy: Stream events into a store of recent activity that each request reads.
+      topic: stream-processing
       operations: [event]
       words: [recent, session, real time, realtime, online feature, online store, feature store, flink, stream process, streaming, last viewed]
       within: 60
@@ -130,5 +132,7 @@ interview:
   security: Browsing history is personal data, so a deletion has to reach the activity store and the lake. Filter bots out before training.
   cost: Ranking dominates, and grows with the number of candidates. That number is also the first thing to lower under load.
   rubric:
-    - { area: api-and-data, point: "Stores recent activity by shopper and candidates by product or customer, so that serving reads by key." }
+    - { area: api-and-data, stage: data-model, point: "Stores recent activity by shopper and candidates by product or customer, so that serving reads by key." }
     - { area: failures, point: "Versions the models, so that a bad one can be rolled back." }
+    - { area: api-and-data, stage: api, point: "Returns a request ID with the recommendations, and has click events send it back, so that training can join each click to the impression that caused it." }
+    - { area: api-and-data, stage: data-model, point: "Records an opt-out and the time of a history deletion on the shopper's row, so that serving can honor both before the old events are purged." }

@@ -64,7 +64,7 @@ conditions:
   load: 30000
   requests:
     - { name: view, share: 4, does: reads, size: 2000, words: [GET, read] }
-    - { name: change, share: 1, does: writes, size: 200, words: [POST, PUT, add, remove, update, write] }
+    - { name: change, sameAs: add an item, share: 1, does: writes, size: 200, words: [POST, PUT, add, remove, update, write] }
   given: { users: "1,000,000 keys, hot key 0.01%" }
   goals: [p99 below 100 ms, errors below 1%, no accepted item lost, no item stored twice]
   failures:
@@ -122,6 +122,8 @@ conditions:
       does: keeps the carts durably
       otherwise: A crash loses items that shoppers have added.
       remedy: Store each change in a database that is replicated across zones before confirming it.
+      topic: data-modeling
+      sameAs: carts
       area: failures
       operations: [view, change]
       by: [database]
@@ -173,5 +175,7 @@ interview:
   security: A guest's cart ID is a random token in a cookie. An account's cart is found through the session, never through an ID that the client may choose.
   cost: Requests cost more than storage. Create a guest's cart at the first add, so that visitors and crawlers cost nothing.
   rubric:
-    - { area: api-and-data, point: "Defines endpoints that read the cart and change one item, instead of replacing the whole cart." }
+    - { area: api-and-data, stage: api, point: "Defines endpoints that read the cart and change one item, instead of replacing the whole cart." }
     - { area: scaling, point: "Removes abandoned carts automatically." }
+    - { area: api-and-data, stage: api, point: "Finds the cart through the session or a guest's cookie, never through an ID in the URL, so that a client can't request another shopper's cart." }
+    - { area: api-and-data, stage: data-model, point: "Puts the 90-day expiry on the cart as a whole, because a TTL on each item would drop old items from a cart that is still in use." }

@@ -72,6 +72,8 @@ conditions:
       does: keeps the reservations and the inventory durably
       otherwise: A guest arrives with a confirmation that we have no record of.
       remedy: Keep reservations and inventory in one replicated, transactional database.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [book]
       by: [database]
@@ -82,11 +84,13 @@ conditions:
       does: releases a room that isn't paid for within ten minutes
       otherwise: Abandoned checkouts make the hotel look sold out.
       remedy: Give each hold an expiry, and let a sweeper return its nights.
+      topic: saga
       words: [expiry, sweep, "10 min"]
     - id: charge-once
       does: prevents a second charge after a retry
       otherwise: A double click or a redelivered message charges the card again.
       remedy: Use an idempotency key for the reservation, and at the provider.
+      topic: idempotency
       area: failures
       operations: [book]
       words: [idempotency key]
@@ -94,6 +98,7 @@ conditions:
       does: keeps searches off the booking database
       otherwise: Searches read 15 million inventory rows a second, and bookings queue behind them.
       remedy: Serve searches from an index or a cache that follows the database.
+      topic: cqrs
       area: scaling
       operations: [search]
       words: [search index, elasticsearch, opensearch, cache, redis, read replica]
@@ -276,4 +281,7 @@ interview:
   cost: Search dominates, because there are 49 searches per booking, and each checks hundreds of hotels.
   rubric:
     - { area: requirements, point: "Asks whether guests book a room or a room type, and whether overbooking is allowed." }
-    - { area: api-and-data, point: "Stores the confirmed price with the reservation." }
+    - { area: api-and-data, stage: data-model, point: "Stores the confirmed price with the reservation." }
+    - { area: api-and-data, stage: api, point: "Separates holding a room from paying for it, and returns the hold's expiry, so that the guest learns about a sold-out room before entering a card." }
+    - { area: api-and-data, stage: api, point: "Lets a hotel set its total allotment, never the number of rooms left, so that its update can't erase a booking made at the same moment." }
+    - { area: api-and-data, stage: data-model, point: "Stores a stay as dates in the hotel's time zone, and doesn't count the checkout day as a night, so that back-to-back stays don't overlap." }

@@ -58,7 +58,7 @@ operations:
 conditions:
   load: 2010
   requests:
-    - { name: batch, share: 200, does: writes, words: [POST, ingest, agent, ship, collect] }
+    - { name: batch, sameAs: normal batch, share: 200, does: writes, words: [POST, ingest, agent, ship, collect] }
     - { name: search, share: 1, does: reads, words: [GET, query, engineer] }
   goals: ['p99 of "search" below 5 s', errors below 1%, '"batch" done within 30 s', no accepted batch lost]
   failures:
@@ -68,6 +68,7 @@ conditions:
       does: buffers batches durably before they're indexed
       otherwise: A slow or failed indexer loses logs, or pushes back on every server.
       remedy: Append batches to a replicated log such as Kafka.
+      topic: kafka
       area: failures
       operations: [batch]
       by: [queue]
@@ -77,6 +78,7 @@ conditions:
       does: keeps 30 days of logs
       otherwise: Last week's logs are gone when an engineer needs them.
       remedy: Store compressed chunks in object storage, partitioned by time.
+      topic: storage-engines
       by: [object store, database]
       evident: [object store, database]
       words: [chunk, archive, index]
@@ -84,6 +86,7 @@ conditions:
       does: narrows a search to the relevant logs
       otherwise: Each search scans 1.3 PB.
       remedy: Index the logs by service and time, or by their words.
+      topic: search-and-location
       area: scaling
       operations: [search]
       words: [index, catalog, elasticsearch, opensearch, loki, clickhouse, partition + time]
@@ -128,5 +131,7 @@ interview:
   security: Redact secrets at ingest, authorize searches by service, and audit who searched for what.
   cost: Indexing and storing lines that are never read dominates, so compression, object storage and quotas matter most.
   rubric:
-    - { area: api-and-data, point: "Requires a time range for each search, and pages through results with a cursor." }
+    - { area: api-and-data, stage: api, point: "Requires a time range for each search, and pages through results with a cursor." }
     - { area: requirements, point: "Asks what engineers search for before choosing an index." }
+    - { area: api-and-data, stage: api, point: "Marks a response as partial when the search was cut short, so that an engineer doesn't take an empty result as proof that nothing was logged." }
+    - { area: api-and-data, stage: data-model, point: "Identifies each line by its source and position, such as agent, file and offset, because timestamp and text can't tell a resent line from one that was logged twice." }

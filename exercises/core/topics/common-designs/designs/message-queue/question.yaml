@@ -62,7 +62,7 @@ operations:
 conditions:
   load: 60000
   requests:
-    - { name: send, share: 1, does: writes, size: 2000, words: [producer, enqueue, publish, append] }
+    - { name: send, sameAs: message, share: 1, does: writes, size: 2000, words: [producer, enqueue, publish, append] }
     - { name: receive, share: 1, does: reads, size: 2000, words: [consumer, poll, dequeue] }
     - { name: delete, share: 1, does: writes, size: 100, words: [consumer, ack] }
   given: { users: "1,000,000 keys, hot key 0%" }
@@ -75,6 +75,7 @@ conditions:
       does: gives a message to another consumer if the first one crashes
       otherwise: A message is lost with the consumer that received it.
       remedy: Hide a received message for a visibility timeout, and remove it only when the consumer deletes it.
+      topic: messaging
       area: failures
       words: [visib, invisib, lease, in flight, inflight, redeliver, requeue, ack timeout, ack deadline, unacked]
       unless: [delete on receive, delete on read, deleted on receive, remove on receive]
@@ -82,6 +83,7 @@ conditions:
       does: has a message in a second zone before the send is confirmed
       otherwise: The loss of one server or zone loses confirmed messages.
       remedy: Replicate each partition across three zones, and confirm once a majority has the message.
+      topic: replication
       area: failures
       words: [synchronous replication, 2 of 3, two of three, acks all, in sync replica, isr, chain replication]
       doubts: [asynchronous replication, memory only]
@@ -131,5 +133,6 @@ interview:
   security: Authorize each call against the queue's policy, sign receipts, and encrypt messages at rest.
   cost: Replication across zones and empty receives dominate, so offer batching and long polling.
   rubric:
-    - { area: api-and-data, point: "Defines send, receive and delete, with a receipt that identifies the delivery." }
-    - { area: api-and-data, point: "Says how messages are laid out on disk, and how their space is reclaimed." }
+    - { area: api-and-data, stage: api, point: "Defines send, receive and delete, with a receipt that identifies the delivery." }
+    - { area: api-and-data, stage: data-model, point: "Says how messages are laid out on disk, and how their space is reclaimed." }
+    - { area: api-and-data, stage: api, point: "Lets a receive wait for a message with long polling, so that idle consumers get new messages quickly without flooding the service with empty requests." }

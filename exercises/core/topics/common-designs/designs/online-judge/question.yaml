@@ -70,6 +70,7 @@ conditions:
       does: keeps submissions and verdicts durably
       otherwise: A crash loses a contestant's solution and its time.
       remedy: Store each submission in a replicated database before accepting it.
+      topic: data-modeling
       area: failures
       operations: [submission]
       by: [database]
@@ -80,12 +81,14 @@ conditions:
       does: isolates the submitted code
       otherwise: A submission can read the answers or take over the server.
       remedy: Run each submission in a fresh microVM or a locked-down container.
+      topic: lambda-inside
       operations: [submission]
       words: [sandbox, firecracker, gvisor, microvm, micro vm, container, docker, seccomp, isolat, lambda]
     - id: rank
       does: keeps the leaderboard
       otherwise: Each view of the leaderboard aggregates all of the contest's submissions.
       remedy: Update a sorted set with each verdict, or cache the standings.
+      topic: counting-at-scale
       area: scaling
       words: [leaderboard, sorted set, zset, ranking, standings]
 mistakes:
@@ -131,5 +134,7 @@ interview:
   security: Treat the code, the compiler's work and the output as hostile. Keep credentials and expected answers out of the sandbox.
   cost: Runners dominate, and are mostly idle between contests unless the fleet follows the calendar.
   rubric:
-    - { area: api-and-data, point: "Has one endpoint that accepts a submission, and another that reads its verdict." }
+    - { area: api-and-data, stage: api, point: "Has one endpoint that accepts a submission, and another that reads its verdict." }
     - { area: requirements, point: "Asks whether the code can be trusted, and how bursty the load is." }
+    - { area: api-and-data, stage: api, point: "Takes an idempotency key with each submission, so that a browser's retry during a contest isn't judged and counted as a second submission." }
+    - { area: api-and-data, stage: data-model, point: "Keeps the hidden tests as immutable files in object storage, not in the database, so that runners can cache them instead of fetching 10 MB for every submission." }

@@ -85,6 +85,7 @@ conditions:
       does: keeps the flags durably
       otherwise: A restart forgets the rules.
       remedy: Keep the rules, with their history, in a database.
+      topic: data-modeling
       area: failures
       operations: [change a flag]
       by: [database, object store]
@@ -95,6 +96,7 @@ conditions:
       does: gets a change to 5,000 servers within ten seconds
       otherwise: A flag can't be switched off in an emergency.
       remedy: Publish a versioned snapshot that servers poll every few seconds, or stream the changes.
+      topic: aws-resilience
       words: [poll, push, stream, sse, watch, subscribe, pub sub, relay, every 5 s]
       unless: [at startup + only]
       doubts: [on deploy, redeploy]
@@ -153,5 +155,7 @@ interview:
     - { id: technology, about: [technology], question: Which technology can I use?, answer: "Build it yourself. A database, object storage and a CDN are available." }
   security: A flag changes production, so authorize changes by team and let only our servers fetch the snapshot.
   rubric:
-    - { area: api-and-data, point: "Separates the API that changes flags from the call that evaluates them." }
+    - { area: api-and-data, stage: api, point: "Separates the API that changes flags from the call that evaluates them." }
     - { area: trade-offs, point: "Restricts who may change a flag." }
+    - { area: api-and-data, stage: api, point: "Makes each change conditional on the version that the engineer last saw, so that a stale edit can't turn a flag back on after someone else turned it off." }
+    - { area: api-and-data, stage: data-model, point: "Archives a flag instead of deleting it, and never reuses its name, because a new flag with that name could turn on old code." }

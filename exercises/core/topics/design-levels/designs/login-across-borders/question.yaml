@@ -74,6 +74,7 @@ conditions:
       does: keeps each customer's data in their home region only
       otherwise: Personal data leaves the home region, which the law forbids.
       remedy: Give each region its own account database, with no replication between regions.
+      topic: partitioning
       by: [database]
       words: [home region, per region, regional, each region]
       unless: [replicated + all regions, replicated + pii]
@@ -83,6 +84,7 @@ conditions:
       does: sends a traveler's login to the home region
       otherwise: Travelers can't log in.
       remedy: Look up the home region by a keyed hash of the email address, and forward the login there.
+      topic: partitioning
       words: [directory, home region + look up, forward, proxy, router, routing, travel]
   flow:
     ask: A customer and a thief enter the same one-time code at the same instant. Walk me through the steps that accept a code.
@@ -187,5 +189,6 @@ interview:
     - { id: clients, about: [clients], question: Which clients are there?, answer: "Customers use browsers and our app, and may log in from a new device." }
   security: Keep the directory's key in a hardware security module, and keep email addresses out of the forwarding region's logs.
   rubric:
-    - { area: api-and-data, point: "Models the login as two steps, tied together by a short-lived ID." }
+    - { area: api-and-data, stage: api, point: "Models the login as two steps, tied together by a short-lived ID." }
     - { area: trade-offs, point: "Applies the residency rule to logs and backups, too." }
+    - { area: api-and-data, stage: data-model, point: "Encrypts the secret behind the one-time codes, whereas passwords and session tokens are hashed, because the server needs the secret itself to check a code." }

@@ -82,6 +82,7 @@ conditions:
       does: collects what people search for
       otherwise: Nothing knows which searches are frequent.
       remedy: Log each search to a stream or to files.
+      topic: stream-processing
       by: [queue, object store, database]
       evident: [queue]
       words: [log, event, count, frequenc]
@@ -89,6 +90,7 @@ conditions:
       does: brings a new topic into the suggestions within an hour
       otherwise: The suggestions never change, or are a day late.
       remedy: Aggregate the log and publish a new index several times an hour.
+      topic: stream-processing
       by: [server]
       words: [aggregat, build, spark, flink, map reduce, count, trending, updater]
       within: 3600
@@ -138,5 +140,5 @@ interview:
     - { id: clients, about: [clients], question: Which clients are there?, answer: "The search box is on our website and in our apps." }
   security: Suggest a search only after many different people have made it, and render it as text.
   rubric:
-    - { area: api-and-data, point: "Uses a cacheable GET whose only input is the normalized prefix." }
-    - { area: api-and-data, point: "Separates the log of searches from the read-only index that serves suggestions." }
+    - { area: api-and-data, stage: api, point: "Uses a cacheable GET whose only input is the normalized prefix." }
+    - { area: api-and-data, stage: data-model, point: "Separates the log of searches from the read-only index that serves suggestions." }

@@ -155,6 +155,8 @@ conditions:
       does: keeps the messages durably
       otherwise: A message that was confirmed is gone after a restart, and an offline device never gets it.
       remedy: Store each message in a partitioned, replicated database before confirming it.
+      topic: data-modeling
+      sameAs: history
       area: failures
       operations: [send, catch up]
       by: [database]
@@ -166,6 +168,7 @@ conditions:
       does: holds the recipient's connection
       otherwise: "Nothing can reach a device, so it has to poll: either messages are late, or five million devices flood the servers."
       remedy: Keep a WebSocket from each device to a fleet of connection servers.
+      topic: real-time-delivery
       operations: [send]
       by: [server, gateway]
       words: [persistent connection]
@@ -174,6 +177,7 @@ conditions:
       does: gets a message to the server that its recipient is connected to
       otherwise: A message only reaches people who happen to be on the sender's server.
       remedy: Keep a registry of who is connected where, or publish to a channel that the recipient's server subscribes to.
+      topic: real-time-delivery
       operations: [send]
       by: [cache, pub/sub, database, queue]
       evident: [pub/sub]
@@ -244,6 +248,8 @@ interview:
   security: Check membership on every send and read, and authenticate a WebSocket when it connects.
   cost: History grows by 88 TB a year for each copy, so move old messages to cheaper storage.
   rubric:
-    - { area: api-and-data, point: "Partitions messages by conversation, and sorts them by sequence number." }
-    - { area: api-and-data, point: "Defines how a device sends, receives, and pages through history." }
+    - { area: api-and-data, stage: data-model, point: "Partitions messages by conversation, and sorts them by sequence number." }
+    - { area: api-and-data, stage: api, point: "Defines how a device sends, receives, and pages through history." }
     - { area: trade-offs, point: "Checks that the caller is a member before it reads or writes a conversation." }
+    - { area: api-and-data, stage: api, point: "Has one sync call that lists the conversations that changed while a device was away, so that a reconnecting phone doesn't have to query each of them." }
+    - { area: api-and-data, stage: data-model, point: "Stores read receipts as one position per member and conversation, because a row per message and reader would mean 500 rows for each message in a large group." }

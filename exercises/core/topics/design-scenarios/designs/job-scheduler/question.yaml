@@ -68,7 +68,7 @@ operations:
 conditions:
   load: 14000
   requests:
-    - { name: job, share: 1, does: writes, words: [schedule, due, run, dispatch, execut] }
+    - { name: job, sameAs: run, share: 1, does: writes, words: [schedule, due, run, dispatch, execut] }
   given: { outside service: 1 s }
   goals: [done within 15 s, errors below 1%, no accepted job lost]
   failures: [{ when: a server crashes }]
@@ -136,6 +136,7 @@ conditions:
       does: keeps the jobs durably
       otherwise: A restart forgets the jobs.
       remedy: Store each job in a replicated database before confirming it.
+      topic: data-modeling
       area: failures
       operations: [job]
       by: [database]
@@ -147,12 +148,14 @@ conditions:
       does: finds the jobs that are due
       otherwise: Jobs are stored, but never started.
       remedy: Let schedulers scan an index of due times, each for its own partitions.
+      topic: data-modeling
       by: [server, cache]
       words: [due, poll, scan, dispatcher, scheduler, timer, timing wheel, sweep, watcher]
     - id: hand-over
       does: holds due jobs until a worker is free
       otherwise: A ten-minute job blocks the scheduler, and the jobs behind it start late.
       remedy: Put due jobs into a queue that a fleet of workers drains.
+      topic: messaging
       area: scaling
       operations: [job]
       by: [queue, database]
@@ -227,5 +230,7 @@ interview:
   security: Refuse addresses inside our own network (SSRF), and sign each call.
   cost: The top-of-the-hour peak sizes the fleet, so spreading those jobs saves the most.
   rubric:
-    - { area: api-and-data, point: "Separates a job's definition from its runs in the data model." }
+    - { area: api-and-data, stage: data-model, point: "Separates a job's definition from its runs in the data model." }
     - { area: trade-offs, point: "Prevents SSRF by checking the resolved IP address of every call and redirect, or with an egress proxy." }
+    - { area: api-and-data, stage: api, point: "Takes a recurring schedule with a named time zone, not a UTC time or offset, so that 7:00 stays 7:00 when daylight saving time begins or ends." }
+    - { area: api-and-data, stage: data-model, point: "Moves finished runs to a separate history table, so that the table of pending work stays small while 30 days of outcomes accumulate." }

@@ -139,6 +139,7 @@ conditions:
       does: keeps the ledger durably
       otherwise: A restart loses money.
       remedy: Keep the ledger in a replicated, transactional database.
+      topic: data-modeling
       area: failures
       operations: [transfer, balance]
       by: [database]
@@ -150,6 +151,7 @@ conditions:
       does: can show any account's balance on any day of the last ten years
       otherwise: Auditors get today's balances and nothing else.
       remedy: "Never change an entry: append to a journal, and add daily snapshots."
+      topic: event-sourcing
       words: [entries, journal, append, immutable, snapshot, archive, warehouse, event store, history, audit log, audit trail, "10 years"]
       unless: [current balance + only]
       doubts: [in place, overwrit]
@@ -222,6 +224,8 @@ interview:
   security: Check that the caller owns the paying account. No database role may update or delete entries.
   cost: Old entries are nearly all of the data, so move past years to cheaper storage.
   rubric:
-    - { area: api-and-data, point: "Stores amounts as integers in the smallest unit, never as floating-point numbers." }
-    - { area: api-and-data, point: "Pages through an account's entries with a cursor." }
+    - { area: api-and-data, stage: data-model, point: "Stores amounts as integers in the smallest unit, never as floating-point numbers." }
+    - { area: api-and-data, stage: api, point: "Pages through an account's entries with a cursor." }
     - { area: trade-offs, point: "Says who may move money from an account, and what keeps insiders from changing entries." }
+    - { area: api-and-data, stage: api, point: "Requires a transfer's amount to be positive, because a negative amount would let the sender pull money out of someone else's account." }
+    - { area: api-and-data, stage: data-model, point: "Models a deposit as a transfer from an internal settlement account that may go negative, so that the books still balance when money enters the system." }

@@ -132,6 +132,8 @@ conditions:
       does: keeps the posts durably
       otherwise: A restart loses posts.
       remedy: Keep the posts in a partitioned, replicated database.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [post]
       by: [database]
@@ -142,6 +144,7 @@ conditions:
       does: knows who follows whom
       otherwise: Nothing can tell whose feed a post belongs in.
       remedy: Keep the follower graph in a store that can list both directions.
+      topic: data-modeling
       by: [database, cache]
       words: [follow*, graph, social, friend]
     - id: precompute
@@ -227,6 +230,7 @@ interview:
   security: Filter blocked accounts and deleted posts when the feed is read.
   cost: Memory for the feeds is the main cost, so keep only IDs, and only for active readers.
   rubric:
-    - { area: api-and-data, point: "Pages the feed with a cursor, because new posts would shift an offset." }
-    - { area: api-and-data, point: "Stores follows so that both an account's followers and its followees can be listed." }
+    - { area: api-and-data, stage: api, point: "Pages the feed with a cursor, because new posts would shift an offset." }
+    - { area: api-and-data, stage: data-model, point: "Stores follows so that both an account's followers and its followees can be listed." }
     - { area: failures, point: "Feeds the fan-out from an outbox or a change stream, so that a crash between the database and the queue loses no post." }
+    - { area: api-and-data, stage: data-model, point: "Splits a large account's follower list into buckets, so that the 30 million rows of the most popular account don't land in one partition." }

@@ -129,6 +129,7 @@ conditions:
       does: holds notifications durably until a provider takes them
       otherwise: A campaign arrives far faster than the provider sends, and whatever is waiting in memory is lost in a crash.
       remedy: Put notifications into a durable queue, and let workers send them.
+      topic: messaging
       area: failures
       operations: [sign-in code, campaign]
       by: [queue, database]
@@ -139,6 +140,7 @@ conditions:
       does: delivers to phones and mailboxes
       otherwise: Nothing ever leaves the system.
       remedy: Call the push, email and SMS providers from workers.
+      topic: messaging
       operations: [sign-in code, campaign]
       by: [outside service, server]
       evident: [outside service]
@@ -147,6 +149,7 @@ conditions:
       does: checks whether a customer has unsubscribed
       otherwise: Customers get marketing after they have opted out.
       remedy: Check the customer's preferences just before sending.
+      topic: data-modeling
       by: [database, cache]
       words: [preference, prefs, unsubscri*, opt out, opt in, consent, suppress]
 mistakes:
@@ -225,5 +228,8 @@ interview:
   security: Authorize which team may send which type, and keep sign-in codes out of logs.
   cost: Text messages cost far more than email or push, so reserve them for urgent notifications.
   rubric:
-    - { area: api-and-data, point: "Makes the API asynchronous: it returns an ID, and callers look up the status." }
+    - { area: api-and-data, stage: api, point: "Makes the API asynchronous: it returns an ID, and callers look up the status." }
     - { area: trade-offs, point: "Restricts who may send urgent notifications, or how many one customer can get." }
+    - { area: api-and-data, stage: api, point: "Accepts a campaign as one call that names a customer segment, so that marketing can track or cancel it as a whole instead of making 5 million calls." }
+    - { area: api-and-data, stage: data-model, point: "Keys preferences by customer, notification type and channel, so that unsubscribing from marketing email doesn't also block order confirmations or sign-in codes." }
+    - { area: api-and-data, stage: data-model, point: "Keeps a suppression list of addresses that hard-bounced or reported spam, apart from preferences, because sending to them hurts the store's sender reputation." }

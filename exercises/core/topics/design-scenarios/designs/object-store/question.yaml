@@ -88,6 +88,8 @@ conditions:
       does: keeps the names of the files, and where their contents are
       otherwise: Nothing can find a file, or list files by prefix.
       remedy: Keep the metadata in a replicated database, sorted and partitioned by name.
+      topic: s3-inside
+      sameAs: tables
       operations: [download, upload]
       by: [database]
       words: [metadata, name, index, catalog, namespace]
@@ -97,6 +99,7 @@ conditions:
       does: keeps the 10 PB of contents
       otherwise: There is no storage for 10 PB of contents.
       remedy: Keep the contents on a fleet of storage nodes, separate from the metadata.
+      topic: s3-inside
       area: scaling
       operations: [download, upload]
       by: [object store, database, server]
@@ -107,6 +110,7 @@ conditions:
       does: keeps a file readable after a data center and another disk are lost
       otherwise: A fire and one disk failure are enough to lose files.
       remedy: Keep a copy in each of the three data centers, or erasure-code with enough parity fragments in the other two.
+      topic: s3-scale
       area: failures
       words: [erasure, reed solomon, "3 copies", three copies, "3 replicas", "3 x repl", "3 dc", three data center, "3 data center", each dc, per dc, dc 3, dc c]
       unless: ["2 copies", two copies, "2 x repl", single data center, "6 3"]
@@ -116,6 +120,7 @@ conditions:
       does: rebuilds what was on a dead disk
       otherwise: Disks fail every few weeks, and redundancy erodes until files are lost.
       remedy: Scrub the disks, and rebuild missing fragments in the background.
+      topic: s3-scale
       area: failures
       by: [server]
       words: [repair, scrub, rebuild, re repl*, heal, reconstruct]
@@ -220,5 +225,7 @@ interview:
   security: Authorize every request, share through signed URLs that expire, and encrypt at rest.
   cost: Erasure coding stores 1.7 bytes for each byte instead of 3, which saves about 640 disks.
   rubric:
-    - { area: api-and-data, point: "Lists names in pages with a cursor, from an index that is sorted by name." }
+    - { area: api-and-data, stage: api, point: "Lists names in pages with a cursor, from an index that is sorted by name." }
     - { area: trade-offs, point: "Says how access to a file is authorized, for example with signed URLs." }
+    - { area: api-and-data, stage: api, point: "Takes the client's checksum with each upload, and verifies it before confirming, so that bytes damaged in transit never become the stored file." }
+    - { area: api-and-data, stage: data-model, point: "Has files point to blocks, and maps blocks to disks in a separate table, so that replacing a failed disk doesn't rewrite millions of file rows." }

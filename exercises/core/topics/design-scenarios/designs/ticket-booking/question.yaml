@@ -141,6 +141,8 @@ conditions:
       does: keeps the seats and orders durably
       otherwise: A restart forgets which seats are sold, and they're sold again.
       remedy: Keep seats, holds and orders in a replicated, transactional database.
+      topic: data-modeling
+      sameAs: orders
       area: failures
       operations: [hold, pay]
       by: [database]
@@ -151,12 +153,15 @@ conditions:
       does: frees a seat that isn't paid for within five minutes
       otherwise: Abandoned holds keep seats off the market for good.
       remedy: Store an expiry time with each hold, and treat an expired hold as free.
+      topic: saga
       words: [expiry, "5 min", five min*, held until]
       unless: [never expir]
     - id: charge
       does: takes the payment
       otherwise: Nobody ever pays for a seat.
       remedy: Call a payment provider once the seat is held.
+      topic: idempotency
+      sameAs: provider
       operations: [pay]
       by: [outside service, server]
       evident: [outside service]
@@ -236,6 +241,8 @@ interview:
     - { id: privacy, about: [privacy, security], question: Are there compliance requirements?, words: [card data, credit card], answer: "Card numbers go straight to the provider, and we never store them." }
   security: Sign the waiting room's admission tokens and bind them to an account. Card numbers go only to the provider.
   rubric:
-    - { area: api-and-data, point: "Separates holding a seat from paying for it in the API, and returns a conflict for a taken seat." }
-    - { area: api-and-data, point: "Models each seat as one row with its state, holder and expiry." }
+    - { area: api-and-data, stage: api, point: "Separates holding a seat from paying for it in the API, and returns a conflict for a taken seat." }
+    - { area: api-and-data, stage: data-model, point: "Models each seat as one row with its state, holder and expiry." }
     - { area: trade-offs, point: "Says how bots are kept from skipping the line or hoarding seats." }
+    - { area: api-and-data, stage: api, point: "Serves seat availability from its own endpoint, apart from the layout and prices, so that 200,000 people poll only the small part that changes." }
+    - { area: api-and-data, stage: data-model, point: "Puts a unique constraint on the hold in the orders table, excluding declined orders, because an idempotency key alone doesn't stop a second browser tab from paying." }

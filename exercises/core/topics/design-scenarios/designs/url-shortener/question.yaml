@@ -63,7 +63,7 @@ conditions:
   load: 10000
   requests:
     - { name: redirect, share: 100, does: reads, size: 500, words: [GET, resolve, look up, read, visit] }
-    - { name: create, share: 1, does: writes, size: 500, words: [POST, shorten, write, new, key gen*, id gen] }
+    - { name: create, sameAs: shorten a URL, share: 1, does: writes, size: 500, words: [POST, shorten, write, new, key gen*, id gen] }
   goals: ['p99 of "redirect" below 50 ms', errors below 1%]
   failures:
     - { when: a store crashes, meanwhile: ['errors of "redirect" below 1%'] }
@@ -73,6 +73,8 @@ conditions:
       does: keeps the links durably
       otherwise: A restart loses links, and they are meant to last forever.
       remedy: Keep each code and its URL in a replicated database, with a cache only in front of it.
+      topic: data-modeling
+      sameAs: tables
       area: failures
       operations: [redirect, create]
       by: [database, object store]
@@ -83,6 +85,7 @@ conditions:
       does: answers redirects on the visitor's own continent
       otherwise: One of the two continents waits for a round trip across the Atlantic, which alone takes more than 50 ms.
       remedy: Run the service with a copy of the links on both continents, or cache redirects at the edge.
+      topic: files-and-edge
       area: scaling
       operations: [redirect]
       by: [cdn, server, database, cache]
@@ -178,6 +181,8 @@ interview:
   security: Rate-limit creation by account, check new URLs against a list of malicious sites, and limit 404s by client so that codes can't be enumerated.
   cost: The CDN's requests cost more than everything else, because the data is small.
   rubric:
-    - { area: api-and-data, point: "Defines an endpoint that creates a link and one that redirects, with their status codes." }
-    - { area: api-and-data, point: "Makes the code the key of the links table, because every redirect looks up one code." }
+    - { area: api-and-data, stage: api, point: "Defines an endpoint that creates a link and one that redirects, with their status codes." }
+    - { area: api-and-data, stage: data-model, point: "Makes the code the key of the links table, because every redirect looks up one code." }
     - { area: trade-offs, point: "Says how abuse is limited, such as spam links or guessing codes." }
+    - { area: api-and-data, stage: api, point: "Takes an idempotency key when creating a link, because the URL alone can't distinguish a retry from someone shortening the same URL again on purpose." }
+    - { area: api-and-data, stage: data-model, point: "Keeps click counts in a separate table instead of a counter on the link's row, so that a redirect never has to update that row." }
