@@ -17,6 +17,8 @@ export interface Row extends ComparedRow {
   /** The index of its point in the rubric of a question. */
   readonly point?: { readonly asked: Asked; readonly index: number };
   readonly topic?: string | undefined;
+  /** Whether a guided round holds it back until after the challenges, whatever its stage. */
+  readonly answersChallenge?: boolean;
 }
 
 interface Group extends Comparison {
@@ -49,8 +51,12 @@ export function listComparisons(interview: Interview): Comparison[] {
 
 /** What a guided round compares after a stage. The jobs and the design's points would answer the challenges. */
 export function listComparisonsAfter(stage: Stage, interview: Interview): Comparison[] {
-  const isDue = ({ after }: Group): boolean => (interview.stages!.isNote(after) ? 'design' : after) === stage;
-  return listGroups(interview).filter(isDue).map(toComparison);
+  const dueAfter = ({ after }: Group, row: Row): Stage =>
+    row.answersChallenge ? 'deep-dives' : interview.stages!.isNote(after) ? 'design' : after;
+  return listGroups(interview)
+    .map((group) => ({ ...group, rows: group.rows.filter((row) => dueAfter(group, row) === stage) }))
+    .filter(({ rows }) => rows.length > 0)
+    .map(toComparison);
 }
 
 /** The points of the shown question that no comparison has. */
@@ -145,9 +151,11 @@ function listGroups(interview: Interview): Group[] {
   const designing = essential.map(({ row }) => row).filter((row) => ![...asking, ...estimating].includes(row));
   // The guide's points follow the question's own.
   const guide = stages.question.interview?.rubric ?? [];
-  const staged = NOTE_STAGES.map((stage) =>
-    rows.slice(rows.length - guide.length).filter((_, index) => guide[index]!.stage === stage),
-  );
+  const ofGuide = guide.map(({ answersChallenge = false }, index) => ({
+    ...rows.at(index - guide.length)!,
+    answersChallenge,
+  }));
+  const staged = NOTE_STAGES.map((stage) => ofGuide.filter((_, index) => guide[index]!.stage === stage));
   const isCrowded = essential.length + staged.flat().length > ENOUGH_ROWS;
   const ofNotes = NOTE_STAGES.map((stage, index) =>
     group(stage, staged[index]!.slice(isCrowded ? -1 : -2), { look: 'code' }),

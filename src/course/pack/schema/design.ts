@@ -222,6 +222,9 @@ export const InterviewGuide = v.strictObject({
         stage: v.exactOptional(
           v.pipe(v.picklist(NOTE_STAGES), v.description('The stage whose note the review shows beside the point.')),
         ),
+        answersChallenge: v.exactOptional(
+          v.pipe(v.boolean(), v.description('Whether a guided round shows the point only after the challenges.')),
+        ),
       }),
       "Points on the API, the data model, security and cost, which follow the question's own in a round with stages.",
       0,

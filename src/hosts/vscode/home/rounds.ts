@@ -65,7 +65,8 @@ function design(vscode: VsCode, candidate: Candidate): Row | undefined {
 function noteOnMock(vscode: VsCode, { past, progress, reviewOf }: Candidate, mock: PastInterview): Note {
   const { l10n } = vscode;
   const summary = l10n.t('Last: {0}', summaryInWords(vscode, mock, past, progress));
-  return [`${summary}. `, { label: l10n.t('Review'), action: reviewOf(mock) }];
+  // A headline may end with a quoted question.
+  return [/[.?]”$/.test(summary) ? `${summary} ` : `${summary}. `, { label: l10n.t('Review'), action: reviewOf(mock) }];
 }
 
 function drills(vscode: VsCode, candidate: Candidate): Row | undefined {

@@ -164,6 +164,12 @@ describe("the review's comparison", () => {
     assert.equal(rows().filter(({ mark }) => mark === 'differs').length, 5);
   });
 
+  it('holds back a point that would answer a challenge in a guided round', async () => {
+    const guide = STAGED.with(0, STAGED[0].replace('point:', 'answersChallenge: true, point:'));
+    const { feedback } = await play({ mode: 'guided', guide });
+    assert.deepEqual([feedback.design[0], feedback['deep-dives'].at(-1)], ['My api | api 1', 'My api | api 0']);
+  });
+
   it('stands under a headline about the key questions if nothing else went wrong', async () =>
     assert.equal((await play({ asks: false })).report().summary, "You didn't ask the key question."));
 });

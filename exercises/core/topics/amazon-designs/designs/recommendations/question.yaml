@@ -132,7 +132,7 @@ interview:
   security: Browsing history is personal data, so a deletion has to reach the activity store and the lake. Filter bots out before training.
   cost: Ranking dominates, and grows with the number of candidates. That number is also the first thing to lower under load.
   rubric:
-    - { area: api-and-data, stage: data-model, point: "Stores recent activity by shopper and candidates by product or customer, so that serving reads by key." }
+    - { area: api-and-data, stage: data-model, answersChallenge: true, point: "Stores recent activity by shopper and candidates by product or customer, so that serving reads by key." }
     - { area: failures, point: "Versions the models, so that a bad one can be rolled back." }
     - { area: api-and-data, stage: api, point: "Returns a request ID with the recommendations, and has click events send it back, so that training can join each click to the impression that caused it." }
     - { area: api-and-data, stage: data-model, point: "Records an opt-out and the time of a history deletion on the shopper's row, so that serving can honor both before the old events are purged." }

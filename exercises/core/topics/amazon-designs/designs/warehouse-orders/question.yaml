@@ -251,7 +251,7 @@ interview:
   security: Each warehouse authenticates with its own certificate, and may change only its own stock. Every change is logged for audits.
   cost: An extra parcel costs far more than an order's share of the servers, so the choice of warehouse matters most.
   rubric:
-    - { area: api-and-data, stage: data-model, point: "Keys the stock by product and warehouse, and separates units on hand from reserved units." }
+    - { area: api-and-data, stage: data-model, answersChallenge: true, point: "Keys the stock by product and warehouse, and separates units on hand from reserved units." }
     - { area: failures, point: "Releases the reservations of an order that crashed halfway." }
     - { area: api-and-data, stage: api, point: "Makes canceling an order an asynchronous request that can still be refused, because only the warehouse knows whether the items have already been picked." }
     - { area: api-and-data, stage: data-model, point: "Models shipments apart from the order, one per warehouse and each with its own state, because the parts of a split order are picked and shipped independently." }

@@ -176,6 +176,6 @@ interview:
     - { id: auth, about: [auth, security], question: Is authentication part of it?, answer: "Only a team's members may change or silence its rules." }
   security: Record who changed or silenced a rule, because a silence can hide an outage.
   rubric:
-    - { area: api-and-data, stage: data-model, point: "Gives an alert a stable identity, such as its rule and labels." }
+    - { area: api-and-data, stage: data-model, answersChallenge: true, point: "Gives an alert a stable identity, such as its rule and labels." }
     - { area: api-and-data, stage: api, point: "Defines a rule with its owner, its condition and how long that has to hold." }
     - { area: api-and-data, stage: data-model, point: "Keeps the history as a separate log of events by team and time, apart from the alerts' current state, so that a page never waits for that write." }

@@ -226,6 +226,6 @@ interview:
   security: Check the role on every change, and close the connection when access is revoked.
   cost: The log grows by about 6.5 TB a day at the peak rate, so compact old changes into snapshots.
   rubric:
-    - { area: api-and-data, stage: data-model, point: "Keys the log of changes by document and version." }
+    - { area: api-and-data, stage: data-model, answersChallenge: true, point: "Keys the log of changes by document and version." }
     - { area: trade-offs, point: "Checks who may read or edit a document, also on a connection that is already open." }
     - { area: api-and-data, stage: api, point: "Sends cursor positions as their own message type, without acknowledgments, so that the server can drop them under load without ever dropping an edit." }

@@ -212,7 +212,7 @@ interview:
   security: Knowing a hash must not grant access to a chunk, so scope chunks to their owner.
   cost: Storage dominates. Versions share their unchanged chunks, and old chunks move to a colder tier.
   rubric:
-    - { area: api-and-data, stage: data-model, point: "Partitions the metadata by user, so that one cursor covers all of their changes." }
+    - { area: api-and-data, stage: data-model, answersChallenge: true, point: "Partitions the metadata by user, so that one cursor covers all of their changes." }
     - { area: trade-offs, point: "Keeps a user from fetching another user's chunk by its hash." }
     - { area: api-and-data, stage: api, point: "Addresses a file by a stable ID and treats its path as a field, so that a rename or a move is one small call that uploads nothing." }
     - { area: api-and-data, stage: data-model, point: "Makes the path unique among a user's current files, so that two devices that create the same path can't end up with two files under one name." }

@@ -279,7 +279,7 @@ interview:
     - { id: regions, about: [regions], question: Which regions does it run in?, answer: "The sale runs in one country, from one region." }
   security: Require an account, rate-limit by account and address, and take the price from the server.
   rubric:
-    - { area: api-and-data, stage: api, point: "Makes reserving idempotent, so that repeated clicks take only one console." }
+    - { area: api-and-data, stage: api, answersChallenge: true, point: "Makes reserving idempotent, so that repeated clicks take only one console." }
     - { area: trade-offs, point: "Limits what one buyer or bot can take." }
     - { area: api-and-data, stage: api, point: "Accepts an order with a 202 and lets the client poll for the outcome, so that no request stays open waiting for the payment service during the spike." }
     - { area: api-and-data, stage: data-model, point: "Allows only one order per reservation, not counting declined ones, so that two tabs can't both pay, but the buyer can still try another card." }

@@ -248,7 +248,7 @@ interview:
   security: Check membership on every send and read, and authenticate a WebSocket when it connects.
   cost: History grows by 88 TB a year for each copy, so move old messages to cheaper storage.
   rubric:
-    - { area: api-and-data, stage: data-model, point: "Partitions messages by conversation, and sorts them by sequence number." }
+    - { area: api-and-data, stage: data-model, answersChallenge: true, point: "Partitions messages by conversation, and sorts them by sequence number." }
     - { area: api-and-data, stage: api, point: "Defines how a device sends, receives, and pages through history." }
     - { area: trade-offs, point: "Checks that the caller is a member before it reads or writes a conversation." }
     - { area: api-and-data, stage: api, point: "Has one sync call that lists the conversations that changed while a device was away, so that a reconnecting phone doesn't have to query each of them." }

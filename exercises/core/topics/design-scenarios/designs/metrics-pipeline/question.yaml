@@ -174,7 +174,7 @@ interview:
     - { id: technology, about: [technology], question: Which technology can I use?, answer: "You may use an existing stream and time-series store, but explain how they scale." }
   cost: The year of rollups takes three times the space of the detailed data.
   rubric:
-    - { area: api-and-data, stage: data-model, point: "Identifies a series by its metric name and labels, and partitions by series rather than by time." }
+    - { area: api-and-data, stage: data-model, answersChallenge: true, point: "Identifies a series by its metric name and labels, and partitions by series rather than by time." }
     - { area: api-and-data, stage: api, point: "Defines a query by metric, labels, time range and step." }
     - { area: api-and-data, stage: api, point: "Has the agent put the time of measurement in each report, so that late samples land in the right place and resent ones can be dropped as duplicates." }
     - { area: api-and-data, stage: data-model, point: "Stores counters as cumulative totals instead of increments per interval, so that a lost sample reduces the resolution but doesn't lose any counts." }

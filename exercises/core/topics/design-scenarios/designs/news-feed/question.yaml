@@ -230,7 +230,7 @@ interview:
   security: Filter blocked accounts and deleted posts when the feed is read.
   cost: Memory for the feeds is the main cost, so keep only IDs, and only for active readers.
   rubric:
-    - { area: api-and-data, stage: api, point: "Pages the feed with a cursor, because new posts would shift an offset." }
+    - { area: api-and-data, stage: api, answersChallenge: true, point: "Pages the feed with a cursor, because new posts would shift an offset." }
     - { area: api-and-data, stage: data-model, point: "Stores follows so that both an account's followers and its followees can be listed." }
     - { area: failures, point: "Feeds the fan-out from an outbox or a change stream, so that a crash between the database and the queue loses no post." }
     - { area: api-and-data, stage: data-model, point: "Splits a large account's follower list into buckets, so that the 30 million rows of the most popular account don't land in one partition." }

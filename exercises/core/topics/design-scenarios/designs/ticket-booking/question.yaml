@@ -242,7 +242,7 @@ interview:
   security: Sign the waiting room's admission tokens and bind them to an account. Card numbers go only to the provider.
   rubric:
     - { area: api-and-data, stage: api, point: "Separates holding a seat from paying for it in the API, and returns a conflict for a taken seat." }
-    - { area: api-and-data, stage: data-model, point: "Models each seat as one row with its state, holder and expiry." }
+    - { area: api-and-data, stage: data-model, answersChallenge: true, point: "Models each seat as one row with its state, holder and expiry." }
     - { area: trade-offs, point: "Says how bots are kept from skipping the line or hoarding seats." }
     - { area: api-and-data, stage: api, point: "Serves seat availability from its own endpoint, apart from the layout and prices, so that 200,000 people poll only the small part that changes." }
     - { area: api-and-data, stage: data-model, point: "Puts a unique constraint on the hold in the orders table, excluding declined orders, because an idempotency key alone doesn't stop a second browser tab from paying." }

@@ -159,7 +159,7 @@ interview:
     - { id: latency, about: [latency], question: How fast does it have to be?, answer: "Placing an order has to stay under 500 ms at p99 during the change." }
   security: Numbers and aliases are guessable, so always check that the order belongs to the caller.
   rubric:
-    - { area: api-and-data, stage: api, point: "Versions the API and the partners' files, instead of changing a field's type in place." }
+    - { area: api-and-data, stage: api, answersChallenge: true, point: "Versions the API and the partners' files, instead of changing a field's type in place." }
     - { area: api-and-data, stage: data-model, point: "Widens every column that refers to an order, not only the primary key." }
     - { area: api-and-data, stage: api, point: "Sends the new order number as an opaque string, so that clients stop depending on its size and JavaScript doesn't lose precision above 53 bits." }
     - { area: api-and-data, stage: data-model, point: "Keeps a database sequence instead of switching to UUIDs or Snowflake IDs, because existing code expects digits and 14 orders a second need no distributed generator." }
