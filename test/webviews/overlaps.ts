@@ -8,7 +8,7 @@ export async function expectNothingOverlaps(page: Page, when: string): Promise<v
 }
 
 /** Finds the texts and controls that overlap or are cut off. It runs in the page. */
-async function findOverlaps(): Promise<readonly string[]> {
+export async function findOverlaps(): Promise<readonly string[]> {
   // Elements whose size depends on others are drawn a frame later.
   for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
   // Nodes glide to their new places.

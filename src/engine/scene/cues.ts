@@ -78,7 +78,7 @@ function findClick(solution: readonly Statement[], from: number): number {
  * Whether the learner has made the cue's click. A fault counts on any node, because a hint may leave the choice to the
  * learner.
  */
-function isMade<Message>({ action, nodes, made }: Cue, { events: [event] }: Moment<Message>): boolean {
+function isMade<Message>({ action, nodes, made }: Cue, { events: [event], nodes: all }: Moment<Message>): boolean {
   if (!action || !event) return false;
   if (action.kind === 'fire') return event.kind === 'timer' && event.payload === action.timer;
   if (event.kind !== action.kind) return false;
@@ -86,6 +86,8 @@ function isMade<Message>({ action, nodes, made }: Cue, { events: [event] }: Mome
   // A client counts its values up, so the same request has another number the second time.
   const withoutNumbers = (command: unknown): string => String(command).replaceAll(/\d+/g, '');
   if (action.kind === 'command') return isAt(nodes) && withoutNumbers(event.payload) === withoutNumbers(action.command);
+  // One crashed node isn't a failed zone.
+  if (action.kind === 'crash' && all.filter(({ status }) => status === 'crashed').length < nodes.length) return false;
   // One click on a zone takes a step for each of its nodes.
   return !(made?.action?.kind === action.kind && made.nodes.length > 1 && isAt(made.nodes));
 }

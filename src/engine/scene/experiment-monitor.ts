@@ -21,13 +21,15 @@ export interface Finding {
   readonly step: number;
   readonly time: Micros;
   readonly nodes: readonly NodeId[];
+  /** The step since which the claim has held, if it had to last. */
+  readonly began?: number;
 }
 
 interface Attempt {
   /** The names at the start, and after each milestone that has been reached. */
   readonly scopes: readonly Scope[];
-  /** The time since which the experiment's goal has held. */
-  readonly since?: Micros;
+  /** The step since which the experiment's goal has held. */
+  readonly since?: Pick<Finding, 'step' | 'time'>;
   readonly finding?: Finding;
 }
 
@@ -172,9 +174,10 @@ export class ExperimentMonitor<Message> implements Monitor<Message> {
     const scope = scopes[milestones.length];
     const nodes = scope && this.winnersOf(experiment, moment, scope);
     if (!nodes) return { scopes };
-    const { since = now } = attempt;
-    if (now - since < lasting) return { scopes, since };
-    return { scopes, finding: { step, time: now, nodes: experiment.nodes.length > 0 ? experiment.nodes : nodes } };
+    const { since = { step, time: now } } = attempt;
+    if (now - since.time < lasting) return { scopes, since };
+    const marked = experiment.nodes.length > 0 ? experiment.nodes : nodes;
+    return { scopes, finding: { step, time: now, nodes: marked, ...(lasting > 0 && { began: since.step }) } };
   }
 
   /** A violation is marked at the node whose step has shown it. */

@@ -18,7 +18,19 @@ import { withReason } from './describe.ts';
 import { resolveNodes, evaluateTerm } from './expressions.ts';
 import type { SceneFailure } from './failure.ts';
 import { ask, nameOf, type Answer as Asked, type Moment } from './moment.ts';
-import type { Answer, Claim, Condition, NodeSet, Plot, Scene, SceneAction, Statement, Term, Value } from './scene.ts';
+import {
+  storySwitchOf,
+  type Answer,
+  type Claim,
+  type Condition,
+  type NodeSet,
+  type Plot,
+  type Scene,
+  type SceneAction,
+  type Statement,
+  type Term,
+  type Value,
+} from './scene.ts';
 import { actualValues, valuesOfEvents } from './actual-values.ts';
 import type { SceneState, Scope } from './state.ts';
 import { Progressing, type Director } from './strands.ts';
@@ -27,9 +39,10 @@ import type { Command, Stage } from './vocabulary.ts';
 
 /** Something the scene told the reader, and when. */
 export type Remark = { readonly step: number; readonly time: Micros } & (
-  | { readonly kind: 'say'; readonly text: string }
+  | { readonly kind: 'say'; readonly text: string; readonly hidesStory?: true }
   | {
       readonly kind: 'ask';
+      readonly hidesStory?: true;
       readonly question: string;
       readonly answers: readonly Answer[];
       readonly explanation: string;
@@ -219,15 +232,16 @@ export class SceneRun<Message> implements Director {
     return resolveNodes(set, this.state(), scope);
   }
 
-  say(text: string, scope: Scope): void {
-    this.remarks.push({ ...this.here(), kind: 'say', text: this.filled(text, scope) });
+  say(said: Parameters<Director['say']>[0], scope: Scope): void {
+    this.remarks.push({ ...this.here(), kind: 'say', text: this.filled(said.text, scope), ...storySwitchOf(said) });
   }
 
-  ask({ question, answers, explanation }: Parameters<Director['ask']>[0], scope: Scope): void {
+  ask({ question, answers, explanation, ...asked }: Parameters<Director['ask']>[0], scope: Scope): void {
     const filled = (text: string): string => this.filled(text, scope);
     this.remarks.push({
       ...this.here(),
       kind: 'ask',
+      ...storySwitchOf(asked),
       question: filled(question),
       answers: answers.map((answer) => ({ ...answer, text: filled(answer.text) })),
       explanation: filled(explanation),

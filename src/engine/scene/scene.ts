@@ -253,9 +253,10 @@ export type Statement =
   | Branching
   /** Gives a name to the nodes that are in the set now. */
   | ({ readonly kind: 'name' } & Naming)
-  | { readonly kind: 'say'; readonly text: string }
+  | { readonly kind: 'say'; readonly text: string; readonly hidesStory?: true }
   | {
       readonly kind: 'ask';
+      readonly hidesStory?: true;
       readonly question: string;
       readonly answers: readonly Answer[];
       readonly explanation: string;
@@ -411,4 +412,13 @@ export interface Claim {
     | { readonly kind: 'leads to'; readonly cause: Condition; readonly effect: Condition; readonly within: Micros }
     /** A scene must satisfy all properties of its simulation, except those that it expects to be violated. */
     | { readonly kind: 'violated'; readonly property: string };
+}
+
+/** A `say` or an `ask` can hide the numbered arrows of the latest operation, if its page is about something else. */
+export interface StorySwitch {
+  readonly hidesStory?: boolean;
+}
+
+export function storySwitchOf({ hidesStory }: StorySwitch): { readonly hidesStory?: true } {
+  return hidesStory ? { hidesStory } : {};
 }

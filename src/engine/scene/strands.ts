@@ -20,7 +20,7 @@ export interface Director {
   act(action: SceneAction, scope: Scope): void;
   nodesIn(set: NodeSet, scope: Scope): readonly NodeId[];
   /** Texts may name nodes, as in "{L} is the leader." */
-  say(text: string, scope: Scope): void;
+  say(said: Extract<Statement, { readonly kind: 'say' }>, scope: Scope): void;
   ask(asked: Question, scope: Scope): void;
 }
 
@@ -188,7 +188,7 @@ function* runBlock(statements: readonly Statement[], director: Director, scope: 
         scope.set(statement.name, director.nodesIn(statement.nodes, scope));
         break;
       case 'say':
-        director.say(statement.text, scope);
+        director.say(statement, scope);
         break;
       case 'ask':
         director.ask(statement, scope);

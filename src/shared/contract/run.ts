@@ -312,11 +312,15 @@ export const EventFound = v.union([
 ]);
 export type EventFound = v.InferOutput<typeof EventFound>;
 
+/** Whether the picture leaves out the numbered arrows of the latest operation at this moment. */
+const hidesStory = v.exactOptional(v.literal(true));
+
 /** Something that a scenario says or asks at some moment of its run. */
 export const Told = v.variant('kind', [
-  v.object({ kind: v.literal('say'), text: v.string() }),
+  v.object({ kind: v.literal('say'), text: v.string(), hidesStory }),
   v.object({
     kind: v.literal('ask'),
+    hidesStory,
     question: v.string(),
     answers: v.array(v.object({ text: v.string(), isRight: v.boolean() })),
     explanation: v.string(),

@@ -12,7 +12,7 @@ import { PlayInput, PlayView, Ruling } from './playground.ts';
 import type { PanelContract } from './protocol.ts';
 import { SearchJob, SearchOrder } from './search.ts';
 import { Picture, SpaceTimePage, SpaceTimeRequest } from './space-time.ts';
-import { Sentence, Telling } from './steps.ts';
+import { Telling } from './steps.ts';
 import { MainView } from './views/main-view.ts';
 import { Story } from './views/network.ts';
 import {
@@ -62,8 +62,6 @@ export const TwinView = v.object({
   /** The titles of its violations so far. */
   broken: v.array(v.string()),
   messages: v.array(MessageView),
-  /** Its sentence, which is told where this side proves an experiment. */
-  sentence: v.exactOptional(Sentence),
 });
 export type TwinView = v.InferOutput<typeof TwinView>;
 

@@ -1,10 +1,11 @@
 /** What a simulator adds to the controls of its scene. Times are in microseconds. */
 import * as v from 'valibot';
 import { OnwardLink } from './next-step.ts';
+import { Sentence } from './steps.ts';
 
 /** The next click of an experiment's task. */
 export const CueView = v.object({
-  target: v.picklist(['node', 'gap', 'message', 'control']),
+  target: v.picklist(['node', 'zone', 'gap', 'message', 'control']),
   /**
    * The ids of the click's targets, any of which will do. A gap has the nodes on one of its sides, or none if it is the
    * one to heal.
@@ -24,6 +25,8 @@ const FindingView = v.object({
   step: v.nullable(v.number()),
   nodes: v.array(v.number()),
   isOnTwin: v.boolean(),
+  /** What has proved the experiment. It is only set while the cursor is at that moment. */
+  sentence: v.exactOptional(Sentence),
 });
 
 /** The target of a seek to a finding. */

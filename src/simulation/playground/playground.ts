@@ -345,8 +345,7 @@ function computeRunKey({ branch, parameters }: SimulationView): string {
 }
 
 /** Keeps what the other side of a comparison shows. A scene with controls always has a main view, so `main` is set. */
-function toTwinView({ main, nodes, elements, cuts, violations, cursor, messages, telling }: SimulationView): TwinView {
-  const sentence = telling?.isRoutine ? telling.latest : telling?.now;
+function toTwinView({ main, nodes, elements, cuts, violations, cursor, messages }: SimulationView): TwinView {
   return {
     main: main!,
     nodes,
@@ -354,6 +353,5 @@ function toTwinView({ main, nodes, elements, cuts, violations, cursor, messages,
     cuts,
     broken: violations.filter(({ step }) => step <= cursor.step).map(({ title }) => title),
     messages,
-    ...(sentence && { sentence }),
   };
 }

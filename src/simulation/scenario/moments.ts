@@ -6,7 +6,7 @@ import type { SceneFailure } from '../../engine/scene/failure.ts';
 import type { Moment, SceneView, Told } from '../../shared/contract/simulation.ts';
 import { reasonFor } from '../../engine/scene/describe.ts';
 import type { Remark, SceneRun } from '../../engine/scene/scene-run.ts';
-import type { Scene } from '../../engine/scene/scene.ts';
+import { storySwitchOf, type Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { TraceView } from '../../engine/sim/trace.ts';
 
@@ -60,10 +60,16 @@ function lastStart(trace: TraceView): number {
 function tell(each: Remark | SceneFailure): Told {
   switch (each.kind) {
     case 'say':
-      return { kind: 'say', text: each.text };
+      return { kind: 'say', text: each.text, ...storySwitchOf(each) };
     case 'ask': {
       const { question, answers, explanation } = each;
-      return { kind: 'ask', question, answers: answers.map(({ text, isRight }) => ({ text, isRight })), explanation };
+      return {
+        kind: 'ask',
+        question,
+        answers: answers.map(({ text, isRight }) => ({ text, isRight })),
+        explanation,
+        ...storySwitchOf(each),
+      };
     }
     default:
       return { kind: 'failure', what: each.what, why: reasonFor(each) };

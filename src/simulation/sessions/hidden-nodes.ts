@@ -15,7 +15,7 @@ export function findHiddenNodes({ nodes, presentation }: PresentedSystem, main: 
 }
 
 /** Yields the nodes that a view draws. Every kind of view ties a shape to its node with a field called `node`. */
-export function* findDrawnNodes(part: object): Generator<NodeId> {
+function* findDrawnNodes(part: object): Generator<NodeId> {
   for (const [key, value] of Object.entries(part) as [string, unknown][])
     if (key === 'node' && typeof value === 'number') yield value;
     else if (typeof value === 'object' && value !== null) yield* findDrawnNodes(value);

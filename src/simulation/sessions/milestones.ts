@@ -1,9 +1,11 @@
 /** Finds the faults and the notes that the timeline names. */
+import type { GroupView } from '../../shared/contract/elements.ts';
 import type { Milestone } from '../../shared/contract/steps.ts';
 import type { Remark } from '../../shared/contract/views/tone.ts';
 import type { NameOf } from '../../engine/sim/names.ts';
 import type { EventKind, TraceEvent, TraceView } from '../../engine/sim/trace.ts';
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';
+import { narrateZoneFault } from './zone-fault.ts';
 
 /** A timeline has room for about this many names on each side of the cursor. */
 const MAX_MILESTONES = 6;
@@ -32,6 +34,7 @@ export function findMilestones(
   trace: TraceView,
   nameOf: NameOf,
   step: number,
+  groups: readonly GroupView[],
 ): Milestone[] {
   const end = trace.eventsUntil(step);
   const notes = definition.milestone ? trace.notesUntil(trace.steps) : [];
@@ -51,7 +54,8 @@ export function findMilestones(
     .flatMap((event) => {
       const name =
         event.kind === 'note' ? definition.milestone?.(event, nameOf) : FAULTS[event.kind]?.(nameOf(event.node));
-      return name ? { ...name, step: trace.stepOf(event.id), time: event.time } : [];
+      const zone = narrateZoneFault(event, trace, groups);
+      return name ? { ...name, ...(zone && { text: zone.title }), step: trace.stepOf(event.id), time: event.time } : [];
     });
 }
 

@@ -1,4 +1,4 @@
-/** Tells a partition the way the picture shows it, such as "Zone C is cut off from the rest". */
+/** Tells a partition by all the nodes that it affects, drawn or not, such as "Zone C is cut off from the rest". */
 import type { GroupView } from '../../shared/contract/elements.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { NameOf, Narration } from '../catalog/kit/definition.ts';
@@ -11,8 +11,6 @@ interface PicturedNetwork {
   readonly nameOf: NameOf;
   readonly nodeCount: number;
   readonly groups: readonly GroupView[];
-  /** The nodes in the picture. Others are only named if their side has none of these. */
-  readonly drawn: ReadonlySet<NodeId>;
 }
 
 export function narratePartition(sides: readonly (readonly NodeId[])[], network: PicturedNetwork): Narration {
@@ -35,12 +33,11 @@ function describeCuts([first = [], ...others]: readonly string[][], rest: string
 }
 
 /** Lists a side's nodes. A zone or a region that lies wholly on the side stands for its members. */
-function listNames(side: readonly NodeId[], { nameOf, groups, drawn }: PicturedNetwork): string[] {
+function listNames(side: readonly NodeId[], { nameOf, groups }: PicturedNetwork): string[] {
   const zones = groups.filter(
     ({ kind, nodes }) => ['zone', 'region'].includes(kind) && nodes.every((node) => side.includes(node)),
   );
-  const named = side.some((node) => drawn.has(node)) ? side.filter((node) => drawn.has(node)) : side;
-  return [...new Set(named.map((node) => zones.find(({ nodes }) => nodes.includes(node))?.name ?? nameOf(node)))];
+  return [...new Set(side.map((node) => zones.find(({ nodes }) => nodes.includes(node))?.name ?? nameOf(node)))];
 }
 
 function joinNames(names: readonly string[]): string {

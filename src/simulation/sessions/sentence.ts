@@ -4,31 +4,45 @@
  */
 import type { GroupView } from '../../shared/contract/elements.ts';
 import type { Sentence, Telling } from '../../shared/contract/steps.ts';
-import type { MainView } from '../../shared/contract/views/main-view.ts';
 import type { Tone } from '../../shared/contract/views/tone.ts';
+import type { Finding } from '../../engine/scene/experiment-monitor.ts';
 import { namesOf } from '../../engine/sim/names.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { System } from '../../engine/sim/system.ts';
-import type { TraceEvent } from '../../engine/sim/trace.ts';
+import type { Micros } from '../../engine/sim/time.ts';
+import type { Envelope, EventKind, TraceEvent, TraceView } from '../../engine/sim/trace.ts';
 import type { NarratedStep, Narration, PicturedMoment } from '../catalog/kit/definition.ts';
 import { isNotableStep } from '../catalog/kit/routine.ts';
 import type { Position } from './cursor.ts';
-import { findDrawnNodes, isHiddenStep } from './hidden-nodes.ts';
+import { isHiddenStep } from './hidden-nodes.ts';
 import { findMilestones, isNamedFault, pickForTimeline } from './milestones.ts';
 import { narratePartition } from './partition.ts';
-import { findStepUnderWay, type NarratedRun } from './under-way.ts';
+import { chooseWhilePaused, chooseWhilePlaying, type Circumstances, type Subject } from './sentence-cases.ts';
+import { findStepUnderWay, isSilent, type NarratedRun } from './under-way.ts';
 import { narrateEvent } from './view.ts';
+import { narrateZoneFault } from './zone-fault.ts';
 
 /** An event's sentence stays for this many seconds of playback, before the situation follows it. */
 const READING_SECONDS = 4;
 
-interface SentenceInput extends NarratedRun, Pick<NarratedStep<unknown>, 'simulatorAt'> {
+/** @param message such as "message about order 3" */
+type MessageFate = (message: string, from: string, to: string) => string;
+
+const MESSAGE_FATES: Partial<Record<EventKind, MessageFate>> = {
+  lose: (message, from, to) => `A ${message} from ${from} to ${to} is lost`,
+  drop: (message, from, to) => `A ${message} from ${from} to ${to} is dropped`,
+  delay: (message, from, to) => `A ${message} from ${from} to ${to} is delayed`,
+  duplicate: (message, from, to) => `A ${message} from ${from} to ${to} is duplicated`,
+  blocked: (message, from, to) => `A ${message} from ${from} can’t reach ${to}`,
+  refused: (message, from, to) => `${to} is down, and misses a ${message} from ${from}`,
+};
+
+interface StepInput extends Pick<NarratedRun, 'definition' | 'trace'>, Pick<NarratedStep<unknown>, 'simulatorAt'> {
   readonly system: System<unknown>;
-  readonly main: MainView | undefined;
   readonly groups: readonly GroupView[];
-  /** Whether no step follows the cursor. Playback stops there, so no sentence grows old. */
-  readonly isAtRest: boolean;
 }
+
+type SentenceInput = StepInput & NarratedRun & Pick<Circumstances, 'isAtRest'>;
 
 /**
  * Returns two sentences and the timeline's milestones. `now` describes the step at the cursor, for a paused run.
@@ -39,43 +53,85 @@ export function narrateMoment(
   { step, time }: Position,
   moment: () => PicturedMoment<unknown>,
 ): Telling {
-  const { definition, system, trace, hidden } = run;
-  const isBetweenSteps = time > trace.timeOf(step);
-  const nearbyMilestones = findMilestones(definition, trace, namesOf(system), step).filter(
+  const { definition, system, trace, hidden, groups, isAtRest } = run;
+  const nearby = findMilestones(definition, trace, namesOf(system), step, groups).filter(
     (each) => !isHiddenStep(trace, each.step, hidden),
   );
-  const milestones = pickForTimeline(nearbyMilestones, step, definition.pace);
+  const milestones = pickForTimeline(nearby, step, definition.pace);
   if (step === 0) return { now: null, latest: null, milestones };
   const present = moment();
   const situation = toSentence(step, definition.situation?.(present));
-  const milestoneStep = nearbyMilestones.findLast((each) => each.step <= step)?.step ?? 0;
-  const stepUnderWay = definition.prefersSituation
+  const milestoneStep = nearby.findLast((each) => each.step <= step)?.step ?? 0;
+  const event = definition.prefersSituation
     ? 0
     : findStepUnderWay({ ...run, skipsRetries: situation !== null }, step, time, milestoneStep);
-  const aftermath = situation && hasFault(present) ? `${situation.title} ${situation.rule}` : undefined;
-  const isRead =
-    stepUnderWay === 0 ||
-    hasOnlyRoutineNotes(run, stepUnderWay) ||
-    (!(aftermath && run.isAtRest) && time - trace.timeOf(stepUnderWay) >= READING_SECONDS * definition.pace);
-  // What a fault means is told beside an event that may never give way to it: the last event of a run at rest, or a
-  // plain milestone, which recurs whatever has failed, as a window's end does.
-  const mayHideFault = (told: number): boolean =>
-    run.isAtRest || nearbyMilestones.some((each) => each.step === told && each.tone === 'plain');
-  const tell = (told: number): Sentence => {
-    const sentence = narrateStep(run, told);
-    const addsNews = aftermath && mayHideFault(told) && situation?.title !== sentence.title;
-    return addsNews ? { ...sentence, situation: aftermath } : sentence;
+  const circumstances: Circumstances = {
+    hasSituation: situation !== null,
+    event: classifyEvent(run, event, time),
+    step: classifyStep(run, step, event),
+    cursor:
+      time > trace.timeOf(step)
+        ? 'between steps'
+        : event > 0 && trace.timeOf(event) === time
+          ? 'with the event'
+          : 'on a step',
+    isAtRest,
+    hasFault: hasFault(present),
   };
-  const latest =
-    (isRead && situation) || (stepUnderWay > 0 ? tell(stepUnderWay) : toSentence(step, definition.opening));
-  if (isHiddenStep(trace, step, hidden)) return { now: latest, isRoutine: true, latest, milestones };
-  const isRoutine = latest !== null && !isNotableStep(definition, trace, step);
-  // Pausing usually lands on a routine step, such as a heartbeat. The sentence then stays with the operation under way,
-  // unless the cursor is exactly on a routine step at a later instant.
-  const isQuiet = isBetweenSteps
-    ? isRoutine || (isRead && situation !== null)
-    : isRoutine && stepUnderWay > 0 && trace.timeOf(stepUnderWay) === trace.timeOf(step);
-  return { now: isQuiet ? latest : tell(step), isRoutine, latest, milestones };
+  const tellStep = (told: number): Sentence => {
+    const sentence = narrateStep(run, told);
+    // What a fault means is told beside an event that may never give way to it: the last event of a run at rest, or a
+    // plain milestone, which recurs whatever has failed, as a window's end does.
+    const mayHideFault = isAtRest || nearby.some((each) => each.step === told && each.tone === 'plain');
+    return situation && circumstances.hasFault && mayHideFault && situation.title !== sentence.title
+      ? { ...sentence, situation: `${situation.title} ${situation.rule}` }
+      : sentence;
+  };
+  const sentences: Record<Subject, () => Sentence | null> = {
+    opening: () => toSentence(step, definition.opening),
+    situation: () => situation,
+    event: () => tellStep(event),
+    step: () => tellStep(step),
+  };
+  const [playing, paused] = [chooseWhilePlaying(circumstances), chooseWhilePaused(circumstances)];
+  const latest = sentences[playing]();
+  const isRoutine = circumstances.step === 'hidden' || circumstances.step === 'routine';
+  return { now: paused === playing ? latest : sentences[paused](), isRoutine, latest, milestones };
+}
+
+function classifyEvent(run: NarratedRun, event: number, time: Micros): Circumstances['event'] {
+  if (event === 0) return 'none';
+  if (hasOnlyRoutineNotes(run, event)) return 'symptom';
+  return time - run.trace.timeOf(event) < READING_SECONDS * run.definition.pace ? 'fresh' : 'old';
+}
+
+function classifyStep({ definition, trace, hidden }: NarratedRun, step: number, event: number): Circumstances['step'] {
+  if (isHiddenStep(trace, step, hidden)) return 'hidden';
+  if (!isNotableStep(definition, trace, step)) return 'routine';
+  const events = trace.eventsOf(step);
+  return event > 0 && event !== step && isSilent(events) && isAnswer(trace, events[0]!) ? 'straggler' : 'notable';
+}
+
+function isAnswer(trace: TraceView, { kind, payload }: TraceEvent): boolean {
+  if (kind !== 'deliver') return false;
+  const { id, to } = payload as Envelope;
+  const origin = trace.at(trace.firstEvent(trace.stepOf(id)));
+  return origin.kind === 'deliver' && (origin.payload as Envelope).from === to;
+}
+
+/**
+ * Tells what has proved an experiment, whatever has happened since. That is the step that met its claim, or how things
+ * stand if the claim had to last. Returns null if only a routine step has met it.
+ * @param present the moment at the cursor
+ */
+export function narrateProof(
+  run: StepInput,
+  { step, began }: Finding,
+  present: PicturedMoment<unknown>,
+): Sentence | null {
+  const situation = began === undefined ? null : toSentence(step, run.definition.situation?.(present));
+  const told = began ?? step;
+  return situation ?? (isNotableStep(run.definition, run.trace, told) ? narrateStep(run, told) : null);
 }
 
 /** A routine note may be a milestone, as a symptom is. The situation, which names the cause, is told in its place. */
@@ -87,25 +143,40 @@ function hasOnlyRoutineNotes({ definition, trace }: NarratedRun, step: number): 
 const hasFault = ({ simulator: { nodes, network } }: PicturedMoment<unknown>): boolean =>
   nodes.some(({ status }) => status !== 'up') || network.cuts().length > 0;
 
-function narrateStep(run: SentenceInput, step: number): Sentence {
-  const { definition, system, trace, main, groups, simulatorAt } = run;
+function narrateStep(run: StepInput, step: number): Sentence {
+  const { definition, system, trace, simulatorAt } = run;
   const nameOf = namesOf(system);
   const whole = definition.narrateStep?.({ trace, step, nameOf, simulatorAt });
   const time = trace.timeOf(step);
   if (whole) return toSentence(step, { ...whole, time })!;
-  const narrations = pickEvents(run, step).map((event) => {
-    if (event.kind !== 'partition') return narrateEvent(definition, event, nameOf, trace);
-    const drawn = new Set(main && findDrawnNodes(main));
-    return narratePartition(event.payload as NodeId[][], { nameOf, nodeCount: system.nodes.length, groups, drawn });
-  });
-  return toSentence(step, { ...narrations.at(-1)!, title: narrations.map(({ title }) => title).join('. '), time })!;
+  const events = pickEvents(run, step);
+  const zone = narrateZoneFault(events[0]!, trace, run.groups);
+  if (zone) return toSentence(step, { ...zone, time })!;
+  const narrations = events.map((event) => narrateInProse(run, event));
+  const titles = narrations.map(({ title }) => title).join('. ');
+  // A restart and the recovery from it have the same subject.
+  const title = titles.replace(` restarts. ${nameOf(events[0]!.node)} `, ' restarts, and ');
+  return toSentence(step, { ...narrations.at(-1)!, title, time })!;
+}
+
+/** The list of events quotes a message's label. A sentence leaves that to the picture. */
+function narrateInProse({ definition, system, trace, groups }: StepInput, event: TraceEvent): Narration {
+  const nameOf = namesOf(system);
+  if (event.kind === 'partition')
+    return narratePartition(event.payload as NodeId[][], { nameOf, nodeCount: system.nodes.length, groups });
+  const narration = narrateEvent(definition, event, nameOf, trace);
+  const fate = MESSAGE_FATES[event.kind];
+  if (!fate || definition.narrate(event, nameOf, trace)) return narration;
+  const { from, to, message } = event.payload as Envelope;
+  const subject = definition.subjectOf?.(message, nameOf);
+  return { ...narration, title: fate(subject ? `message about ${subject}` : 'message', nameOf(from), nameOf(to)) };
 }
 
 /**
  * Picks the events that a step's sentence tells, with the most important one last. The notes that the protocol has
  * recorded say what the step achieved, so they take priority over the message or the timer that triggered it.
  */
-function pickEvents({ definition, system, trace }: SentenceInput, step: number): TraceEvent[] {
+function pickEvents({ definition, system, trace }: StepInput, step: number): TraceEvent[] {
   const nameOf = namesOf(system);
   const events = trace.eventsOf(step);
   const notes = events.filter((event) => event.kind === 'note' && !definition.isRoutine?.(event));

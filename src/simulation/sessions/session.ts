@@ -41,9 +41,12 @@ import { Foresight } from './foresight.ts';
 import { findHiddenNodes } from './hidden-nodes.ts';
 import { messagesInFlight } from './in-flight.ts';
 import { Investigations } from './investigations.ts';
-import { selectView } from './picture.ts';
+import { getMoment, selectView } from './picture.ts';
 import { Runner, type YieldToEventLoop } from './runner.ts';
 import { findFirstDeviation, recordRun, saveSession, shareRun, storeSession } from './saving.ts';
+import type { Sentence } from '../../shared/contract/steps.ts';
+import type { Finding } from '../../engine/scene/experiment-monitor.ts';
+import { narrateProof } from './sentence.ts';
 import { createSessionViewer } from './session-view.ts';
 import { spaceTimePage } from './space-time.ts';
 import type { StoredRun } from './stored-run.ts';
@@ -386,6 +389,19 @@ export class Session {
    */
   get monitored(): { readonly monitor: Monitor<unknown> | undefined; readonly step: number } {
     return { monitor: this.branches.current.run.monitor, step: this.cursor.position.step };
+  }
+
+  /** The sentence for an experiment's proof at the cursor, or null if the usual one is as good. */
+  narrateProof(finding: Finding, { elements }: SimulationView): Sentence | null {
+    const { definition, branches, cursor } = this;
+    const { system, run } = branches.current;
+    const present = getMoment(definition, branches.current, cursor.position.step, elements);
+    const simulatorAt = (step: number) => run.at(step);
+    return narrateProof(
+      { definition, system, trace: run.trace, groups: elements.groups, simulatorAt },
+      finding,
+      present,
+    );
   }
 
   /** The display names that the system and its scene give to nodes and keys, such as "Ana" for c1. */

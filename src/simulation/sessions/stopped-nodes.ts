@@ -1,20 +1,19 @@
 /** Retells the events whose usual words would have a crashed or paused node act. */
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { Envelope, EventId, EventKind, TraceEvent, TraceView } from '../../engine/sim/trace.ts';
-import type { MessageDescription, NameOf, Narration } from '../catalog/kit/definition.ts';
-import { quote } from './faults.ts';
+import type { NameOf, Narration } from '../catalog/kit/definition.ts';
 
 interface Context {
   readonly trace: TraceView;
   readonly nameOf: NameOf;
-  readonly describe: (message: unknown) => MessageDescription;
+  readonly subjectOf: (message: unknown) => string | undefined;
   /** The event's words for any run. The usual words differ from them where they say what came of it in this run. */
   readonly narrateGenerally: () => Narration | undefined;
 }
 
 /** @returns the usual words, unless a command waits for a paused node, or a message has outlived its sender */
 export function retellIfStopped(event: TraceEvent, usual: Narration, context: Context): Narration {
-  const { trace, nameOf, describe, narrateGenerally } = context;
+  const { trace, nameOf, subjectOf, narrateGenerally } = context;
   const listFaults = (node: NodeId | null, since: EventId): EventKind[] =>
     trace
       .inputsUntil(trace.stepOf(event.id))
@@ -33,7 +32,8 @@ export function retellIfStopped(event: TraceEvent, usual: Narration, context: Co
   // What came of the arrival is the receiver's doing, so it stays true.
   const general = narrateGenerally() ?? usual;
   if (usual.title !== general.title) return usual;
-  const title = `A message that ${nameOf(from)} sent before it ${fate} reaches ${nameOf(to)}: ${quote(describe(message).label)}`;
+  const subject = subjectOf(message);
+  const title = `A message that ${nameOf(from)} sent before it ${fate} reaches ${nameOf(to)}${subject ? `, about ${subject}` : ''}`;
   if (usual.explanation !== general.explanation) return { ...usual, title };
   return {
     title,

@@ -91,7 +91,7 @@ function isBroadcast(trace: TraceView, { id, message }: Envelope): boolean {
 }
 
 /** Whether a message only arrives or gets lost in this step, without causing a note or another message. */
-function isSilent(events: readonly TraceEvent[]): boolean {
+export function isSilent(events: readonly TraceEvent[]): boolean {
   return events.every(({ kind }) => kind !== 'note' && kind !== 'send') && isOfMessage(events[0]!.kind);
 }
 

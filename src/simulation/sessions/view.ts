@@ -169,7 +169,8 @@ export function narrateEvent(
   const describe = (message: unknown) => definition.describeMessage(message, nameOf);
   const narration = definition.narrate(event, nameOf, trace) ?? narrateFault(event, nameOf, describe);
   const narrateGenerally = () => definition.narrate(event, nameOf);
-  return retellIfStopped(event, narration, { trace, nameOf, describe, narrateGenerally });
+  const subjectOf = (message: unknown) => definition.subjectOf?.(message, nameOf);
+  return retellIfStopped(event, narration, { trace, nameOf, subjectOf, narrateGenerally });
 }
 
 /** Describes the message that an event is about, or returns null if the event has no message. */

@@ -45,6 +45,10 @@ export function findClickCue(id: string, { session, view }: Side): CueView | und
   }
   if (action.kind === 'command') return { target: 'node', ids: nodes, command: action.command, dueAt };
   if (action.kind === 'partition' || action.kind === 'heal') return { target: 'gap', ids: nodes, dueAt };
+  const zone = view.elements.groups
+    .filter(({ kind }) => kind === 'zone')
+    .findIndex((group) => group.nodes.every((node) => nodes.includes(node)));
+  if (zone !== -1 && view.main?.kind === 'architecture') return { target: 'zone', ids: [zone], dueAt };
   // The learner may have crashed another node than the solution does.
   const crashed = view.nodes.filter(({ status }) => status === 'crashed').map((node) => node.id);
   const isElsewhere = action.kind === 'restart' && !nodes.some((node) => crashed.includes(node));

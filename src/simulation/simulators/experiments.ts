@@ -9,7 +9,7 @@ import { buildStage } from '../catalog/system.ts';
 import type { Script } from '../playground/variants.ts';
 import type { Session } from '../sessions/session.ts';
 import { findClickCue, findSettingCue, type Side } from './cues.ts';
-import { findProof } from './proof.ts';
+import { findingIn, findProof } from './proof.ts';
 
 type Solution = NonNullable<ExperimentView['solution']>;
 
@@ -33,9 +33,14 @@ export function describeSimulator(
     const proof = findProof(experiment, scene, own, twin);
     if (!proof || proof.time > own.view.cursor.time) return null;
     const { nodes } = experiment;
+    const side = proof.isOnTwin ? twin! : own;
+    const sentence =
+      proof.time === own.view.cursor.time &&
+      side.session.narrateProof(findingIn(side.session, experiment.id)!, side.view);
     return {
       ...proof,
-      nodes: nodes.length > 0 ? locate(nodes, scene, proof.isOnTwin ? twin! : own) : [...proof.nodes],
+      nodes: nodes.length > 0 ? locate(nodes, scene, side) : [...proof.nodes],
+      ...(sentence && { sentence }),
     };
   };
   const cueOf = (experiment: Experiment): ExperimentView['cue'] =>

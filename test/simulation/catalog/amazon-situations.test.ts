@@ -72,7 +72,7 @@ describe('the situation of an Amazon service', () => {
     ['dynamodb-inside', 'crash a1', 2800, /waits for the old lease/],
     ['dynamodb { rate 2000, write-capacity 4000 }', 'app1 does "keys one-item"', 50_000, /throttles 1,000 of 2,000/],
     ['s3-inside', "crash 'Zone C' crash a1", 2000, /^Zone C and Disk A1 are down\. That leaves 5 of 9/],
-    ['s3-inside', 'crash journal2, config', 2000, /can’t be replaced, so PUTs fail/],
+    ['s3-inside', 'crash journal2, config', 2000, /can’t be replaced, so a PUT would fail/],
     [
       's3 { additions 0, work-time 100ms }',
       'app1 does "add visits" wait 60ms app2 does "add visits"',

@@ -50,8 +50,11 @@ describe('the board of a saga', () => {
 
   it('marks a second charge only if the retry isn’t recognized', async () => {
     const steps = 'c1 does "buy" wait until did happens at payment drop first done from payment';
-    assert.match(await wordsAfter(saga(steps, 'a-charge-has-no-idempotency-key')), /charge, ✗ charge again/);
-    assert.match(await wordsAfter(saga(steps)), /charge, repeat skipped/);
+    assert.match(
+      await wordsAfter(saga(steps, 'a-charge-has-no-idempotency-key')),
+      /charge, ✕ answer lost, ✗ charge again/,
+    );
+    assert.match(await wordsAfter(saga(steps)), /charge, ✕ answer lost, repeat skipped/);
   });
 });
 

@@ -14,7 +14,7 @@ describe('the sentences about traffic and streams', () => {
   it('end a stampede when the database has caught up', async () => {
     const values = { keys: 1, lifetime: 5_000_000 };
     assert.match(await sentenceAfter('caching', values, 'go 5.2'), /^Cache stampede/);
-    assert.match(await sentenceAfter('caching', values, 'go 9.5'), /^Reads hit the cache/);
+    assert.match(await sentenceAfter('caching', values, 'go 9.5'), /^The cache has every key/);
   });
 
   it('name the record that an unclean election loses, then and afterward', async () => {

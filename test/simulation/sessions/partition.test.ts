@@ -4,13 +4,12 @@ import { narratePartition } from '../../../src/simulation/sessions/partition.ts'
 
 const idsOf = (letters) => [...letters].map((letter) => letter.charCodeAt(0) - 'a'.charCodeAt(0));
 
-function titleOf(sides, { zone = '', drawn = '' } = {}) {
+function titleOf(sides, { zone = '' } = {}) {
   const nodes = [...sides.replaceAll('|', '')].sort().map((name) => ({ name }));
   return narratePartition(sides.split('|').map(idsOf), {
     nameOf: namesOf({ nodes }),
     nodeCount: nodes.length,
     groups: [{ kind: 'zone', name: 'Zone C', nodes: idsOf(zone), note: '' }],
-    drawn: new Set(idsOf(drawn)),
   }).title;
 }
 
@@ -24,9 +23,6 @@ describe('the sentence of a partition', () => {
 
   it('counts the nodes that are too many to name', () =>
     assert.equal(titleOf('abcde|fghijk'), 'The network cuts a, b, c and 2 others off from the rest'));
-
-  it('leaves out nodes that are not drawn, unless a side has no others', () =>
-    assert.equal(titleOf('a|bc', { drawn: 'b' }), 'The network cuts a off from b'));
 
   it('lists more than two sides', () => {
     assert.equal(titleOf('a|b|cdef'), 'The network cuts a and b off from each other and from the rest');

@@ -30,7 +30,7 @@ describe('telling a run', () => {
     const titles = await titlesOf(session, FORWARD, 4);
     assert.deepEqual(titles, [
       'n2 starts an election in term 2.',
-      'n1 is down, and misses “RequestVote (term 2)” from n2.',
+      'n1 is down, and misses a message from n2.',
       'n3 votes for n2 in term 2.',
       'n2 becomes leader of term 2.',
     ]);
@@ -154,7 +154,7 @@ describe('the two kinds of sentence', () => {
       titles.filter((title) => title.startsWith('b1 ')),
       [],
     );
-    assert.ok(titles.includes('A message that b1 sent before it crashed reaches controller: “heartbeat”'));
+    assert.ok(titles.includes('A message that b1 sent before it crashed reaches controller'));
   });
 
   it('retells a crashed sender’s message whoever its headline starts with, and keeps what came of it', async () => {
@@ -223,6 +223,35 @@ describe('the two kinds of sentence', () => {
       for (let time = 5_000_000; time < 7_000_000; time += 70_000)
         assert.match((await session.seek({ time })).telling.latest.title, expected);
     });
+});
+
+describe('a zone’s fault', () => {
+  it('is one fact once its last node has followed, in the sentence and on the timeline', async () => {
+    const session = createSession('dynamodb-inside');
+    const { nodes } = (await session.seek({ time: 1_000_000 })).elements.groups.find(({ name }) => name === 'Zone C');
+    const tell = async (kind, struck) => {
+      for (const node of struck) await session.act({ kind, node });
+      const { now, milestones } = (await session.snapshot()).telling;
+      return [now.title, milestones.at(-1).text];
+    };
+    assert.match((await tell('crash', nodes.slice(1)))[0], /crashes/);
+    assert.deepEqual(await tell('crash', nodes.slice(0, 1)), ['Zone C fails.', 'Zone C fails']);
+    assert.deepEqual(await tell('restart', nodes), ['Zone C is restored.', 'Zone C is restored']);
+    await session.seek({ time: 1_100_000 });
+    await tell('crash', nodes.slice(1));
+    await session.seek({ time: 1_200_000 });
+    assert.match((await tell('crash', nodes.slice(0, 1)))[0], /crashes/);
+  });
+
+  it('counts a zone that is cut off alike in the gauge and in the sentence', async () => {
+    const session = createSession('dynamodb-inside');
+    const { elements, nodes } = await session.seek({ time: 1_000_000 });
+    const zone = elements.groups.find(({ name }) => name === 'Zone C').nodes;
+    await session.act({ kind: 'partition', groups: [zone, [...nodes.keys()].filter((id) => !zone.includes(id))] });
+    const { main, telling } = await session.seek({ time: 1_000_000 + 5 * simulationOfType('dynamodb-inside').pace });
+    assert.equal(main.gauges[0].text, '2 of 3 logs reachable');
+    assert.doesNotMatch(telling.latest.title, /no quorum/);
+  });
 });
 
 describe('a scene that leaves nodes out', () => {

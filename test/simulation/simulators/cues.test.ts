@@ -44,6 +44,19 @@ describe('an experiment’s cue', () => {
     assert.equal(cueIn(await player.act({ kind: 'restart', node: 3 })), undefined);
   });
 
+  it('is a zone until all of it has failed', async () => {
+    const player = await openPlayer(
+      liveScript([
+        compileOrThrow(`scenario "S" system dynamodb-inside until 1s ${experiment(`crash 'Zone C' crash a1`)}`),
+      ]),
+    );
+    const [first, ...others] = (await player.restart()).elements.groups.find(({ name }) => name === 'Zone C').nodes;
+    let view = await player.act({ kind: 'crash', node: first });
+    assert.deepEqual(cueIn(view), { target: 'zone', ids: [2], dueAt: 0 });
+    for (const node of others) view = await player.act({ kind: 'crash', node });
+    assert.equal(cueIn(view).target, 'node');
+  });
+
   it('is a control while the experiment lacks its setting', async () => {
     const player = await open(experiment('crash n2', 'with pre-vote on'));
     const view = await player.restart();
@@ -82,8 +95,10 @@ describe('an experiment’s cue', () => {
           const meant = action.node ?? action.message ?? action.from ?? action.groups?.[0][0];
           // One click on a zone crashes all of its nodes.
           const isInZone = clicks[index - 1]?.at === at && action.kind === 'crash';
+          const zones = view.elements.groups.filter(({ kind }) => kind === 'zone');
+          const ringed = cue?.target === 'zone' ? zones[cue.ids[0]].nodes : cue?.ids;
           const isPointedAt =
-            cue && cue.dueAt !== null && cue.dueAt <= at && (meant === undefined || cue.ids.includes(meant));
+            cue && cue.dueAt !== null && cue.dueAt <= at && (meant === undefined || ringed.includes(meant));
           assert.ok(finding || isInZone || isPointedAt, `"${id}": ${JSON.stringify({ at, action, cue })}`);
           view = await player.act(action);
         }

@@ -114,7 +114,9 @@ describe('an experiment', () => {
     assert.equal(await finding(), null);
     await session.moveTo(at);
     await act(action);
-    assert.deepEqual(await finding(), { time: at, step: session.monitored.step, nodes: [1], isOnTwin: false });
+    const { sentence, ...found } = await finding();
+    assert.deepEqual(found, { time: at, step: session.monitored.step, nodes: [1], isOnTwin: false });
+    assert.equal(sentence.title, 'n2 crashes.');
   });
 
   it('is shown by arranging a history, which has no clicks to demonstrate', async () => {

@@ -19,6 +19,18 @@ function open(system: string, experiments: Record<string, string>) {
 }
 
 describe('the proof of an experiment', () => {
+  for (const [claim, title] of [
+    ['win when election happens at n2 pause after 100ms', /^n2 starts an election/],
+    ['win when n1 is crashed for 400ms', /^n1 crashes/],
+  ])
+    it(`tells what has met “${claim as string}”, whatever has happened since`, async () => {
+      const player = await open('raft { nodes 3, start with-a-leader }', { it: claim });
+      await player.act({ kind: 'crash', node: 0 });
+      await player.act({ kind: 'fire', node: 1, timer: 'election' });
+      const view = await player.playToProof({ target: { time: 3 * SECOND }, experiment: 'it' });
+      assert.match(chooseSentence(view, { experiment: experimentIn(view, 'it') }).title, title);
+    });
+
   it('is as far as one long frame of playback goes, so that nothing later is ticked', async () => {
     const player = await open('raft { nodes 3 }', {
       asks: 'after crash happens win when some server is candidate',

@@ -65,7 +65,7 @@ describe('the simulation panel: by keyboard alone', () => {
     await stepUntil(/heartbeat/);
     await messages.last().focus();
     await press('Enter Enter');
-    await untilNow(/^Dropped: /);
+    await untilNow(/^A message from .* is dropped/);
     assert.ok(await isFocused(targets));
   });
 
@@ -78,7 +78,7 @@ describe('the simulation panel: by keyboard alone', () => {
     await press('Tab 5');
     assert.equal(await dialog.getByLabel('Delay by').inputValue(), '5');
     await press('Enter');
-    await untilNow('Delayed: “heartbeat');
+    await untilNow(/^A message from .* is delayed/);
     await until(() => isFocused(targets), 'the focus is back in the picture');
     await tab('Messages');
     const delay = button(/^Delay heartbeat/).last();

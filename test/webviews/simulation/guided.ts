@@ -1,6 +1,7 @@
 /** Looks at a moment of a scene at each width. */
 import assert from 'node:assert/strict';
 import { expectNothingOverlaps } from '../overlaps.ts';
+import { settle } from './misfits.ts';
 import type { Panel } from './panel.ts';
 
 /** The panel's widths beside a lesson, in half a window, and alone. */
@@ -28,18 +29,5 @@ export async function expectToBeShown(panel: Panel, when: string): Promise<void>
     });
     assert.deepEqual(hidden, [], `${when}, at ${width} pixels`);
     await page.evaluate('scrollTo(0, 0)');
-  }
-}
-
-/**
- * Waits in the page until the layout stops changing. A new width reaches the nodes through several observers, each of
- * which may take a frame.
- */
-async function settle(): Promise<void> {
-  const layout = () =>
-    [...document.querySelectorAll('.picture [style]')].map((each) => each.getAttribute('style')).join();
-  for (let frames = 0, before; frames < 10 && before !== layout(); frames++) {
-    before = layout();
-    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
   }
 }

@@ -97,6 +97,8 @@ export async function outline({ showsBoard, showsNetwork }: Shown): Promise<read
    * fonts.
    */
   function isToldStyle(element: HTMLElement, name: string): boolean {
+    // The player's styles are the measured heights of its picture.
+    if (element.matches('.player')) return false;
     if (!element.closest('.main-picture')) return name.startsWith('--');
     return /^(--|width|left|grid-column-start)/.test(name) && !element.style.getPropertyValue(name).includes('px');
   }

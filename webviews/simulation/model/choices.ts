@@ -2,15 +2,22 @@
 import { signal } from '@preact/signals';
 import type { PlayInput, Ruling } from '../../../src/shared/contract/playground.ts';
 import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import { isAtProof, ownExperiments } from '../experiments/current.ts';
 import type { ModelCore } from './core.ts';
 
 export class Choices {
   /** A simulator's run as it was before a control replayed it. It stays until the learner does something else. */
   readonly earlier = signal<{ readonly view: SimulationView; readonly control: number } | null>(null);
   private readonly core: ModelCore;
+  /** The latest frame that has proved an experiment. */
+  private lastProof: SimulationView | undefined;
 
   constructor(core: ModelCore) {
     this.core = core;
+  }
+
+  noteIfProof(view: SimulationView): void {
+    if (ownExperiments(view).some((each) => isAtProof(view, each))) this.lastProof = view;
   }
 
   /** Takes back the latest action or move. */
@@ -21,7 +28,7 @@ export class Choices {
   }
 
   setControl(control: number, optionIndex: number): void {
-    const view = this.core.panel.state.peek();
+    const view = pickEarlier(this.core.panel.state.peek(), this.lastProof, control);
     // A slider passes other values on its way, and the one that it came from is the one to compare with.
     const earlier = this.earlier.value?.control === control ? this.earlier.value : { view, control };
     this.choose((input) => ({ ...input, choices: input.choices.with(control, optionIndex) }));
@@ -33,7 +40,7 @@ export class Choices {
   compareWith(view: SimulationView): void {
     const { choices } = this.core.panel.state.peek().play!.input;
     const control = view.play!.input.choices.findIndex((chosen, index) => chosen !== choices[index]);
-    if (control !== -1) this.earlier.value = { view, control };
+    if (control !== -1) this.earlier.value = { view: pickEarlier(view, this.lastProof, control), control };
   }
 
   openPreset(preset: number): void {
@@ -80,4 +87,15 @@ export class Choices {
       if (input) await this.core.panel.attempt('choose', input);
     });
   }
+}
+
+/**
+ * An experiment that asks for a control compares two results. The old run may have moved on since its own, as a read
+ * model catches up after a stale read, so it is shown at its proof.
+ */
+function pickEarlier(view: SimulationView, proof: SimulationView | undefined, control: number): SimulationView {
+  if (!proof || JSON.stringify(proof.play?.input) !== JSON.stringify(view.play?.input)) return view;
+  const experiments = ownExperiments(view);
+  const isAskedFor = experiments.some(({ cue }) => cue?.target === 'control' && cue.ids.includes(control));
+  return isAskedFor && experiments.some((each) => isAtProof(proof, each)) ? proof : view;
 }

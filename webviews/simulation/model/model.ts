@@ -249,6 +249,7 @@ export class SimulationModel implements ModelCore {
     if (from !== null) this.predictions.lookAhead(from);
     // Whatever moves the run ends a walkthrough.
     computed(() => `${this.view.value.cursor.step} ${this.clock.value}`).subscribe(() => this.walkthrough.end());
+    effect(() => this.choices.noteIfProof(panel.state.value));
   }
 
   /**

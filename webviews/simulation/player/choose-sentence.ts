@@ -10,7 +10,7 @@ export const NOTHING_YET = 'Nothing has happened yet.';
 interface Circumstances {
   readonly isPlaying?: boolean;
   readonly showsDetails?: boolean;
-  /** The experiment in the headline. At its proof, a comparison tells the side that has proved it. */
+  /** The experiment in the headline. At its proof, the sentence tells what has proved it. */
   readonly experiment?: ExperimentView | undefined;
 }
 
@@ -18,7 +18,7 @@ export function chooseSentence(
   view: SimulationView,
   { isPlaying = false, showsDetails = false, experiment }: Circumstances = {},
 ): Sentence | null {
-  if (experiment?.finding?.isOnTwin && isAtProof(view, experiment) && view.twin?.sentence) return view.twin.sentence;
+  if (experiment?.finding?.sentence && isAtProof(view, experiment)) return experiment.finding.sentence;
   const { telling, main } = view;
   // Only the network view and Details show a routine step, such as a heartbeat.
   const showsRoutine = showsDetails || (main?.kind ?? 'network') === 'network';

@@ -12,6 +12,7 @@ import type { Touch } from '../views/targets.ts';
 import { shareScale } from '../views/share-scale.ts';
 import { Guarantees } from './guarantees.tsx';
 import { replayIn } from './replay.ts';
+import { reduceIfStill } from './still.ts';
 import { Turn } from './turn.tsx';
 import { findAwaitedTarget } from '../experiments/next-action.ts';
 import { subjectOf } from '../experiments/selection.ts';
@@ -61,7 +62,7 @@ export function Panes({ model }: { readonly model: SimulationModel }) {
               </p>
             )}
             <MainPicture
-              view={scaled[index]!}
+              view={reduceIfStill(model, scaled[index]!)}
               subject={subject}
               time={model.clock}
               touch={{

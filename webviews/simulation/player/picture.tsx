@@ -1,10 +1,10 @@
 /** What the player draws of a run: a main view, a design's whiteboard or the network, and the cards that go with it. */
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
-import { useAfterLayout } from '../../kit/pictures/size.ts';
 import { Elements } from '../elements/elements.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { DesignStage } from './design-stage.tsx';
+import { useFit } from './fit.ts';
 import { Broken, brokenIn, Panes } from './panes.tsx';
 
 interface PictureProps {
@@ -15,7 +15,8 @@ interface PictureProps {
 
 export function Picture({ model, spaceTime }: PictureProps) {
   const area = useRef<HTMLDivElement>(null);
-  useAfterLayout(area, (element) => model.view.value.isPage && publishHeight(element), []);
+  const { play, twin, views } = model.view.value;
+  useFit(area, [model.areCardsThePicture.value, model.showsMain.value, play?.input.preset, views?.shown, !twin]);
   // If learners arrange the operations, there is no network to show.
   if (model.areCardsThePicture.value)
     return (
@@ -36,11 +37,6 @@ export function Picture({ model, spaceTime }: PictureProps) {
       {hasCards && <Cards model={model} />}
     </div>
   );
-}
-
-/** A page scales its picture by this number (page/small-screens.css), because CSS can't yet divide two lengths. */
-function publishHeight(area: HTMLElement): void {
-  area.style.setProperty('--area-height', String(area.clientHeight));
 }
 
 export function Cards({ model }: { readonly model: SimulationModel }) {

@@ -38,11 +38,11 @@ export interface Faults {
 }
 
 /**
- * The target that an experiment asks the learner to click next: one of these nodes or messages, or the scissors that
+ * The target that an experiment asks the learner to click next: one of these nodes, zones or messages, or the scissors that
  * cut these nodes off.
  */
 export interface AwaitedTarget {
-  readonly kind: 'node' | 'gap' | 'message';
+  readonly kind: Target['kind'];
   /**
    * The IDs of the nodes or messages. For a gap, they are the nodes on one side of the partition to create, and an
    * empty list means the button that heals the current partition.

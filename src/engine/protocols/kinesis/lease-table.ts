@@ -135,6 +135,12 @@ export class LeaseTable extends Actor<KinesisMessage, KinesisNote, LeaseOptions>
       : all;
   }
 
+  /** The leases that can't be assigned before their shards' parents have been read to the end. */
+  get waitingForParents(): readonly Lease[] {
+    const { leases } = this;
+    return leases.filter((lease) => !this.isReady(lease, leases));
+  }
+
   private isReady({ parents, application }: Lease, leases: readonly Lease[]): boolean {
     return (
       !this.options.parentsFirst ||

@@ -176,15 +176,13 @@ export type StoryArrow = v.InferOutput<typeof StoryArrow>;
 /** A numbered step. Its text is its line in the key. */
 const StoryStep = v.object({
   ...Remark.entries,
-  /** A word or two, which stand for the text where room is short. */
-  label: v.string(),
   /** Which of its messages were lost, in words. */
   loss: v.exactOptional(v.string()),
   arrows: v.array(StoryArrow),
   /** The node that carries the number of a step without messages, such as a timeout. */
   node: v.exactOptional(index),
-  /** Whether its arrows are thick, and carry the label. */
-  isBold: v.exactOptional(v.boolean()),
+  /** Makes its arrows thick, and puts these words on them. */
+  boldLabel: v.exactOptional(v.string()),
 });
 export type StoryStep = v.InferOutput<typeof StoryStep>;
 

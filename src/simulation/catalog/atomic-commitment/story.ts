@@ -28,16 +28,14 @@ export function tellVoting(subject: Subject, moment: PicturedMoment<unknown>): S
   return [
     {
       text: `${nameOf(coordinator)} asked each to prepare`,
-      label: 'prepare',
       messages: listSent(moment, began, 'prepare').filter(isOwn),
     },
-    { text: `${nameSenders(yes, nameOf)} locked, and voted yes`, label: 'yes', tone: 'good', messages: yes },
+    { text: `${nameSenders(yes, nameOf)} locked, and voted yes`, tone: 'good', messages: yes },
     {
       text: `${nameSenders(no, nameOf)} voted no${holder && holders.size === 1 ? `: locked by ${holder}` : ''}`,
-      label: 'no',
       tone: 'bad',
       messages: no,
     },
-    { text: `No vote came from ${silent} in time`, label: 'no vote', tone: 'warning', missing },
+    { text: `No vote came from ${silent} in time`, tone: 'warning', missing },
   ];
 }

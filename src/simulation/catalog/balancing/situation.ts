@@ -74,7 +74,7 @@ function explainServers(moment: Moment, id: NodeId, { state, health }: Balancer)
     return toNarration(
       `${silent.length === 1 ? describeOutage(moment, silent[0]!, [id]) : `${subjectOf(silent)} unreachable`}, but still in rotation`,
       checks === 'none'
-        ? 'Without health checks, the load balancer keeps sending requests there, and they time out.'
+        ? 'Without health checks, it stays in rotation, and a request that goes there times out.'
         : `Requests that go there time out, until ${CHECKS_IN_A_ROW} health checks in a row have failed.`,
     );
   const broken = findServers((server) => server.state.options.isBroken);
@@ -88,7 +88,7 @@ function explainServers(moment: Moment, id: NodeId, { state, health }: Balancer)
   if (inRotation.length > 0 && findServers(isBehind).length === inRotation.length)
     return toNarration(
       'Every server in rotation is overloaded',
-      'Requests time out in all queues, and no server has capacity to spare for the others.',
+      'A request that joins any of the queues now would time out.',
     );
   const slow = findServers(({ isSlow }) => isSlow);
   if (slow.length > 0)
@@ -107,9 +107,10 @@ function explainServers(moment: Moment, id: NodeId, { state, health }: Balancer)
 function explainLoad({ simulator, nameOf }: Moment, { state }: Balancer): Narration {
   const rule = POLICY_RULES[state.options.policy];
   const behind = simulator.nodes.filter(({ life }) => life instanceof BalancedServer && isBehind(life));
-  if (behind.length === 0) return toNarration('Requests are spread over the servers', rule);
+  if (behind.length === 0)
+    return toNarration(`${counted(state.servers.length, 'server is', 'servers are')} in rotation`, rule);
   return toNarration(
-    `Requests time out in the queue at ${behind.length === 1 ? nameOf(behind[0]!.id) : `${behind.length} servers`}`,
+    `A new request would time out in the queue at ${behind.length === 1 ? nameOf(behind[0]!.id) : `${behind.length} servers`}`,
     'A backlog only drains while a server finishes requests faster than new ones arrive.',
   );
 }

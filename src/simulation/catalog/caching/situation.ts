@@ -1,4 +1,5 @@
 /** Says how the cache and the database are coping. */
+import { counted } from '../../../shared/util/numbers.ts';
 import { Cache } from '../../../engine/models/caching/cache.ts';
 import { Database } from '../../../engine/models/caching/database.ts';
 import type { CachingMessage } from '../../../engine/models/caching/messages.ts';
@@ -33,7 +34,7 @@ function explainOutage(moment: Moment): Narration | undefined {
     return isBehind(moment)
       ? toNarration(
           `${cache}, and the database is flooded`,
-          `${rule} The database can answer only ${describeCapacity(moment)}, so the rest queue up and time out.`,
+          `${rule} The database can answer only ${describeCapacity(moment)}.`,
           CACHE_ERRORS,
         )
       : toNarration(cache, rule, CACHE_ERRORS);
@@ -44,7 +45,7 @@ function explainOutage(moment: Moment): Narration | undefined {
       database,
       life instanceof Cache && cachedKeys(life) > 0
         ? 'The cache still serves the keys that it has, until they expire. Misses get no answer.'
-        : 'The cache has nothing left to serve, and can’t refill without the database, so pages fail.',
+        : 'The cache is empty, and can’t refill without the database. A read that arrives now would fail.',
     );
   }
   if (!servers[0]) return undefined;
@@ -63,12 +64,12 @@ function explainLoad(moment: Moment): Narration | undefined {
     if (isFull)
       return toNarration(
         'The database still has a backlog',
-        `Reads hit the cache again, but the database works off its queue at only ${describeCapacity(moment)}.`,
+        `The cache has every key, but the database works off its queue at only ${describeCapacity(moment)}.`,
       );
     return roleOf(nodes[DATABASE]!) === 'behind'
       ? toNarration(
           'The database is too far behind to refill the cache',
-          'New queries time out in its queue, so their rows are never cached, and readers keep missing. Restarting the database empties that queue.',
+          'A query that joins its queue now would time out, so its row wouldn’t be cached. Restarting the database empties that queue.',
           METASTABLE,
         )
       : toNarration(
@@ -79,13 +80,13 @@ function explainLoad(moment: Moment): Narration | undefined {
   if (ratesAt(moment).reads < STEADY_LOAD) return undefined;
   if (isFull)
     return toNarration(
-      'Reads hit the cache',
+      'The cache has every key',
       cache.state.options.refreshesEarly
         ? 'Shortly before a key expires, a reader may refresh it early, while the others still get the cached value.'
         : 'A hit is answered from memory, so the database gets no query for a key until it expires or changes.',
     );
   return toNarration(
-    'Reads of missing keys wait for the database',
+    `The cache has ${cachedKeys(cache)} of ${counted(cache.keys.length, 'key')}`,
     cache.state.options.hasLeases
       ? 'The first reader that misses gets a lease, and queries the database. The others wait for it to fill the cache.'
       : 'On a miss, the web server queries the database and puts the result into the cache.',

@@ -28,7 +28,7 @@ export function situationOfCalls(moment: Moment): Narration | undefined {
       'The breaker fails calls fast, and only lets a few probes through.',
       STABILITY,
     );
-  if (outage) return toNarration(outage, 'No call gets an answer, so each attempt waits for its timeout and fails.');
+  if (outage) return toNarration(outage, 'A call that is made now would wait for its timeout, and fail.');
   if (!(service instanceof QueueingService)) return undefined;
   return explainDependency(moment, service) ?? explainLoad(moment, service, clients);
 }
@@ -43,7 +43,7 @@ function explainDependency(moment: Moment, service: QueueingService): Narration 
   if (isTripped(service))
     return toNarration(
       `The breaker at ${name} is ${service.breaker.state.condition.kind}`,
-      `Apart from a few probes, ${name} serves fallback pages without calling ${nameOf(DEPENDENCY)}.`,
+      `Apart from a few probes, a page that needs ${nameOf(DEPENDENCY)} gets a fallback instead of a call.`,
       STABILITY,
     );
   const { serviceTime, bulkhead, workers } = service.state.options;
@@ -70,7 +70,7 @@ function explainLoad(moment: Moment, service: QueueingService, clients: CallingC
   if (hasBacklog(service) && late > answered)
     return toNarration(
       `${name} is busy with calls that have already timed out`,
-      `Calls wait in its queue for longer than their clients do, so utilization stays high while goodput collapses.${retries > 0 ? ' Retries add to the load.' : ''}`,
+      `Calls wait in its queue for longer than their clients do.${retries > 0 ? ' Retries add to the load.' : ''}`,
       METASTABLE,
     );
   if (service.state.isShedding)
@@ -88,8 +88,8 @@ function explainLoad(moment: Moment, service: QueueingService, clients: CallingC
   if (2 * answered < begun)
     return toNarration('Most calls of the last second got no answer', `${name} has no backlog now.`);
   return toNarration(
-    `${name} keeps up with its load`,
-    'Its workers finish calls as fast as they arrive, so the queue stays short.',
+    `${name} has no backlog`,
+    'A queue only builds up while calls arrive faster than the workers finish them.',
   );
 }
 

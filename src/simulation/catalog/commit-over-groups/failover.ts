@@ -25,7 +25,6 @@ export function describeElection(election: Election, { transaction }: Subject, m
   const cause = hasCrashed ? `${nameOf(previous.node)} crashed, and ` : '';
   return {
     text: `${cause}${nameOf(node)} was elected${hasInherited ? ' with the yes in its log' : ''}`,
-    label: 'elected',
     tone: 'warning',
     node,
   };

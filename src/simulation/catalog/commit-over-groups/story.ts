@@ -100,7 +100,7 @@ function nameStep(message: GroupMessage): string {
 function tellExchange(messages: readonly Message[], nameOf: NameOf): StoryStep {
   const { message } = messages[0]!;
   const [senders, receivers] = [nameSenders(messages, nameOf), nameReceivers(messages, nameOf)];
-  const step = { label: nameStep(message), messages, isBold: true };
+  const step = { boldLabel: nameStep(message), messages };
   if (message.type === 'vote')
     return { ...step, text: `${senders} voted ${message.yes ? 'yes' : 'no'}`, tone: message.yes ? 'good' : 'bad' };
   if (message.type !== 'decision') return { ...step, text: `${senders} asked ${receivers} to prepare` };
@@ -125,7 +125,7 @@ function tellCopies(
   const senders = groups.map((group) => copies.find(({ from }) => groupOf(from, layout) === group)?.from);
   const messages = copies.filter(({ from }) => senders.includes(from));
   const text = `${nameSenders(messages, moment.nameOf)} replicated the ${kind} with Raft`;
-  return { text, label: `copy ${kind}`, messages };
+  return { text, messages };
 }
 
 function countVoteCopies(group: GroupId, { transaction }: Subject, moment: Moment): Story['majority'] {

@@ -31,11 +31,12 @@ import {
 } from '../kit/views/architecture.ts';
 import { ABOUT } from './about.ts';
 import { insideParameters } from './parameters.ts';
-import { listCrashedLeaders, listMembers, listPhases } from './phases.ts';
+import { listCrashedLeaders, listPhases } from './phases.ts';
+import { countReachableLogs } from './reach.ts';
 import { sayRecord } from './phrases.ts';
 import { SHOWN_RECORDS, drawDynamoSketch } from './sketch.ts';
 import { STEPS } from './steps.ts';
-import { remarkOn, roleOf } from './view.ts';
+import { remarkOn } from './view.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
 
@@ -105,15 +106,13 @@ function stateOfStorage({ life, disk }: Node<InsideMessage>, nameOf: NameOf): Bo
 }
 
 function healthOfGroup(moment: Moment): Remark[] {
-  const { nodes } = moment.simulator;
   const notes = notesUntil<InsideNote>(moment);
-  const members = listMembers(moment).map((node) => nodes[node]!);
-  const up = members.filter((node) => node.status === 'up' && roleOf(node)).length;
+  const logs = countReachableLogs(moment);
   const elections = notes.filter(({ note }) => note.note === 'elected').length;
   return [
     {
-      text: `${up} of 3 logs up${up < 2 ? ': no quorum' : ''}`,
-      tone: (['bad', 'bad', 'warning', 'good'] as const)[up]!,
+      text: `${logs} of 3 logs reachable${logs < 2 ? ': no quorum' : ''}`,
+      tone: (['bad', 'bad', 'warning', 'good'] as const)[logs]!,
     },
     { text: counted(elections, 'election'), tone: elections > 1 ? 'warning' : 'plain' },
   ];

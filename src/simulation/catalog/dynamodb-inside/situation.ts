@@ -17,6 +17,7 @@ import { notesUntil } from '../kit/notes.ts';
 import { toNarration } from '../kit/situation.ts';
 import { countFaulty, describeFaults } from '../kit/zoned-faults.ts';
 import { findLeadership, listMembers } from './phases.ts';
+import { countLogsFrom, countReachableLogs } from './reach.ts';
 import { roleOf } from './view.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
@@ -29,7 +30,7 @@ export function describeSituation(moment: Moment): Narration | undefined {
   if (isAnswerLatest(moment)) return undefined;
   return toNarration(
     `${moment.nameOf(findLeadership(moment).leader!)} leads, and all nodes are up`,
-    describeRepair(moment) ?? 'Heartbeats renew its lease, and a write commits once two of the three logs have it.',
+    describeRepair(moment) ?? 'A write commits once two of the three logs have it.',
   );
 }
 
@@ -41,20 +42,19 @@ function isAnswerLatest(moment: Moment): boolean {
 
 /** Says why no leader can commit a write; undefined if one can. */
 function describeLeadership(moment: Moment): Narration | undefined {
-  const {
-    simulator: { nodes, network },
-    nameOf,
-  } = moment;
+  const { simulator, nameOf } = moment;
   const { standing, leader } = findLeadership(moment);
-  const live = listMembers(moment).filter((node) => nodes[node]!.status === 'up' && roleOf(nodes[node]!));
-  const hasPeer = (node: NodeId): boolean =>
-    live.some((peer) => peer !== node && !network.isBlocked(node, peer) && !network.isBlocked(peer, node));
-  if (!live.some(hasPeer))
+  if (countReachableLogs(moment) < 2)
     return toNarration(
       'The partition has no quorum',
       'A write needs two of the three logs, and so does a repair. An eventually consistent read needs only one replica.',
     );
-  if (leader === undefined || standing === 'paused' || !hasPeer(leader) || roleOf(nodes[leader]!) === 'log-replica')
+  if (
+    leader === undefined ||
+    standing === 'paused' ||
+    countLogsFrom(moment, leader) < 2 ||
+    roleOf(simulator.nodes[leader]!) === 'log-replica'
+  )
     return toNarration(
       'The partition has no leader that can commit a write',
       'Writes fail until a replica with the items has a majority and a lease.',
@@ -95,15 +95,15 @@ function explainFaults(moment: Moment): string {
   const members = listMembers(moment);
   if (count(...ROUTERS) === ROUTERS.length || count(...members) > 1)
     return 'A write has to pass a router and reach the leader, or it times out.';
-  if (count(...members) > 0)
+  if (countReachableLogs(moment) < members.length)
     return `${moment.nameOf(findLeadership(moment).leader!)} leads. Two logs are enough to commit, but there is none to spare.`;
   if (count(METADATA) > 0)
-    return 'Routers keep using their cached routes. A router that restarts can’t route anything.';
-  if (count(...ROUTERS) > 0) return 'A router stores no items, so the SDK times out and retries through another one.';
+    return 'A router can only use the routes that it has cached, and a restart empties its cache.';
+  if (count(...ROUTERS) > 0)
+    return 'A router stores no items, so a request that times out at one can be retried at another.';
   if (count(AUTOADMIN) > 0)
     return 'Requests don’t need the control plane, but a lost B-tree can’t be rebuilt without it.';
-  if (count(...STORAGE_NODES) > 0)
-    return describeRepair(moment) ?? 'The partition’s three logs are on other nodes, so requests aren’t affected.';
+  if (count(...STORAGE_NODES) > 0) return describeRepair(moment) ?? 'The partition’s three logs are on other nodes.';
   return count(...APPLICATIONS) > 0
     ? 'A client holds no locks, so it blocks no other client. A write that it has sent may still commit.'
     : 'A leader needs only one of its two followers to commit a write.';

@@ -35,7 +35,7 @@ export function situationOfTable(moment: RunMoment<TransactionMessage>): Narrati
   );
   if (ofLeader)
     return toNarration(
-      `${ofLeader.clause}, so new transactions on its items are canceled`,
+      `${ofLeader.clause}, so a new transaction on its items would be canceled`,
       `${hold}In DynamoDB, one of a partition’s other replicas takes over from a failed leader.`,
     );
   const ofRouter = findOutage(moment, [router], [...clients, ...leaders.map(({ id }) => id)]);

@@ -35,7 +35,7 @@ export function describeSituation(moment: Moment): Narration | undefined {
   return toNarration(
     `The table serves all ${whole(sent)} req/s`,
     isBursting
-      ? 'That’s above its provisioned capacity, so it’s spending burst capacity.'
+      ? 'That’s above its provisioned capacity, which only works while there is burst capacity.'
       : 'Every partition has its own throughput limit, whatever the table’s capacity is.',
   );
 }

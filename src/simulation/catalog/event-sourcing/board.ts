@@ -39,7 +39,7 @@ import { BANK_WORDS } from './words.ts';
 import { latestDecision } from './write-side.ts';
 
 const COLUMNS = 5;
-const [LOG, MODEL] = [idOf(STORE), idOf(READ_MODEL)];
+const [LOG, MODEL, OLD_TABLE] = [idOf(STORE), idOf(READ_MODEL), 'old'];
 
 /** @param tables the read model's, with the columns of the log */
 export function drawBankBoard(moment: BankMoment, tables: readonly LogRow[]): BoardView {
@@ -49,19 +49,27 @@ export function drawBankBoard(moment: BankMoment, tables: readonly LogRow[]): Bo
     .slice(-COLUMNS)
     .map((each) => (each.account === account ? drawJudgedEvent(moment, events, each, showsFormat) : FOREIGN));
   const log = { name: '', records: inOrder(boxes, events.length - boxes.length), markers: [] };
-  const [stored, ...applied] = shelvesOf(
-    logView({ rows: [log, ...tables], width: COLUMNS, headingOf: (column) => `event ${column + 1}` }),
-  );
   const balance = trueBalance(events, account);
   const clients = drawClients(moment).map(({ node, requests }) =>
     nodeCard(moment, node, {
       lines: requests.map(({ text, detail = '', tone }) => remark(text === '' ? detail : `${detail}: ${text}`, tone)),
-      ...markStaleRead(moment, node),
+      ...judgeRead(moment, node),
     }),
   );
-  // Arrows to a second table would cross the first.
-  const projection = applied.length === 1 ? drawProjection(stored!, applied[0]!) : undefined;
   const handlers = handlersInUse(moment, clients.length).map((id) => handlerCard(moment, id));
+  const rejected = handlers.filter(({ node }) => latestDecision(moment, node!).hasConflict).map(({ id }) => id);
+  // Handlers that race are told apart by the account's versions, which skip the events of other accounts.
+  const headingOf = (column: number): string => {
+    if (clients.length < 2) return `event ${column + 1}`;
+    return events[column]?.account === account ? `version ${events[column].version}` : '';
+  };
+  const [stored, ...applied] = shelvesOf(logView({ rows: [log, ...tables], width: COLUMNS, headingOf }));
+  const isRebuilt = tables.length > 1;
+  const projection = drawProjection(
+    stored!,
+    applied.at(-1)!,
+    isRebuilt ? countReplayed(moment) - (events.length - boxes.length) : 0,
+  );
   const [clientIds, handlerIds] = [clients, handlers].map((cards) => cards.map(({ id }) => id)) as [string[], string[]];
   return boardView(moment, {
     cards: [
@@ -70,26 +78,43 @@ export function drawBankBoard(moment: BankMoment, tables: readonly LogRow[]): Bo
       nodeCard(moment, STORE, {
         value: remark(balance.text, balance.tone),
         lines: [remark(balance.detail!, balance.tone)],
-        content: onShelves(projection?.log ?? stored!),
+        content: onShelves(projection.log),
       }),
-      readModelCard(moment, tables, projection ? [projection.table] : applied),
+      { ...nodeCard(moment, READ_MODEL), ...drawTable(tables.at(-1)!, projection.table) },
+      ...(isRebuilt ? [drawOldTable(tables[0]!, applied[0]!)] : []),
     ],
-    ...layOutGrids(clientIds, handlerIds),
+    ...layOutGrids(clientIds, handlerIds, isRebuilt),
     links: [[LOG, MODEL]],
     arrows: [
-      ...arrowsOf(clientIds, handlerIds),
-      ...(projection?.arrows ?? [arrow(LOG, MODEL, 'plain', 'projection', true)]),
+      ...arrowsOf(clientIds, handlerIds).map((each) =>
+        each.to === LOG && rejected.includes(each.from) ? boldArrow(each.from, LOG, 'bad', '✗') : each,
+      ),
+      // The read model's lag has nothing to do with a conflict, and would distract from it.
+      ...projection.arrows.map((each) =>
+        rejected.length > 0 ? arrow(each.from, each.to, 'plain', '', each.isDashed) : each,
+      ),
     ],
     messages: { words: BANK_WORDS, labelOf },
   });
 }
 
-/** What a client's latest read should have shown, if it missed the client's own command without going back. */
-function markStaleRead(moment: BankMoment, client: NodeId): Partial<Card> {
+/** How many events the newest table has got from its rebuild, and not as news. */
+function countReplayed(moment: BankMoment): number {
+  const table = moment.simulator.nodes[READ_MODEL]!.disk.get('next');
+  const end = notesUntil<BankNote>(moment).findLast(
+    ({ note }) => note.note === 'took-over' && note.table === table,
+  )?.note;
+  return end?.note === 'took-over' ? end.position : Infinity;
+}
+
+/** Says whether a client's latest read has shown its own write, and what it should have shown if not. */
+function judgeRead(moment: BankMoment, client: NodeId): Partial<Card> {
   const last = notesUntil<BankNote>(moment).findLast(({ node }) => node === client)?.note;
-  if (last?.note !== 'saw' || last.version >= last.written || last.version < last.seen) return {};
+  if (last?.note !== 'saw' || last.version < last.seen) return {};
   const { balance } = accountAt(storedEvents(moment), last.account, last.written);
-  if (balance === last.balance) return {};
+  if (last.written > 0 && last.version === last.written && balance === last.balance)
+    return { tone: 'good', value: remark(`✓ reads ${dollars(balance)}`, 'good'), lines: [remark('sees own write')] };
+  if (last.version >= last.written || balance === last.balance) return {};
   return {
     tone: 'bad',
     value: remark(`✗ reads ${dollars(last.balance)}`, 'bad'),
@@ -98,7 +123,11 @@ function markStaleRead(moment: BankMoment, client: NodeId): Partial<Card> {
 }
 
 /** Leads each event down to its place in the table, which is a gap until the event is applied. */
-function drawProjection(log: Shelf, table: Shelf): { log: Shelf; table: Shelf; arrows: BoardArrow[] } {
+function drawProjection(
+  log: Shelf,
+  table: Shelf,
+  replayed: number,
+): { log: Shelf; table: Shelf; arrows: BoardArrow[] } {
   const pending = log.records.filter(({ column }) => !table.records.some((each) => each.column === column));
   const gaps = pending.map(({ column }): Shelf['records'][number] => ({
     column,
@@ -123,6 +152,8 @@ function drawProjection(log: Shelf, table: Shelf): { log: Shelf; table: Shelf; a
     table: withIds('applied', table, [...table.records, ...gaps]),
     arrows: log.records.map((record) => {
       const ends = [`stored${record.column}`, `applied${record.column}`] as const;
+      // A shelf only has the latest events, and its columns count from the first of those.
+      if (!pending.includes(record) && record.column < replayed) return boldArrow(...ends, 'active', 'replayed');
       if (!pending.includes(record)) return arrow(...ends, 'plain', record.column === 0 ? 'projection' : '');
       return boldArrow(...ends, 'warning', record === pending[0] ? `${record.text} not applied yet`.trim() : '', true);
     }),
@@ -145,53 +176,56 @@ function handlersInUse(moment: BankMoment, clients: number): NodeId[] {
 }
 
 function handlerCard(moment: BankMoment, id: NodeId): Card {
-  const { result, records } = latestDecision(moment, id);
+  const { result, records, version, hasConflict } = latestDecision(moment, id);
   const decision = records.at(-1);
-  const lines = result && decision ? [result, decision].map(remarkOf) : [remark('command side')];
-  return nodeCard(moment, id, { lines: moment.simulator.nodes[id]!.status === 'crashed' ? [] : lines });
+  if (moment.simulator.nodes[id]!.status === 'crashed') return nodeCard(moment, id);
+  if (!result || !decision) return nodeCard(moment, id, { lines: [remark('command side')] });
+  const loaded = version === undefined ? result : { ...result, text: `${result.text} at version ${version}` };
+  return nodeCard(moment, id, { lines: [loaded, decision].map(remarkOf), ...(hasConflict && { tone: 'bad' }) });
 }
 
-function readModelCard(moment: BankMoment, tables: readonly LogRow[], shelves: readonly Shelf[]): Card {
-  const bare = shelves.map((shelf) => ({ ...shelf, headings: shelf.headings.map(() => '') }));
-  // A row's status already includes the node's fault.
-  const card = { ...nodeCard(moment, READ_MODEL), lines: [] };
-  if (tables.length > 1)
-    return {
-      ...card,
-      content: onShelves(
-        ...tables.map(({ name, status, result }, index) => ({
-          ...bare[index]!,
-          name: [name, status?.text].filter(Boolean).join(': '),
-          ...(result && { note: remarkOf(result) }),
-        })),
-      ),
-    };
-  const { status, result } = tables[0]!;
+/** A row's status already includes the node's fault. */
+function drawTable(
+  { name, status, result }: LogRow,
+  shelf: Shelf,
+): Pick<Card, 'title' | 'value' | 'lines' | 'content'> {
   return {
-    ...card,
+    title: name,
     ...(result && { value: remark(result.text, result.tone) }),
     lines: [...(result?.detail ? [remark(result.detail, result.tone)] : []), ...(status ? [remarkOf(status)] : [])],
-    content: { kind: 'shelves', shelves: [{ ...bare[0]!, name: '' }], titleAt: 'bottom' },
+    content: {
+      kind: 'shelves',
+      shelves: [{ ...shelf, name: '', headings: shelf.headings.map(() => '') }],
+      titleAt: 'bottom',
+    },
   };
 }
 
-function layOutGrids(clients: readonly string[], handlers: readonly string[]): Pick<BoardView, 'grid' | 'narrowGrid'> {
+/** The table that a rebuild replaces is gray, apart from the mistakes for which it is replaced. */
+function drawOldTable(row: LogRow, shelf: Shelf): Card {
+  const records = shelf.records.map((each) => (each.tone === 'active' ? { ...each, tone: 'plain' as const } : each));
+  return { id: OLD_TABLE, isIdle: true, ...drawTable(row, { ...shelf, records }) };
+}
+
+function layOutGrids(
+  clients: readonly string[],
+  handlers: readonly string[],
+  isRebuilt: boolean,
+): Pick<BoardView, 'grid' | 'narrowGrid'> {
   const count = Math.max(clients.length, handlers.length);
+  const old = isRebuilt ? [OLD_TABLE] : [];
   if (count === 1) {
-    const rows = [
-      [handlers[0]!, LOG],
-      [clients[0] ?? '.', MODEL],
-    ];
+    const rows = [[handlers[0]!, LOG], [clients[0] ?? '.', MODEL], ...old.map((id) => ['.', id])];
     return {
-      grid: { rows, columns: [1, 3], heights: [1, 1] },
+      grid: { rows, columns: [1, 3], ...(!isRebuilt && { heights: [1, 1] }) },
       narrowGrid: { rows: rows.map((row) => row.toSpliced(1, 0, '.')), columns: [1, 0.1, 3] },
     };
   }
   const rows = Array.from({ length: count }, (_, row) => [clients[row] ?? '.', handlers[row] ?? '.', LOG]);
   const padded = (ids: readonly string[]): string[] => [...ids, ...spanning('.', count - ids.length)];
   return {
-    grid: { rows: [...rows, ['.', '.', MODEL]], columns: [1, 1, 2.6] },
-    narrowGrid: { rows: [padded(clients), padded(handlers), spanning(LOG, count), spanning(MODEL, count)] },
+    grid: { rows: [...rows, ...[MODEL, ...old].map((id) => ['.', '.', id])], columns: [0.9, 1.3, 2.6] },
+    narrowGrid: { rows: [padded(clients), padded(handlers), ...[LOG, MODEL, ...old].map((id) => spanning(id, count))] },
   };
 }
 

@@ -44,13 +44,15 @@ function tableRow(moment: BankMoment, table: number, account: AccountName, isOne
     `${counted(events.length - times.length, 'event')} behind`,
     'warning',
   );
+  const verdict = judgeBalance(balance, accountAt(applied, account), accountAt(events, account));
   return nodeRow(moment, node, {
     ...(isOneOfTwo && { name: `${moment.nameOf(READ_MODEL)} v${table}` }),
     status: roleOf(table, live),
     records: inOrder(boxes),
     markers:
       table < live ? [] : [...lag, ...checkpointOf(moment, table), ...(table === live ? markLatestToken(moment) : [])],
-    result: judgeBalance(balance, accountAt(applied, account), accountAt(events, account)),
+    // No read depends on a retired table, so only its mistakes still matter.
+    result: table < live && verdict.tone !== 'bad' ? logLabel(verdict.text) : verdict,
   });
 }
 

@@ -18,7 +18,10 @@ function describeOutage(moment: BankMoment): Narration | undefined {
   const store = findOutage(moment, [STORE]);
   const model = findOutage(moment, [READ_MODEL]);
   if (store && model)
-    return toNarration(`${store.clause}, and ${model.clause}`, 'No command can be stored, and reads get no answer.');
+    return toNarration(
+      `${store.clause}, and ${model.clause}`,
+      'A command or a read that arrives now would get no answer.',
+    );
   if (store)
     return toNarration(
       `${store.clause}, so no command can be stored`,
@@ -26,7 +29,7 @@ function describeOutage(moment: BankMoment): Narration | undefined {
     );
   if (model)
     return toNarration(
-      `${model.clause}, so reads get no answer`,
+      `${model.clause}, so it can’t answer a read`,
       'Commands don’t need it. The log keeps their events, so the read model can catch up later.',
     );
   const feed = findOutage(moment, [READ_MODEL], [STORE]);
@@ -44,7 +47,7 @@ function describeOutage(moment: BankMoment): Narration | undefined {
     ? toNarration(`${handler.clause}, and ${other.clause}`, 'A command needs a handler to reach the log. Reads don’t.')
     : toNarration(
         handler.clause,
-        'Handlers are stateless, so a client that gets no answer retries its command at the other one.',
+        'Handlers are stateless, so a client that gets no answer can retry its command at another one.',
       );
 }
 
@@ -56,7 +59,7 @@ function describeProjection(moment: BankMoment): Narration | undefined {
   if (next)
     return toNarration(
       `The read model is rebuilding: table v${next.number} has applied ${next.position} of ${counted(events.length, 'event')}`,
-      `Table v${live.number} answers reads meanwhile.`,
+      `Until it has caught up, a read goes to table v${live.number}.`,
     );
   const [shown, actual] = [live.rows[account].balance, accountAt(events, account).balance];
   const balances = `Its table has ${dollars(shown)} in account ${account}, ${shown === actual ? 'which matches the log' : `but the log adds up to ${dollars(actual)}`}.`;

@@ -130,11 +130,17 @@ function storeRow(
   });
 }
 
-/** What a handler has made of its latest command. */
-export function latestDecision(moment: BankMoment, handler: NodeId): LogRow {
+/** What a handler has made of its latest command, the version that it has loaded, and whether that was out of date. */
+export function latestDecision(
+  moment: BankMoment,
+  handler: NodeId,
+): LogRow & { readonly version: number | undefined; readonly hasConflict: boolean } {
   const account = followedAccount(moment);
   const stream = storedEvents(moment).filter((each) => each.account === account);
-  return handlerRow(moment, handler, stream, findLatestAttempts(moment, handler, account), false);
+  const attempts = findLatestAttempts(moment, handler, account);
+  const last = attempts.at(-1);
+  const row = handlerRow(moment, handler, stream, attempts, false);
+  return { ...row, version: last?.loaded.version, hasConflict: last?.outcome?.type === 'conflict' };
 }
 
 function handlerRow(

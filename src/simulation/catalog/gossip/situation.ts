@@ -27,12 +27,12 @@ export function situationOfGossip(moment: TracedMoment<Rumor>): Narration {
       `Every ${noun} knows the rumor`,
       running.length < nodes.length
         ? 'A crashed node restarts without it, and hears it when a peer happens to pick that node.'
-        : 'No node can tell that, so they keep sending redundant messages.',
+        : 'No node can tell that, so any further message is redundant.',
     );
   const title = `The rumor has reached ${informed.length} of ${counted(running.length, noun)}`;
   const unaware = running.filter((node) => !knows(node));
   if (unaware.every((to) => informed.every((from) => network.isBlocked(from.id, to.id))))
-    return toNarration(title, 'It can’t cross the partition, and spreads on once that heals.');
+    return toNarration(title, 'The others are cut off from every node that knows it.');
   const paused = findOutage(
     moment,
     running.map(({ id }) => id),

@@ -51,7 +51,7 @@ function describeOutage(moment: Moment, { current: { ring, members } }: Rings): 
         `No other server has a copy. ${rule}`,
       )
     : toNarration(
-        `${cause}, so reads fail over to other replicas`,
+        `${cause}, but each of the keys has another replica`,
         `That leaves ${counted(affected.length, 'key')} with fewer copies to read from. ${rule}`,
       );
 }

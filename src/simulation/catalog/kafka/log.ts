@@ -17,6 +17,7 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import { EVENT_CODES, type Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
+import { describeOutage } from '../kit/outages.ts';
 import { scanner } from '../kit/scan.ts';
 import { copiesInFlight } from '../kit/views/log-replicas.ts';
 import { cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
@@ -173,7 +174,7 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
  * yet to notice.
  */
 function describeStanding(moment: Moment, id: NodeId): LogLabel {
-  const { nodes, network } = moment.simulator;
+  const { nodes } = moment.simulator;
   const { leader, lastKnownLeader, isr, elr } = metadataIn(nodes[CONTROLLER]!.disk);
   const isCrashed = nodes[id]!.status === 'crashed';
   const leaders = notesUntil<KafkaNote>(moment).flatMap(({ note }) => (note.note === 'elected' ? note.leader : []));
@@ -184,7 +185,7 @@ function describeStanding(moment: Moment, id: NodeId): LogLabel {
     if (elr.includes(id) && !isCrashed) return logLabel('out of sync', 'warning', 'but eligible');
     return id === predecessor ? logLabel('old leader', 'warning', 'out of sync') : logLabel('out of sync', 'warning');
   }
-  return isCrashed || (leader !== null && network.isBlocked(leader, id))
+  return isCrashed || describeOutage(moment, id, leader === null ? [] : [leader])
     ? logLabel('in sync', 'warning', 'but can’t fetch')
     : logLabel('in sync');
 }

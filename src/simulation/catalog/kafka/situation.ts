@@ -46,7 +46,7 @@ function explainOutage(moment: Moment): Narration | undefined {
       `The leader ${outage}`,
       controller
         ? `${controller}, so no other leader can be elected, and the partition takes no writes.`
-        : 'The partition takes no writes. The controller notices when the broker’s session expires.',
+        : 'It can’t take a write. The controller notices when the broker’s session expires.',
     );
   const absence = describeOutage(moment, CONTROLLER, [leader]);
   if (absence)
@@ -59,7 +59,7 @@ function explainOutage(moment: Moment): Narration | undefined {
   return toNarration(
     producer,
     moment.simulator.nodes[PRODUCER]!.life
-      ? 'Its records stay in its buffer until it gets an acknowledgment.'
+      ? 'A record stays in its buffer until it is acknowledged.'
       : 'Its buffer was in memory, so any record that it hadn’t sent yet is gone.',
   );
 }
@@ -98,14 +98,14 @@ function explainReplication(moment: Moment): Narration {
   if (isr.length < minInSyncReplicas)
     return toNarration(
       title,
-      `That’s below min.insync.replicas, so nothing new is committed. ${acks === 'all' ? 'Writes with acks=all are rejected.' : 'Writes with acks=1 are still acknowledged.'}`,
+      `That’s below min.insync.replicas, so nothing new is committed. ${acks === 'all' ? 'A write with acks=all would be rejected.' : 'A write with acks=1 would still be acknowledged.'}`,
       DURABILITY,
     );
   const [outage] = isr.flatMap((broker) => describeOutage(moment, broker, [leader!]) ?? []);
   if (outage)
     return toNarration(
       `${outage}, but still counts as in sync`,
-      'No new record is committed until it fetches again, or is removed from the in-sync replicas.',
+      'A commit waits for every in-sync replica, however low min.insync.replicas is. So none happens until it fetches again, or is removed from them.',
     );
   return toNarration(
     title,

@@ -153,7 +153,7 @@ export const KAFKA_WORDS = wordsFrom<KafkaMessage, KafkaNote>({
       fields: [SEQUENCE],
       happens: ({ sequence, offset }, node) => [
         `${node} appends ${recordName(sequence)} at offset ${offset}`,
-        'Followers only get it when they fetch.',
+        'Followers only get it when they fetch. A commit waits for every in-sync replica, even if min.insync.replicas is lower.',
       ],
     },
     recognized: {

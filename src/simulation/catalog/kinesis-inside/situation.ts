@@ -59,21 +59,19 @@ function describeReading(moment: Moment): string {
 function explainFaults(moment: Moment): string {
   const count = (...nodes: NodeId[]): number => countFaulty(moment, nodes);
   const leader = findActingLeader(moment);
-  if (count(PRODUCER) > 0)
-    return 'Committed records are safe. Those that are only in a producer’s buffer don’t survive its crash.';
-  if (count(...STORAGE_NODES) > 1)
-    return 'A put needs two of the three storage nodes, so puts time out. Committed records stay on disk.';
-  if (count(...FRONT_ENDS) === FRONT_ENDS.length)
-    return 'Every put and every read needs a front end, so all of them time out.';
+  if (count(PRODUCER) > 0) return 'Records that are only in a producer’s buffer don’t survive its crash.';
+  if (count(...STORAGE_NODES) > 1) return 'A put needs two of the three storage nodes. Committed records stay on disk.';
+  if (count(...FRONT_ENDS) === FRONT_ENDS.length) return 'Every put and every read needs a front end.';
   if (count(SHARD_MAP) > 0)
     return 'In this model, front ends keep routing until their cached routes expire. Then puts and reads fail.';
   if (leader === undefined) return 'No put can commit until two storage nodes elect a leader.';
-  if (count(LEASES) > 0)
-    return 'Consumers can’t checkpoint, and stop when their leases expire. Puts don’t need leases.';
-  if (count(...CONSUMERS) === CONSUMERS.length) return 'New records wait in the stream until a consumer is back.';
+  if (count(LEASES) > 0) return 'Without it, a consumer can’t checkpoint or renew a lease. Puts don’t need leases.';
+  if (count(...CONSUMERS) === CONSUMERS.length)
+    return 'A new record would wait in the stream until a consumer is back.';
   if (count(...STORAGE_NODES) > 0)
     return `${moment.nameOf(leader)} leads, and two zones are enough to commit a record.`;
-  if (count(...FRONT_ENDS) > 0) return 'A front end stores no records, so its clients time out and use another one.';
+  if (count(...FRONT_ENDS) > 0)
+    return 'A front end stores no records, so a request that times out at one can be retried at another.';
   return count(...CONSUMERS) > 0
     ? 'If it holds a lease, that expires. The other consumer then starts from the last checkpoint.'
     : 'Across a cut link, a healthy node looks like a dead one.';

@@ -1,5 +1,6 @@
 /** Says how the stream stands: how many records it takes, and what becomes of the others. */
 import { counted } from '../../../shared/util/numbers.ts';
+import { LeaseTable } from '../../../engine/protocols/kinesis/lease-table.ts';
 import { Producer } from '../../../engine/protocols/kinesis/producer.ts';
 import type { Narration } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
@@ -21,7 +22,7 @@ export function describeSituation(moment: KinesisMoment): Narration | undefined 
   if (outage || isTimingOut)
     return toNarration(
       outage ?? 'The latest records got no answer',
-      `Stored records are safe, but new ones time out. ${fate}`,
+      `${moment.nameOf(producer.id)} ${retries ? 'keeps a record that gets no answer, and retries' : 'drops a record that gets no answer'}.`,
     );
   if (throttled > 0) {
     const hasOneKey = producer.life instanceof Producer && producer.life.state.pattern === 'one-key';
@@ -36,11 +37,18 @@ export function describeSituation(moment: KinesisMoment): Narration | undefined 
       'Only the shards’ spare capacity drains a backlog.',
     );
   const faults = describeFaults(moment);
+  const { life: table } = findNode(moment, 'leases');
+  const children = new Set(table instanceof LeaseTable ? table.waitingForParents.map(({ shard }) => shard) : []);
+  if (children.size > 0)
+    return toNarration(
+      `${counted(children.size, 'new shard has', 'new shards have')} no reader yet`,
+      `${faults ? `${faults}. ` : ''}A child shard is only read once its parent has been read to the end, which keeps each key’s records in order.`,
+    );
   if (faults)
     return toNarration(
       faults,
       describeOutage(moment, producer.id)
-        ? `${moment.nameOf(producer.id)} sends no records. Those that the stream has stored are safe.`
+        ? `${moment.nameOf(producer.id)} sends no records.`
         : 'The stream keeps its records until they expire, so a consumer can resume from its checkpoint.',
     );
   if (accepted === 0 && moment.trace.inputsUntil(moment.step).length === 0) return undefined;

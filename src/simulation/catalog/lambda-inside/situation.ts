@@ -65,7 +65,7 @@ function describeStage(order: Order, { nameOf, trace, step }: Moment): Narration
     return toEvent(
       crash.time,
       `${nameOf(crash.node)} loses its microVMs in a crash`,
-      `${shop} is still waiting for ${name}.`,
+      `The crash doesn’t tell ${shop} what has become of ${name}.`,
     );
   if (order.payment !== undefined && (isCold || isRetry)) {
     const payment = trace.at(order.payment);
@@ -99,19 +99,19 @@ function explainFaults(moment: Moment): string {
   const isLost = (nodes: readonly NodeId[]): boolean => countFaulty(moment, nodes) === nodes.length;
   const { hasJournal, isErasureCoded } = invokeSettings(moment.values);
   if (isFaulty(CALLER)) return 'Lambda doesn’t stop a handler when its caller goes away.';
-  if ([FRONT_ENDS, ASSIGNERS, WORKERS].some(isLost)) return 'No zone is left to take over, so new calls fail.';
+  if ([FRONT_ENDS, ASSIGNERS, WORKERS].some(isLost)) return 'No zone is left to take over, so a new call would fail.';
   if (isFaulty(COUNTING))
-    return 'Every call needs the quota check, so the real service spans several zones. In this model, new calls fail.';
+    return 'Every call needs the quota check, so the real service spans several zones. In this model, a new call would fail.';
   if (isFaulty(PAYMENTS)) return 'The handler fails if it can’t charge its order.';
   const hasLeader = moment.simulator.nodes.some(
     ({ id, life }) => life instanceof Assigner && life.isServing && !isFaulty(id),
   );
   if (hasJournal && isFaulty(JOURNAL) && !hasLeader)
-    return 'No assignment leader is within reach, and no follower can take over without the journal. New calls fail.';
+    return 'No assignment leader is within reach, and no follower can take over without the journal. A new call would fail.';
   if (isFaulty(PLACEMENT)) return 'Cold starts fail without placement. Warm starts don’t need it.';
   if (isFaulty(ORIGIN)) return 'A cold start fails if it has to download the code.';
-  if (isFaulty(...WORKERS)) return 'Calls on a silent worker fail. New ones run elsewhere.';
-  if (isFaulty(...FRONT_ENDS)) return 'Callers retry through another front end. Handlers keep running.';
+  if (isFaulty(...WORKERS)) return 'A call that goes to a silent worker fails.';
+  if (isFaulty(...FRONT_ENDS)) return 'A call that times out at one front end can be retried at another.';
   if (isFaulty(JOURNAL)) return 'An assignment leader serves from memory, but no follower can take over.';
   if (isFaulty(...ASSIGNERS))
     return hasJournal

@@ -23,7 +23,7 @@ export function situationOfLease(moment: Moment): Narration | undefined {
   if (store)
     return toNarration(
       `${store.clause}, so no client can read or write the count`,
-      'The lock service doesn’t know that. Its leases run out while their holders wait.',
+      'The lock service doesn’t know that, so a lease can run out while its holder waits.',
     );
   const { life } = simulator.nodes[LOCK_SERVICE]!;
   if (!(life instanceof LockService)) return undefined;

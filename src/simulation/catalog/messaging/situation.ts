@@ -31,13 +31,13 @@ function explainBlockage(moment: Moment, { brokers, consumers, database }: Place
   if (broker)
     return toNarration(
       broker,
-      'The orders that it has stay on its disk. New ones wait at the producer, which retries until it gets a confirmation.',
+      'The orders that it has stay on its disk. A new one would have to wait at the producer.',
     );
   const outages = consumers.flatMap(({ node }) => describeOutage(moment, database, [node]) ?? []);
   if (outages.length < consumers.length) return undefined;
   return toNarration(
     describeOutage(moment, database) ?? `${moment.nameOf(database)} is cut off from the consumers`,
-    'Consumers can’t finish an order, and keep retrying. Further orders wait in the broker.',
+    'A consumer that gets an order now can’t finish it.',
   );
 }
 
@@ -73,13 +73,9 @@ function explainAbsence(moment: Moment, places: Places): Narration | undefined {
   if (outages.length === consumers.length)
     return toNarration(
       'No consumer is available',
-      'The broker still accepts orders, and keeps them until a consumer is back.',
+      'An order that reaches the broker now would wait there until a consumer is back.',
     );
-  if (outages[0])
-    return toNarration(
-      outages[0],
-      `Any other consumer in its group takes over its share. ${describeResults(moment, places)}`,
-    );
+  if (outages[0]) return toNarration(outages[0], describeResults(moment, places));
   const producer = describeOutage(moment, PRODUCER);
   return producer
     ? toNarration(producer, 'It takes no new orders. Consumers don’t need it to handle those that it has published.')

@@ -43,8 +43,8 @@ function explainTableOutage(moment: Moment): Narration | undefined {
   return toNarration(
     title,
     releases.some(({ writes }) => writes.includes(table))
-      ? 'Customers don’t notice, because no page comes from it. But it isn’t getting the dual writes, so the tables drift apart.'
-      : 'Customers don’t notice, because no server uses it.',
+      ? 'No page comes from it. But a dual write that misses it leaves the two tables different.'
+      : 'No running server uses it.',
   );
 }
 
@@ -53,7 +53,7 @@ function explainWriterOutage(moment: Moment): Narration | undefined {
   if (server)
     return toNarration(
       server,
-      'It serves no pages. A server that stops between the two writes of a change leaves that row different in the two tables.',
+      'A server that stops between the two writes of a change leaves that row different in the two tables.',
     );
   const backfill = describeOutage(moment, BACKFILL, Object.values(TABLES));
   return backfill
@@ -84,7 +84,7 @@ function compareTables(moment: Moment): Narration {
       `The ${table} table has ${flaws.join(' and ')}`,
       listReleases(moment).some(({ reads }) => reads === table)
         ? 'A customer whose server reads such a row gets a wrong page.'
-        : `No page comes from it, so customers don’t notice. ${table === 'new' ? 'Backfill it before you switch reads.' : 'But a rollback to it would lose changes.'}`,
+        : `No page comes from it. ${table === 'new' ? 'Backfill it before you switch reads.' : 'But a rollback to it would lose changes.'}`,
     );
   }
   return toNarration('The two tables agree', 'They stay that way only while every change reaches both.');

@@ -54,27 +54,25 @@ function tellBallot({ node, event, note: { ballot } }: Named<'campaign'>, moment
   const proposals = listSent(moment, event, 'Accept').filter(
     (each) => each.from === node && each.message.ballot === ballot,
   );
-  const tellProposals = (slots: readonly number[], label: string, deed: (slots: string) => string): StoryStep => {
+  const tellProposals = (slots: readonly number[], deed: (slots: string) => string): StoryStep => {
     const messages = proposals.filter(({ message }) => slots.includes(message.slot));
     const proposed = [...new Set(messages.map(({ message }) => message.slot))];
     const named = proposed.length > MAX_SLOTS ? `${proposed.length} slots` : slotsOf(proposed);
-    return { text: `${name} ${deed(named)}`, label, messages };
+    return { text: `${name} ${deed(named)}`, messages };
   };
   return {
     title: `Ballot ${ballot}`,
     steps: [
       {
         text: `${name} began phase 1, for all open slots`,
-        label: 'prepare',
         messages: listSent(moment, event, 'Prepare').filter(
           (each) => each.from === node && each.message.ballot === ballot,
         ),
       },
-      { text: `${nameSenders(promises, nameOf)} promised`, label: 'promise', tone: 'good', messages: promises },
+      { text: `${nameSenders(promises, nameOf)} promised`, tone: 'good', messages: promises },
       tellRefusals(node, ballot, event, moment),
-      takeover && { text: `${name} took over as the leader`, label: 'leads', tone: 'good', node },
-      takeover && tellProposals(takeover.note.holes, 'no-op', (slots) => `proposed a no-op for ${slots}`),
-      takeover && tellProposals(takeover.note.adopted, 'again', (slots) => `proposed ${slots} again`),
+      takeover && tellProposals(takeover.note.holes, (slots) => `proposed a no-op for ${slots}`),
+      takeover && tellProposals(takeover.note.adopted, (slots) => `proposed ${slots} again`),
     ],
     majority: countServers(promisers, 'promised', moment),
   };
@@ -103,19 +101,16 @@ function tellCommand({ node, event, note: { slot, ballot, value } }: Named<'prop
     steps: [
       {
         text: `${nameOf(client)} sent ${command} to ${name}`,
-        label: command,
         messages: arrivedBefore(requests, event),
       },
       {
         text: `${name} proposed it, without phase 1`,
-        label: 'accept',
         messages: listSent(moment, event, 'Accept').filter((each) => each.from === node && isAbout(each)),
       },
-      { text: `${nameSenders(acks, nameOf)} accepted it`, label: 'accepted', tone: 'good', messages: acks },
+      { text: `${nameSenders(acks, nameOf)} accepted it`, tone: 'good', messages: acks },
       !choice && tellRefusals(node, ballot, event, moment),
       {
         text: `${name} answered ${nameOf(client)}`,
-        label: 'answer',
         tone: 'good',
         messages: listSent(moment, event, 'ClientReply').filter(
           ({ from, to, message }) => from === node && to === client && message.serial === serial && message.result,
@@ -131,7 +126,7 @@ function tellRefusals(leader: NodeId, ballot: number, since: EventId, moment: Mo
     ({ to, message }) => to === leader && message.ballot > ballot,
   );
   const text = `${nameSenders(messages, moment.nameOf)} had promised a higher ballot`;
-  return { text, label: 'preempted', tone: 'bad', messages };
+  return { text, tone: 'bad', messages };
 }
 
 /** The event from which a server no longer counts the answers to its ballot. It is infinity while it still does. */

@@ -29,7 +29,7 @@ export function tellPaxosCommit(subject: Subject, moment: PicturedMoment<PaxosCo
       ({ message }) => message.ballot === 0 && message.proposals[0]!.value === value,
     );
     const text = `${nameSenders(messages, nameOf)} sent ${VOTES[value]} to every acceptor`;
-    return { text, label: `vote ${VOTES[value]}`, tone: value === 'prepared' ? 'good' : 'bad', messages };
+    return { text, tone: value === 'prepared' ? 'good' : 'bad', messages };
   });
   const acks = withoutLate(
     list('phase-2b').filter(({ to, message }) => to === leader && message.ballot === (ballot?.note.ballot ?? 0)),
@@ -40,19 +40,17 @@ export function tellPaxosCommit(subject: Subject, moment: PicturedMoment<PaxosCo
     title: `Transaction ${transaction}`,
     steps: [
       // A later ballot needs the picture's room, so its story begins with the votes.
-      !ballot && { text: `${nameOf(coordinator)} asked for votes`, label: 'prepare', messages: list('prepare') },
+      !ballot && { text: `${nameOf(coordinator)} asked for votes`, messages: list('prepare') },
       ...votes,
       ...(ballot ? tellReading(ballot, list, nameOf) : []),
       // It would share its arrow with the reports, so the decision takes its place.
       !(ballot && outcome) && {
         text: `${nameSenders(acks, nameOf)} ${ballot ? `accepted ballot ${ballot.note.ballot}` : 'confirmed storing a vote'}`,
-        label: 'accepted',
         tone: 'good',
         messages: acks,
       },
       decision && {
         text: `${nameOf(leader)} ${ballot ? 'ran phase 2, and ' : ''}announced the ${decision}`,
-        label: decision,
         tone: decision === 'commit' ? 'good' : 'warning',
         messages: list('decision').filter(({ id, from }) => id > outcome.event && from === leader),
       },
@@ -88,19 +86,17 @@ function tellReading({ node, event, note }: Noted<NoteNamed<'ballot'>>, list: Li
   const tellReports = (hasVotes: boolean): StoryStep => {
     const messages = reports.filter(({ message }) => message.accepted.length > 0 === hasVotes);
     const text = `${nameSenders(messages, nameOf)} reported ${hasVotes ? 'the stored votes' : 'no votes'}`;
-    return { text, label: hasVotes ? 'votes' : 'no votes', tone: hasVotes ? 'good' : 'warning', messages };
+    return { text, tone: hasVotes ? 'good' : 'warning', messages };
   };
   return [
     note.why === 'inquiry'
       ? {
           text: `${nameSenders(inquiries, nameOf)} was in doubt, and asked ${name}`,
-          label: 'decision?',
           messages: inquiries,
         }
-      : { text: `${name} timed out`, label: 'timeout', tone: 'warning', node },
+      : { text: `${name} timed out`, tone: 'warning', node },
     {
       text: `${name} began ballot ${note.ballot}, to read the votes`,
-      label: `ballot #${note.ballot}`,
       // A lost request only matters while the ballot lacks a majority.
       messages: requests.filter(({ fate }) => fate !== 'lost' || !proposal),
     },

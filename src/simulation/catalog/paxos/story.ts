@@ -53,13 +53,12 @@ export function tellBallot(acceptors: number, moment: Moment): Story | undefined
     title: `Ballot #${ballot}`,
     steps: [
       isRefusedEarly && overtaking,
-      { text: `${name} sent prepare #${ballot}`, label: `prepare #${ballot}`, messages: listOwn('prepare') },
+      { text: `${name} sent prepare #${ballot}`, messages: listOwn('prepare') },
       ...tellPromises(promises, moment),
       isRefusedEarly ? refusing : overtaking,
       proposal && tellProposal(name, proposal.note, listOwn('accept')),
       {
         text: `${nameSenders(acceptances, nameOf)} accepted it`,
-        label: 'accepted',
         tone: 'good',
         messages: acceptances,
       },
@@ -87,7 +86,6 @@ function tellPromises(promises: readonly SentAs<'promise'>[], { nameOf }: Moment
   return [...groupBy(promises, ({ message }) => message.accepted && named(message.accepted))].map(
     ([report, messages]) => ({
       text: `${nameSenders(messages, nameOf)} promised${report ? `, reporting ${report}` : ''}`,
-      label: report ? `promise, had ${report}` : 'promise',
       tone: report ? 'warning' : 'good',
       messages,
     }),
@@ -96,7 +94,7 @@ function tellPromises(promises: readonly SentAs<'promise'>[], { nameOf }: Moment
 
 function tellProposal(name: string, { value, own }: NoteOf<'proposes'>, messages: readonly Sent[]): StoryStep {
   const text = own ? `${name} asked them to accept ${value}` : `${name} adopted ${value}, and proposed it`;
-  return { text, label: `accept ${value}`, messages };
+  return { text, messages };
 }
 
 /** The requests that bound acceptors to a higher ballot, and the refusals that followed. Refusals may be switched off. */
@@ -116,10 +114,9 @@ function tellOvertaking(
   return [
     {
       text: `${nameSenders(winners, nameOf)}’s #${promised} reached ${nameReceivers(winners, nameOf)} first`,
-      label: `#${promised} cuts in`,
       tone: 'rival',
       messages: winners,
     },
-    { text: `${nameSenders(messages, nameOf)} refused #${ballot}`, label: 'refused', tone: 'bad', messages },
+    { text: `${nameSenders(messages, nameOf)} refused #${ballot}`, tone: 'bad', messages },
   ];
 }

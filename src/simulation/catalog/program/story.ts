@@ -65,7 +65,6 @@ function createTeller(contentOf: ContentOf): Teller {
       title: 'Latest messages',
       steps: steps.map((messages) => ({
         text: `${nameSenders(messages, nameOf)} sent “${label(messages[0]!)}” to ${nameReceivers(messages, nameOf)}`,
-        label: label(messages[0]!),
         messages,
       })),
     };

@@ -44,7 +44,6 @@ export function tellElection(candidate: NodeId, notes: Notes, moment: Moment): S
       tellRefusals(start, campaign, notes, moment),
       {
         text: `${nameSenders(grants, nameOf)} ${isPreVote ? 'granted a pre-vote to' : 'voted for'} ${name}`,
-        label: noun,
         tone: 'good',
         messages: grants,
       },
@@ -97,7 +96,6 @@ function tellRequests({ node, note }: Start, { term, requests }: Campaign, { nam
   const noun = isPreVote ? 'pre-votes' : 'votes';
   return {
     text: `${name} ${hasTimedOut ? 'timed out and ' : ''}asked for ${noun} in term ${term}`,
-    label: `${name} asks`,
     messages: requests,
   };
 }
@@ -122,7 +120,6 @@ function tellRefusals({ node }: Start, { refusals }: Campaign, notes: Notes, { n
   const because = reason && reasons.size === 1 ? `: ${words[reason]}` : '';
   return {
     text: `${nameSenders(refusals, nameOf)} refused${because}`,
-    label: 'refused',
     tone: 'bad',
     messages: refusals,
   };

@@ -28,16 +28,14 @@ export function tellRepair({ node, event, note }: NotedAs<'appended'>, notes: No
     steps: [
       {
         text: `${leader} checked for a match at entry ${probes[0]?.message.prevLogIndex}`,
-        label: 'match?',
         messages: probes,
       },
-      { text: `${follower} had no such entry, and rejected it`, label: 'no match', tone: 'bad', messages: rejections },
+      { text: `${follower} had no such entry, and rejected it`, tone: 'bad', messages: rejections },
       {
         text: `${leader} ${probes.length > 0 ? 'backed up, and ' : ''}sent its log from entry ${append.message.prevLogIndex + 1}`,
-        label: 'append',
         messages: [append],
       },
-      { text: `${follower} replaced ${deleted} with ${entries}`, label: `${deleted} deleted`, tone: 'warning', node },
+      { text: `${follower} replaced ${deleted} with ${entries}`, tone: 'warning', node },
     ],
   };
 }

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import type { EventId } from '../../../engine/sim/trace.ts';
 import { arrivedBefore, withoutLate, type Sent } from '../kit/views/sent-messages.ts';
 import { nameReceivers, nameSenders, type Story, type StoryStep } from '../kit/views/story.ts';
-import { abbreviateCommand, describeRequest, formatResult } from './format.ts';
+import { describeRequest, formatResult } from './format.ts';
 import {
   countMajority,
   findRetreat,
@@ -54,22 +54,17 @@ export function tellRequest(client: NodeId, serial: number, notes: Notes, moment
   const replication = answer && copying && answer.id < copying.commit ? undefined : copying;
   const server = answer?.from ?? appended?.node;
   const asked = requests.filter(({ to }) => to === (server ?? to));
-  const reached = asked.find(({ fate }) => fate === 'arrived')?.id ?? 0;
-  const detours = server === undefined ? [] : requests.filter(({ id, to }) => to !== server && id < reached);
   const redirects = server === undefined ? replies.filter(({ message }) => !message.result) : [];
   const name = nameOf(client);
   return {
     title: `${name}’s ${command.op === 'get' ? 'read' : command.op === 'set' ? 'write' : 'request'}`,
     steps: [
-      { text: `${name} first tried ${nameReceivers(detours, nameOf)}`, label: 'first try', messages: detours },
       {
         text: `${name} asked ${nameReceivers(asked, nameOf)} to ${describeRequest(command, nameOf)}`,
-        label: abbreviateCommand(command, nameOf),
         messages: asked,
       },
       {
         text: `${nameSenders(redirects, nameOf)} answered “not the leader”`,
-        label: 'not the leader',
         tone: 'warning',
         messages: redirects,
       },
@@ -113,8 +108,8 @@ function tellReplication(
   const holders = [leader, ...arrivedBefore(acks, Math.min(commit, retreat)).map(({ from }) => from)];
   return {
     steps: [
-      { text: `${nameOf(leader)} logged it and sent it to its followers`, label: 'append', messages: copies },
-      { text: `${nameSenders(acks, nameOf)} stored it and acknowledged`, label: 'ack', tone: 'good', messages: acks },
+      { text: `${nameOf(leader)} logged it, and sent it to its followers`, messages: copies },
+      { text: `${nameSenders(acks, nameOf)} stored it and acknowledged`, tone: 'good', messages: acks },
     ],
     majority: countMajority(holders, 'copies confirmed', notes, moment),
     commit,
@@ -130,9 +125,9 @@ function tellAnswer(
   const result = answer.message.result!;
   const server = nameOf(answer.from);
   const messages = [answer];
-  if ('refused' in result) return { text: `${server} refused the request`, label: 'refused', tone: 'bad', messages };
-  const label = isRead ? formatResult(result) : 'OK';
+  if ('refused' in result) return { text: `${server} refused the request`, tone: 'bad', messages };
+  const said = isRead ? formatResult(result) : 'OK';
   const haste = majority && majority.nodes.length < majority.total ? ', without waiting for the rest' : '';
   // A read may be stale, which the client's box says.
-  return { text: `${server} answered ${label}${haste}`, label, tone: isRead ? 'plain' : 'good', messages };
+  return { text: `${server} answered ${said}${haste}`, tone: isRead ? 'plain' : 'good', messages };
 }

@@ -36,7 +36,7 @@ function explainRecord(moment: Moment): Narration | undefined {
   if (isEmpty)
     return toNarration(
       'DynamoDB’s DNS record is empty',
-      'Applications can’t find DynamoDB. Enactors can only replace a plan that exists, so the automation can’t repair the record.',
+      'An application that looks it up now finds no address. Enactors can only replace a plan that exists, so the automation can’t repair the record.',
       DYNAMODB,
     );
   if (plan === newest) return undefined;
@@ -58,7 +58,7 @@ function explainAftermath(moment: Moment): Narration | undefined {
   const { life } = moment.simulator.nodes[PARTS.hosts]!;
   if (life instanceof HostManager && life.stored.isOverloaded)
     return toNarration(
-      'DNS works, but EC2’s state checks time out',
+      'EC2’s state checks time out',
       'A check that has timed out still takes its turn in the queue, and renews no lease.',
       EC2,
     );
@@ -70,11 +70,15 @@ function explainAftermath(moment: Moment): Narration | undefined {
       NLB,
     );
   if (!(life instanceof HostManager) || leasedBy(life) === HOSTS) return undefined;
-  return toNarration('EC2 is renewing expired leases', 'A host can only launch instances while it has a lease.', EC2);
+  return toNarration(
+    'Some of EC2’s hosts have no lease',
+    'A host can only launch instances while it has a lease.',
+    EC2,
+  );
 }
 
 function explainAutomation(moment: Moment): Narration {
-  const frozen = `DNS keeps serving plan ${endpointAt(moment).plan}, so applications still find DynamoDB.`;
+  const frozen = `DNS keeps serving plan ${endpointAt(moment).plan}.`;
   const planner = describeOutage(moment, PARTS.planner);
   if (planner) return toNarration(planner, frozen);
   const outages = PARTS.enactors.flatMap((id) => describeOutage(moment, id, [PARTS.names, PARTS.planner]) ?? []);
@@ -83,7 +87,7 @@ function explainAutomation(moment: Moment): Narration {
     return toNarration(outages[0], 'Enactors work independently, and one is enough to keep DNS up to date.', DYNAMODB);
   return toNarration(
     'DNS has DynamoDB’s addresses',
-    'Every minute, an enactor applies a new plan, and then deletes old ones.',
+    'An enactor applies each new plan, and then deletes old ones.',
     DYNAMODB,
   );
 }

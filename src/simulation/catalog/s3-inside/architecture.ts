@@ -24,6 +24,7 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { architectureView, THREE_ZONES, type BoxLook, type TierLook } from '../kit/views/architecture.ts';
+import { countFaulty } from '../kit/zoned-faults.ts';
 import { ABOUT } from './about.ts';
 import { insideParameters } from './parameters.ts';
 import { cachedBy, findShownObject, findStaleVersion } from './shown.ts';
@@ -110,12 +111,17 @@ function gauges(moment: Moment): Remark[] {
   const { current } = findShownObject(moment);
   if (!current) return [];
   const holders = findHolders(current, moment);
-  const up = holders.filter(({ status }) => status === 'up').length;
+  const reachable =
+    holders.length -
+    countFaulty(
+      moment,
+      holders.map(({ id }) => id),
+    );
   const content = findContent(current.data, notesUntil<InsideNote>(moment));
   const remarks: Remark[] = [
     {
-      text: `${content}: ${up} of ${CODE.shards} shards up (${CODE.needed} to read)`,
-      tone: up < CODE.needed ? 'bad' : up < CODE.shards ? 'warning' : 'good',
+      text: `${content}: ${reachable} of ${CODE.shards} shards reachable (${CODE.needed} to read)`,
+      tone: reachable < CODE.needed ? 'bad' : reachable < CODE.shards ? 'warning' : 'good',
     },
   ];
   const missing = CODE.shards - holders.length;

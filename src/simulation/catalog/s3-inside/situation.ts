@@ -57,16 +57,15 @@ function explainOutage(moment: Moment): string | undefined {
   if (disks < WRITE_SHARDS) return describeDisks(disks);
   if (count(...INDEX) > 1) return 'Without two index replicas, no PUT can commit, and a GET needs a cached entry.';
   if (!hasWitness) return undefined;
-  if (count(...WITNESSES) > 1)
-    return 'Without two witnesses, no PUT can commit, and GETs read the index instead of a cache.';
+  if (count(...WITNESSES) > 1) return 'Without two witnesses, no PUT can commit, and a GET can’t trust a cache.';
   if (count(...chainOn(moment.simulator.nodes[CONFIGURATION]!.disk).nodes) === 0) return undefined;
   return reconfigures && count(...JOURNAL, CONFIGURATION) === 1
-    ? 'PUTs wait until the silent node is removed from the journal’s chain. GETs don’t need the journal.'
-    : 'The journal’s chain is broken and can’t be replaced, so PUTs fail. GETs don’t need the journal.';
+    ? 'A PUT would wait until the silent node is removed from the journal’s chain. GETs don’t need the journal.'
+    : 'The journal’s chain is broken and can’t be replaced, so a PUT would fail. GETs don’t need the journal.';
 }
 
 function describeDisks(disks: number): string {
-  return `That leaves ${disks} of ${DISKS.length} disks. A GET needs ${CODE.needed} shards, and a PUT in this model needs ${WRITE_SHARDS}.`;
+  return `That leaves ${disks} of ${DISKS.length} disks reachable. A GET needs ${CODE.needed} shards, and a PUT in this model needs ${WRITE_SHARDS}.`;
 }
 
 /** Explains why S3 tolerates the faults. */
@@ -74,7 +73,7 @@ function explainRedundancy(moment: Moment): string {
   const count = (...nodes: NodeId[]): number => countFaulty(moment, nodes);
   if (count(...DISKS) > 0) return describeDisks(DISKS.length - count(...DISKS));
   if (count(...FRONT_ENDS) > 0)
-    return 'A front end has only a cache, so the SDK times out and retries through another one.';
+    return 'A front end has only a cache, so a request that times out at one can be retried at another.';
   if (count(...INDEX) > 0) return 'Two of the three index replicas are enough for reads and writes.';
   if (count(...APPLICATIONS) > 0)
     return 'A PUT that has reached S3 can commit without its client. Readers never see half an object.';

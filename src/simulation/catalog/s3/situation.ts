@@ -29,7 +29,7 @@ export function describeSituation(moment: PicturedMoment<S3Message>): Narration 
     return toNarration(
       faults,
       countFaulty(moment, listNodes('server')) > 0 || countFaulty(moment, listNodes('client')) === 0
-        ? 'A request needs a front end, the object’s metadata and enough disks. Here the SDK retries until it has them.'
+        ? 'A request needs a front end, the object’s metadata and enough disks.'
         : 'A client holds no locks in S3, so it blocks no other client. A PUT that has arrived can still commit.',
     );
   }

@@ -4,11 +4,13 @@ import { keyName, total } from '../../../engine/protocols/dynamodb/key-space.ts'
 import { SPLIT } from '../../../engine/protocols/dynamodb/partition.ts';
 import { nameOf as requestName } from '../../../engine/protocols/s3/client.ts';
 import type { Parts, Request, S3Message, S3Note, Status } from '../../../engine/protocols/s3/messages.ts';
+import type { Envelope, EventId } from '../../../engine/sim/trace.ts';
 import { WORKLOAD_WORDS } from '../dynamodb/commands.ts';
 import { tellByVerb } from '../kit/command-words.ts';
 import type { Field, NameOf } from '../kit/definition.ts';
 import { wordsFrom, type Entries } from '../kit/dictionary.ts';
 import { whole } from '../kit/format.ts';
+import type { StepRecord } from '../kit/step-record.ts';
 import { number, text } from '../kit/vocabulary.ts';
 import { roleOf, ROLES, S3_FIELDS } from './view.ts';
 
@@ -42,6 +44,20 @@ const field = (label: string, value: string | number): Field => ({ label, value:
 function describeRequest(request: string, key: string): string {
   const [verb, condition] = request.split(', ');
   return [verb, key, condition && `with ${condition}`].filter(Boolean).join(' ');
+}
+
+/** Whether an attempt at the application's request has changed the object. */
+function hasWritten({ trace, event, earlier }: StepRecord<S3Message, S3Note>, serial: number): boolean {
+  const isCausedByRequest = (id: EventId | null): boolean => {
+    if (id === null) return false;
+    const { kind, node, payload, cause } = trace.at(id);
+    if (kind !== 'send' || node !== event.node) return isCausedByRequest(cause);
+    const { message } = payload as Envelope<S3Message>;
+    return 'serial' in message && message.serial === serial;
+  };
+  const written = earlier.filter(({ note }) => note.note === 'written');
+  const called = earlier.findLast(({ node, note }) => node === event.node && note.note === 'called')!;
+  return written.some((each) => each.event > called.event && isCausedByRequest(each.event));
 }
 
 function partsOf({ first, last }: Parts): string {
@@ -337,7 +353,7 @@ export const S3_ENTRIES: Entries<S3Message, S3Note> = {
         number('status', 'The HTTP status.'),
       ],
       happens: ({ request, key, status }, node) => [
-        `${node} gets ${status} for ${describeRequest(request, key)}`,
+        `${node}’s ${describeRequest(request, key && `of ${key}`)} ${status === 200 ? 'succeeds' : `fails with status ${status}`}`,
         `Status ${status} means that ${STATUSES[status]}.`,
       ],
     },
@@ -479,4 +495,16 @@ export const S3_ENTRIES: Entries<S3Message, S3Note> = {
   commanded: tellByVerb({ ...REQUEST_WORDS, ...WORKLOAD_WORDS }),
 };
 
-export const S3_WORDS = wordsFrom(S3_ENTRIES);
+export const S3_WORDS = wordsFrom<S3Message, S3Note>({
+  ...S3_ENTRIES,
+  notes: {
+    ...S3_ENTRIES.notes,
+    answered: {
+      ...S3_ENTRIES.notes.answered,
+      observed: ({ status, serial }, node, step) =>
+        status === 412 && hasWritten(step, serial)
+          ? `An earlier attempt at this PUT did succeed, but ${node} never heard so. The retry failed on that very write, so starting over applies the change twice.`
+          : undefined,
+    },
+  },
+});

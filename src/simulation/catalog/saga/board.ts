@@ -40,6 +40,7 @@ import {
 } from '../kit/views/board.ts';
 import { inOrder, logLabel, type Box } from '../kit/views/log.ts';
 import { remark } from '../kit/views/network.ts';
+import { recordMessages } from '../kit/views/sent-messages.ts';
 import { findFollowedOrder } from './followed-order.ts';
 import { OUTCOMES } from './outcomes.ts';
 import { sagaParameters } from './parameters.ts';
@@ -66,6 +67,8 @@ const attemptsUntil = scanner(
   },
 );
 
+const listAnswers = recordMessages<SagaMessage>(({ type }) => type === 'done' || type === 'refused');
+
 export function drawSagaBoard(moment: Moment): BoardView {
   const { simulator, nameOf, shown } = moment;
   const all = notesUntil<SagaNote>(moment);
@@ -86,13 +89,20 @@ export function drawSagaBoard(moment: Moment): BoardView {
   );
   const ids = customers.map(({ id }) => id);
   const services = SERVICES.map((id) => serviceCard(moment, id, order, notes));
-  return boardView(moment, {
+  const board = boardView(moment, {
     cards: [...customers, orchestrator, ...ROW_NAMES, ...cards, ...services],
     grid: layOutGrid(ids, steps, false),
     narrowGrid: layOutGrid(ids, steps, true),
     arrows: [...ids.map((id) => arrow(id, orchestrator.id)), ...arrows],
     messages: { words: SAGA_WORDS, labelOf },
   });
+  // A command and its answer belong to their step, and not to the compensation that stands between it and the service.
+  const flights = board.flights.map((flight) => {
+    const { message } = moment.trace.at(flight.id).payload as Envelope<SagaMessage>;
+    const part = 'action' in message ? message.action : message.type;
+    return message.order === order && cards.some(({ id }) => id === part) ? { ...flight, part } : flight;
+  });
+  return { ...board, flights };
 }
 
 /** A step has its compensation and its service below it. Half a window has no room for the names of the rows. */
@@ -115,7 +125,7 @@ function layOutGrid(customers: readonly string[], steps: readonly SagaStep[], is
     [stepHeight, ...inColumns('compensations', back)],
     [0.2, ...spanning('foot', columns.length)],
     [4.2],
-    [7.4, ...(isNarrow ? ['.', ...services.flatMap((id) => spanning(id, 3))] : inColumns('.', services))],
+    [7.4, ...(isNarrow ? ['.', ...services.flatMap((id) => spanning(id, 3))] : inColumns(services[0]!, services))],
   ]);
 }
 
@@ -138,6 +148,7 @@ function drawProgress(
       id: action,
       title: capitalized(action),
       shape: 'cell',
+      partOf: ORCHESTRATOR,
       tone,
       lines: [remark(text, tone)],
     });
@@ -200,15 +211,24 @@ function describeOwnOrder(moment: Moment, customer: NodeId, notes: Notes): Remar
 /** What a service did for the order, and what that comes to. Only the stock is counted over all orders. */
 function serviceCard(moment: Moment, id: NodeId, order: OrderId, notes: Notes): Card {
   const done = new Set<Action>();
-  const boxes = notes.flatMap(({ node, note }): Box | [] => {
-    if (node !== id) return [];
+  const boxOf = (note: SagaNote): Box | [] => {
     if (note.note === 'repeated') return logLabel('', 'plain', 'repeat skipped');
     if (note.note === 'refused') return logLabel('', 'bad', '✗ refused');
     if (note.note !== 'did') return [];
     if (done.has(note.action)) return logLabel('', 'bad', `✗ ${note.action} again`);
     done.add(note.action);
     return logLabel('', STEPS.some(({ undo }) => undo === note.action) ? 'warning' : 'good', note.action);
-  });
+  };
+  const losses = listAnswers(moment, 0).filter(
+    ({ from, fate, message }) => from === id && fate === 'lost' && message.order === order,
+  );
+  const boxes = [
+    ...notes.flatMap(({ node, note, event }) => (node === id ? { event, box: boxOf(note) } : [])),
+    // The first loss explains the retries, and more would push the service's own work off its shelf.
+    ...losses.slice(0, 1).map(({ end }) => ({ event: end, box: logLabel('', 'bad', '✕ answer lost') })),
+  ]
+    .sort((one, other) => one.event - other.event)
+    .flatMap(({ box }) => box);
   return nodeCard(moment, id, {
     ...totalsOf(moment, id, order),
     content: onShelves(shelfOf(Math.min(3, Math.max(2, boxes.length)), { records: inOrder(boxes) })),

@@ -1,4 +1,5 @@
 /** The simulation of a saga: an order that involves payment, stock and shipping. */
+import { theOrder } from '../../../engine/protocols/saga/order-names.ts';
 import { BUY, parseOrder } from '../../../engine/protocols/saga/customer.ts';
 import type { SagaMessage } from '../../../engine/protocols/saga/messages.ts';
 import { orderName } from '../../../engine/protocols/saga/order-names.ts';
@@ -82,6 +83,7 @@ export const sagaSimulation = defineSimulation<SagaMessage>({
   logWords: { mark: 'Kind', settled: 'On disk' },
   icons: { orchestrator: 'worker' },
   views: { steps: drawSagaBoard, sequence: drawSagaSequence, ledgers: ledgersOfSaga },
+  subjectOf: ({ order }, nameOf) => theOrder(order, nameOf),
   situation: situationOfSaga,
   describeNode: describeSagaNode,
   nameTimer(name, nameOf) {

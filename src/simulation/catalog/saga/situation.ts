@@ -19,7 +19,7 @@ export function situationOfSaga(moment: Moment): Narration {
   if (!outage) return describeOrder(moment);
   return toNarration(
     `${outage.clause}, so no order gets its next step`,
-    'What the services have done stays committed. Only the orchestrator can finish a saga, or compensate it.',
+    'Whatever a service has done stays committed. Only the orchestrator can finish a saga, or compensate it.',
   );
 }
 

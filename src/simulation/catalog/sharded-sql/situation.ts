@@ -45,7 +45,7 @@ function describeOutage(moment: Moment, layout: Layout, { map }: Topology): Narr
   const { admin, lookup, databases } = layout;
   const isDrawn = (node: NodeId): boolean => moment.shown?.includes(node) ?? true;
   const [routers, clients] = [layout.routers.filter(isDrawn), layout.clients.filter(isDrawn)];
-  const scatter = lookup === null ? ', and so does every scatter-gather query' : '';
+  const scatter = lookup === null ? ', and so would a scatter-gather query' : '';
   const effects: [nodes: readonly NodeId[], peers: readonly NodeId[], effect: string][] = [
     [
       routers,
@@ -55,15 +55,15 @@ function describeOutage(moment: Moment, layout: Layout, { map }: Topology): Narr
     [
       map.servers,
       routers,
-      `Queries for its customers time out${scatter}. In production, a replica takes over from a failed server.`,
+      `A query for one of its customers would time out${scatter}. In production, a replica takes over from a failed server.`,
     ],
     [
       lookup === null ? [] : [lookup],
       routers,
-      'New orders and queries by order number time out. Queries by customer don’t need the index.',
+      'A new order or a query by order number needs the index. A query by customer doesn’t.',
     ],
     [[admin], routers, 'Each router has a copy of the shard map, so queries work as long as that copy is up to date.'],
-    [clients, [], 'Its stored orders are safe on the shards.'],
+    [clients, [], 'Orders are stored on the shards, and not in the app.'],
     [databases, [], 'It serves no shard, so only a move would need it.'],
   ];
   for (const [nodes, peers, effect] of effects) {

@@ -18,7 +18,7 @@ export function situationOfStorage(moment: PicturedMoment<StorageMessage>): Narr
       return toNarration(
         outage,
         life
-          ? 'Reads and writes get no answer from it.'
+          ? 'A read or a write that is sent now would get no answer from it.'
           : 'Its memory is gone. After a restart, it recovers its latest writes from the write-ahead log on disk.',
       );
   }

@@ -29,20 +29,15 @@ export function situationOfStream(moment: Moment): Narration {
 
 function explainOutage(moment: Moment): Narration | undefined {
   const log = describeOutage(moment, LOG);
-  if (log) return toNarration(log, 'The phones keep their clicks and retry, so the job has nothing new to count.');
+  if (log) return toNarration(log, 'A phone keeps a click until the log has confirmed it.');
   const job = describeOutage(moment, JOB, [LOG]);
   if (job)
     return toNarration(
       job,
-      `Clicks pile up in the log. The job will read them when it’s back, and count them ${streamParameters(moment.values).usesEventTime ? 'by their own timestamps' : 'in the window that is open then'}.`,
+      `A new click would wait in the log. Once the job is back, it counts the click ${streamParameters(moment.values).usesEventTime ? 'by its own timestamp' : 'in the window that is open then'}.`,
     );
   const bill = describeOutage(moment, BILL, [JOB]);
-  return bill
-    ? toNarration(
-        bill,
-        'The job keeps counting, and retries its results. No checkpoint completes while an earlier result is unconfirmed.',
-      )
-    : undefined;
+  return bill ? toNarration(bill, 'No checkpoint completes while an earlier result is unconfirmed.') : undefined;
 }
 
 function explainOfflinePhone(moment: Moment): Narration | undefined {

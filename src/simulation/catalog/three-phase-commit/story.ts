@@ -21,12 +21,12 @@ type ListOwn = <const Type extends ThreePhaseMessage['type']>(
 /** A coordinator that is cut off goes on while a participant takes over, so steps are ordered by their first event. */
 type TimedStep = StoryStep & { readonly event: EventId };
 
-const REPORTS: Readonly<Record<State, Pick<StoryStep, 'text' | 'label' | 'tone'>>> = {
-  uncertain: { text: 'had no precommit', label: 'no precommit', tone: 'warning' },
-  precommitted: { text: 'had the precommit', label: 'precommitted', tone: 'good' },
-  committed: { text: 'had committed', label: 'committed', tone: 'good' },
-  aborted: { text: 'had aborted', label: 'aborted', tone: 'warning' },
-  recovering: { text: 'had restarted in doubt', label: 'in doubt', tone: 'warning' },
+const REPORTS: Readonly<Record<State, Pick<StoryStep, 'text' | 'tone'>>> = {
+  uncertain: { text: 'had no precommit', tone: 'warning' },
+  precommitted: { text: 'had the precommit', tone: 'good' },
+  committed: { text: 'had committed', tone: 'good' },
+  aborted: { text: 'had aborted', tone: 'warning' },
+  recovering: { text: 'had restarted in doubt', tone: 'warning' },
 };
 
 const listSent = recordMessages<ThreePhaseMessage>(({ type }) => type !== 'inquiry');
@@ -44,14 +44,14 @@ export function tellThreePhase(subject: Subject, moment: Moment): Story {
     decisions.find(({ node }) => node === coordinator)?.event ?? Infinity,
   );
   const later = [
-    timed({ text: `${nameOf(coordinator)} sent the precommit`, label: 'precommit', messages: precommits }),
+    timed({ text: `${nameOf(coordinator)} sent the precommit`, messages: precommits }),
     ...(takeover
       ? tellTermination(takeover, subject, list, moment)
-      : [timed({ text: `${nameSenders(acks, nameOf)} acknowledged it`, label: 'ack', tone: 'good', messages: acks })]),
+      : [timed({ text: `${nameSenders(acks, nameOf)} acknowledged it`, tone: 'good', messages: acks })]),
     ...decisions.flatMap((decision) => tellDecision(decision, subject, list, nameOf)),
   ];
-  // After a takeover, the picture needs its room for the termination protocol, so it begins with the votes.
-  const voting = tellVoting(subject, moment).slice(takeover ? 1 : 0);
+  // After a takeover, the picture needs its room for the termination protocol, so it begins with the last phase.
+  const voting = takeover && precommits.length > 0 ? [] : tellVoting(subject, moment).slice(takeover ? 1 : 0);
   return {
     title: `Transaction ${transaction}`,
     steps: [...voting, ...later.filter(({ event }) => event < Infinity).sort((one, other) => one.event - other.event)],
@@ -88,14 +88,14 @@ function tellTermination(
   );
   return [
     isAllLost(requests)
-      ? { text: `${name} timed out, and reached no other participant`, label: 'timeout', tone: 'warning', node, event }
-      : { text: `${name} timed out, and asked the others`, label: 'your state?', messages: requests, event },
+      ? { text: `${name} timed out, and reached no other participant`, tone: 'warning', node, event }
+      : { text: `${name} timed out, and asked the others`, messages: requests, event },
     ...Array.from(
       groupBy(states, ({ message }) => message.state),
       ([state, messages]) =>
         timed({ ...REPORTS[state], text: `${nameSenders(messages, nameOf)} ${REPORTS[state].text}`, messages }),
     ),
-    timed({ text: `${name} passed the precommit on`, label: 'precommit', messages: precommits }),
+    timed({ text: `${name} passed the precommit on`, messages: precommits }),
   ];
 }
 
@@ -107,7 +107,7 @@ function tellDecision(
   nameOf: NameOf,
 ): TimedStep | [] {
   const { decision, why, sender } = note;
-  const look = { label: decision, tone: decision === 'commit' ? 'good' : 'warning', event } as const;
+  const look = { tone: decision === 'commit' ? 'good' : 'warning', event } as const;
   if (why === 'told') {
     const last = [...list('state'), ...list('decision')]
       .filter(({ from, to, fate, end }) => from === sender && to === node && fate === 'arrived' && end < event)

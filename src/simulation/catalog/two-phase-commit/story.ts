@@ -21,7 +21,6 @@ export function tellTransaction(subject: Subject, moment: Moment): Story {
   const asking = inquiries.slice(0, 1).map(({ id }): DatedStep => ({
     event: id,
     text: `${nameSenders(inquiries, moment.nameOf)} asked for the decision`,
-    label: 'commit or abort?',
     messages: inquiries,
   }));
   const later = [
@@ -45,7 +44,7 @@ function tellCrash(subject: Subject, moment: Moment): DatedStep[] {
   if (participants.every((id) => decisions.some(({ node }) => node === id))) return [];
   const decision = decisions.find(({ node }) => node === coordinator)?.note.decision;
   const text = `${moment.nameOf(coordinator)} crashed ${decision ? `after deciding to ${decision}` : 'before deciding'}`;
-  return [{ event, text, label: 'crash', tone: 'bad', node: coordinator }];
+  return [{ event, text, tone: 'bad', node: coordinator }];
 }
 
 /** The coordinator's own decision, its answers without a record, and the answers of peers are separate steps. */
@@ -67,7 +66,6 @@ function tellDecisions(subject: Subject, moment: Moment): DatedStep[] {
     return {
       event: first.id,
       text: describe(first) ?? `${nameSenders(messages, nameOf)} answered ${decision}`,
-      label: decision,
       tone: decision === 'commit' ? 'good' : 'warning',
       messages,
     };
@@ -78,7 +76,7 @@ function tellDecisions(subject: Subject, moment: Moment): DatedStep[] {
 function tellGuesses(subject: Subject, { nameOf }: Moment): DatedStep[] {
   return listNotes<Decided<DecisionReason>>(subject, 'decided').flatMap(({ node, event, note }): DatedStep | [] =>
     note.why === 'gave-up'
-      ? { event, text: `${nameOf(node)} gave up, and chose to ${note.decision}`, label: 'gave up', tone: 'bad', node }
+      ? { event, text: `${nameOf(node)} gave up, and chose to ${note.decision}`, tone: 'bad', node }
       : [],
   );
 }

@@ -205,7 +205,7 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
         if (isCoordinator(nameOf.id(id)))
           return transactions.length > 0
             ? [
-                `${node} recovers and resends its commits`,
+                `${node} resends its commits`,
                 `${node}'s log says that ${open} ${transactions.length === 1 ? 'is' : 'are'} committed, but not that everyone knows. It continues with the second phase.`,
                 mohan('2'),
               ]

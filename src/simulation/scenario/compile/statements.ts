@@ -1,5 +1,11 @@
 /** Compiles statements and strands. */
-import type { Branching, Option, Statement, Strand } from '../../../engine/scene/scene.ts';
+import {
+  storySwitchOf,
+  type Branching,
+  type Option,
+  type Statement,
+  type Strand,
+} from '../../../engine/scene/scene.ts';
 import * as ast from '../language/generated/ast.ts';
 import { readAmount } from '../quantities.ts';
 import { compileAction } from './actions.ts';
@@ -77,7 +83,7 @@ function compileStatement(statement: ast.Statement, place: Place): Statement {
       return { kind: 'name', name: giveName(statement, statement.name, place), nodes };
     }
     case 'Say':
-      return { kind: 'say', text: problems.text(statement, 'text', statement.text) };
+      return { kind: 'say', text: problems.text(statement, 'text', statement.text), ...storySwitchOf(statement) };
     case 'Ask':
       return compileQuestion(statement, place);
     case 'Branching':
@@ -137,5 +143,6 @@ function compileQuestion(ask: ast.Ask, { problems }: Place): Statement {
       isRight: answer.kind === 'right',
     })),
     explanation: ask.explanation === undefined ? '' : problems.text(ask, 'explanation', ask.explanation),
+    ...storySwitchOf(ask),
   };
 }

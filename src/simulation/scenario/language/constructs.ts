@@ -180,7 +180,10 @@ const CONSTRUCTS: Readonly<Record<string, readonly [form: string, meaning: strin
     'Runs the statements for one node after the other. The name stands for the current node.',
   ],
   Let: ['let NAME = NODES', 'Names the nodes that match now. The name is valid to the end of the strand.'],
-  Say: ['say "TEXT"', 'Tells the reader something. A name in braces, as in "{L} leads.", becomes its nodes.'],
+  Say: [
+    'say "TEXT"',
+    'Tells the reader something. A name in braces, as in "{L} leads.", becomes its nodes. After the text of a "say" or an "ask", "without story" hides the picture’s numbered arrows on that page.',
+  ],
   Ask: [
     'ask "QUESTION" { right "ANSWER" wrong "ANSWER" because "EXPLANATION" }',
     'Asks the reader something; some answers are right.',

@@ -203,10 +203,10 @@ Let:
     'let' name=Name '=' nodes=NodeSet;
 
 Say:
-    'say' text=TEXT;
+    'say' text=TEXT (hidesStory?='without' 'story')?;
 
 Ask:
-    'ask' question=TEXT '{' answers+=Answer* ('because' explanation=TEXT)? '}';
+    'ask' question=TEXT (hidesStory?='without' 'story')? '{' answers+=Answer* ('because' explanation=TEXT)? '}';
 
 Answer:
     kind=('right' | 'wrong') text=TEXT;
@@ -421,7 +421,7 @@ Quantity:
 Name returns string:
     WORD | QUOTED | 'for' | 'each' | 'only' | 'slow-disk' |
     'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore' | 'moves' |
-    'button' | 'experiment' | 'unless';
+    'button' | 'experiment' | 'unless' | 'without' | 'story';
 
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
 Word returns string:
@@ -431,7 +431,7 @@ Word returns string:
     'bandwidth' | 'ordered' | 'unordered' | 'offset' | 'drift' | 'role' |
     'history' | 'consistent' | 'delivered' | 'lost' | 'bytes' | 'time' | 'last' | 'completed' | 'operations' | 'operation' | 'shortest' | 'median' | 'longest' | 'sweep' | 'plot' | 'for' | 'each' | 'only' |
     'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore' | 'moves' |
-    'button' | 'experiment' | 'unless';
+    'button' | 'experiment' | 'unless' | 'without' | 'story';
 
 /** Where no keyword is possible, such as before a value or after "is", even more words are allowed. */
 Field returns string:

@@ -1,5 +1,5 @@
 /** Writes statements and strands as text. */
-import type { Option, Statement, Strand } from '../../../engine/scene/scene.ts';
+import type { Option, Statement, StorySwitch, Strand } from '../../../engine/scene/scene.ts';
 import { writeDuration, writeText } from '../quantities.ts';
 import type { Setting } from '../setting.ts';
 import { writeName } from '../spelling.ts';
@@ -74,11 +74,13 @@ function writeStatement(statement: Statement, setting: Setting): readonly string
     case 'name':
       return [`let ${writeName(statement.name, setting)} = ${writeSet(statement.nodes, setting)}`];
     case 'say':
-      return [`say ${writeText(statement.text)}`];
+      return [`say ${writeText(statement.text)}${writeStorySwitch(statement)}`];
     case 'ask':
-      return block(`ask ${writeText(statement.question)}`, [
+      return block(`ask ${writeText(statement.question)}${writeStorySwitch(statement)}`, [
         ...statement.answers.map(({ text, isRight }) => `${isRight ? 'right' : 'wrong'} ${writeText(text)}`),
         ...(statement.explanation === '' ? [] : [`because ${writeText(statement.explanation)}`]),
       ]);
   }
 }
+
+const writeStorySwitch = ({ hidesStory }: StorySwitch): string => (hidesStory ? ' without story' : '');

@@ -92,10 +92,6 @@ describe('the steps that matter', () => {
     const leader = (await session.snapshot()).nodes.find(({ role }) => role === 'leader');
     await session.act({ kind: 'crash', node: leader.id });
     const titles = await stepsUntil(session, /starts an election/);
-    assert.equal(
-      titles.filter((title) => /sent before it crashed .*heartbeat/.test(title)).length,
-      1,
-      titles.join('\n'),
-    );
+    assert.equal(titles.filter((title) => /sent before it crashed/.test(title)).length, 1, titles.join('\n'));
   });
 });

@@ -78,8 +78,8 @@ function* listNetwork({ nodes, groups, quorums = [], table, reasoning }) {
 }
 
 function* listBoard({ cards }) {
-  for (const { id: card, node, value, lines = [], content } of cards) {
-    for (const { text } of [...(value ? [value] : []), ...lines]) yield { card, node, text: `card: ${text}` };
+  for (const { id: card, title, node, value, lines = [], content } of cards) {
+    for (const { text } of [...(value ? [value] : []), ...lines]) yield { card, title, node, text: `card: ${text}` };
     for (const { name, records, note } of content?.shelves ?? []) {
       for (const { text, detail = '', column } of records)
         yield { card, node, column, text: `record: ${text} ${detail}`.replace(/ +/g, ' ').trim() };

@@ -85,9 +85,9 @@ function* auditRaft(run, { view, values, events }, { idOf, sentBy, sentTo }) {
         ),
     ],
     [
-      /^(\S+) (?:first tried (.+)|asked (.+) to (?:set|read|add) .+)$/,
-      (step, name, tried, asked) =>
-        sentBy(step, name, { type: 'ClientRequest', serial: request.serial }) && sentTo(step, tried ?? asked),
+      /^(\S+) asked (.+) to (?:set|read|add) .+$/,
+      (step, name, asked) =>
+        sentBy(step, name, { type: 'ClientRequest', serial: request.serial }) && sentTo(step, asked),
     ],
     [
       /^(.+) answered “not the leader”$/,

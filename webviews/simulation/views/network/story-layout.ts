@@ -9,7 +9,7 @@ import type {
 import type { Tone } from '../../../../src/shared/contract/views/tone.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { cutLine, measureLine, pointOn, type Line } from '../../../kit/pictures/arrows.ts';
-import { centerRectAt, clipSegment, overlaps, type Rect } from '../../../kit/pictures/geometry.ts';
+import { centerOf, centerRectAt, clipSegment, overlaps, type Rect } from '../../../kit/pictures/geometry.ts';
 import { placeLabel, type Candidate } from '../../../kit/pictures/labels.ts';
 import { stopAt, type Route, type Stage } from '../../../kit/pictures/message-routes.ts';
 import type { Figure } from './figures.ts';
@@ -28,6 +28,8 @@ export interface StoryLine extends Look, Line {
 export interface StoryNumber extends Look {
   readonly text: string;
   readonly box: Rect;
+  /** Whether it stands on its node, because its step has no messages. */
+  readonly isBadge?: true;
 }
 
 export interface StoryLayout {
@@ -65,13 +67,18 @@ export function layOutStory(
     const lanes = LANES.map((fates) => sameWay.filter(({ fate }) => fates.includes(fate)));
     for (const [lane, same] of lanes.filter(({ length }) => length > 0).entries()) {
       const { from, to, fate, step } = same.findLast((each) => each.fate === 'arrived') ?? same.at(-1)!;
-      const whole = routeBetween(figures.get(from)!, figures.get(to)!, hasRows && room, LANE * (1 + 2 * lane));
+      const direct = routeBetween(figures.get(from)!, figures.get(to)!, hasRows && room, LANE * (1 + 2 * lane));
+      const discs = [...figures].flatMap(([node, { isDisc, body }]) =>
+        isDisc && node !== from && node !== to ? body : [],
+      );
+      const whole = bendAround(direct, discs);
       const line: StoryLine = {
         ...shorten(whole, fate, dividers),
         key: `${direction} ${lane}`,
-        tone: step.tone,
+        // A shared line would draw a request in the color of the decision that follows it.
+        tone: same.every((each) => each.step.tone === step.tone) ? step.tone : 'plain',
         fate,
-        isBold: same.some((each) => each.step.isBold),
+        isBold: same.some((each) => each.step.boldLabel),
       };
       for (const arrow of same) lineOf.set(arrow, line);
     }
@@ -86,13 +93,13 @@ export function layOutStory(
     for (const [index, arrow] of link.entries()) {
       const { from, to, fate, step, number } = arrow;
       const line = lineOf.get(arrow)!;
-      const text = step.isBold ? `${number}. ${step.label}` : String(number);
+      const text = step.boldLabel ? `${number}. ${step.boldLabel}` : String(number);
       // A link's numbers ascend from the node that spoke first.
       const gap = Math.min(SPREAD.pixels / measureLine(line), SPREAD.share / link.length);
       const offset = (index - (link.length - 1) / 2) * gap * (from === link[0]!.from ? 1 : -1);
-      const width = step.isBold ? measure(text) + LABEL_PADDING : SIZE;
+      const width = step.boldLabel ? measure(text) + LABEL_PADDING : SIZE;
       // A label would cover the arrow in the other direction, so it stands beside its own.
-      const isAside = step.isBold && link.some((other) => other.from === to);
+      const isAside = step.boldLabel && link.some((other) => other.from === to);
       const candidates = listPlaces(line, 0.5 + offset, width, isAside ? measureClearance(line, width) : 0);
       const box = placeLabel(candidates, { taken, room, penalty })?.boxes[0];
       if (!box) continue;
@@ -132,6 +139,25 @@ function listUntoldFlights({ flights, story }: NetworkView): readonly Flight[] {
   );
 }
 
+/** Bends a line around the first disc in its way, such as a server between a client and the far side of the ring. */
+function bendAround(line: Line, discs: readonly Rect[]): Line {
+  const { start, end } = line;
+  const length = measureLine(line);
+  const along = { x: (end.x - start.x) / length, y: (end.y - start.y) / length };
+  for (const disc of discs) {
+    const { x, y } = centerOf(disc);
+    const share = ((x - start.x) * along.x + (y - start.y) * along.y) / length;
+    const aside = (y - start.y) * along.x - (x - start.x) * along.y;
+    const depth = disc.width / 2 - Math.abs(aside);
+    if (!(depth > 0 && share > 0 && share < 1)) continue;
+    // A quadratic curve has this share of its control point's offset at that place.
+    const offset = ((aside < 0 ? 1 : -1) * (depth + LANE)) / (2 * share * (1 - share));
+    const bend = { x: (start.x + end.x) / 2 - along.y * offset, y: (start.y + end.y) / 2 + along.x * offset };
+    return { start, end, bend };
+  }
+  return line;
+}
+
 /** A message that a partition has blocked ends there. */
 function shorten(whole: Line, fate: StoryArrow['fate'], dividers: readonly Line[]): Line {
   if (fate !== 'lost' && fate !== 'missing') return whole;
@@ -147,7 +173,7 @@ function numberNodes(steps: readonly StoryStep[], figures: ReadonlyMap<number, F
     const above = steps.slice(0, index).filter((step) => step.node === node).length;
     const center = { x: body.x + body.width - 2, y: body.y + (isDisc ? SIZE / 2 : 4) + above * (SIZE + 2) };
     const box = centerRectAt(center, { width: SIZE, height: SIZE });
-    return { key: String(index), text: String(index + 1), tone, fate: 'arrived', box };
+    return { key: String(index), text: String(index + 1), tone, fate: 'arrived', box, isBadge: true };
   });
 }
 

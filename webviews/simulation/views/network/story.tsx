@@ -30,28 +30,21 @@ export const StoryArrows = memo(({ lines }: Pick<StoryLayout, 'lines'>) => (
 
 export const StoryNumbers = memo(({ numbers }: Pick<StoryLayout, 'numbers'>) => (
   <>
-    {numbers.map(({ key, text, tone, fate, box }) => (
-      <StepNumber key={key} tone={tone} data-story={fate} style={styleOf(box)}>
+    {numbers.map(({ key, text, tone, fate, box, isBadge }) => (
+      <StepNumber key={key} tone={tone} data-story={fate} data-badge={isBadge} style={styleOf(box)}>
         {text}
       </StepNumber>
     ))}
   </>
 ));
 
-/** A step has both its text and its label, and story.css shows the one that has room. */
 export const StoryKey = memo(({ story: { title, steps, majority } }: { readonly story: Story }) => (
   <div class="story-key">
     <strong>{title}</strong>
     <ol>
-      {steps.map(({ text, label, tone, loss }, index) => (
+      {steps.map(({ text, tone, loss }, index) => (
         <StepLine key={index} number={index + 1} tone={tone}>
-          <span class="story-text">{text}</span>
-          <span class="story-label">{label}</span>{' '}
-          {loss && (
-            <span class="story-loss">
-              ✕<span class="story-text">{`\u00A0${loss}`}</span>
-            </span>
-          )}
+          {text} {loss && <span class="story-loss">✕ {loss}</span>}
         </StepLine>
       ))}
     </ol>

@@ -15,15 +15,14 @@ type NameOf = (node: NodeId) => string;
 export interface StoryStep {
   /** The step's line in the key. It is in the past tense, because it stays while the run goes on. */
   readonly text: string;
-  /** A word or two, which stand for the text where room is short. */
-  readonly label: string;
   readonly tone?: Tone;
   readonly messages?: readonly Sent[];
   /** The messages that a node has waited for in vain. */
   readonly missing?: readonly Direction[];
   /** The node that carries the number of a step without messages, such as a timeout. */
   readonly node?: NodeId;
-  readonly isBold?: boolean;
+  /** Makes its arrows thick, and puts these words on them. */
+  readonly boldLabel?: string;
 }
 
 export interface Story {
@@ -46,7 +45,7 @@ export function buildStory(
 ): ShownStory | undefined {
   const shown = steps.flatMap((step): ShownStory['steps'] => {
     if (!step) return [];
-    const { text, label, tone = 'plain', messages = [], missing = [], node, isBold } = step;
+    const { text, tone = 'plain', messages = [], missing = [], node, boldLabel } = step;
     const arrows = [
       ...pickOnePerLink(messages).map(({ id, from, to, fate }): StoryArrow => ({ id, from, to, fate })),
       ...missing.map(({ from, to }): StoryArrow => ({ from, to, fate: 'missing' })),
@@ -54,7 +53,7 @@ export function buildStory(
     const place = node !== undefined && drawn.includes(node) && { node };
     const loss = describeLoss(arrows, nameOf);
     return arrows.length > 0 || place
-      ? [{ text, label, tone, arrows, ...place, ...(loss && { loss }), ...(isBold && { isBold }) }]
+      ? [{ text, tone, arrows, ...place, ...(loss && { loss }), ...(boldLabel && { boldLabel }) }]
       : [];
   });
   return shown.length > 0 ? { title, steps: shown, ...(majority && { majority }) } : undefined;

@@ -159,6 +159,7 @@ export type DsimKeywordNames =
     | "slow-disk"
     | "solution"
     | "some"
+    | "story"
     | "sweep"
     | "switch"
     | "system"
@@ -181,6 +182,7 @@ export type DsimKeywordNames =
     | "win"
     | "with"
     | "within"
+    | "without"
     | "writing"
     | "wrong"
     | "{"
@@ -374,6 +376,7 @@ export interface Ask extends langium.AstNode {
     readonly $type: 'Ask';
     answers: Array<Answer>;
     explanation?: string;
+    hidesStory: boolean;
     question: string;
 }
 
@@ -381,6 +384,7 @@ export const Ask = {
     $type: 'Ask',
     answers: 'answers',
     explanation: 'explanation',
+    hidesStory: 'hidesStory',
     question: 'question'
 } as const;
 
@@ -1508,10 +1512,10 @@ export function isMove(item: unknown): item is Move {
 }
 
 /** The name of a node, a group, or a set that a statement has named. In quotes it may contain anything. */
-export type Name = 'allow' | 'button' | 'compare' | 'default' | 'each' | 'experiment' | 'fix' | 'for' | 'hint' | 'ignore' | 'label' | 'move' | 'moves' | 'only' | 'option' | 'par' | 'puzzle' | 'set' | 'slider' | 'slow-disk' | 'solution' | 'switch' | 'unless' | 'view' | 'win' | string;
+export type Name = 'allow' | 'button' | 'compare' | 'default' | 'each' | 'experiment' | 'fix' | 'for' | 'hint' | 'ignore' | 'label' | 'move' | 'moves' | 'only' | 'option' | 'par' | 'puzzle' | 'set' | 'slider' | 'slow-disk' | 'solution' | 'story' | 'switch' | 'unless' | 'view' | 'win' | 'without' | string;
 
 export function isName(item: unknown): item is Name {
-    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || item === 'button' || item === 'experiment' || item === 'unless' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || item === 'button' || item === 'experiment' || item === 'unless' || item === 'without' || item === 'story' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export interface Named extends langium.AstNode {
@@ -1983,11 +1987,13 @@ export function isRepeat(item: unknown): item is Repeat {
 export interface Say extends langium.AstNode {
     readonly $container: At | Demonstration | Each | Every | Move | Option | Repeat | When;
     readonly $type: 'Say';
+    hidesStory: boolean;
     text: string;
 }
 
 export const Say = {
     $type: 'Say',
+    hidesStory: 'hidesStory',
     text: 'text'
 } as const;
 
@@ -2440,10 +2446,10 @@ export function isWin(item: unknown): item is Win {
 }
 
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
-export type Word = 'allow' | 'bandwidth' | 'button' | 'bytes' | 'clients' | 'clock' | 'compare' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'default' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'experiment' | 'faults' | 'fire' | 'fix' | 'for' | 'heal' | 'hint' | 'history' | 'ignore' | 'label' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'move' | 'moves' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'option' | 'ordered' | 'par' | 'partition' | 'pause' | 'plot' | 'puzzle' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'set' | 'shortest' | 'slider' | 'slow' | 'slow-disk' | 'solution' | 'sweep' | 'switch' | 'time' | 'unless' | 'unordered' | 'view' | 'wait' | 'win' | string;
+export type Word = 'allow' | 'bandwidth' | 'button' | 'bytes' | 'clients' | 'clock' | 'compare' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'default' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'experiment' | 'faults' | 'fire' | 'fix' | 'for' | 'heal' | 'hint' | 'history' | 'ignore' | 'label' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'move' | 'moves' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'option' | 'ordered' | 'par' | 'partition' | 'pause' | 'plot' | 'puzzle' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'set' | 'shortest' | 'slider' | 'slow' | 'slow-disk' | 'solution' | 'story' | 'sweep' | 'switch' | 'time' | 'unless' | 'unordered' | 'view' | 'wait' | 'win' | 'without' | string;
 
 export function isWord(item: unknown): item is Word {
-    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || item === 'button' || item === 'experiment' || item === 'unless' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || item === 'button' || item === 'experiment' || item === 'unless' || item === 'without' || item === 'story' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export type DsimAstType = {
@@ -2731,6 +2737,11 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                 },
                 explanation: {
                     name: Ask.explanation,
+                    optional: true
+                },
+                hidesStory: {
+                    name: Ask.hidesStory,
+                    defaultValue: false,
                     optional: true
                 },
                 question: {
@@ -3981,6 +3992,11 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
         Say: {
             name: Say.$type,
             properties: {
+                hidesStory: {
+                    name: Say.hidesStory,
+                    defaultValue: false,
+                    optional: true
+                },
                 text: {
                     name: Say.text
                 }

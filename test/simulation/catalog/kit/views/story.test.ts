@@ -8,7 +8,6 @@ const stepsOf = (...steps) => buildStory({ title: 'A write', steps }, [0, 1, 2],
 /** A step whose messages are given as `[from, to, fate]`. */
 const stepOf = (...messages) => ({
   text: 'It was sent',
-  label: 'sent',
   messages: messages.map(([from, to, fate], id) => ({ id, from, to, fate })),
 });
 

@@ -53,8 +53,8 @@ function listRules({ changes, positions, notes }, { events }) {
   };
   const someRead = (holds) => (place, balance) =>
     list('saw', place.node).some((read) => read.balance === readDollars(balance) && holds(read));
-  const isUpToDate = ({ shelf }) => {
-    const table = Number(/v(\d+)/.exec(shelf)?.[1] ?? 1);
+  const isUpToDate = ({ title }) => {
+    const table = Number(/v(\d+)/.exec(title)?.[1] ?? 1);
     const { position = 0 } = list('counted').findLast((each) => each.table === table) ?? {};
     return !positions.slice(position).includes(account);
   };

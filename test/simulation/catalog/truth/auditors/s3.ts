@@ -114,7 +114,7 @@ function listRules(ledger) {
     ],
     [/^✗/, (owners) => !ledger.isUp(findNode(owners)) || ledger.isCutOff(findNode(owners))],
     [
-      /: (\d) of 9 shards up/,
+      /: (\d) of 9 shards reachable/,
       (_, count) =>
         [...new Set(ledger.listDelivered('store').map(({ to }) => to))].filter(ledger.isUp).length +
           ledger.listNotes('repaired').length >=

@@ -135,12 +135,9 @@ describe('the network view', () => {
     const { story } = (await session.snapshot()).main;
     const numbers = story.steps.flatMap(({ arrows }, index) => arrows.map(() => String(index + 1)));
     const { page } = await show(session, { reducedMotion: true, kept: { look: { tools: false, isPaused: true } } });
-    for (const [width, words] of [
-      [390, 'OK'],
-      [1280, 'without waiting for the rest'],
-    ]) {
+    for (const width of [390, 1280]) {
       await page.setViewportSize({ width, height: 700 });
-      await page.locator('.story-key').getByText(words).locator('visible=true').waitFor();
+      await page.locator('.story-key').getByText('without waiting for the rest').locator('visible=true').waitFor();
       await expectNothingOverlaps(page, `at ${width} px`);
       const drawn = await page.locator('.network-graph > .step-number').allTextContents();
       assert.deepEqual(drawn.toSorted(), numbers, `at ${width} px`);

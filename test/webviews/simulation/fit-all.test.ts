@@ -1,0 +1,4 @@
+import { expectToFit } from './fit.ts';
+import { EXPERIMENTS, SCENES } from './stills.ts';
+
+describe('all of the course’s still pictures', () => expectToFit(SCENES, EXPERIMENTS));
