@@ -82,7 +82,7 @@ describe('checking an exercise', () => {
   });
 
   it('says if a language is missing', async () => {
-    const { problems } = await checked({}, {}, { ...python.toolchain!, commands: [] });
+    const { problems } = await checked({}, {}, { ...python.toolchain!, commands: [], versioned: undefined });
     assert.equal(problems, `${PY_STARTER}:1 The exercise can't be checked in Python on this machine.`);
   });
 

@@ -117,8 +117,8 @@ export async function grade(args: readonly string[], context: CommandContext): P
   const earlier =
     values.csv === undefined ? undefined : openGradebook(values.csv, exercise, isUpdate, values.brief, all);
   const submissions = values.only ? selectSubmissions(all, values.only) : all;
-  const attempts = submissions.flatMap((each) => each.attempts ?? [each]);
-  if (attempts.some(({ code }) => typeof code !== 'string' && code.language))
+  const codes = submissions.flatMap(({ code, attempts = [] }) => [code, ...attempts.map((each) => each.code)]);
+  if (codes.some((code) => typeof code !== 'string' && code.language))
     context.complain(
       'Submissions in Python, Java and Go run with your permissions on this machine. Grade untrusted code in a container: docs/teaching/class.md shows how.',
     );

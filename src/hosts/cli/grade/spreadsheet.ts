@@ -4,7 +4,7 @@ import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
 import { describeAttempts } from './attempts.ts';
 import { formatCsv, type Cell, type Sheet } from './csv.ts';
-import { hasPoints, pointsOf, type Grades } from './grades.ts';
+import { hasPoints, pointsOf, type Grade, type Grades } from './grades.ts';
 import { passedOf, remarksOf } from './outputs.ts';
 import { isShown } from './release.ts';
 

@@ -121,7 +121,7 @@ async function loadSubmission({ files, ...learner }: HandedIn, exercise: Exercis
  */
 async function extractAttempts(files: Files, exercise: Exercise): Promise<readonly Attempt[]> {
   const best = extractBest(files, exercise);
-  const attempts = await best.then(
+  const attempts: Attempt[] = await best.then(
     (attempt) => [attempt],
     (error: unknown) => (error instanceof SeveralSolutions ? Promise.reject(error) : []),
   );

@@ -60,8 +60,8 @@ describe('the choice among attempts', () => {
   /** @param passes the cases that each attempt passes */
   async function choose(passes: readonly string[], exercise = EXERCISE) {
     const runs: string[] = [];
-    const attempts = passes.map((_, code) => ({ code, origin: `${code}.ts` }));
-    const { grade } = await gradeBestAttempt(attempts, exercise, async (code, ids) => {
+    const attempts = passes.map((_, index) => ({ code: { entry: `${index}` }, origin: `${index}.ts` }));
+    const { grade } = await gradeBestAttempt(attempts, exercise, async ({ entry: code }, ids) => {
       runs.push(`${code}: ${ids.join(' ')}`);
       const cases = ids.map((id) => ({ id, state: passes[code].includes(id) ? 'passed' : 'failed' }));
       return { cases, isPending: passes[code] === 'busy' };
