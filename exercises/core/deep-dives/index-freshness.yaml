@@ -23,7 +23,7 @@ approaches:
   - id: change-log
     name: Change data capture or an outbox
     says: Each commit also leaves a durable event, in the database's log or an outbox table. A consumer applies the events to the {index}.
-    when: The default. Nothing is lost, and writes don't depend on the index. You run a pipeline, and have to watch its lag and keep each record's changes in order.
+    when: This is the usual choice, because nothing is lost, and a write doesn't wait for the derived copy. You run a pipeline, and have to watch its lag and keep each record's changes in order.
     topic: messaging
     probes: [catch-up, flow, out-of-order, rebuild, bulk-lag, measure-lag, bad-record]
 

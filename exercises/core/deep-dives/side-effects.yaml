@@ -178,7 +178,7 @@ probes:
 
   - id: definite-failure
     ask: A call to the {provider} has failed. After what kind of failure do you know that the {action} didn't happen?
-    right: Only when the connection was refused, and there was no earlier attempt.
+    right: The connection was refused, and there was no earlier attempt.
     wrong:
       - text: Their gateway answered with a 504 after a minute of waiting.
         note: The server behind the gateway may have finished the work.

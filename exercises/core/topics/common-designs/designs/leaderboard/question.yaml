@@ -176,4 +176,4 @@ interview:
   rubric:
     - { area: requirements, point: "Asks whether every player needs an exact rank, and how ties are handled." }
     - { area: api-and-data, stage: api, point: "Lets only game servers submit results." }
-    - { area: api-and-data, stage: data-model, point: "Saves each season's final standings in a table of their own, because prizes need a fixed ranking that outlives the 90 days of match results." }
+    - { area: api-and-data, stage: data-model, point: "Saves each season's final standings in a table of their own, because prizes need a ranking that no longer changes." }

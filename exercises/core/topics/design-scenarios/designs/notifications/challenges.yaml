@@ -9,7 +9,7 @@ challenges:
         approaches:
           - id: lanes
             mechanisms: { rate-limit: [] }
-            recap: You limit the campaign to {rate-limit} emails a second, which leaves the rest of the quota for codes.
+            recap: You limit the campaign to {rate-limit} emails a second.
           - id: dispatcher
             mechanisms: { priority: [] }
             recap: You serve waiting codes first, and the campaign gets what's left.
