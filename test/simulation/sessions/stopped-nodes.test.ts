@@ -6,7 +6,7 @@ const USUAL = { title: 'usual', explanation: 'usual', reference: null };
 /** Whether an event is retold after these faults of node 0, whose ids count from 0. */
 function isRetold(event, ...faults) {
   const trace = { stepOf: () => 0, inputsUntil: () => faults.map((kind, id) => ({ kind, id, node: 0 })) };
-  const context = { trace, nameOf: String, describe: () => ({ label: 'ping' }), narrateGenerally: () => USUAL };
+  const context = { trace, nameOf: String, subjectOf: () => 'ping', narrateGenerally: () => USUAL };
   return retellIfStopped({ id: 9, ...event }, USUAL, context) !== USUAL;
 }
 
