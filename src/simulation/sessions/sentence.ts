@@ -93,9 +93,12 @@ export function narrateMoment(
     event: () => tellStep(event),
     step: () => tellStep(step),
   };
-  const [playing, paused] = [chooseWhilePlaying(circumstances), chooseWhilePaused(circumstances)];
+  const playing = chooseWhilePlaying(circumstances);
   const latest = sentences[playing]();
-  const isRoutine = circumstances.step === 'hidden' || circumstances.step === 'routine';
+  // A learner's program may have no other words yet, and then even a routine step is news.
+  const kind = latest === null && circumstances.step === 'routine' ? 'notable' : circumstances.step;
+  const paused = chooseWhilePaused({ ...circumstances, step: kind });
+  const isRoutine = kind === 'hidden' || kind === 'routine';
   return { now: paused === playing ? latest : sentences[paused](), isRoutine, latest, milestones };
 }
 
