@@ -16,9 +16,9 @@ describe('the browser of the tests', () => {
     ['true', 1, '0 passed, 1 failed, 2 skipped'],
   ])
     it(`is named once if it is missing, and ${CI ? 'fails CI' : 'its tests are skipped'}`, () => {
-      const files = ['bridge', 'home'].map((name) => `test/webviews/${name}.test.ts`);
+      // This suite has two files, and unlike files that are named, it starts no build beside the other tests.
       const env = { ...process.env, CI, CHROMIUM_PATH: 'no such browser' };
-      const { status, stdout, stderr } = spawnSync(process.execPath, ['scripts/test.ts', ...files], {
+      const { status, stdout, stderr } = spawnSync(process.execPath, ['scripts/test.ts', 'panels'], {
         cwd: root,
         env,
         encoding: 'utf8',
