@@ -10,9 +10,10 @@
  */
 import { existsSync } from 'node:fs';
 import { messageOf } from '../src/shared/contract/errors.ts';
+import { counted } from '../src/shared/util/numbers.ts';
 import { inProject } from './lib/project.ts';
 import { run, runQuietly } from './lib/run.ts';
-import { count, groupChanges, listChanges } from './test/differences.ts';
+import { groupChanges, listChanges } from './test/differences.ts';
 import { findPlayers, testsWithExpectedOutput, titlesOf, findWriters } from './test/expected-output.ts';
 import { PICTURES } from './test/panel-tests.ts';
 import { runSuites } from './test/run-suites.ts';
@@ -26,7 +27,7 @@ function refuse(message: string): never {
 
 function handleSavedTexts(option: '--show' | '--accept'): string {
   const saved = new SavedTexts();
-  if (option === '--accept') return `Accepted ${count(saved.accept().length, 'text')}.`;
+  if (option === '--accept') return `Accepted ${counted(saved.accept().length, 'text')}.`;
   return listChanges(groupChanges(compareWithFiles(saved.list()))) || 'No test run has saved a changed text.';
 }
 

@@ -1,5 +1,6 @@
 /** Groups the differences of many texts by what was edited, so that one reworded sentence is one entry. */
 import { diffArrays, diffWordsWithSpace } from 'diff';
+import { counted } from '../../src/shared/util/numbers.ts';
 
 export interface Difference {
   readonly file: string;
@@ -61,7 +62,7 @@ export function summarizeChanges(changes: readonly Change[]): string {
     return [headingOf(places), ...example].join('\n');
   });
   const rest = changes.length - shown.length;
-  return [...shown, ...(rest > 0 ? [`≠ and ${count(rest, 'more change')}`] : [])].join('\n\n');
+  return [...shown, ...(rest > 0 ? [`≠ and ${counted(rest, 'more change')}`] : [])].join('\n\n');
 }
 
 /** Every change with every place that reads differently, because the same edit can be right here and wrong there. */
@@ -74,13 +75,9 @@ export function listChanges(changes: readonly Change[]): string {
 }
 
 function headingOf(places: Change): string {
-  return `≠ ${count(places.length, 'place')} in ${count(new Set(places.map(({ file }) => file)).size, 'file')}`;
+  return `≠ ${counted(places.length, 'place')} in ${counted(new Set(places.map(({ file }) => file)).size, 'file')}`;
 }
 
 function describePlace({ file, line, marked }: Place, repeats = 0): string {
   return `  ${file}:${line}${repeats > 0 ? `, and ${repeats} more` : ''}\n${marked.replaceAll(/^/gm, '    ')}`;
-}
-
-export function count(number: number, noun: string): string {
-  return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }

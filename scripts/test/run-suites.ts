@@ -1,7 +1,8 @@
 /** Runs the jobs of several suites in one pool, and prints their results. */
 import { availableParallelism } from 'node:os';
+import { counted } from '../../src/shared/util/numbers.ts';
 import { isGreen, orFailed, sum, type Counts } from '../../test/harness/counts.ts';
-import { count, groupChanges, summarizeChanges } from './differences.ts';
+import { groupChanges, summarizeChanges } from './differences.ts';
 import { compareWithFiles, fingerprintSources, SavedTexts } from './saved-texts.ts';
 import { schedule, type Scheduled } from './schedule.ts';
 import { LONG_JOB_SECONDS, savedTimes } from './times.ts';
@@ -104,13 +105,13 @@ function printSummary(suites: readonly JobResult[]): void {
 function printChanges({ changed = [] }: Counts): void {
   if (changed.length === 0) return;
   const changes = groupChanges(compareWithFiles(changed));
-  console.log(`\n${count(changes.length, 'change')} to expected texts:\n\n${summarizeChanges(changes)}`);
+  console.log(`\n${counted(changes.length, 'change')} to expected texts:\n\n${summarizeChanges(changes)}`);
 }
 
 function remarksOn({ changed = [], flaky = [], skipped = 0 }: Counts): string {
   const texts = new Set(changed.map(({ file }) => file)).size;
   return [
-    texts > 0 ? `, ${count(texts, 'text')} changed` : '',
+    texts > 0 ? `, ${counted(texts, 'text')} changed` : '',
     flaky.length > 0 ? `, ${flaky.length} flaky` : '',
     skipped > 0 ? `, ${skipped} skipped` : '',
   ].join('');
