@@ -7,7 +7,7 @@ import { list, slug, text, schemaReference } from './parts.ts';
  * extension and the simulation engine. Raise the last number when packs can contain something new. It must stay below
  * 0.2.0, because everything written for ^0.1.0 has to load forever.
  */
-export const FORMAT_VERSION = '0.1.19';
+export const FORMAT_VERSION = '0.1.20';
 
 const CourseModule = v.strictObject({
   id: slug('Names the module; unique in the pack.'),
