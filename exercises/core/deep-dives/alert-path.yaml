@@ -11,7 +11,7 @@ approaches:
   - id: stream
     name: Rules on the stream
     says: Samples go into a durable log. The store and the rule workers each read it at their own pace, so alerts don't need the store.
-    when: The default. The rule workers are a second query engine to run, and rules that look far back still need the store.
+    when: This is the default. The rule workers are a second query engine to run, and rules that look far back still need the store.
     probes: [lag, groups, restart]
 
   - id: own-store

@@ -11,7 +11,7 @@ approaches:
   - id: group
     name: Grouping
     says: I collect alerts with the same team and cluster for a few seconds, and send one page. Later alerts join that page's incident.
-    when: The default. It needs no model of dependencies, but each affected team still gets paged.
+    when: This is the default. It needs no model of dependencies, but each affected team still gets paged.
     probes: [calls, group-key, escalate, flapping]
 
   - id: inhibit

@@ -17,7 +17,7 @@ approaches:
   - id: ttl
     name: Expiry alone
     says: Each copy is valid for a short time, and is then fetched again from the source. I don't send any invalidations.
-    when: The default when bounded staleness is enough. No message can be lost, but a shorter lifetime means more load on the source, and more dependence on it.
+    when: This is the default when bounded staleness is enough. No message can be lost, but a shorter lifetime means more load on the source, and more dependence on it.
     probes: [refresh-load, source-down, lagging-source]
 
   - id: delete

@@ -13,7 +13,7 @@ approaches:
   - id: lists
     name: Candidates from precomputed lists
     says: I look up a few hundred products that are similar to the shopper's recent views, or popular. The model ranks only those.
-    when: The default. Lookups are cheap and easy to explain. The ranker can't recommend a product that the lookups miss.
+    when: This is the default. Lookups are cheap and easy to explain. The ranker can't recommend a product that the lookups miss.
     probes: [cores, recall, features, budget, skew, fallback]
 
   - id: embeddings

@@ -13,7 +13,7 @@ approaches:
   - id: refreshed
     name: Caches refreshed from the change stream
     says: I store products and offers separately by product ID. Their change stream refreshes a shared cache, and servers keep hot items briefly.
-    when: The default. Even rarely viewed products stay cached, but freshness depends on the change stream keeping up.
+    when: This is the default. Even rarely viewed products stay cached, but freshness depends on the change stream keeping up.
     probes: [deal, old-price, offers, feed-time, feed-order, long-tail]
 
   - id: expiring

@@ -13,7 +13,7 @@ approaches:
   - id: two-paths
     name: A stream for charts, and a batch for invoices
     says: I log the raw clicks. A stream job deduplicates and counts them by event time, and a batch job recounts them for the invoice.
-    when: The default. The stream's state stays small, and the recount repairs the stream's mistakes. You maintain two computations.
+    when: This is the default. The stream's state stays small, and the recount repairs the stream's mistakes. You maintain two computations.
     probes: [sink, ids, watermark, resent, midnight, recount]
 
   - id: one-stream

@@ -13,7 +13,7 @@ approaches:
   - id: sample-first
     name: Sampling before the fan-out
     says: I pick about ten comments a second, and publish them on the stream's channel. Connection servers push them to their viewers.
-    when: The default. All viewers see the same comments. The service that picks them adds delay, and needs failover.
+    when: This is the default. All viewers see the same comments. The service that picks them adds delay, and needs failover.
     probes: [bandwidth, own-comment, placement, broker, catch-up, storage]
 
   - id: sample-late

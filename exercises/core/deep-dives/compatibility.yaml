@@ -11,7 +11,7 @@ approaches:
   - id: expand-contract
     name: Expand and contract
     says: I add a new field beside the old one, fill both, move the readers over one by one, and remove the old field last.
-    when: The default. Each step can be undone, but you keep both fields until the last reader has moved, and the old field may not be able to hold new values.
+    when: This is the default. Each step can be undone, but you keep both fields until the last reader has moved, and the old field may not be able to hold new values.
     topic: migrations
     probes: [stragglers, rollback-floor, safe-to-remove]
 

@@ -16,7 +16,7 @@ approaches:
   - id: operations
     name: Operations, ordered by the server
     says: Devices send operations, not the whole state. One server orders them, and transforms each against the concurrent ones before it.
-    when: The default when there's a server anyway. Each edit keeps the effect that its author intended, and all devices share one history. Each operation needs an ID, and a long time offline makes merging expensive.
+    when: This is the default when there's a server anyway. Each edit keeps the effect that its author intended, and all devices share one history. Each operation needs an ID, and a long time offline makes merging expensive.
     probes: [lost-ack, optimistic-view, local-durable, diverged]
 
   - id: versions

@@ -23,7 +23,7 @@ approaches:
   - id: conditional-write
     name: Atomic conditional write
     says: I put the rule into the write itself, so the store checks and changes the record in one atomic operation.
-    when: The default when the rule fits one record. The store locks the record only for that one write, but the condition can't cover a second store or an outside call.
+    when: This is the default when the rule fits one record. The store locks the record only for that one write, but the condition can't cover a second store or an outside call.
     probes: [unknown-outcome, flow, write-ceiling, lost-write, slow-check, plain-transaction, tell-others]
 
   - id: row-lock

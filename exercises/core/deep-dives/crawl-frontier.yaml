@@ -13,7 +13,7 @@ approaches:
   - id: owner
     name: One owner for each host
     says: I assign each host to one fetcher. It keeps a queue for each host, and a heap of the times when each host may be fetched next.
-    when: The default. Each fetcher enforces its hosts' rate limits by itself. But fetchers are stateful, and a host must never have two owners.
+    when: This is the default. Each fetcher enforces its hosts' rate limits by itself. But fetchers are stateful, and a host must never have two owners.
     probes: [largest, cut-off, trap, hosts, priority, robots]
 
   - id: shared

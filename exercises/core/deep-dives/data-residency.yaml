@@ -11,7 +11,7 @@ approaches:
   - id: directory
     name: A pseudonymous directory
     says: Each region has a directory that maps a keyed hash of the address to its home region. I forward the login there to be checked.
-    when: The default. Only travelers wait for a round trip to another region. You manage the hash's secret key, and the directory needs legal approval.
+    when: This is the default. Only travelers wait for a round trip to another region. You manage the hash's secret key, and the directory needs legal approval.
     probes: [hash, latency, home-down, guesses, once, logs, unknown-address]
 
   - id: ask-all

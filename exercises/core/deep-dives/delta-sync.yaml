@@ -11,7 +11,7 @@ approaches:
   - id: chunks
     name: Content-addressed chunks
     says: The client splits the file into chunks named by their hashes, uploads the missing ones, and commits the list as a new version.
-    when: The default. Versions share storage, and uploads resume. You need an index of the chunks, and garbage collection for the unused ones.
+    when: This is the default. Versions share storage, and uploads resume. You need an index of the chunks, and garbage collection for the unused ones.
     probes: [insert, commit-order, journal, versions, naming]
 
   - id: deltas

@@ -13,7 +13,7 @@ approaches:
   - id: offer
     name: One offer at a time
     says: I find nearby couriers in an in-memory grid, and reserve both the best courier and the order with a conditional write. That reservation expires.
-    when: The default. It's simple and quick, but a greedy choice can take the courier that another order needed.
+    when: This is the default. It's simple and quick, but a greedy choice can take the courier that another order needed.
     probes: [late-tap, lead-time, stale-grid, idle, nearest]
 
   - id: batch

@@ -22,7 +22,7 @@ approaches:
   - id: same-transaction
     name: An idempotency key, stored with the effect
     says: Each {request} has a unique key. I store the key and the effect in one atomic write, and a repeat gets the stored result.
-    when: The default when one store holds the effect. It catches every repeat, and costs a stored key for each {request} for as long as retries can arrive.
+    when: This is the default when one store holds the effect. It catches every repeat, and costs a stored key for each {request} for as long as retries can arrive.
     probes: [concurrent-retry, flow, key-storage, who-makes-key, other-body, filter-ids, forgetting]
 
   - id: natural

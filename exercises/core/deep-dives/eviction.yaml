@@ -13,7 +13,7 @@ approaches:
   - id: lru
     name: Least recently used
     says: I keep a hash map and a doubly linked list. Each get moves its entry to the front, and I evict from the back.
-    when: The default. Every operation takes constant time, but each read changes the list, and a scan of many keys pushes out the popular ones.
+    when: This is the default. Every operation takes constant time, but each read changes the list, and a scan of many keys pushes out the popular ones.
     probes: [misses, list-lock, scan, small-entries, expired]
 
   - id: sampled

@@ -13,7 +13,7 @@ approaches:
   - id: sorted-set
     name: A sorted set
     says: I keep the scores in a Redis sorted set, fed from the database. The set returns a player's rank, and the players around them.
-    when: The default. Updates and ranks take logarithmic time. The set is one key on one node, and Redis is a second store to keep in sync.
+    when: This is the default. Updates and ranks take logarithmic time. The set is one key on one node, and Redis is a second store to keep in sync.
     probes: [memory, cluster, ties, scatter, replayed, spans]
 
   - id: counts

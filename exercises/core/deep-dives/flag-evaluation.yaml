@@ -13,7 +13,7 @@ approaches:
   - id: poll
     name: Local evaluation, with polling
     says: An SDK evaluates the rules in the product's own process. It polls for a new snapshot, and keeps the last good one.
-    when: The default. Each snapshot has all the rules, so it makes up for any missed change. Changes take seconds, and you maintain an SDK for each language.
+    when: This is the default. Each snapshot has all the rules, so it makes up for any missed change. Changes take seconds, and you maintain an SDK for each language.
     probes: [cold-start, download, rollout, propagation, bad-snapshot, salt]
 
   - id: stream

@@ -13,7 +13,7 @@ approaches:
   - id: buckets
     name: Stock in several rows
     says: I split the stock over many rows. Each request picks one, and decrements it on the condition that it's above zero.
-    when: The default when units are interchangeable. There's one source of truth, but near the end most rows are empty, so a request may have to try several.
+    when: This is the default when units are interchangeable. There's one source of truth, but near the end most rows are empty, so a request may have to try several.
     probes: [rows, empty-bucket, retry, sold-out, one-each]
 
   - id: redis

@@ -13,7 +13,7 @@ approaches:
   - id: priority
     name: Admission by priority
     says: A scheduler fills free batch slots from a short queue for each tier, paying users first. It rejects requests that can't start soon.
-    when: The default. No GPU idles while there's work. Free users get a rejection or a smaller model in a spike.
+    when: This is the default. No GPU idles while there's work. Free users get a rejection or a smaller model in a spike.
     probes: [fleet, batching, quota, queue-bound, routing, prefill]
 
   - id: pools

@@ -21,7 +21,7 @@ approaches:
   - id: local-cache
     name: A cache in each caller
     says: Each calling server keeps hot values in its own memory for a few seconds, so most reads never leave the process.
-    when: The default. The load on the key's node depends on the number of callers instead of the traffic. Each copy can be stale for its TTL, so two callers can have different values.
+    when: This is the default. The load on the key's node depends on the number of callers instead of the traffic. Each copy can be stale for its TTL, so two callers can have different values.
     probes: [refresh-rate, back-in-time, expiry-herd, herd-size, missing-key, refresh-wait]
 
   - id: copies

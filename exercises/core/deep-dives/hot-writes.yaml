@@ -28,7 +28,7 @@ approaches:
   - id: combine
     name: Pre-aggregation
     says: Each server or consumer adds up its {writes} in memory for a moment, and then writes one combined update for each {key}.
-    when: The default for counts. The load depends on the number of servers instead of the traffic. The total lags, and a crash loses the buffer unless the writes are also in a durable log.
+    when: This is the default for counts. The load depends on the number of servers instead of the traffic. The total lags, and a crash loses the buffer unless the writes are also in a durable log.
     probes: [flush-rate, crash-buffer, flush-retry, spot-hot, cache-writes, plain-queue]
 
   - id: append

@@ -13,7 +13,7 @@ approaches:
   - id: by-time
     name: By time, then by document
     says: I keep an inverted index for each week, sharded by post, and another for popular posts. A search goes back week by week until its page is full.
-    when: The default when most searches want recent or popular posts. A rare word still reaches every shard.
+    when: This is the default when most searches want recent or popular posts. A rare word still reaches every shard.
     probes: [intersect, fan-out, likes, postings, rare-word, stragglers]
 
   - id: by-document

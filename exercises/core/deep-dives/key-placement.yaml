@@ -13,7 +13,7 @@ approaches:
   - id: ring
     name: Consistent hashing
     says: I hash keys and nodes onto a ring, with many virtual nodes for each machine. A key belongs to the next node clockwise.
-    when: The default without a central controller. Few keys move when a node joins or leaves, but you can't choose which ones.
+    when: This is the default without a central controller. Few keys move when a node joins or leaves, but you can't choose which ones.
     probes: [moved, virtual-nodes, old-map, neighbor, flapping, zones]
 
   - id: slots

@@ -23,7 +23,7 @@ approaches:
   - id: multipart
     name: Multipart upload, straight to storage
     says: The client gets signed URLs, and sends numbered parts straight to storage. It retries failed parts, and then completes the upload.
-    when: The default. Your servers never carry the bytes. They don't see the upload either, so you have to verify the result and clean up abandoned parts.
+    when: This is the default. Your servers never carry the bytes. They don't see the upload either, so you have to verify the result and clean up abandoned parts.
     topic: s3-scale
     probes: [resume-cost, draw-store, who-confirms, orphans]
 

@@ -17,7 +17,7 @@ approaches:
   - id: heartbeat
     name: A lease with heartbeats
     says: The {worker} gets a short lease, and keeps renewing it while it works. If the lease runs out, another {worker} takes the {task}.
-    when: The default when durations vary. Recovery is quick, at the cost of renewal traffic. A paused {worker} can still come back, so the store has to reject its late result, which is called fencing.
+    when: This is the default when durations vary. Recovery is quick, at the cost of renewal traffic. A paused {worker} can still come back, so the store has to reject its late result, which is called fencing.
     probes: [takeover-time, flow, zombie, stuck-alive, when-done, claim-ahead, deployment]
 
   - id: timeout

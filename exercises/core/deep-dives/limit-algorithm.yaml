@@ -11,7 +11,7 @@ approaches:
   - id: bucket
     name: A token bucket
     says: I store a token count and the time of the last refill. A request adds the tokens earned since then, up to a cap, and needs one to pass.
-    when: The default. It stores only two numbers, and you can set the burst size separately from the rate.
+    when: This is the default. It stores only two numbers, and you can set the burst size separately from the rate.
     probes: [most, clock, rejected, idle]
 
   - id: sliding

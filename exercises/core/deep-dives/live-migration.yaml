@@ -17,7 +17,7 @@ approaches:
   - id: change-log
     name: A backfill and change data capture
     says: I copy a snapshot, and replay the database's change log from that point. When the copy has caught up, I switch over.
-    when: The default between databases. No writer has to change, and the log keeps the changes in order. The cutover needs a short pause, and the log has to be retained for as long as the copy takes.
+    when: This is the default between databases. No writer has to change, and the log keeps the changes in order. The cutover needs a short pause, and the log has to be retained for as long as the copy takes.
     probes: [log-retention, cutover, way-back, sample-check, copy-pace, copy-resume]
 
   - id: dual-write

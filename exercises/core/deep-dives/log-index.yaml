@@ -13,7 +13,7 @@ approaches:
   - id: labels
     name: Indexing labels and time
     says: I write compressed chunks to object storage, and index only their service and time. A search scans the matching chunks in parallel.
-    when: The default when most searches cover one service and a short time. Writes are cheap, and a search across everything is slow.
+    when: This is the default when most searches cover one service and a short time. Writes are cheap, and a search across everything is slow.
     probes: [scan, trace-id, fresh, hot-size, retention, late-lines]
 
   - id: tiers

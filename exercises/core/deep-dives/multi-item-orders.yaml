@@ -13,7 +13,7 @@ approaches:
   - id: saga
     name: A saga of conditional updates
     says: I save the order as pending, and reserve each item with a conditional update. If one fails or the order stalls, a job releases the reserved items.
-    when: The default. Locks are short, but a failing order briefly holds units that others could have bought.
+    when: This is the default. Locks are short, but a failing order briefly holds units that others could have bought.
     probes: [last-unit, overtaken, hot-row, cleanup-race, recount]
 
   - id: transaction

@@ -18,7 +18,7 @@ approaches:
   - id: one-primary
     name: One primary region
     says: All writes go to one primary region. The others have asynchronous replicas, read locally, and can be promoted.
-    when: The default for data that's mostly read. There are no conflicts, but distant writers wait for a round trip to the primary region, and a failover loses the latest writes.
+    when: This is the default for data that's mostly read. There are no conflicts, but distant writers wait for a round trip to the primary region, and a failover loses the latest writes.
     topic: replication
     probes: [lost-writes, read-own-write, failover-decision]
 

@@ -13,7 +13,7 @@ approaches:
   - id: synced
     name: Codes synced ahead of time
     says: The site gets a keyed hash of each code before the drop-off. It checks codes by itself, and logs events to upload later.
-    when: The default. Short codes work offline, but you can't revoke one until the site is online again.
+    when: This is the default. Short codes work offline, but you can't revoke one until the site is online again.
     probes: [revoke, truth, attack, reuse, event-order]
 
   - id: signed

@@ -13,7 +13,7 @@ approaches:
   - id: standby
     name: A deterministic engine with a hot standby
     says: Orders go into a replicated log. One thread per symbol matches them in an in-memory order book, and a standby applies the same log.
-    when: The default. It needs no locks, and failover is quick. The engine has to be strictly deterministic, and each symbol is limited to one core.
+    when: This is the default. It needs no locks, and failover is quick. The engine has to be strictly deterministic, and each symbol is limited to one core.
     probes: [book, sweep, determinism, replay, resent-trades, hot-symbol]
 
   - id: replay

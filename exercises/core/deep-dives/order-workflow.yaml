@@ -11,7 +11,7 @@ approaches:
   - id: orchestrated
     name: An orchestrated saga
     says: A durable state machine drives each order. Every state has a timeout and a compensating action, and each transition is a conditional write.
-    when: The default. One place shows why an order is stuck. The apps have to show intermediate states, such as waiting for the restaurant.
+    when: This is the default. One place shows why an order is stuck. The apps have to show intermediate states, such as waiting for the restaurant.
     probes: [race, open-orders, late-authorization, next-step, capture]
 
   - id: choreographed

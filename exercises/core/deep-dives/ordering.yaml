@@ -21,7 +21,7 @@ approaches:
   - id: counter
     name: A sequence number from the store
     says: The store keeps a counter for each {scope}. Each {event} takes the next number when it's saved, and readers sort by that.
-    when: The default. Numbers without gaps show a reader what's missing. Writes to one {scope} take turns, which caps that {scope}'s write rate.
+    when: This is the default. Numbers without gaps show a reader what's missing. Writes to one {scope} take turns, which caps that {scope}'s write rate.
     probes: [counter-rate, flow, burned-number, gap-seen, one-sequence, sender-order, retry-number, ordered-across]
 
   - id: log

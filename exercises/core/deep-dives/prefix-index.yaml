@@ -13,7 +13,7 @@ approaches:
   - id: trie
     name: A trie with the top ten at each node
     says: I build a trie offline, with the ten best completions stored at each node. Servers hold it in memory, and walk down the prefix.
-    when: The default. A lookup's time depends only on the prefix's length. Updates in place are expensive, so you build a new trie and swap it in.
+    when: This is the default. A lookup's time depends only on the prefix's length. Updates in place are expensive, so you build a new trie and swap it in.
     probes: [trie-memory, build-lists, spread, freshness, remove-term, late-reply]
 
   - id: table

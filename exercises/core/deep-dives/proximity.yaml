@@ -18,7 +18,7 @@ approaches:
   - id: cells
     name: Fixed cells, such as geohashes
     says: I divide the map into cells, as with H3 or Redis geohashes, and index each {thing} by its cell. A search reads the cells near the user.
-    when: The default, especially for things that move, because a move only updates the cell of one entry. One cell size can't suit both a city and the countryside.
+    when: This is the default, especially for things that move, because a move only updates the cell of one entry. One cell size can't suit both a city and the countryside.
     probes: [cell-candidates, cell-edge, cell-shards, index-size, degrees, cache-position]
 
   - id: tree

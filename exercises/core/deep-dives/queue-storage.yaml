@@ -13,7 +13,7 @@ approaches:
   - id: memory-leases
     name: A replicated log, with leases in memory
     says: Sends and deletes go into replicated, partitioned logs. A partition's leader hides each received message with a timeout that it keeps only in memory.
-    when: The default. A receive needs no write, but a failover redelivers every message that consumers were still working on.
+    when: This is the default. A receive needs no write, but a failover redelivers every message that consumers were still working on.
     probes: [in-flight, failover, hot-queue, backlog, segment, long-work]
 
   - id: stored-leases

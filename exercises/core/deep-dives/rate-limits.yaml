@@ -21,7 +21,7 @@ approaches:
   - id: central
     name: A shared counter
     says: Every server checks a counter or token bucket for that {client} in a shared in-memory store, once for each request.
-    when: The default. It's accurate and simple, but adds a round trip to each request, and you have to decide what happens when the store is down.
+    when: This is the default. It's accurate and simple, but adds a round trip to each request, and you have to decide what happens when the store is down.
     needs: [cache, database]
     probes: [flood-load, flow, counter-race, store-down, held-tokens]
 

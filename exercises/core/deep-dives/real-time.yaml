@@ -23,7 +23,7 @@ approaches:
   - id: pub-sub
     name: Persistent connections with pub/sub
     says: Each {client} keeps a WebSocket or an event stream open. Its server subscribes to that {client}'s pub/sub channels, and I publish to those.
-    when: The default, especially when many receivers want the same {update}. Plain pub/sub keeps nothing, so receivers have to catch up from a store.
+    when: This is the default, especially when many receivers want the same {update}. Plain pub/sub keeps nothing, so receivers have to catch up from a store.
     probes: [reconnect, gap, slow-client, last-lost, new-servers, access-revoked]
 
   - id: registry

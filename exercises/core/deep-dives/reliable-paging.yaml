@@ -13,7 +13,7 @@ approaches:
   - id: active-active
     name: Active-active, deduplicated at the end
     says: Servers in separate sites all evaluate every alert rule. They tell each other which pages they've sent, and page anyway when in doubt.
-    when: The default. There's no failover to go wrong. It doubles the queries, and sometimes pages twice.
+    when: This is the default. There's no failover to go wrong. It doubles the queries, and sometimes pages twice.
     probes: [partition, delay, watchdog, no-data, fingerprint]
 
   - id: standby

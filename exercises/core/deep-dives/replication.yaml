@@ -20,7 +20,7 @@ approaches:
   - id: leader
     name: A leader with synchronous followers
     says: Each partition has a leader and followers in other zones. I confirm once a majority has the write, and a follower can take over.
-    when: The default. One order of writes makes consistent reads and conditional writes simple. A partition pauses during an election.
+    when: This is the default. One order of writes makes consistent reads and conditional writes simple. A partition pauses during an election.
     probes: [who-leads, repair-time, slow-follower, one-spare, silent-damage, bad-delete]
 
   - id: quorum

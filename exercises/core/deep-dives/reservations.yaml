@@ -25,7 +25,7 @@ approaches:
   - id: expiry-in-row
     name: A conditional write with an expiry time
     says: One conditional write stores the holder and a deadline, and succeeds only if the {item} is free or its hold has run out.
-    when: The default. Correctness doesn't depend on any background job, but every reader has to treat an expired hold as free.
+    when: This is the default. Correctness doesn't depend on any background job, but every reader has to treat an expired hold as free.
     probes: [late-confirm, flow, idle-holds, whose-clock, hoarding, own-hold, stale-view]
 
   - id: sweeper
@@ -96,7 +96,7 @@ probes:
       - text: Its writes wait for a minute, until the store's clock has caught up with them.
         note: The store only compares that time with the deadline. It doesn't wait for it.
     hint: Does confirming a hold depend on the time, or on the holder?
-    because: That server ends other people's holds a minute early. But only the current holder can confirm, so nothing is given out twice. Use the store's clock where you can.
+    because: Only the current holder can confirm, so nothing is given out twice. Use the store's clock where you can.
 
   - id: sweeper-delay
     ask: A hold lasts {holdSeconds} seconds, and a job releases expired ones every {sweepSeconds} seconds. It misses four runs in a row. At worst, how many seconds past its deadline does a {item} stay blocked?

@@ -13,7 +13,7 @@ approaches:
   - id: conditional
     name: A conditional update of each night
     says: I keep a booked count for each room type and night. One transaction raises each night's count if a room is left, and saves a hold that expires.
-    when: The default. Bookings conflict only when they share a night. A job has to release expired holds.
+    when: This is the default. Bookings conflict only when they share a night. A job has to release expired holds.
     probes: [partial, rows, expiry, throughput, lock-order, release-twice]
 
   - id: locking

@@ -13,7 +13,7 @@ approaches:
   - id: micro-vm
     name: A microVM for each submission
     says: Each submission gets a fresh microVM or a user-space kernel, with no network and with limits on CPU, memory and processes.
-    when: The default for hostile code. The submission never calls the host's kernel directly. You maintain sandbox images, and a pool of sandboxes that are already started.
+    when: This is the default for hostile code. The submission never calls the host's kernel directly. You maintain sandbox images, and a pool of sandboxes that are already started.
     probes: [answers, cores, sleeper, output, compiler, fork-bomb]
 
   - id: container

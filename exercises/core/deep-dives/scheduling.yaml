@@ -19,7 +19,7 @@ approaches:
   - id: poll-index
     name: Polling an index on the due time
     says: I store each {task} with an index on its due time. Several pollers keep claiming a batch of the due ones, and hand them to workers.
-    when: The default. It's durable, and rescheduling is just an update to a row. Polling adds delay, and all the load lands on the oldest entries of one index until you shard it.
+    when: This is the default. It's durable, and rescheduling is just an update to a row. Polling adds delay, and all the load lands on the oldest entries of one index until you shard it.
     probes: [pollers, flow, same-rows, missed-window, spread-burst, time-partition, run-identity]
 
   - id: delay-queue

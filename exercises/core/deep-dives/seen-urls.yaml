@@ -11,7 +11,7 @@ approaches:
   - id: hashes
     name: A sharded set of hashes
     says: I normalize each URL, and look up its 64-bit hash in a set that's sharded by host, next to that host's queue.
-    when: The default. Two URLs rarely share a hash, so it's almost exact, and the check runs on the machine that queues the URL. The set takes several times a Bloom filter's memory.
+    when: This is the default. Two URLs rarely share a hash, so it's almost exact, and the check runs on the machine that queues the URL. The set takes several times a Bloom filter's memory.
     probes: [set-size, checkpoint, mirrors, filter-size, false-positive]
 
   - id: bloom

@@ -13,7 +13,7 @@ approaches:
   - id: buyer-index
     name: By buyer, with an index for sellers
     says: I shard by buyer, and keep a second table of summaries that's sharded by seller and fed from the change stream.
-    when: The default. A buyer's list and a seller's list each read one shard, but the sellers' table lags a little.
+    when: This is the default. A buyer's list and a seller's list each read one shard, but the sellers' table lags a little.
     probes: [by-number, seller-write, scatter, unique]
 
   - id: buyer-scatter

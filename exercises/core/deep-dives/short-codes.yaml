@@ -13,7 +13,7 @@ approaches:
   - id: random
     name: A random code and a conditional insert
     says: I draw seven random base62 characters, and insert the link only if that code is free. On a collision, I draw again.
-    when: The default. It needs no counter, and one code reveals nothing about the others. One place has to decide whether a code is free.
+    when: This is the default. It needs no counter, and one code reveals nothing about the others. One place has to decide whether a code is free.
     probes: [collisions, two-regions, claim, guessing, alias, birthday]
 
   - id: counter

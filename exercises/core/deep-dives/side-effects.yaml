@@ -22,7 +22,7 @@ approaches:
   - id: provider-key
     name: Retries with an idempotency key
     says: I record the {action} as pending, and retry with the same idempotency key until the {provider} gives a definite answer.
-    when: The default if the other side supports idempotency keys. The outcome may stay unknown for a while, and the other side remembers keys for a limited time.
+    when: This is the default if the other side supports idempotency keys. The outcome may stay unknown for a while, and the other side remembers keys for a limited time.
     probes: [which-key, flow, catch-up, key-expired, definite-failure, outage-attempts, stuck-pending]
 
   - id: reconcile
@@ -95,7 +95,7 @@ probes:
       - text: Mark it as failed, and tell its owner to start over again.
         note: The {action} may have succeeded, with only the answer getting lost.
     hint: Does the other side still know the key?
-    because: Once the {provider} has forgotten the key, a retry counts as a new request. So retry only while the key is remembered, and after that, ask the {provider} what happened.
+    because: Once the {provider} has forgotten the key, a retry counts as a new request. So retry only while the key is remembered.
 
   - id: not-found
     ask: Two seconds after your call timed out, the {provider} has no record of the {action}. What do you know?

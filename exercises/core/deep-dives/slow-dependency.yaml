@@ -13,7 +13,7 @@ approaches:
   - id: queue
     name: Charging in the background
     says: I save the order as pending, and answer at once. Workers call the provider from a durable queue, with a limit on concurrent calls.
-    when: The default. You keep taking orders, but customers see a pending state, and some learn only later that their card was declined.
+    when: This is the default. You keep taking orders, but customers see a pending state, and some learn only later that their card was declined.
     probes: [slots, pending, timed-out, turned-away, half-open, slow-success]
 
   - id: breaker

@@ -13,7 +13,7 @@ approaches:
   - id: tsdb
     name: A time-series database
     says: I shard by series, meaning a metric and its labels. I append samples to compressed chunks, index the labels, and downsample older data.
-    when: The default. A sample takes a byte or two, but each series costs memory, so you have to limit cardinality, which is the number of series.
+    when: This is the default. A sample takes a byte or two, but each series costs memory, so you have to limit cardinality, which is the number of series.
     probes: [cardinality, percentiles, roll-up, disk, limit, shard-key]
 
   - id: columns

@@ -11,7 +11,7 @@ approaches:
   - id: deny-list
     name: Signed tokens and a revocation list
     says: Servers verify signed tokens that last minutes, against a small list of revocations. Renewing a token checks a session that every region has.
-    when: The default. Requests need no session lookup, but you have to deliver each revocation to every server.
+    when: This is the default. Requests need no session lookup, but you have to deliver each revocation to every server.
     probes: [refreshes, list-entry, cut-off, list-size, resurrect, keys]
 
   - id: short-tokens

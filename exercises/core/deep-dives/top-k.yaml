@@ -20,7 +20,7 @@ approaches:
   - id: exact-stream
     name: Exact counts in a stream
     says: A stream job keeps an exact count for each {item} in time buckets, and regularly writes out the finished list.
-    when: The default when the counts fit in memory across a few machines. It's exact and fresh, but it keeps a counter for each item in each time bucket.
+    when: This is the default when the counts fit in memory across a few machines. It's exact and fresh, but it keeps a counter for each item in each time bucket.
     topic: stream-processing
     probes: [bucket-memory, merge-lists, heap-decay, event-time, older-list]
 

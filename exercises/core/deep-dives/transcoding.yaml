@@ -11,7 +11,7 @@ approaches:
   - id: chunks
     name: Chunks in parallel
     says: I split the video into short chunks, and queue a task for each. Workers transcode them in parallel, and I then write the manifest that lists them.
-    when: The default. The time hardly depends on the video's length, and a crash repeats only the chunks in progress. You need an orchestrator to track the tasks.
+    when: This is the default. The time hardly depends on the video's length, and a crash repeats only the chunks in progress. You need an orchestrator to track the tasks.
     probes: [workers, cut, complete, fleet, straggler, first]
 
   - id: renditions

@@ -13,7 +13,7 @@ approaches:
   - id: lanes
     name: Separate queues and quota
     says: Codes and campaigns have their own queues and workers, and I limit campaigns to less than the provider's quota.
-    when: The default. Codes never wait for a campaign. Campaigns take somewhat longer, since they get only part of the quota.
+    when: This is the default. Codes never wait for a campaign. Campaigns take somewhat longer, since they get only part of the quota.
     probes: [duration, scale-out, unsubscribe, prefetch, limiter-down, old-codes]
 
   - id: dispatcher

@@ -13,7 +13,7 @@ approaches:
   - id: adaptive
     name: Adaptive bitrate over a CDN
     says: I store short segments at several qualities behind a CDN. A manifest lists them, and the player picks a quality for each segment.
-    when: The default, and how the HLS and DASH protocols work. Everything is a static file, but you store each video at every quality.
+    when: This is the default, and how the HLS and DASH protocols work. Everything is a static file, but you store each video at every quality.
     probes: [origin, switching, shield, startup, replace]
 
   - id: one-file

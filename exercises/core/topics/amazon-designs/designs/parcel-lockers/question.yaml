@@ -82,7 +82,7 @@ conditions:
       # Take the site's last slot, or refuse.
       reserve x2:
       finally: succeeded(reserve) <= 1 else "Ana and Ben both get the last slot."
-      finally: capacity[1].taken <= succeeded(reserve) else "More slots are taken than customers were promised."
+      finally: capacity[1].taken <= succeeded(reserve) else "A slot counts as taken although nobody was promised it, so it stays empty."
       finally: capacity[1].taken >= succeeded(reserve) else "A customer was promised a slot that still counts as free."
     tests:
       fail:

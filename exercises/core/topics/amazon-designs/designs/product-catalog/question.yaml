@@ -118,7 +118,7 @@ conditions:
       # Store :new_price, and get it into search. "consumer of product:" reads the table's change stream.
       reprice(new_price = 10 | 20):
       finally: succeeded(reprice) > 0 only if product[1].price != 5 else "An accepted price is never stored."
-      finally: search_entry[1].price = product[1].price else "Search keeps showing another price than the product has."
+      finally: search_entry[1].price = product[1].price else "Search keeps showing the wrong price."
       sometimes: product[1].price = 10 and succeeded(reprice) = 2 else "Ana's price never replaces Ben's."
       sometimes: product[1].price = 20 and succeeded(reprice) = 2 else "Ben's price never replaces Ana's."
     tests:

@@ -92,7 +92,7 @@ conditions:
         update item set removed = quantity, quantity = 0, version = version + 1 where id = 1 and removed is null
       finally: item.quantity + item.removed >= 1 + succeeded(add) else "A unit that the shopper added is lost."
       finally: item.quantity + item.removed <= 1 + succeeded(add) + failed(add) else "The cart has a unit that no shopper asked for."
-      finally: item.quantity + item.removed <= 1 + succeeded(add) else "An add reported a failure, but the cart counts it as applied."
+      finally: item.quantity + item.removed <= 1 + succeeded(add) else "A shopper is told that an add failed, but the cart counts it."
       sometimes: succeeded(add) = 2 else "Only one device can ever add a unit."
     tests:
       fail:

@@ -96,7 +96,8 @@ conditions:
       cancel(order_id = 'o1'):
       always: stock.available >= 0 else "More units are reserved than the warehouse has."
       finally: count(reservation where order_id = 'o1' and state = 'held') = 0 else "The canceled order holds a unit forever."
-      finally: stock.available + count(reservation where state = 'held') = 1 else "The stock doesn't match the reservations."
+      finally: stock.available + count(reservation where state = 'held') <= 1 else "The warehouse counts more units than it has, so it can promise one twice."
+      finally: stock.available + count(reservation where state = 'held') >= 1 else "A unit is neither available nor held, so nobody can order it."
       finally: stock.available = 0 only if succeeded(reserve) else "An order that was refused holds a unit."
       finally: succeeded(reserve) = 2 only if stock.available = 0 else "An order is accepted, but holds no unit."
       sometimes: succeeded(reserve) = 2 else "A released unit never goes to the other order."

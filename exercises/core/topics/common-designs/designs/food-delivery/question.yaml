@@ -124,10 +124,14 @@ conditions:
       # Store a new order, and make a call named 'authorization'.
       place, separately:
       finally: succeeded(accept) only if not orders['o1'].voided else "The kitchen cooks an order whose payment was voided."
-      finally: succeeded(accept) iff orders['o1'].state = 'accepted' else "The order doesn't match what the restaurant was told."
-      finally: count(orders) = 1 + succeeded(place) else "The orders don't match what the customer was told."
-      finally: calls(authorization) <= succeeded(place) else "The card has more authorizations than the customer has orders."
-      finally: calls(authorization) >= succeeded(place) else "An order is placed without a call named 'authorization'."
+      finally: succeeded(accept) only if orders['o1'].state = 'accepted' else "The kitchen cooks an order that isn't stored as accepted."
+      finally: orders['o1'].state = 'accepted' only if succeeded(accept) else "The order is stored as accepted, but the kitchen is never told to cook it."
+      finally: count(orders) <= 2 else "One tap on Order creates two orders."
+      finally: count(orders) <= 1 + succeeded(place) else "An order is stored, but the customer is told that it failed."
+      finally: count(orders) >= 1 + succeeded(place) else "A customer's order is confirmed, but never stored."
+      finally: calls(authorization) <= 1 else "The customer's card is authorized twice."
+      finally: calls(authorization) <= succeeded(place) else "The customer's card is authorized for an order that was refused."
+      finally: calls(authorization) >= succeeded(place) else "An order is placed, but the card is never authorized."
     tests:
       fail:
         - |

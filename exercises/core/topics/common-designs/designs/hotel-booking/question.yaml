@@ -131,14 +131,18 @@ conditions:
         update booking set status = 'expired' where id = 'b1' and status = 'held'
         if rows = 1: update inventory set taken = taken - 1 where night = 2
         commit
-      finally: count(booking) = 1 + succeeded(book) else "The bookings don't match what the guests were told."
+      finally: count(booking) <= 1 + succeeded(book) else "A booking is stored that no guest knows about."
+      finally: count(booking) >= 1 + succeeded(book) else "A guest's stay is confirmed, but the booking isn't stored."
       finally: count(booking where status != 'expired') <= 2 else "Ana and Ben both get the last room."
-      finally: inventory[2].taken = count(booking where status != 'expired') else "The inventory doesn't match the bookings."
-      finally: inventory[1].taken + inventory[3].taken = succeeded(book) else "Only part of a stay is reserved."
+      finally: inventory[2].taken >= count(booking where status != 'expired') else "A booked room still counts as free, so it can be sold again."
+      finally: inventory[2].taken <= count(booking where status != 'expired') else "A room counts as taken although no booking has it, so it stays empty."
+      finally: inventory[1].taken + inventory[3].taken >= succeeded(book) else "A stay is confirmed without all of its nights."
+      finally: inventory[1].taken + inventory[3].taken <= succeeded(book) else "A night counts as taken although no stay needs it, so the room stays empty."
       finally: charged <= 1 else "The guest is charged twice."
       finally: charged only if booking['b1'].status = 'confirmed' else "The guest is charged for a booking that isn't confirmed."
       finally: booking['b1'].status = 'confirmed' only if charged else "The booking is confirmed without a payment."
-      finally: returned(pay, 202) or charged = succeeded(pay) else "The charge doesn't match what the guest was told."
+      finally: returned(pay, 202) or charged <= succeeded(pay) else "The guest is charged and gets the room, but is told that the payment failed."
+      finally: returned(pay, 202) or charged >= succeeded(pay) else "The guest is told that the payment went through, but gets no room."
       sometimes: charged else "No payment ever goes through. Name the call 'charge'."
     tests:
       fail:

@@ -103,7 +103,7 @@ conditions:
       insert into score values (1, 0)
       # Each result adds one point for player 1. In Redis, this table is the sorted set "score".
       report x2:
-      finally: sum(score.total) <= succeeded(report) else "The player has more points than accepted results."
+      finally: sum(score.total) <= succeeded(report) else "A player gets more points than they earned."
       finally: sum(score.total) >= succeeded(report) else "An accepted result is missing from the score."
       sometimes: succeeded(report) = 2 else "Only one of the two results is ever accepted."
     tests:

@@ -117,8 +117,10 @@ conditions:
       close:
         update auction set ended = true, announced = price where id = 1 and not ended
       finally: auction.price = auction.announced else "A bid is accepted after the winner was announced."
-      finally: count(bids) = succeeded(bid) else "The bid history doesn't match what the bidders were told."
-      finally: auction.price = coalesce(max(bids.amount), 100) else "The price isn't the highest accepted bid."
+      finally: count(bids) <= succeeded(bid) else "The history shows more bids than were accepted."
+      finally: count(bids) >= succeeded(bid) else "An accepted bid is missing from the history."
+      finally: auction.price >= coalesce(max(bids.amount), 100) else "The item sells for less than the highest accepted bid."
+      finally: auction.price <= coalesce(max(bids.amount), 100) else "The item sells for more than any accepted bid."
       sometimes: succeeded(bid) = 2 else "A higher bid can never follow a lower one."
     tests:
       fail:

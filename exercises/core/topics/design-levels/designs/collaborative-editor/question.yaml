@@ -92,7 +92,8 @@ conditions:
       # Store one edit. Number it from 1 in "version", or leave that null for a CRDT.
       save x2:
       finally: count(edit) >= succeeded(save) else "An accepted edit is lost."
-      finally: count(edit) <= succeeded(save) else "More edits are stored than were accepted."
+      finally: count(edit) <= 2 else "An edit is stored twice."
+      finally: count(edit) <= succeeded(save) else "The document has an edit that its author doesn't know was stored."
       finally: count(distinct edit.version) = count(edit where version is not null) else "Two edits have the same version, so the copies diverge."
       sometimes: succeeded(save) = 2 else "Only one of the two edits is ever accepted."
     tests:

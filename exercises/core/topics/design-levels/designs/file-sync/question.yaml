@@ -131,8 +131,10 @@ conditions:
       # Both edited version :base. A laptop that gets a 409 keeps a conflicted copy.
       save(edit = 'a' | 'b', base = 1):
       finally: succeeded(save) <= 1 else "Both saves are confirmed, so one edit is silently lost."
-      finally: succeeded(save) iff file.content != 'old' else "The file doesn't match what the laptops were told."
-      finally: file.version = 1 + succeeded(save) else "The version doesn't go up by one for each save."
+      finally: succeeded(save) only if file.content != 'old' else "A laptop is told that it saved, but its edit isn't in the file."
+      finally: file.content != 'old' only if succeeded(save) else "The file changes, but neither laptop is told that it saved."
+      finally: file.version >= 1 + succeeded(save) else "A save doesn't raise the version, so the next one can overwrite it unnoticed."
+      finally: file.version <= 1 + succeeded(save) else "The version goes up more often than the file is saved."
     tests:
       fail:
         - |

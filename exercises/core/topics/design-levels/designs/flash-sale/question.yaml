@@ -125,13 +125,16 @@ conditions:
         update reservation set state = 'expired' where id = 'r1' and state = 'held'
         if rows = 1: update stock set available = available + 1 where id = 1
         commit
-      finally: count(reservation) = 1 + succeeded(reserve) else "The reservations don't match what the buyers were told."
+      finally: count(reservation) <= 1 + succeeded(reserve) else "A reservation is stored that no buyer knows about."
+      finally: count(reservation) >= 1 + succeeded(reserve) else "A buyer is promised a console, but has no reservation."
       finally: count(reservation where state != 'expired') <= 2 else "Ana and Ben both get the last console."
-      finally: stock.available + count(reservation where state != 'expired') = 2 else "The stock doesn't match the reservations."
+      finally: stock.available + count(reservation where state != 'expired') <= 2 else "The store counts more consoles than it has, so it can sell one twice."
+      finally: stock.available + count(reservation where state != 'expired') >= 2 else "A console is neither in stock nor reserved, so nobody can buy it."
       finally: charged <= 1 else "The buyer is charged twice."
       finally: charged only if reservation['r1'].state = 'sold' else "The buyer is charged, but gets no console."
       finally: reservation['r1'].state = 'sold' only if charged else "The console is sold without a payment."
-      finally: returned(pay, 202) or charged = succeeded(pay) else "The charge doesn't match what the buyer was told."
+      finally: returned(pay, 202) or charged <= succeeded(pay) else "The buyer is charged and gets the console, but is told that the payment failed."
+      finally: returned(pay, 202) or charged >= succeeded(pay) else "The buyer is told that the payment went through, but gets no console."
       sometimes: charged else "No payment ever goes through. Name the call 'charge'."
     tests:
       fail:

@@ -124,10 +124,12 @@ conditions:
       table orders (id primary key)
       # Store the order, and charge the card. A second press has the same :request_id.
       pay:
-      finally: count(orders) = succeeded(pay) else "The orders don't match what the customer was told."
       finally: charged <= 1 else "The customer is charged twice."
+      finally: count(orders) <= 1 else "One purchase creates two orders."
+      finally: count(orders) <= succeeded(pay) else "An order is stored, but the customer is told that it failed."
+      finally: count(orders) >= succeeded(pay) else "The customer's order is confirmed, but never stored."
       finally: charged only if succeeded(pay) else "The customer is charged for an order that was refused."
-      finally: succeeded(pay) only if charged else "The order is accepted, but no call named 'charge' takes effect."
+      finally: succeeded(pay) only if charged else "The order is accepted, but the customer is never charged."
     tests:
       fail:
         - |

@@ -112,7 +112,8 @@ conditions:
       fetch, single writer:
         newest, total = select max(seq), count(*) from message
         if total = 1: update phone set seen_seq = :newest, fetched = 1 where id = 1 and fetched = 0
-      finally: count(message) <= succeeded(post) else "More messages are stored than were accepted."
+      finally: count(message) <= 2 else "A message is stored twice."
+      finally: count(message) <= succeeded(post) else "The conversation has a message that its sender doesn't know was stored."
       finally: count(message) >= succeeded(post) else "An accepted message is missing."
       finally: count(distinct message.seq) = count(message) else "A message has no sequence number of its own."
       finally: count(message where seq <= phone[1].seen_seq) <= phone[1].fetched else "A message appears behind the phone's cursor, so the phone never fetches it."

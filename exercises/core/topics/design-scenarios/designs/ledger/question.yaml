@@ -98,7 +98,8 @@ conditions:
       always: account.balance >= 0 else "The account is overdrawn."
       finally: sum(account.balance) <= 100 else "Money is created: the accounts hold more than they did at the start."
       finally: sum(account.balance) >= 100 else "Money is lost: the accounts hold less than they did at the start."
-      finally: account[2].balance = 80 * succeeded(transfer) else "The balances don't match what the customers were told."
+      finally: account[2].balance <= 80 * succeeded(transfer) else "More money moves than the customers are told."
+      finally: account[2].balance >= 80 * succeeded(transfer) else "A transfer is confirmed, but the money doesn't arrive."
     tests:
       fail:
         - |

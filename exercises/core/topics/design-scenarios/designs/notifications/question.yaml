@@ -92,7 +92,7 @@ conditions:
       table notification (id primary key, state)
       # The same notification arrives twice. Send it with a call named 'email'.
       notify(id = 'n1') x2:
-      finally: calls(email) >= 1 else "The sign-in code is never sent: no call named 'email' takes effect."
+      finally: calls(email) >= 1 else "The sign-in code is never sent."
       sometimes: calls(email) = 1 else "A notification that arrives twice is always sent twice."
     tests:
       fail:

@@ -79,7 +79,7 @@ conditions:
         pay: In a separate run, Kim pays for seat 2. Make a call named `charge`, and mark the seat `'sold'`.
         takeover: Meanwhile, Kim's hold runs out. If seat 2 is still `'held'`, Lee becomes its holder.
       must:
-        - Only one of Ana and Ben gets seat 1, and it has a holder only if one of them was told so.
+        - Ana and Ben never both get seat 1, and whoever gets it is told so.
         - Once Lee holds seat 2, Kim's payment can't take it away.
         - Kim gets the seat and one charge, or neither. Your reply says which, or is 202 for "pending".
     given: |
@@ -94,12 +94,14 @@ conditions:
         update seat set holder = 'Lee' where id = 2 and state = 'held'
         if rows = 0 return 409
       finally: succeeded(hold) <= 1 else "Ana and Ben both get the seat."
-      finally: succeeded(hold) = count(seat where id = 1 and holder is not null) else "The hold doesn't match what the fans were told."
+      finally: succeeded(hold) <= count(seat where id = 1 and holder is not null) else "A fan is told that the seat is theirs, but it has no holder."
+      finally: succeeded(hold) >= count(seat where id = 1 and holder is not null) else "The seat is held, but neither fan is told that they got it."
       finally: succeeded(takeover) only if (seat[2].holder = 'Lee' and seat[2].state = 'held') else "Kim's payment takes the seat that Lee now holds."
       finally: charged <= 1 else "The buyer is charged twice."
       finally: charged only if seat[2].state = 'sold' else "Kim is charged, but gets no seat."
       finally: seat[2].state = 'sold' only if charged else "The seat is sold without a payment."
-      finally: returned(pay, 202) or charged = succeeded(pay) else "The charge doesn't match what the buyer was told."
+      finally: returned(pay, 202) or charged <= succeeded(pay) else "Kim is charged and gets the seat, but is told that the payment failed."
+      finally: returned(pay, 202) or charged >= succeeded(pay) else "Kim is told that the payment went through, but gets no seat."
       sometimes: charged else "No payment ever goes through. Name the call 'charge'."
     tests:
       fail:
