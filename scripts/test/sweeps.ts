@@ -31,7 +31,7 @@ const ALL_CONTENT = [
   'simulation/scenario/{absent-words,library,print,recorded,reference}',
   'simulation/simulators/{cues,misclicks,simulators}',
   'tooling/pages',
-  'transcripts/{assessments,bugs,crashes,drills,explorations,first-failures,first-failures-order,plans,simulations,topics}',
+  'transcripts/{assessments,bugs,crashes,drills,explorations,first-failures,first-failures-order,harms,plans,simulations,topics}',
   'webviews/shapes',
 ];
 

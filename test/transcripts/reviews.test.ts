@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import { inProject } from '../../scripts/lib/project.ts';
 import { groupBy } from '../../src/shared/util/group-by.ts';
 import { listFindings, playHonestly } from '../course/interview/honest-candidate.ts';
-import { toldReport } from '../course/interview/interviewee.ts';
+import { headlineIn, toldReport, toldTakeaways } from '../course/interview/interviewee.ts';
 import { corePack } from '../course/pack/loaded.ts';
 import { linesOf } from '../harness/expected.ts';
 import { inOneSentence, standingInWords } from '../hosts/vscode/learner.ts';
@@ -26,22 +26,22 @@ async function* reviewed(editor: Editor, candidate): AsyncIterable<string> {
   yield* report.tests.flatMap(({ title, assumptions }) => assumptions.map((line) => `“${title}” assumed: ${line}`));
   yield* stages.notes.map(({ stage, text }) => `They wrote under ${stage}: ${text}`);
   for (const which of report.drawings) {
-    const { title, drawing, broken, notes = [] } = await content.methods.drawing(which);
-    const boxes = drawing.boxes.map(({ id, label }) => (broken.includes(id) ? `${label} (broke here)` : label));
-    yield `${title}: ${boxes.join(' | ')}`;
+    const { title, drawing, marks, notes = [] } = await content.methods.drawing(which);
+    yield `${title}: ${drawing.boxes.map(({ label }) => label).join(' | ')}`;
+    yield* marks.map(({ number, box, caller }) => `  Takeaway ${number} is at ${caller ? `${caller} → ` : ''}${box}`);
     yield* notes.map(({ name, text }) => `  ${name}: ${text}`);
   }
 
-  for (const { title, practice } of report.tests.filter((test) => test.practice?.exercise.kind === 'design-drill')) {
+  for (const { harm, practice } of report.takeaways.filter((each) => each.practice?.exercise.kind === 'design-drill')) {
     await content.methods.practice(practice.exercise);
     const { problem, scenario } = await panels.drill.opened.at(-1).content.state();
-    yield `The link of “${title}” opens the drill ${scenario} · ${problem}`;
+    yield `The link of “${harm}” opens the drill ${scenario} · ${problem}`;
   }
 
   await linesOf(editor.runs('mockInterview'));
   const { scenarios, past } = await panels.mockList.opened[0].content.state();
   const { mockResult } = scenarios.find(({ title }) => title === candidate.scenario);
-  for (const listed of [report.summary, past[0].detail]) assert.ok(listed.startsWith(mockResult), listed);
+  for (const listed of [headlineIn(report), past[0].detail]) assert.ok(listed.startsWith(mockResult), listed);
   await linesOf(editor.runs('openHome'));
   const { today, standing } = await panels.home.opened[0].content.state();
   const gap = [...today.rows.map(({ reason }) => reason), inOneSentence(today.gap)].filter(Boolean);
@@ -60,15 +60,15 @@ async function* headlines(scenario: string): AsyncIterable<string> {
   for (const candidate of DESIGNS.get(scenario)) {
     const { name, flaw, isOnlyCompared } = candidate;
     const played = await playHonestly(await corePack(), candidate);
-    const { summary, details, practice, comparisons } = played.report;
+    const rows = played.report.comparisons.flatMap((each) => each.rows).filter(({ own }) => own);
     const { flaws, doubts } = listFindings(played);
-    const told = isOnlyCompared ? comparisons.map(({ title }) => title) : [...flaws, ...doubts];
+    const told = isOnlyCompared ? rows.map(({ own }) => own) : [...flaws, ...doubts];
     if (flaw) assert.match(told.join(' '), new RegExp(flaw, 'i'), name);
     else assert.deepEqual(flaws, [], name);
-    if (!isOnlyCompared) summaries[flaw ? 'bad' : 'good'].push(summary);
-    yield `${name}: ${summary}${practice ? ` [${practice.label}]` : ''}`;
-    yield `  ${details}`;
-    yield* comparisons.flatMap(({ title, own }) => (title.endsWith('?') ? `  ${title} ${own}` : []));
+    if (!isOnlyCompared) summaries[flaw ? 'bad' : 'good'].push(headlineIn(played.report));
+    yield `## ${name}`;
+    yield* toldTakeaways(played.report);
+    yield* rows.map(({ own, strong }) => `Compared: ${own} ${strong}`);
   }
   for (const summary of summaries.bad) assert.ok(!summaries.good.includes(summary), summary);
 }

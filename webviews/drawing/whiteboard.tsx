@@ -54,3 +54,11 @@ export function Whiteboard(own: WhiteboardProps) {
     </div>
   );
 }
+
+/** The whiteboard's props that mark the box at fault, while no run plays on it. */
+export function markCulprit(id: string | undefined): Pick<WhiteboardProps, 'loads'> {
+  const trouble = 'it broke here';
+  return id === undefined
+    ? {}
+    : { loads: [{ id, text: '', details: 'The last run broke here.', utilization: null, trouble }] };
+}

@@ -54,7 +54,7 @@ export function Task({ task, given, children }: TaskProps) {
             </div>
           </div>
         ))}
-      {tables.length > 0 && (
+      {task.hasChangeStream && (
         <details class="flow-listing">
           <summary>How a consumer reads a changed row</summary>
           <p class="muted">

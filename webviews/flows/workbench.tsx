@@ -5,7 +5,7 @@ import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
 import type { TaskView } from '../../src/shared/contract/flow-editor.ts';
 import type { FlowReport, StoryRow } from '../../src/shared/contract/flow-report.ts';
-import { Whiteboard, type Highlight } from '../drawing/whiteboard.tsx';
+import { markCulprit, Whiteboard, type Highlight } from '../drawing/whiteboard.tsx';
 import { Tabs } from '../kit/tabs.tsx';
 import { Builder, Purpose } from './builder.tsx';
 import { useFlowEditor } from './editor.ts';
@@ -26,6 +26,10 @@ interface WorkbenchProps {
   readonly hasTabs?: boolean;
   /** The search's result. Null shows no result. */
   readonly report: FlowReport | 'searching' | null;
+  /** Content that takes the place of the result's verdict. */
+  readonly verdict?: ComponentChildren;
+  /** The id of the box at fault, which the drawing marks. */
+  readonly culprit?: string | undefined;
   /** Content that stands over both sides. */
   readonly above?: ComponentChildren;
   /** Content that takes the place of the result. */
@@ -34,7 +38,8 @@ interface WorkbenchProps {
   readonly children?: ComponentChildren;
 }
 
-export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, above, below, children }: WorkbenchProps) {
+export function FlowWorkbench(props: WorkbenchProps) {
+  const { drawing, apply, canDraw, hasTabs, report, verdict, culprit, above, below, children } = props;
   const editor = useFlowEditor(drawing.flow, apply);
   /** The row of the counterexample that is playing. */
   const moment = useSignal<StoryRow | null>(null);
@@ -51,7 +56,10 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, above,
     <ExplainCounterexample drawing={drawing.board.text} report={report} />
   );
   const result =
-    below ?? (report && <FlowResult report={report} action={explain} onMoment={(row) => (moment.value = row)} />);
+    below ??
+    (report && (
+      <FlowResult report={report} verdict={verdict} action={explain} onMoment={(row) => (moment.value = row)} />
+    ));
   // A button that hands the flow in has to get what was typed last.
   const saveFirst = (event: MouseEvent): void => {
     const { target } = event;
@@ -73,7 +81,9 @@ export function FlowWorkbench({ drawing, apply, canDraw, hasTabs, report, above,
   const task = hasTabs ? flow?.task : undefined;
   // A counterexample says which one it breaks, and needs their room, so they move to the task.
   const invariants = flow && task && <Invariants flow={flow} />;
-  const board = <Whiteboard drawing={drawing} apply={canDraw ? apply : undefined} highlight={highlight} />;
+  const board = (
+    <Whiteboard drawing={drawing} apply={canDraw ? apply : undefined} highlight={highlight} {...markCulprit(culprit)} />
+  );
   return (
     <>
       {!story && invariants}

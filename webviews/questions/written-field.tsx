@@ -35,6 +35,7 @@ export function WrittenField({ panel, field, label, text, rows, placeholder, isC
       <textarea
         id={id}
         rows={rows}
+        style={{ '--rows': rows }}
         placeholder={placeholder}
         spellcheck={!isCode}
         value={text.value}

@@ -1,7 +1,8 @@
 /** A drawing as a picture in a text. Unlike the whiteboard, it takes neither the focus nor the mouse wheel. */
 import { signal } from '@preact/signals';
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { DrawingView } from '../../src/shared/contract/design.ts';
+import type { DesignPicture } from '../../src/shared/contract/solution-picture.ts';
 import { measureInFont } from '../kit/pictures/text.ts';
 import type { Hop } from '../whiteboard/api.ts';
 import { ArrowLabel, ArrowLine, FigureShape, type FigureArt } from '../whiteboard/art.tsx';
@@ -9,6 +10,8 @@ import type { Figure } from '../whiteboard/figures.ts';
 import { boundsOf, inflateRect, type Size } from '../kit/pictures/geometry.ts';
 import { listEnclosingFrames } from '../whiteboard/layout.ts';
 import { createScene } from '../whiteboard/scene.ts';
+import { cropAround } from './crop.ts';
+import { Mark, placeMarks } from './marks.tsx';
 
 export type Emphasis = 'lit' | 'broken' | 'plain' | 'muted' | 'hidden';
 
@@ -19,18 +22,20 @@ interface StillProps {
   readonly showsLoads?: boolean;
   /** A fixed room for the layout, which then becomes a grid if that is more legible. */
   readonly room?: Size;
+  /** Numbers on boxes and arrows. A drawing that is too large to read whole begins with their part. */
+  readonly marks?: DesignPicture['marks'];
   readonly boxLook: (id: string) => Omit<FigureArt, 'figure'> & { readonly emphasis: Emphasis };
   readonly arrowLook: (arrow: Hop) => Emphasis;
 }
 
 /** The height that a layout should fit, so that a picture and its paragraph share the screen. */
 const ROOM_HEIGHT = 460;
-const LEGIBLE_ZOOM = 0.65;
 /** The margin leaves room for badges. */
 const MARGIN = 18;
 
 /** Hidden boxes keep their places, so that nothing moves from one picture of a drawing to the next. */
-export function Still({ drawing, label, showsLoads = false, room, boxLook, arrowLook }: StillProps) {
+export function Still({ drawing, label, showsLoads = false, room, marks = [], boxLook, arrowLook }: StillProps) {
+  const [isExpanded, setExpanded] = useState(false);
   const holder = useRef<HTMLDivElement>(null);
   const scene = useMemo(
     () => createScene(signal(drawing), signal(showsLoads), measureInFont, room),
@@ -60,6 +65,16 @@ export function Still({ drawing, label, showsLoads = false, room, boxLook, arrow
   ]);
   const { x, width } = inflateRect(scene.bounds.value, MARGIN);
   const { y, height } = inflateRect(shown, MARGIN);
+  const whole = { x, y, width, height };
+  const placed = placeMarks(marks, rects, arrows);
+  const part =
+    room &&
+    cropAround(
+      placed.map(({ subject }) => subject),
+      whole,
+      room,
+    );
+  const view = part && !isExpanded ? part : whole;
 
   const drawFigure = (figure: Figure) => {
     const rect = rects.get(figure.id)!;
@@ -77,13 +92,27 @@ export function Still({ drawing, label, showsLoads = false, room, boxLook, arrow
       </g>
     ));
   return (
-    <div ref={holder} class="solution-still" data-too-wide={(room && room.width < LEGIBLE_ZOOM * width) || undefined}>
-      <svg class="art" role="img" aria-label={label} width={width} viewBox={`${x} ${y} ${width} ${height}`}>
+    <div ref={holder} class="solution-still">
+      <svg
+        class="art"
+        role="img"
+        aria-label={label}
+        width={view.width}
+        viewBox={`${view.x} ${view.y} ${view.width} ${view.height}`}
+      >
         {frames.map(drawFigure)}
         {drawArrows(ArrowLine)}
         {boxes.map(drawFigure)}
         {drawArrows(ArrowLabel)}
+        {placed.map((mark) => (
+          <Mark key={mark.number} {...mark} />
+        ))}
       </svg>
+      {part && (
+        <button type="button" class="review-link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? 'Show less' : 'Show the whole drawing'}
+        </button>
+      )}
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { STANDINGS } from '../../shared/contract/challenge.ts';
 import { Grade } from '../../shared/contract/scorecard.ts';
 import { findGaps, readRecord, type Gap } from './report/gaps.ts';
 import { headlineOf } from './report/headline.ts';
+import type { MarkedRow } from './report/marks.ts';
 import { hasTooManySkips } from './report/outcome.ts';
 
 const PREFIX = 'interview/';
@@ -89,12 +90,17 @@ export function challengesOfMock({ challenges, panel }: PastInterview) {
 
 /** The headline of a mock's review, without its period. Undefined if the mock ended with a verdict. */
 export function headlineOfMock({ challenges, panel }: PastInterview): string | undefined {
-  return challenges && headlineOf(readRecord(panel)).fact;
+  return challenges && headlineOf(readRecord(panel));
 }
 
 /** What went wrong or was left out in a mock, the most important first. */
 export function gapsOfMock({ challenges, panel }: PastInterview): Gap[] {
   return challenges ? findGaps(readRecord(panel)) : [];
+}
+
+/** The points of a mock's comparison that the candidate has marked as missed. */
+export function missedPointsOf({ panel }: PastInterview): MarkedRow[] {
+  return readRecord(panel).compared.filter(({ mark }) => mark === 'missed');
 }
 
 /** Whether the candidate skipped so much of a mock that it doesn't count toward their plan. */

@@ -10,7 +10,7 @@ import { questionView } from '../practice/questions.ts';
 import { estimatesOf } from './answers.ts';
 import type { Interview } from './interview.ts';
 import { viewOfReview } from './model-review.ts';
-import { listComparisons, listComparisonsAfter } from './report/comparison.ts';
+import { listComparisons, listRowsAfter } from './report/comparison.ts';
 import { reportOn } from './report/report.ts';
 import { isCleared } from './report/standings.ts';
 import { feedbackOnStage } from './stages/feedback.ts';
@@ -117,8 +117,8 @@ export function viewOfInterview(
 /** A one-stage mock has no review, and nothing to keep marks for. */
 function buildFeedback(stage: Stage, interview: Interview): StageFeedback {
   const feedback = feedbackOnStage(stage, interview.stages!);
-  if (!interview.isGuided) return { ...feedback, comparisons: [] };
+  if (!interview.isGuided) return { ...feedback, rows: [] };
   const compared = listComparisons(interview).flatMap(({ rows }) => rows.map(({ strong }) => strong));
   const points = feedback.points.filter((point) => !compared.includes(point));
-  return { ...feedback, points, comparisons: listComparisonsAfter(stage, interview) };
+  return { ...feedback, points, rows: listRowsAfter(stage, interview) };
 }

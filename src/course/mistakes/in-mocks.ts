@@ -8,16 +8,17 @@ import { challengeOfDive, ChallengeRecord, recordOfDive } from '../interview/cha
 import type { WrittenQuestion } from '../interview/material.ts';
 import { scenarioOf, type PastInterview } from '../interview/past.ts';
 import { MarkedRow, rowOfFlaw } from '../interview/report/marks.ts';
-import { chooseRemedy, subjectOf as subjectOfChallenge } from '../interview/report/remedy.ts';
+import { adviseOnDive, chooseRemedy, subjectOf as subjectOfChallenge } from '../interview/report/remedy.ts';
 import { isRightAtFirst, wasMissed } from '../interview/report/standings.ts';
 import { forgottenFacts } from '../interview/stages/forgotten.ts';
 import { resolveTopic } from '../pack/built-in.ts';
-import type { Fact, Pack } from '../pack/model.ts';
+import type { DistributedSystemsTopic, Fact, Pack } from '../pack/model.ts';
 import { daysUntil } from '../practice/days.ts';
 import { checkEstimates } from '../practice/estimates.ts';
 import { topicsOf } from '../practice/syllabus.ts';
 import { questionsOf } from '../practice/topic-question.ts';
 import { MIN_DAYS_BETWEEN } from '../progress/readiness.ts';
+import { askAgainFor } from './missed-points.ts';
 import type { Mistake } from './mistake.ts';
 
 const ESTIMATION_TOPIC = 'estimation';
@@ -31,7 +32,13 @@ const Panel = v.object({
   probing: v.fallback(v.object({ done: v.array(v.object({ outcome: DiveOutcome })) }), { done: [] }),
   stages: v.fallback(
     v.object({
-      asked: v.array(v.object({ facts: v.array(v.string()), offered: v.optional(v.array(v.string())) })),
+      asked: v.array(
+        v.object({
+          question: v.optional(v.string()),
+          facts: v.array(v.string()),
+          offered: v.optional(v.array(v.string())),
+        }),
+      ),
       ended: v.array(
         v.object({ stage: v.string(), text: v.optional(v.string()), numbers: v.optional(v.array(v.string())) }),
       ),
@@ -50,6 +57,8 @@ interface Mock extends v.InferOutput<typeof Panel> {
   readonly key: string;
   /** The mock's scenario. It is undefined for a question of the learner's own, and if its pack is gone. */
   readonly scenario: WrittenQuestion | undefined;
+  /** The topic that has the scenario. */
+  readonly home: DistributedSystemsTopic | undefined;
 }
 
 /** A row of a mock's comparison that went wrong. */
@@ -58,6 +67,8 @@ interface Missed {
   readonly wrong: string;
   readonly fix: string;
   readonly topic: string | undefined;
+  /** The point that the candidate marked as missed. A flaw has none. */
+  readonly point?: MarkedRow;
 }
 
 /** @param past the finished interviews, the oldest first */
@@ -67,7 +78,7 @@ export function mistakesInMocks(past: readonly PastInterview[], packs: readonly 
     const panel = v.safeParse(Panel, interview.panel);
     if (interview.kind !== 'design' || !panel.success) return [];
     const ref = scenarioOf(interview);
-    const { question } =
+    const { topic: home, question } =
       all.find(
         ({ topic, question }) =>
           topic.packId === ref?.packId && topic.topicId === ref.topicId && question.questionId === ref.questionId,
@@ -75,6 +86,7 @@ export function mistakesInMocks(past: readonly PastInterview[], packs: readonly 
     return {
       ...panel.output,
       interview,
+      home,
       key: ref ? Object.values(ref).join('/') : interview.title,
       scenario: question?.kind === 'design' ? question : undefined,
     };
@@ -128,62 +140,62 @@ function buildChallengeMistake(
   };
 }
 
-/**
- * Finds the fix for the first thing that went wrong: an approach that works, or the right decision. After a sum, the
- * approach's trade-off.
- */
-function fixOfDive({ dive, comparison, answers }: DiveOutcome, packs: readonly Pack[]): string {
-  const fitting = comparison.find(({ unfit }) => unfit === undefined);
-  const rejected = comparison.find(({ isChosen, unfit }) => isChosen && unfit !== undefined);
-  if (fitting && rejected) return `Consider “${fitting.name}” before “${rejected.name}”. ${fitting.when ?? ''}`.trim();
-  const probes = packs.flatMap(({ deepDives = [] }) => deepDives.find(({ diveId }) => diveId === dive)?.probes ?? []);
-  const decisions = answers.filter(({ probe }) => probes.find(({ id }) => id === probe)?.number === undefined);
-  const answer =
-    decisions.find(({ result }) => result === 'missed') ?? decisions.find(({ result }) => result === 'hinted');
-  if (answer) return `${answer.question} ${answer.explanation}`;
-  const chosen = comparison.find(({ isChosen }) => isChosen) ?? fitting;
-  return chosen?.when ? `${chosen.name}: ${chosen.when}` : '';
+function fixOfDive(outcome: DiveOutcome, packs: readonly Pack[]): string {
+  const probes = packs.flatMap(
+    ({ deepDives = [] }) => deepDives.find(({ diveId }) => diveId === outcome.dive)?.probes ?? [],
+  );
+  const sums = probes.filter(({ number }) => number !== undefined).map(({ id }) => id);
+  const { question = '', fix } = adviseOnDive(outcome, sums);
+  return `${question} ${fix}`.trim();
 }
 
 /**
  * The flaws of a walk-through, and the points that the candidate marked as missed. Each stays open until a later mock
- * about the scenario gets it right, and not from memory.
+ * about the scenario is without it, and not from memory.
  */
 function inComparisons(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
-  const open = new Map<string, { readonly mock: Mock; readonly row: Missed; readonly isFlaw: boolean }>();
+  const open = new Map<string, { readonly mock: Mock; readonly row: Missed }>();
   for (const mock of mocks) {
     const { key, interview, walked, compared } = mock;
     for (const [place, earlier] of open) {
       const isFresh = !interview.isGuided && daysUntil(interview.at, earlier.mock.interview.at) >= MIN_DAYS_BETWEEN;
-      const isRevisited = earlier.isFlaw ? walked !== undefined : compared.some(({ id }) => id === earlier.row.id);
+      const isRevisited = earlier.row.point !== undefined || walked !== undefined;
       if (earlier.mock.key === key && isFresh && isRevisited) open.delete(place);
     }
-    for (const { id, strong, topic } of compared.filter(({ mark }) => mark === 'missed')) {
-      const row = { id, wrong: `You missed a point: ${strong}`, fix: strong, topic };
-      open.set(`${key}/${id}`, { mock, row, isFlaw: false });
+    for (const point of compared.filter(({ mark }) => mark === 'missed')) {
+      const { id, strong, topic } = point;
+      open.set(`${key}/${id}`, {
+        mock,
+        row: { id, wrong: `You missed a point: ${strong}`, fix: strong, topic, point },
+      });
     }
     for (const flaw of walked?.flaws ?? []) {
       const { topic } = walked?.jobs.find(({ id }) => id === flaw.job) ?? {};
       const row = { id: rowOfFlaw(flaw), wrong: flaw.headline, fix: flaw.remedy, topic };
-      open.set(`${key}/${row.id}`, { mock, row, isFlaw: true });
+      open.set(`${key}/${row.id}`, { mock, row });
     }
   }
-  return [...open.values()].map(({ mock: { interview }, row: { wrong, fix, topic: name } }) => {
-    const ref = name === undefined ? undefined : resolveTopic(name, scenarioOf(interview)?.packId ?? '');
-    const topic = topicsOf(packs).find(({ packId, topicId }) => packId === ref?.packId && topicId === ref.topicId);
-    const { at, title } = interview;
-    return {
-      kind: 'challenge',
-      at,
-      mock: title,
-      title,
-      subject: title,
-      wrong: [wrong],
-      fix,
-      topic,
-      practice: undefined,
-    };
-  });
+  const pointsOn = (key: string): MarkedRow[] =>
+    [...open.values()].flatMap(({ mock, row }) => (mock.key === key && row.point) || []);
+  return [...open.values()].map(
+    ({ mock: { interview, key, scenario, home }, row: { wrong, fix, topic: name, point } }) => {
+      const ref = name === undefined ? undefined : resolveTopic(name, scenarioOf(interview)?.packId ?? '');
+      const topic = topicsOf(packs).find(({ packId, topicId }) => packId === ref?.packId && topicId === ref.topicId);
+      const { at, title } = interview;
+      return {
+        kind: 'challenge',
+        ...(point && { isPoint: true }),
+        at,
+        mock: title,
+        title,
+        subject: title,
+        wrong: [wrong],
+        fix,
+        topic,
+        practice: point && scenario && home && { topic: home, question: askAgainFor(point, pointsOn(key), scenario) },
+      };
+    },
+  );
 }
 
 /** The latest number for each estimate of a scenario counts. Each mock gets the next calculation to practice. */

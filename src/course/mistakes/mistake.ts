@@ -5,7 +5,7 @@ import type { TopicQuestion } from '../practice/topic-question.ts';
 export type Mistake = {
   /** When the mistake was last made. */
   readonly at: number;
-  /** What Practice asks because of it: the question itself, one that the pack names for it, or a calculation. */
+  /** What Practice asks because of it: the question itself, one that the pack names for it, a calculation, or a part of a scenario. */
   readonly practice: TopicQuestion | undefined;
   /** The topic that teaches it, if the pack names one. */
   readonly topic: DistributedSystemsTopic | undefined;
@@ -21,6 +21,8 @@ export type Mistake = {
       readonly wrong: readonly string[];
       /** The pack's fix, which is empty if the pack has none. */
       readonly fix: string;
+      /** Whether it's a point that the candidate marked as missed. Its text is the answer to its question. */
+      readonly isPoint?: boolean;
     }
   | {
       readonly kind: 'estimate';

@@ -28,6 +28,17 @@ export function collectMistakes({ progress, past, missed }: History, packs: read
   );
 }
 
+/** The topics with all that Practice can ask of them: also wrong predictions, and the questions made for mistakes. */
+export function listPracticedTopics(history: History, packs: readonly Pack[]): DistributedSystemsTopic[] {
+  const made = mistakesInMocks(history.past, packs).flatMap(({ practice }) => practice ?? []);
+  return (history.missed?.among(topicsOf(packs)) ?? topicsOf(packs)).map((topic) => {
+    const own = made.filter((each) => each.topic.packId === topic.packId && each.topic.topicId === topic.topicId);
+    const all = [...topic.questions, ...own.map(({ question }) => question)];
+    const questions = [...new Map(all.map((question) => [question.questionId, question])).values()];
+    return questions.length === topic.questions.length ? topic : { ...topic, questions };
+  });
+}
+
 /** A question that Practice asks because of a mistake. */
 export interface Returning extends TopicQuestion {
   readonly mistake: Mistake;

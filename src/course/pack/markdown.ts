@@ -78,6 +78,16 @@ export function renderSolution(source: string): string {
   return new Rendering(source, null).withHeadingsFrom(4).withPictureSlots().render().html;
 }
 
+/** Renders only the code blocks of a solution's section, or all of it if it has none. */
+export function renderCodeOf(source: string): string {
+  const lines = source.split('\n');
+  const blocks = parser
+    .parse(source, {})
+    .filter((token) => token.type === 'fence' && token.level === 0 && !isPicture(token))
+    .map(({ map }) => lines.slice(...map!).join('\n'));
+  return renderSolution(blocks.join('\n\n') || source);
+}
+
 /** The `picture` blocks of a worked solution, in order. */
 export function pictureBlocksIn(source: string): readonly Embedded[] {
   return parser

@@ -1,10 +1,9 @@
 /** A day's review: the questions that mistakes bring back, and those that are due. */
-import { collectMistakes, returningQuestions, type History } from '../mistakes/record.ts';
+import { collectMistakes, listPracticedTopics, returningQuestions, type History } from '../mistakes/record.ts';
 import type { Pack } from '../pack/model.ts';
 import { dueQuestions, idOfQuestion, isPracticed, SET_SIZE, limitFlowQuestions } from '../practice/choose.ts';
 import { startOfDay } from '../practice/days.ts';
 import { MINUTES, minutesToAnswer } from '../practice/minutes.ts';
-import { topicsOf } from '../practice/syllabus.ts';
 import { questionsOf, type TopicQuestion } from '../practice/topic-question.ts';
 import { questionKey, reviewsOf } from '../progress/progress.ts';
 import type { Task } from './task.ts';
@@ -35,9 +34,9 @@ export function buildTodaysReview(
   now: number,
   minutesPerDay: number,
 ): Task[] {
-  const { progress, missed } = learner;
+  const { progress } = learner;
   const today = startOfDay(now);
-  const practiced = missed?.among(topicsOf(packs)) ?? topicsOf(packs);
+  const practiced = listPracticedTopics(learner, packs);
   const timesOf = ({ topic, question }: TopicQuestion): number[] =>
     isPracticed(question) ? reviewsOf(progress, questionKey(topic, question)).map(({ at }) => at) : [];
   // Today's mistakes come back tomorrow, so that the day's work has an end.

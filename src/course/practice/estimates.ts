@@ -36,7 +36,7 @@ export function checkEstimates(
     });
     const way = [(product ?? []).map(inWords).join(' × '), ...(divisor ?? []).map(inWords)].join(' ÷ ');
     const result = isChoice
-      ? `${inWords({ value: expected * least, unit: '' })} to ${inWords({ value: expected * most, unit })}`
+      ? `Between ${inWords({ value: expected * least, unit: '' })} and ${inWords({ value: expected * most, unit })} is reasonable`
       : inWords({ value: expected, unit });
     return {
       ask,

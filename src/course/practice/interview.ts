@@ -15,7 +15,7 @@ const ROUND_SIZE = 10;
 
 export type InterviewKind = 'design' | 'technical';
 
-const DIFFICULTIES: readonly Difficulty[] = ['beginner', 'intermediate', 'advanced', 'expert'];
+export const DIFFICULTIES: readonly Difficulty[] = ['beginner', 'intermediate', 'advanced', 'expert'];
 /** The share of right answers in the assessments from which on a learner gets the next difficulty. */
 const STEPS = [0.4, 0.6, 0.9];
 

@@ -1,6 +1,7 @@
 /** Names the flaw behind a counterexample by its standard term, from the events of its run. */
 import type { Diagnosis } from '../../shared/contract/flow-report.ts';
 import type { FlowFault } from '../../shared/contract/flow.ts';
+import { listed } from '../../shared/util/text.ts';
 import type { Counterexample } from './engine/check.ts';
 import type { FlowEvent, StepEvent } from './engine/events.ts';
 import type { Instruction, Operation, StatementStart } from './engine/program.ts';
@@ -19,12 +20,14 @@ const NAMES: Readonly<Record<FlowFault, string>> = {
   decline: 'unhandled decline',
 };
 
+const RACE = 'two requests at once';
+
 const WRITES: ReadonlySet<Instruction['kind']> = new Set(['insert', 'update', 'delete', 'publish'] as const);
 
 export function diagnose(counterexample: Counterexample<Flaw>, runnable: Runnable): Diagnosis {
   const { events, needsRace } = counterexample;
   const fault = events.find((event) => event.fault !== undefined);
-  const dualWrite = explainDualWrite(events, runnable);
+  const dualWrite = findDualWrite(events, runnable);
   // A crash is placed after the last statement that reached a box, and not after a test of its result.
   const outward = events.filter((event) => !isStep(event) || event.fault !== undefined || event.step.box !== undefined);
   const circumstances = describeFaults(outward, runnable) || (needsRace ? 'Two requests overlap.' : '');
@@ -32,7 +35,8 @@ export function diagnose(counterexample: Counterexample<Flaw>, runnable: Runnabl
   const slip = findSlip(counterexample);
   return {
     name: dualWrite ? 'dual write' : fault ? NAMES[fault.fault!] : needsRace ? NAMES.race : 'logic error',
-    cause: [dualWrite, circumstances].filter(Boolean).join(' '),
+    cause: [dualWrite && explainDualWrite(dualWrite), circumstances].filter(Boolean).join(' '),
+    condition: tellCondition(counterexample, runnable, dualWrite),
     ...(blamed && {
       box: 'actor' in blamed ? runnable.program.operations[blamed.actor.operation]!.service : blamed.box,
     }),
@@ -40,8 +44,52 @@ export function diagnose(counterexample: Counterexample<Flaw>, runnable: Runnabl
   };
 }
 
+/** The names of a service, and of the two boxes that it writes to. */
+type DualWrite = Readonly<Record<'service' | 'first' | 'second', string>>;
+
+/** Names what has to happen for the harm, so that right statements aren't blamed for what only a crash shows. */
+function tellCondition({ events, needsRace }: Counterexample<Flaw>, runnable: Runnable, dualWrite?: DualWrite): string {
+  const faults = events.flatMap((event) => (event.fault ? nameFault(event, events, runnable, dualWrite) : []));
+  const all = [...new Set([...(needsRace ? [RACE] : []), ...faults])];
+  return all.length === 0 ? 'It happens without any fault.' : `It takes ${listed(all)}.`;
+}
+
+function nameFault(
+  event: FlowEvent,
+  events: readonly FlowEvent[],
+  { program, boxes }: Runnable,
+  dualWrite?: DualWrite,
+): string[] {
+  const box = boxes.label('actor' in event ? program.operations[event.actor.operation]!.service : event.box);
+  const crash = `a crash of ${box}${dualWrite ? ` between its writes to ${dualWrite.first} and ${dualWrite.second}` : ''}`;
+  const phrases: Record<FlowFault, string[]> = {
+    race: [RACE],
+    'crash with retry': isRetried(event, events) ? [crash, 'a retry'] : [crash],
+    'crash without retry': [crash],
+    timeout: event.kind === 'timeout' ? ['a timeout', 'a retry'] : ['a timeout'],
+    redelivery: ['a message that arrives again or out of order'],
+    'lock expiry': ['a request that outlasts a lock or a deadline'],
+    failover: [`a failover of ${box} right after a write`],
+    decline: ['a call that the provider declines'],
+  };
+  return phrases[event.fault!];
+}
+
+/** A message that was acknowledged before the crash doesn't come again. */
+function isRetried(fault: FlowEvent, events: readonly FlowEvent[]): boolean {
+  if (!('actor' in fault)) return false;
+  const { request, operation } = fault.actor;
+  return events
+    .slice(events.indexOf(fault))
+    .some((event) => event.kind === 'start' && event.actor.request === request && event.actor.operation === operation);
+}
+
+function explainDualWrite({ service, first, second }: DualWrite): string {
+  return `${service} writes to ${first} and then to ${second}, and nothing makes the two writes atomic.`;
+}
+
 /** A crash has separated an operation's write to one box from its write to another, and no retry made the second. */
-function explainDualWrite(events: readonly FlowEvent[], { program, boxes }: Runnable): string | undefined {
+function findDualWrite(events: readonly FlowEvent[], { program, boxes }: Runnable): DualWrite | undefined {
   const crash = events.find((event) => event.kind === 'crash');
   if (!crash || !('actor' in crash)) return undefined;
   const operation = program.operations[crash.actor.operation]!;
@@ -51,8 +99,11 @@ function explainDualWrite(events: readonly FlowEvent[], { program, boxes }: Runn
   const isMissing = ({ box }: StatementStart): boolean => !taken.some(({ step }) => step.box === box);
   const second = first && writes.slice(writes.indexOf(first)).find(isMissing);
   return (
-    second &&
-    `${boxes.label(operation.service)} writes to ${boxes.label(first.box)} and then to ${boxes.label(second.box)}, and nothing makes the two writes atomic.`
+    second && {
+      service: boxes.label(operation.service),
+      first: boxes.label(first.box),
+      second: boxes.label(second.box),
+    }
   );
 }
 

@@ -41,6 +41,9 @@ export function viewOfTask(effect: IntendedEffect, compiled: Compiled, boxes: Bo
       rows: rows.map((row) => row.map(tellValue)),
     })),
     faults: effect.faults.flatMap((fault) => tellFault(fault, compiled, boxes)),
+    hasChangeStream: tables.some(({ box }) =>
+      boxes.all.some(({ id }) => boxes.isService(id) && boxes.wayTo(box, id, 'messages').length > 0),
+    ),
     hasItems: tables.some((table) => hasItems(table, boxes)),
     ...(other && { otherStore: boxes.label(other.box) }),
   };

@@ -4,6 +4,7 @@ import { AppliedMechanism, MECHANISM_IDS, Sizing } from './challenge.ts';
 import { DiveLine, DiveMove, DiveStep } from './dives.ts';
 import { FieldRef, TestFields } from './fields.ts';
 import { FlowReport } from './flow-report.ts';
+import { Failure, GoalRow, Measured } from './verdict.ts';
 
 const text = v.string();
 const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
@@ -33,6 +34,7 @@ const Setup = v.object({
       rate: v.exactOptional(v.number()),
       path: list(text),
       hops: links,
+      isIncomplete: v.exactOptional(v.boolean()),
       undrawn: v.exactOptional(v.object({ from: text, to: text })),
     }),
   ),
@@ -61,13 +63,16 @@ export const TrialResult = v.object({
   outcome: v.picklist(['held', 'oversized', 'broke', 'unchecked']),
   sizing: v.optional(Sizing),
   fact: text,
+  remarks: v.optional(list(text)),
   notes: list(text),
   costs: list(text),
   report: v.optional(FlowReport),
   /** Whether a gap in the design broke a load or an incident before anything could run. */
   isGap: v.optional(v.boolean()),
-  /** The ids of the boxes at which it broke. */
-  culprits: v.optional(list(text)),
+  /** Earlier versions stored none of these three. */
+  failure: v.optional(Failure),
+  measured: v.optional(list(Measured)),
+  reasons: v.optional(list(text)),
 });
 export type TrialResult = v.InferOutput<typeof TrialResult>;
 
@@ -89,6 +94,7 @@ const TrialView = v.object({
   suggested: v.record(text, v.array(text)),
   /** The names of the boxes, by id. */
   names: v.record(text, text),
+  table: v.optional(list(GoalRow)),
   /** How many runs have counted. */
   runs: v.number(),
   isRunning: v.boolean(),
@@ -96,6 +102,10 @@ const TrialView = v.object({
   result: v.optional(
     v.object({
       ...TrialResult.entries,
+      /** The verdict's first line, the sentence below it, and what waits in the fold. */
+      headline: text,
+      reason: text,
+      details: list(text),
       predicted: v.optional(Prediction),
       isOutdated: v.boolean(),
       isFromEarlierScenario: v.optional(v.boolean()),

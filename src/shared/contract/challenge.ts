@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { Link } from '../util/legs.ts';
 import type { Playback } from './live.ts';
+import type { Failure, Measured } from './verdict.ts';
 
 /** The mechanisms are the same for every challenge, so that the list gives no answer away. */
 export const MECHANISM_IDS = [
@@ -79,6 +80,8 @@ export interface ChallengePath {
   readonly rate?: number;
   readonly path: readonly string[];
   readonly hops: readonly Link[];
+  /** Whether it doesn't get to where the operation has to go. */
+  readonly isIncomplete?: boolean;
   /** The first of its hops that has no arrow. */
   readonly undrawn?: { readonly from: string; readonly to: string };
 }
@@ -158,6 +161,12 @@ export interface ChallengeResult {
   readonly sizing?: Sizing;
   /** What was measured, or why nothing was. It claims no more than that. */
   readonly fact: string;
+  /** The worst harm, if it broke or is oversized. */
+  readonly failure?: Failure;
+  /** The values of the goals, if it ran. */
+  readonly measured?: readonly Measured[];
+  /** Why the run broke or held, a sentence each, the most telling first. */
+  readonly reasons?: readonly string[];
   /** The id of the box that made a run break, if the run shows one. */
   readonly culprit?: string;
   /** What the run rests on, and what it left out or capped. */

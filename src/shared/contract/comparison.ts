@@ -1,29 +1,34 @@
-/** The candidate's answers beside those of a strong candidate. Code compares nothing: the candidate marks each row. */
+/** The candidate's answers beside those of a strong candidate. Code compares nothing: the candidate marks a point. */
 import * as v from 'valibot';
 
 const text = v.string();
 
-export const MARKS = ['does', 'differs', 'missed'] as const;
-export const Mark = v.picklist(MARKS);
+/** Only earlier versions gave the mark `differs`. */
+export const Mark = v.picklist(['does', 'differs', 'missed']);
 export type Mark = v.InferOutput<typeof Mark>;
 
 export const ComparedRow = v.object({
   id: text,
   /** What a strong answer does. */
   strong: text,
+  /** What the candidate said about it in the walk-through. */
+  own: v.optional(text),
   mark: v.optional(Mark),
   /** What a language model has found in the candidate's answer. */
   proposal: v.optional(text),
 });
 export type ComparedRow = v.InferOutput<typeof ComparedRow>;
 
-/** One of the candidate's answers, with the rows that it's compared with. */
+export const COMPARED_PARTS = ['design', 'api', 'data-model'] as const;
+export type ComparedPart = (typeof COMPARED_PARTS)[number];
+
+/** One of the candidate's notes, beside the same part of the solution and its points. */
 export const Comparison = v.object({
-  title: text,
-  /** The candidate's box, or their whole note. Empty if they typed nothing. */
+  part: v.picklist(COMPARED_PARTS),
+  /** The candidate's whole note. Empty if they typed nothing. */
   own: text,
-  /** A `doubt` is an unusual box or none, and a `flaw` is what the walk-through found. */
-  look: v.picklist(['prose', 'code', 'doubt', 'flaw']),
+  /** The solution's endpoints or tables as sanitized HTML. It is empty for the design, which has a drawing instead. */
+  strong: text,
   rows: v.array(ComparedRow),
 });
 export type Comparison = v.InferOutput<typeof Comparison>;

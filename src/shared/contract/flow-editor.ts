@@ -30,6 +30,8 @@ const TaskView = v.object({
   tables: v.array(v.object({ name: v.string(), store: v.string(), columns: texts, rows: v.array(texts) })),
   /** The faults that can strike in these statements, on these boxes. */
   faults: texts,
+  /** Whether the drawing passes a table's changes on to a service. */
+  hasChangeStream: v.boolean(),
   /** Whether the tables take DynamoDB's calls. */
   hasItems: v.boolean(),
   /** The name of their store, if it's another product than DynamoDB. */

@@ -58,6 +58,8 @@ const Diagnosis = v.object({
   name: text,
   /** What leads to the damage, in sentences. Empty if a single request does it without any fault. */
   cause: text,
+  /** The faults that it takes, in one short sentence. Earlier versions didn't store it. */
+  condition: v.exactOptional(text),
   /** The id of the box whose fault or statement causes it. */
   box: v.exactOptional(text),
   /** A slip in the notation that may be all that is wrong. */
@@ -101,16 +103,22 @@ export type ShownCounterexample = v.InferOutput<typeof ShownCounterexample>;
 const MARKS = { passes: '✓', fails: '✗', undecided: '?' } as const;
 
 /** The results by kind of fault, where they say more than the verdict. Faults with the same result share a line. */
-export function tellFaultResults({ faults = [], failure }: FlowReport): readonly string[] {
+export function tellFaultResults(report: FlowReport): readonly string[] {
+  const { faults = [], failure } = report;
   const lines = [...groupBy(faults, ({ result, summary }) => result + summary).values()].flatMap((alike) => {
     const { result, summary } = alike[0]!;
     const names = alike.map(({ fault }) => fault).join(', ');
     if (result === 'never applied') return `Never applied: ${names}.`;
     return failure && alike.length < faults.length ? `${MARKS[result]} ${names}${summary && `: ${summary}`}` : [];
   });
+  return [...lines, ...tellCombination(report)];
+}
+
+/** Explains a failure that no single kind of fault causes. Empty for any other result. */
+export function tellCombination({ faults = [], failure }: FlowReport): readonly string[] {
   const needsTwo =
     failure && faults.length > 1 && faults.every(({ result }) => result === 'passes' || result === 'never applied');
-  return needsTwo ? [...lines, 'It takes two kinds of fault together to break it.'] : lines;
+  return needsTwo ? ['It takes two kinds of fault together to break it.'] : [];
 }
 
 /** Whether a flow's verdict is a pass. It is only "eventually right" where its intended effect allows that. */

@@ -45,6 +45,8 @@ export const InterviewState = v.object({
   report: v.exactOptional(Report),
   /** Says why a finished mock doesn't count toward the plan. Omitted if it counts. */
   whyNotCounted: v.exactOptional(v.string()),
+  /** The title of a harder scenario, after a mock that has left nothing open. */
+  harder: v.exactOptional(v.string()),
   ...afterTask,
   /** The outcomes of the deep dives, for the review. */
   dives: v.exactOptional(v.array(DiveOutcome)),
@@ -79,7 +81,7 @@ export const interviewContract = {
     practice: { params: Exercise, result: v.null() },
     /** Repeats the last run of a challenge in the review. */
     replay: { params: v.object({ id: v.string() }), result: SolutionPicture, isConcurrent: true },
-    /** The candidate's drawing with the place where it broke, or a strong design. */
+    /** The candidate's drawing with the places of its takeaways, or a strong design. */
     drawing: { params: v.picklist(['own', 'strong']), result: SolutionPicture, isConcurrent: true },
     /** Has a language model lead the interview. Send it after `begin`. */
     converse: { params: v.object({ model: v.string(), level: Level }), result: InterviewState },
@@ -93,6 +95,8 @@ export const interviewContract = {
     write: { params: v.null(), result: InterviewState },
     /** Starts the same scenario over, or another technical round. */
     again: { params: v.null(), result: InterviewState },
+    /** Starts the harder scenario. */
+    startHarder: { params: v.null(), result: v.null() },
     /** Offers the list of interviews. */
     chooseAnother: { params: v.null(), result: v.null() },
   },

@@ -11,8 +11,8 @@ export const afterTask = { next: v.exactOptional(v.string()) };
 export const DAY_IS_DONE = "You're done for today";
 
 /** The label of a button that leads to the step with this title. */
-export function nextLabel(title: string): string {
-  return title === DAY_IS_DONE ? title : `Next: ${title}`;
+export function nextLabel(title: string, lead = 'Next'): string {
+  return title === DAY_IS_DONE ? title : `${lead}: ${title}`;
 }
 
 /** Opens the next step. */

@@ -1,9 +1,10 @@
-/** The review of a design interview: the facts about each stage, and what code has tested. */
+/** The review of a design interview: its takeaways, the facts about each stage, and what code has tested. */
 import * as v from 'valibot';
 import { ComparedRow, Comparison } from './comparison.ts';
 import { MarkedAnswer } from './dives.ts';
 import { CheckedEstimate } from './questions.ts';
 import { Exercise } from './scorecard.ts';
+import { Tone } from './verdict.ts';
 
 const text = v.string();
 
@@ -15,21 +16,30 @@ export type Outcome = (typeof OUTCOMES)[number];
 export const PracticeLink = v.object({ label: text, exercise: Exercise });
 export type PracticeLink = v.InferOutput<typeof PracticeLink>;
 
+/** One thing to learn from a mock. */
+export const Takeaway = v.object({
+  tone: Tone,
+  harm: text,
+  cause: v.optional(text),
+  fix: v.optional(text),
+  practice: v.optional(PracticeLink),
+  /** The id of the challenge whose last run shows the harm. */
+  replay: v.optional(text),
+});
+export type Takeaway = v.InferOutput<typeof Takeaway>;
+
 export const ReportedTest = v.object({
   id: text,
   title: text,
   outcome: v.picklist(OUTCOMES),
   /** The outcome in words. */
   label: text,
-  /** The name of the flaw, if it's still open. */
-  flaw: v.optional(text),
   /** What happened, a paragraph each. */
   paragraphs: v.array(text),
   /** What the last run of a load or an incident assumed. */
   assumptions: v.array(text),
   /** Whether `replay` can show it. */
   hasRun: v.boolean(),
-  practice: v.optional(PracticeLink),
 });
 export type ReportedTest = v.InferOutput<typeof ReportedTest>;
 
@@ -52,9 +62,7 @@ export const StageLine = v.object({
   name: text,
   /** A stage is `unchecked` if nobody has read it, or if only the candidate vouches for it. */
   tone: v.picklist(['good', 'mixed', 'failed', 'unchecked']),
-  facts: v.array(text),
-  /** Whose word the facts rest on, unless code has checked them. */
-  source: v.optional(text),
+  fact: text,
 });
 export type StageLine = v.InferOutput<typeof StageLine>;
 
@@ -62,19 +70,20 @@ export const Report = v.object({
   title: text,
   /** How much of its time the interview took. */
   duration: v.optional(text),
-  /** The worst fact, as every list shows it. */
-  summary: text,
-  /** What follows from that fact, or else what held. It may be empty. */
-  details: text,
-  /** The practice for the most important gap. */
-  practice: v.optional(PracticeLink),
+  /** The most important first. Every list shows that one. */
+  takeaways: v.array(Takeaway),
+  otherTakeaways: v.array(Takeaway),
+  /** If no gap is open: the titles of the tests that the design survived, and what nothing has checked. */
+  coverage: v.optional(v.object({ headline: text, survived: v.array(text), unchecked: v.array(text) })),
   stages: v.array(StageLine),
+  /** The key clarifying questions that the candidate didn't ask. */
+  unasked: v.array(text),
   tests: v.array(ReportedTest),
   comparisons: v.array(Comparison),
   /** The points of the shown question's rubric that no comparison has. */
   otherPoints: v.array(ComparedRow),
-  /** What the candidate left out, such as clarifying questions, a paragraph each. */
-  omissions: v.array(text),
+  /** Whether the marks on the points decide if the scenario counts as done, because no test can. */
+  isDecidedByMarks: v.boolean(),
   /** Which drawings `drawing` can show. */
   drawings: v.array(v.picklist(['own', 'strong'])),
   talks: v.array(ReportedTalk),

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { DrawingView } from './design.ts';
 import { FlowReport } from './flow-report.ts';
 import { Playback } from './live.ts';
+import { Place, Tone } from './verdict.ts';
 
 const text = v.string();
 
@@ -35,12 +36,12 @@ const RunPicture = v.object({
 });
 export type RunPicture = v.InferOutput<typeof RunPicture>;
 
-/** A whole drawing, with the box at which it broke. A note explains the box that has its name. */
+/** A whole drawing, with the numbers of a review's takeaways. A note explains the box that has its name. */
 const DesignPicture = v.object({
   kind: v.literal('design'),
   title: text,
   drawing: DrawingView,
-  broken: v.array(text),
+  marks: v.array(v.object({ ...Place.entries, number: v.number(), tone: Tone })),
   notes: v.exactOptional(v.array(v.object({ name: text, text }))),
 });
 export type DesignPicture = v.InferOutput<typeof DesignPicture>;

@@ -1,6 +1,6 @@
 /** A design round in its usual stages. */
 import * as v from 'valibot';
-import { Comparison } from './comparison.ts';
+import { ComparedRow } from './comparison.ts';
 import { Observation } from './scorecard.ts';
 
 const text = v.string();
@@ -70,7 +70,8 @@ export type Correction = v.InferOutput<typeof Correction>;
 
 export const StageFeedback = v.object({
   observations: v.array(Observation),
-  comparisons: v.array(Comparison),
+  /** The points that the candidate can mark. */
+  rows: v.array(ComparedRow),
   /** The other points of the rubric that belong to the stage. */
   points: v.array(text),
   /** The model answer as sanitized HTML; empty if the pack has none. */

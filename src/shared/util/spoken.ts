@@ -8,9 +8,8 @@ export function spokenMinutes(text: string): number {
   return text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length / WORDS_PER_MINUTE;
 }
 
-/** Formats the speaking time like `about 1.5 min spoken`, to the nearest half minute. It is empty without any words. */
+/** Formats the speaking time like `about 1.5 min spoken`, to the nearest half minute. It is empty below that. */
 export function spokenLength(text: string): string {
   const minutes = spokenMinutes(text);
-  if (minutes === 0) return '';
-  return minutes < 0.5 ? 'under 0.5 min spoken' : `about ${Math.round(minutes * 2) / 2} min spoken`;
+  return minutes < 0.5 ? '' : `about ${Math.round(minutes * 2) / 2} min spoken`;
 }

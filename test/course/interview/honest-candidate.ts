@@ -113,7 +113,7 @@ export function listFindings({ report, state }) {
   const { flaws = [], jobs = [] } = state.walked ?? {};
   return {
     flaws: [
-      ...failed.map(({ title, flaw, paragraphs }) => [title, flaw, ...paragraphs].join(' ')),
+      ...failed.map(({ title, paragraphs }) => [title, ...paragraphs].join(' ')),
       ...flaws.map(({ headline, details }) => `${headline} ${details}`),
     ],
     doubts: jobs.flatMap(({ standing, box, does }) => (standing === 'unusual' ? `${box} ${does}` : [])),

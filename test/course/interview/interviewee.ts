@@ -61,25 +61,43 @@ export function* toldChallenge({ title, position, total, task }: ChallengeView):
   yield* paths.map(({ operation, path }) => `  ${operation}: ${path.join(', ')}`);
   yield* (task.findings ?? []).map((finding) => `  ✗ ${finding}`);
   if (obstacle !== undefined) yield `  ${obstacle}`;
-  if (task.result) yield `  ${task.result.outcome}: ${task.result.fact}`;
+  yield* toldVerdict(task);
+}
+
+/** The verdict of the latest run, with its table of goals. */
+export function* toldVerdict({ result, table = [] }: TrialView): Iterable<string> {
+  if (!result) return;
+  yield `  ${result.outcome}: ${[result.headline, result.reason, ...(result.remarks ?? [])].join(' ')}`.trimEnd();
+  for (const { name, wanted, before, now, isMet } of table)
+    yield `    ${isMet === null ? '–' : isMet ? '✓' : '✗'} ${name} (${wanted}): ${before ? `${before} → ` : ''}${now}`;
+}
+
+/** The first line of a review. */
+export function headlineIn({ takeaways, coverage }: Report): string {
+  return takeaways[0]?.harm ?? coverage!.headline;
+}
+
+export function* toldTakeaways({ takeaways, otherTakeaways, coverage }: Report): Iterable<string> {
+  for (const [index, { harm, cause, fix, practice }] of takeaways.entries()) {
+    yield `${index + 1}. ${harm}${practice ? ` [${practice.label}]` : ''}`;
+    yield* [cause, fix].filter(Boolean).map((line) => `   ${line}`);
+  }
+  yield* otherTakeaways.map(({ harm }) => `In the fold: ${harm}`);
+  if (coverage) yield `${coverage.headline} Not checked: ${coverage.unchecked.join('; ')}`;
 }
 
 export function* toldReport(report: Report) {
-  const { summary, details, stages, comparisons, tests, omissions, talks, estimates, miscalculations } = report;
-  yield report.practice ? `${summary} [${report.practice.label}]` : summary;
-  if (details !== '') yield details;
-  yield* stages.map(
-    ({ name, tone, facts, source }) => `  ${name} (${tone}): ${[...facts, source ?? []].flat().join('; ')}`,
-  );
-  yield* omissions;
-  for (const { title, own, rows } of comparisons) {
-    yield `  Compared: ${title} ${own.replaceAll('\n', ' ⏎ ')}`.trimEnd();
-    yield* rows.map(({ strong, mark }) => `    ${strong}${mark ? ` [${mark}]` : ''}`);
+  const { stages, comparisons, tests, unasked, talks, estimates, miscalculations } = report;
+  yield* toldTakeaways(report);
+  yield* stages.map(({ name, tone, fact }) => `  ${name} (${tone}): ${fact}`);
+  if (unasked.length > 0) yield `Next time, ask: ${unasked.join(' ')}`;
+  for (const { part, own, rows } of comparisons) {
+    yield `  Compared: ${part} ${own.replaceAll('\n', ' ⏎ ')}`.trimEnd();
+    yield* rows.map((row) => `    ${row.strong}${row.own ? ` (${row.own})` : ''}${row.mark ? ` [${row.mark}]` : ''}`);
   }
-  for (const { label, title, flaw, paragraphs, practice } of tests) {
-    yield `  ${label}: ${title}${flaw ? ` (${flaw})` : ''}`;
+  for (const { label, title, paragraphs } of tests) {
+    yield `  ${label}: ${title}`;
     yield* paragraphs.map((paragraph) => `    ${paragraph}`);
-    if (practice) yield `    ${practice.label} [${Object.values(practice.exercise).join(' ')}]`;
   }
   yield* talks.map(({ title, marks, weakChoices = [] }) => `  ${title}: ${[...weakChoices, marks].join(' ')}`);
   yield* estimates.map(({ ask, given, right }) => `  ${right === null ? '–' : right ? '✓' : '✗'} ${ask}: ${given}`);

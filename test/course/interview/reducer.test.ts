@@ -5,6 +5,7 @@ import { buildInterviewAgenda } from '../../../src/course/interview/challenges/s
 import { localPool } from '../../harness/local-pool.ts';
 import { boxOffice, DESIGN, open, TEXT } from './box-office.ts';
 import { moveOf } from './interviewee.ts';
+import { headlineIn } from './interviewee.ts';
 
 const MINUTE = 60_000;
 const MOCK = { mode: 'mock', minutes: 45 };
@@ -50,14 +51,14 @@ describe('the reducer of an interview', () => {
       if (phases.at(-1) !== mock.steps()[0]) phases.push(mock.steps()[0]);
       effects.push(...mock.effects.map(({ kind }) => kind));
     }
-    return { phases: phases.join(' '), effects, result: mock.view().report?.summary };
+    return { phases: phases.join(' '), effects, result: headlineIn(mock.view().report) };
   }
 
   it('runs a whole mock, and records it once', async () =>
     assert.deepEqual(await play(MOCK), {
       phases: 'estimates design challenges questions wrap-up review',
       effects: ['keepText', 'keepText', 'keepText', 'keepInterview', 'record'],
-      result: 'No flaw found in one job and one race.',
+      result: 'Your design survived one race.',
     }));
 
   it('gives feedback after each stage of a guided round, and records no result', async () => {
@@ -79,7 +80,7 @@ describe('the reducer of an interview', () => {
       while (!mock.interview().isFinished) mock.send(await nextEvent(mock));
       mock.send({ kind: 'mark', marks });
       const recorded = mock.effects.filter(({ kind }) => kind === 'record').map(({ isRight }) => isRight);
-      return { recorded, summary: mock.view().report.summary };
+      return { recorded, summary: headlineIn(mock.view().report) };
     }
 
     function removeFlow() {
@@ -94,7 +95,7 @@ describe('the reducer of an interview', () => {
         removeFlow();
         assert.deepEqual(await resultsAfter([mark]), {
           recorded: [null, mark || null],
-          summary: 'No flaw found in one job.',
+          summary: 'No test ran on your design.',
         });
       });
 
@@ -133,7 +134,7 @@ describe('the reducer of an interview', () => {
     const { phases, result } = await play(MOCK);
     assert.deepEqual(
       [phases, result],
-      ['estimates design challenges wrap-up review', 'No flaw found in one job and one race.'],
+      ['estimates design challenges wrap-up review', 'Your design survived one race.'],
     );
     assert.match((await play({ mode: 'mock', minutes: 60 })).phases, /challenges questions wrap-up/);
   });

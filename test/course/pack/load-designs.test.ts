@@ -109,6 +109,21 @@ describe('a design question in a folder of its own', () => {
     ],
     ['a challenge with an unknown box', challenged({ reaches: ['x'] }), 'challenges.yaml:1:16 There is no box "x".'],
     ['an unknown estimate', challenged({}, { estimate: 'x' }), 'challenges.yaml:1:16 The scenario has no estimate'],
+    [
+      'a point that the rubric lacks',
+      challenged({}, { points: [2] }),
+      'challenges.yaml:1:16 The rubric has no point 2.',
+    ],
+    [
+      'words for an unknown operation',
+      challenged({}, { harms: { x: {} } }),
+      'challenges.yaml:1:16 There is no operation "x".',
+    ],
+    [
+      'words for a goal that the operation lacks',
+      challenged({ name: 'x' }, { harms: { x: { kept: { name: 'Lost', harm: 'One is lost.' } } } }),
+      'challenges.yaml:1:16 "x" has no goal "kept".',
+    ],
     ['a challenge without goals', challenged({ goals: {} }), 'challenges.yaml:1:16 Nothing can fail.'],
     ['a deadline after the run', challenged({ goals: { done: 90 } }), 'challenges.yaml:1:16 The run ends before'],
     ['a stray file', { 'design.mmd': DIAGRAM }, `question.yaml:1:1 "${DESK}/design.mmd" is not part of a design.`],

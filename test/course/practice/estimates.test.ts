@@ -36,8 +36,8 @@ describe('the numbers of a candidate', () => {
 
   it('may be chosen freely if there is a choice, and omitted', () => {
     assert.deepEqual(check(['70000', '', '1200']), [
-      ['70,000 /s', false, '2,500 to 50,000 /s.'],
-      [null, null, '20 to 400 ms.'],
+      ['70,000 /s', false, 'Between 2,500 and 50,000 /s is reasonable.'],
+      [null, null, 'Between 20 and 400 ms is reasonable.'],
       [
         '1,200',
         true,

@@ -33,7 +33,23 @@ finally: count(a) = count(b)`;
   it('is a race condition if no fault is needed', () => {
     const flow =
       'table a (id) in db\nsave x2:\n  select id from a\n  if rows > 0 return 409\n  insert into a values (1)\nfaults: race\nfinally: count(a) <= 1';
-    assert.deepEqual(diagnose(flow), { name: 'race condition', cause: 'Two requests overlap.', box: 'api' });
+    assert.deepEqual(diagnose(flow), {
+      name: 'race condition',
+      cause: 'Two requests overlap.',
+      condition: 'It takes two requests at once.',
+      box: 'api',
+    });
+  });
+
+  it('names the faults that the harm takes, and a retry only if one follows the crash', () => {
+    const oneWrite = (faults, rows) =>
+      `table a (id) in db\nsave x1:\n  insert into a values (1)\nfaults: ${faults}\nfinally: count(a) <= ${rows}`;
+    assert.equal(diagnose(oneWrite('crash with retry', 1)).condition, 'It takes a crash of API and a retry.');
+    assert.equal(diagnose(oneWrite('crash with retry', 0)).condition, 'It happens without any fault.');
+    assert.equal(
+      diagnose(twoWrites('kv')).condition,
+      'It takes a crash of API between its writes to PostgreSQL and DynamoDB.',
+    );
   });
 
   it('points at a condition whose failure nothing handles', () => {

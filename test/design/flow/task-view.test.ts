@@ -33,6 +33,7 @@ describe("the view of a question's task", () => {
       tables: [{ name: 'seat', store: 'Postgres', columns: ['id', 'holder'], rows: [['1', "'Kim'"]] }],
       faults: [],
       hasItems: false,
+      hasChangeStream: false,
     }));
 
   it('has only the formal text if the pack has no sentences', () => {

@@ -62,7 +62,7 @@ export async function playFlashSaleIn(frame: Frame, look?: (moment: string) => P
     await frame.locator(`.challenge-${outcome}`).waitFor();
     if (outcome === 'held') await press(frame, 'Compare my answer');
     await look?.(moment);
-    if (outcome === 'held') await press(frame, 'Next challenge');
+    if (outcome === 'held') await press(frame, 'Move on');
   };
   await handInDesign(frame);
   await look?.('walk-through');
@@ -96,7 +96,7 @@ export async function playFlashSaleIn(frame: Frame, look?: (moment: string) => P
   await look?.('operations');
   await frame.getByRole('button', { name: 'Record 1 of' }).click();
   for (const name of ['Continue', 'Finish and get the review']) await press(frame, name);
-  await frame.getByRole('heading', { name: 'A strong answer' }).waitFor();
+  await frame.getByRole('heading', { name: 'Compare with a strong answer' }).waitFor();
   return frame;
 }
 

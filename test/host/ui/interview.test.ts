@@ -50,12 +50,12 @@ describe('a mock interview with challenges, in the window', () => {
   it('plays a load, a race and two deep dives', async () => {
     const interview = await playFlashSale(workbench);
     await interview.getByRole('heading', { name: 'You skipped the requirements.' }).waitFor();
-    await interview.getByRole('button', { name: 'I missed it' }).first().click();
-    await interview.getByRole('button', { name: 'I missed it', pressed: true }).waitFor();
-    await press(interview, 'What we tested');
+    await interview.getByRole('img', { name: /^Your design\. Takeaway 2 is at/ }).waitFor();
+    await interview.getByRole('tab', { name: 'API' }).click();
+    await interview.getByRole('checkbox', { name: 'I missed this' }).first().click();
+    await interview.getByRole('checkbox', { name: 'I missed this', checked: true }).waitFor();
+    await press(interview, 'Every test and answer');
     assert.equal(await interview.locator('.report-outcome', { hasText: 'Broke, then held' }).count(), 2);
-    await interview.getByRole('button', { name: 'Your drawing' }).click();
-    await interview.getByRole('img', { name: 'Your design', exact: true }).waitFor();
   });
 
   it('has other numbers in a retake, and takes a corrected path', async () => {
@@ -67,6 +67,7 @@ describe('a mock interview with challenges, in the window', () => {
     await press(interview, 'Done');
     await press(interview, 'Yes, go on');
     await interview.getByText('20,000 buyers a second').waitFor();
+    await interview.getByText('Paths, details and assumptions').click();
     await interview.getByText(/^Users → .*Kafka ⇢ Worker → PostgreSQL/).waitFor();
   });
 });

@@ -17,6 +17,7 @@ import { rememberingPool } from '../../harness/remembering-pool.ts';
 import { createMemento, noInterviewerTools } from './fake.ts';
 import { Learner } from './learner.ts';
 import { runServiceFor } from './run-service.ts';
+import { headlineIn } from '../../course/interview/interviewee.ts';
 
 async function startCandidate() {
   const learner = new Learner({ kind: 'loaded', pack: await corePack(), problems: [] });
@@ -86,13 +87,13 @@ describe('interviews that released versions stored', () => {
     const listed = pastOffers(learner.services).map(({ detail }) => detail.split(' · ')[0]);
     assert.deepEqual(listed, [
       'You left the deep dive “Buyers who never pay” unsolved',
-      "No flaw found in one load test and one race, but “The inventory database dies mid-sale” didn't run",
+      'Your design survived one load test and one race',
       'Passed, by earlier rules',
       '10.5 of 15 points, judged by a language model',
     ]);
     for (const [index, { at }] of pastInterviews(stored).toReversed().slice(0, 2).entries()) {
       const { report, whyNotCounted } = await reviewOf(learner, at);
-      assert.deepEqual([report.summary, whyNotCounted], [`${listed[index]}.`, undefined]);
+      assert.deepEqual([headlineIn(report), whyNotCounted], [`${listed[index]}.`, undefined]);
     }
   });
 

@@ -9,7 +9,7 @@ describe('the spoken length of a text', () => {
   it('is said to the nearest half minute', () => {
     assert.deepEqual(
       [0, 10, 140, 220].map((words) => spokenLength('word '.repeat(words))),
-      ['', 'under 0.5 min spoken', 'about 1 min spoken', 'about 1.5 min spoken'],
+      ['', '', 'about 1 min spoken', 'about 1.5 min spoken'],
     );
   });
 });

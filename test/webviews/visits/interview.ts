@@ -73,8 +73,12 @@ const key = { id: 'key', kind: 'choice', text: 'Which key?', options: [{ id: 'fa
 const keyless = { ...setup, questions: [key], obstacle: 'Still open.' };
 const untried = { mechanisms: [], suggested: {}, runs: 0, isRunning: false, canHint: true };
 const load = (changes = {}) =>
-  challenge('hot', { kind: 'load', setup, names: { F: 'Fans', B: 'Books' }, ...untried, ...changes });
-const broke = { outcome: 'broke', predicted: 'held', fact: 'Half fail.', notes: [], costs: [], isOutdated: false };
+  challenge('hot', { kind: 'load', setup, names: { F: 'Fans', B: 'Books' }, ...untried, ...goal(), ...changes });
+const broke = {
+  ...{ outcome: 'broke', predicted: 'held', fact: '', notes: [], costs: [], isOutdated: false },
+  ...{ headline: 'Too many fans get no ticket.', reason: 'The hot key was full.', details: ['Many waited.'] },
+};
+const goal = (values = {}) => ({ table: [{ name: 'Sales that succeed', wanted: 'over 99%', isMet: null, ...values }] });
 const dive = (id: string, step: object, rest = {}) =>
   challenge(id, { kind: 'dive', lines: [], step: { question: 'How?', options: [], canHint: false, ...step } }, rest);
 const choice = { kind: 'approach', options: ['A lock', 'A queue'].map((text) => ({ id: text, text })) };
@@ -116,26 +120,38 @@ const reviewedDive = {
 const report = {
   title: 'Design a shop',
   duration: '31 of 45 minutes',
-  summary: 'The hot key could take only 5 updates a second.',
-  details: 'That was in “The hot row”.',
-  practice: { label: 'Practice: Estimation', exercise: { kind: 'quiz', topicId: 'estimation' } },
-  stages: [
-    { name: 'Requirements', tone: 'good', facts: ['3 of 5 key questions'] },
-    { name: 'Estimates', tone: 'mixed', facts: ['1 right, 1 wrong'] },
-    { name: 'The hot row', tone: 'failed', facts: ['Still breaks'] },
-    { name: 'Deep dives', tone: 'unchecked', facts: ['3 of 3 right without help'], source: 'Marked by you' },
+  takeaways: [
+    {
+      tone: 'failed',
+      harm: 'Too many fans get no ticket.',
+      cause: 'The hot key could take only 5 updates a second.',
+      fix: 'Split the row.',
+      practice: { label: 'Learn: Sharding', exercise: { kind: 'lesson', topicId: 'sharding' } },
+      replay: 'hot',
+    },
+    {
+      tone: 'risk',
+      harm: 'One of your estimates was wrong.',
+      practice: { label: 'Practice: Estimation', exercise: { kind: 'quiz', topicId: 'estimation' } },
+    },
   ],
+  otherTakeaways: [{ tone: 'fixed', harm: 'Fixed: A fan pays twice.' }],
+  stages: [
+    { name: 'Requirements', tone: 'good', fact: '3 of 5 key questions' },
+    { name: 'Estimates', tone: 'mixed', fact: '1 of 2 right' },
+    { name: 'Tests', tone: 'failed', fact: '1 of 2 passed' },
+    { name: 'Deep dives', tone: 'unchecked', fact: '1 of 1 solved, by your marks' },
+  ],
+  unasked: ['Who?', 'What?', 'When?', 'Where?'],
   tests: [
     {
       id: 'hot',
       title: 'The hot row',
       outcome: 'still breaks',
       label: 'Still breaks',
-      flaw: 'hot keys',
-      paragraphs: ['94% failed.', 'One way to pass this test: Split the row.'],
+      paragraphs: ['94% failed.'],
       assumptions: ['DB: 5 updates/s on one key.'],
       hasRun: true,
-      practice: { label: 'Learn: Sharding', exercise: { kind: 'lesson', topicId: 'sharding' } },
     },
     {
       id: 'slow',
@@ -148,16 +164,21 @@ const report = {
     },
   ],
   comparisons: [
-    { title: 'Which box keeps it?', own: '<b>Books</b>', look: 'doubt', rows: [{ id: 'job', strong: 'Use S3.' }] },
     {
-      title: 'API',
+      part: 'design',
+      own: '<b>Books</b>',
+      strong: '',
+      rows: [{ id: 'job', strong: 'Use S3.', own: 'You said Books.' }],
+    },
+    {
+      part: 'api',
       own: '',
-      look: 'code',
-      rows: [{ id: 'api', strong: 'Pages.', mark: 'missed', proposal: 'Not found.' }],
+      strong: '<pre>GET /books</pre>',
+      rows: [{ id: 'api', strong: 'Pages.', mark: 'differs', proposal: 'Not found.' }],
     },
   ],
   otherPoints: [{ id: 'split', strong: 'Splits the row' }],
-  omissions: ['You asked no clarifying question.'],
+  isDecidedByMarks: false,
   drawings: [],
   talks: [{ id: 'retries', title: 'Retries', marks: '1 of 3 follow-ups without help.', dive: 'retries' }],
   estimates: [{ ask: 'Writes', given: '7 /s', right: false, because: 'So.' }],
@@ -183,26 +204,31 @@ export const interview = script(
     'fill Your design as = bad',
     'fill Your design as = good; fill Your answer = Shard.; fill Reads = 7',
     ['click Answer', { ...to(1), ...load({ setup: { ...setup, questions: [asked], obstacle: 'Still open.' } }) }],
-    ['then a walk-through asks for a key', load({ kind: 'walk', setup: keyless })],
+    ['then a walk-through asks for a key', load({ kind: 'walk', setup: keyless, table: [] })],
     'fill Which key? = By fan; click Show the options',
-    ['then it has found a gap', load({ kind: 'walk', findings: ['Nothing keeps it.'] })],
+    ['then it has found a gap', load({ kind: 'walk', findings: ['Nothing keeps it.'], table: [] })],
     'audit',
     ['then the walk-through is over', { challenge: undefined }],
     ['then a model listens', load({ isSpoken: true, setup: keyless })],
     'click I said it, show the options',
     ['then only the box is open', load({ setup: { ...setup, questions: [asked], obstacle: 'Still open.' } })],
     ['choose Who keeps it? = Books', load()],
-    'click Change path; click Done',
+    'click Paths, details and assumptions; click Change path; click Done',
     ['click It holds', load({ isRunning: true })],
-    ['then it breaks', load({ runs: 1, result: broke })],
+    ['then it breaks', load({ runs: 1, result: broke, ...goal({ now: '50%', isMet: false }) })],
     'click Add a mechanism; click Something else; audit',
     ['click Split the key; fill keys = 20', load({ runs: 1, result: { ...broke, isOutdated: true }, hint: 'Split.' })],
     [
       'audit; click Run it again',
-      load({ runs: 2, result: { ...broke, outcome: 'held', fact: 'None fail.' }, cost: 'Reads.' }),
+      load({
+        runs: 2,
+        result: { ...broke, outcome: 'held', headline: 'It holds.', reason: '' },
+        cost: 'Reads.',
+        ...goal({ before: '50%', now: '100%', isMet: true }),
+      }),
     ],
     'click Compare my answer',
-    ['click Next challenge', { challenge: undefined, endsAt: 60_000 }],
+    ['click Move on', { challenge: undefined, endsAt: 60_000 }],
     [
       'fill Your answer = Yes.; click Compare',
       {
@@ -254,11 +280,24 @@ export const interview = script(
       'then it had challenges',
       { report, dives: [reviewedDive], feedback: feedback(null, { rubric: ['Splits the row'] }) },
     ],
-    'audit; click Mine differs; click Practice: Estimation',
-    'click What we tested; click Learn: Sharding; click What the run assumed; audit',
+    'audit; click I missed this; click Learn: Sharding; click Practice: Estimation; click 1 more',
+    'click API; audit',
+    'click Every test and answer; click What the run assumed; click Show the answers: Retries; audit',
     'click Other points',
     'click The whole solution; audit',
-    'click Your drawing and answers; click Show the answers: Retries; audit',
+    [
+      'then nothing went wrong, and marks decide',
+      {
+        report: {
+          ...report,
+          takeaways: [],
+          coverage: { headline: 'Your design survived one race.', survived: ['The seat'], unchecked: ['Your API'] },
+          isDecidedByMarks: true,
+        },
+        harder: 'Design a bank',
+      },
+    ],
+    'audit; click Try a harder one: Design a bank',
     [
       'then a model gives its opinion',
       {

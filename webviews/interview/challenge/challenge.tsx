@@ -34,13 +34,6 @@ export function Challenge({ initialDesign, ...props }: ChallengeProps & { readon
           </p>
         </div>
         {task.kind !== 'dive' && <p>{task.setup.situation}</p>}
-        {task.kind !== 'dive' && task.setup.goals.length > 0 && (
-          <ul class="challenge-goals" aria-label="Goals">
-            {task.setup.goals.map((goal) => (
-              <li key={goal}>{goal}</li>
-            ))}
-          </ul>
-        )}
       </div>
       <BoardDefaults value={{ ...board, isCompact: true }}>
         {task.kind === 'dive' && <Dive {...props} dive={task} />}

@@ -1,24 +1,29 @@
 /** What a run rests on: the interviewer's numbers as a table, and what it takes from the candidate's design. */
-import type { ChallengeSetup } from '../../../src/shared/contract/challenge.ts';
+import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
 
-export function Givens({ setup }: { readonly setup: Pick<ChallengeSetup, 'limits' | 'givens'> }) {
-  const { limits = [], givens } = setup;
+/** The limits stay in view, because the candidate calculates with them. */
+export function Limits({ setup: { limits = [] } }: Pick<TrialView, 'setup'>) {
+  if (limits.length === 0) return null;
   return (
-    <>
-      {limits.length > 0 && (
-        <table class="challenge-limits">
-          <caption>Given</caption>
-          <tbody>
-            {limits.map(({ subject, value }) => (
-              <tr key={`${subject} ${value}`}>
-                <th scope="row">{subject}</th>
-                <td>{value}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-      {givens.length > 0 && <p class="challenge-givens">{givens.join(' ')}</p>}
-    </>
+    <table class="challenge-limits">
+      <caption>Given</caption>
+      <tbody>
+        {limits.map(({ subject, value }) => (
+          <tr key={`${subject} ${value}`}>
+            <th scope="row">{subject}</th>
+            <td>{value}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
+}
+
+export function Assumptions({ trial: { result, setup, untested = [] } }: { readonly trial: TrialView }) {
+  const lines = new Set([...(result?.details ?? []), ...setup.givens, ...untested]);
+  return [...lines].map((line) => (
+    <p key={line} class="challenge-givens">
+      {line}
+    </p>
+  ));
 }

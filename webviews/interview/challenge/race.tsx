@@ -3,10 +3,12 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
 import type { DrawingView, Edit } from '../../../src/shared/contract/design.ts';
+import { passes, tellCombination, type FlowReport } from '../../../src/shared/contract/flow-report.ts';
 import { FlowWorkbench } from '../../flows/workbench.tsx';
+import { FollowUps, NextMove } from './ask.tsx';
 import { Places } from './places.tsx';
 import type { ChallengeProps } from './props.ts';
-import { FollowUps, Result, Verdict } from './verdict.tsx';
+import { GoalTable, Result } from './result.tsx';
 
 export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
   const { panel, design, trial } = props;
@@ -37,11 +39,39 @@ export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
       canDraw
       hasTabs
       report={report}
+      verdict={report && (report.failure || passes(report)) && <Search trial={trial} report={report} />}
+      culprit={result?.failure?.place?.box}
       above={<Places trial={trial} move={props.move} ownWords={props.ownWords} />}
     >
       <Result trial={trial} />
       <FollowUps trial={trial} />
-      <Verdict {...props} isUnwritten={drawing.value.flow?.code === ''} />
+      <NextMove {...props} isUnwritten={drawing.value.flow?.code === ''} />
     </FlowWorkbench>
+  );
+}
+
+/** What the search found under each kind of fault. The verdict beside the statements has the worst harm. */
+function Search({ trial, report }: { readonly trial: TrialView; readonly report: FlowReport }) {
+  const { summary, details, faults = [], notes = [], warnings = [] } = report;
+  const harms = faults.flatMap((each) => (each.result === 'fails' && each.summary !== summary ? each.summary : []));
+  const remarks = [
+    ...[...new Set(harms)].map((harm) => `In another run: ${harm}`),
+    ...tellCombination(report),
+    ...notes.map(({ message }) => message),
+    ...warnings.map(({ message, line }) => `Ignored in line ${line + 1} of the drawing: ${message}`),
+  ];
+  return (
+    <div class="race-search">
+      <GoalTable trial={trial} />
+      {remarks.map((remark) => (
+        <p key={remark}>{remark}</p>
+      ))}
+      {details.length > 0 && (
+        <details class="challenge-fold">
+          <summary>{report.failure ? 'How this run ends' : 'What the search covered'}</summary>
+          <p>{details.join(' ')}</p>
+        </details>
+      )}
+    </div>
   );
 }

@@ -11,14 +11,16 @@ import {
 import type { Playback } from '../../../src/shared/contract/live.ts';
 import { useAttachment } from '../../drawing/attachment.ts';
 import { PlaybackBar, usePlayer } from '../../drawing/playback-bar.tsx';
+import { markCulprit } from '../../drawing/whiteboard.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Whiteboard } from '../../questions/whiteboard.tsx';
-import { Givens } from './givens.tsx';
+import { FollowUps, NextMove } from './ask.tsx';
+import { Assumptions, Limits } from './givens.tsx';
 import { Mechanisms } from './mechanisms.tsx';
 import { Paths, usePaths } from './paths.tsx';
 import type { ChallengeProps } from './props.ts';
 import { Question } from './question.tsx';
-import { FollowUps, Result, Verdict } from './verdict.tsx';
+import { GoalTable, Result } from './result.tsx';
 
 export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
   const { panel, design, trial, move } = props;
@@ -27,14 +29,17 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
   const paths = usePaths(props, () => (playback.value = null));
   const player = usePlayer(paths.picked ? null : playback.value);
   const { snapshot } = player;
+  const culprit = trial.result?.failure?.place?.box;
   const overlay = snapshot
     ? {
-        loads: snapshot.boxes,
+        loads: snapshot.boxes.map((load) =>
+          load.id === culprit && !load.trouble ? { ...load, tag: 'broke here' } : load,
+        ),
         flows: snapshot.flows,
         highlight: player.highlight,
         playing: snapshot.boxes.map(({ id }) => id),
       }
-    : { highlight: paths.highlight, onPick: paths.onPick, onPathEnd: paths.onPathEnd };
+    : { ...markCulprit(culprit), highlight: paths.highlight, onPick: paths.onPick, onPathEnd: paths.onPathEnd };
   const [attachment, beginStep] = useAttachment(trial.mechanisms, (old) =>
     move({ kind: 'apply', mechanisms: [...old] }),
   );
@@ -52,6 +57,12 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
     [],
   );
   const isSettled = (question: ChallengeQuestion): boolean => settled.includes(question.id) && isNamedBox(question);
+  const showsPaths =
+    isWalk ||
+    paths.picked !== null ||
+    trial.setup.paths.some(
+      ({ operation, undrawn, isIncomplete }) => operation in trial.suggested || undrawn || isIncomplete,
+    );
   const ask = (question: ChallengeQuestion) => (
     <Question
       key={question.id}
@@ -67,34 +78,32 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
       <div class="challenge-side">
         <div class="challenge-scroll">
           <Result trial={trial} />
+          <GoalTable trial={trial} />
           {hasHeld ? (
             <FollowUps trial={trial} />
           ) : (
             <>
               {questions.filter((question) => !isSettled(question)).map(ask)}
-              <Givens setup={trial.setup} />
-              {trial.untested
-                ?.filter((note) => !trial.result?.notes.includes(note))
-                .map((note) => (
-                  <p key={note} class="challenge-givens">
-                    {note}
-                  </p>
-                ))}
               {mechanisms.length > 0 && <Mechanisms trial={trial} onChange={apply} isOther={isOther} />}
-              <Paths trial={trial} paths={paths} />
-              {questions.some(isSettled) && (
-                <details class="challenge-settled">
-                  <summary>Change which box does what</summary>
-                  {questions.filter(isSettled).map(ask)}
-                </details>
-              )}
+              {showsPaths && <Paths trial={trial} paths={paths} />}
+              <Limits setup={trial.setup} />
             </>
+          )}
+          {isWalk ? (
+            <Assumptions trial={trial} />
+          ) : (
+            <details class="challenge-fold">
+              <summary>{hasHeld ? 'Details and assumptions' : 'Paths, details and assumptions'}</summary>
+              {!hasHeld && !showsPaths && <Paths trial={trial} paths={paths} />}
+              {!hasHeld && questions.filter(isSettled).map(ask)}
+              <Assumptions trial={trial} />
+            </details>
           )}
         </div>
         {isWalk ? (
           <Confirmation {...props} isBusy={paths.picked !== null} />
         ) : (
-          <Verdict {...props} isOther={isOther.value} isBusy={paths.picked !== null} />
+          <NextMove {...props} isOther={isOther.value} isBusy={paths.picked !== null} />
         )}
       </div>
       <div class="challenge-board">
@@ -163,8 +172,14 @@ function usePlayback({ trial: { result, runs }, fetchPlayback }: ChallengeProps 
   useEffect(() => {
     let isWanted = isCurrent;
     playback.value = null;
-    if (isWanted) void fetchPlayback().then((fetched) => isWanted && (playback.value = fetched));
+    if (isWanted)
+      void fetchPlayback().then((fetched) => isWanted && (playback.value = fetched && withoutGoals(fetched)));
     return () => void (isWanted = false);
   }, [runs, isCurrent]);
   return playback;
+}
+
+/** The table has the goals, and the fold the seconds that count. */
+function withoutGoals({ counted: _, seconds, ...playback }: Playback): Playback {
+  return { ...playback, seconds: seconds.map(({ goals: __, ...snapshot }) => snapshot) };
 }

@@ -1,66 +1,105 @@
-/** The candidate's answers beside strong ones, with the marks that they may give themselves. */
-import { MARKS, type ComparedRow, type Comparison, type Mark } from '../../../src/shared/contract/comparison.ts';
+/** The candidate's notes beside the solution's design, API and tables, with the points that they may mark as missed. */
+import { useState } from 'preact/hooks';
+import type { ComparedPart, ComparedRow, Comparison, Mark } from '../../../src/shared/contract/comparison.ts';
+import type { Report } from '../../../src/shared/contract/report.ts';
+import { Tabs } from '../../kit/tabs.tsx';
+import { answeringPart } from '../../questions/answering.ts';
+import { Illustrated } from '../../questions/illustrated.tsx';
+import { Drawing } from './drawing.tsx';
 import type { PanelProps } from './exercise-link.tsx';
 
+const TABS: Readonly<Record<ComparedPart, string>> = { design: 'Design', api: 'API', 'data-model': 'Data model' };
+
 const LABELS: Readonly<Record<Mark, string>> = {
-  does: 'Mine does that',
+  does: 'Mine does this',
   differs: 'Mine differs',
-  missed: 'I missed it',
+  missed: 'I missed this',
 };
 
-export function Comparisons({ panel, comparisons }: PanelProps & { readonly comparisons: readonly Comparison[] }) {
-  if (comparisons.length === 0) return null;
+export function Comparisons({ panel, report }: PanelProps & { readonly report: Report }) {
+  const [selected, select] = useState('design');
+  const { comparisons, isDecidedByMarks } = report;
+  const tabs = comparisons.map((comparison) => ({
+    id: comparison.part,
+    label: TABS[comparison.part],
+    content: () => <Compared key={comparison.part} panel={panel} report={report} {...comparison} />,
+  }));
   return (
     <section class="report-card comparison" aria-label="Comparison">
-      <div class="comparison-head">
-        <h3>Your answer</h3>
-        <h3>A strong answer</h3>
-      </div>
-      {comparisons.map(({ title, own, look, rows }) => (
-        <div key={rows[0]!.id} class="comparison-group">
-          <div>
-            <strong>{title}</strong>
-            {own === '' ? (
-              <p class="muted">You typed nothing. Compare what you said aloud.</p>
-            ) : (
-              <p class="comparison-own" data-look={look} ref={focusableIfScrolling}>
-                {own}
-              </p>
-            )}
-          </div>
-          <Rows panel={panel} rows={rows} />
-        </div>
-      ))}
+      <h3>Compare with a strong answer</h3>
+      <p class="muted">
+        {isDecidedByMarks
+          ? 'Nothing tested this design, so your marks decide whether it counts.'
+          : "Notes aren't graded."}
+      </p>
+      <Tabs label="Parts of the answer" tabs={tabs} selected={selected} onSelect={select} />
     </section>
   );
 }
 
-/** A long note scrolls, which has to work by keyboard too. */
-function focusableIfScrolling(note: HTMLElement | null): void {
-  if (note) requestAnimationFrame(() => note.scrollHeight > note.clientHeight && (note.tabIndex = 0));
+function Compared({ panel, report, part, own, strong, rows }: PanelProps & Comparison & { readonly report: Report }) {
+  return (
+    <div class="comparison-sides">
+      <div>
+        <h4>Yours</h4>
+        {own === '' ? (
+          <p class="muted">You wrote no notes here, so compare what you said aloud.</p>
+        ) : (
+          <p class="comparison-own" data-part={part}>
+            {own}
+          </p>
+        )}
+      </div>
+      <div>
+        <h4>A strong one</h4>
+        {part === 'design' && report.drawings.includes('strong') && <Drawing panel={panel} which="strong" />}
+        {strong !== '' && <Illustrated panel={answeringPart(panel)} html={strong} />}
+        <Rows panel={panel} rows={rows} isDecidedByMarks={report.isDecidedByMarks} />
+      </div>
+    </div>
+  );
 }
 
-export function Rows({ panel, rows }: PanelProps & { readonly rows: readonly ComparedRow[] }) {
+interface RowsProps extends PanelProps, Partial<Pick<Report, 'isDecidedByMarks'>> {
+  readonly rows: readonly ComparedRow[];
+}
+
+export function Rows({ rows, ...props }: RowsProps) {
   return (
     <ul class="comparison-rows">
-      {rows.map(({ id, strong, mark, proposal }) => (
-        <li key={id}>
-          <p>{strong}</p>
-          {proposal && <p class="muted small">{proposal}</p>}
-          <div class="comparison-marks" role="group" aria-label={strong}>
-            {MARKS.map((each) => (
-              <button
-                key={each}
-                type="button"
-                aria-pressed={each === mark}
-                onClick={() => void panel.attempt('compare', { row: id, mark: each === mark ? null : each })}
-              >
-                {LABELS[each]}
-              </button>
-            ))}
-          </div>
-        </li>
+      {rows.map((row) => (
+        <Row key={row.id} row={row} {...props} />
       ))}
     </ul>
+  );
+}
+
+/** A mark that an earlier version stored keeps its checkbox. */
+function Row({ panel, row, isDecidedByMarks }: Omit<RowsProps, 'rows'> & { readonly row: ComparedRow }) {
+  const { id, strong, own, mark, proposal } = row;
+  const [stored] = useState(mark);
+  const marks = (['does', 'differs', 'missed'] as const).filter(
+    (each) => each === 'missed' || each === stored || (each === 'does' && isDecidedByMarks),
+  );
+  return (
+    <li>
+      <div>
+        <p>{strong}</p>
+        {own && <p class="muted small">{own}</p>}
+        {proposal && <p class="muted small">{proposal}</p>}
+      </div>
+      <div class="comparison-marks" role="group" aria-label={strong}>
+        {marks.map((each) => (
+          <label key={each}>
+            <input
+              type="checkbox"
+              checked={each === mark}
+              onChange={() => void panel.attempt('compare', { row: id, mark: each === mark ? null : each })}
+            />
+            {LABELS[each]}
+          </label>
+        ))}
+      </div>
+    </li>
   );
 }

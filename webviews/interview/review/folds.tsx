@@ -19,7 +19,7 @@ export function Folds({ folds, children }: { readonly folds: readonly Fold[]; re
   }, [unfolded]);
   return (
     <>
-      <div class="report-card report-folds" ref={buttons}>
+      <div class="report-folds" ref={buttons}>
         {folds.map(({ label }) => (
           <button
             key={label}

@@ -1,4 +1,4 @@
-/** The review of a design interview: the worst fact, the stages, a model's opinion, the comparison, and the details. */
+/** The review of a design interview: its takeaways, a model's opinion, the stages, the comparison, and the details. */
 import type { Report } from '../../../src/shared/contract/report.ts';
 import { nextLabel } from '../../../src/shared/contract/next-step.ts';
 import { Button } from '../../kit/button.tsx';
@@ -14,6 +14,7 @@ import { Folds, type Fold } from './folds.tsx';
 import { Opinion } from './opinion.tsx';
 import { StageLines } from './stage-lines.tsx';
 import { StrongAnswer } from './strong-answer.tsx';
+import { Coverage, Takeaways } from './takeaways.tsx';
 import { Talks } from './talks.tsx';
 import { Tests } from './tests.tsx';
 
@@ -24,22 +25,25 @@ interface ReportProps extends PanelProps {
 
 export function ReportView(props: ReportProps) {
   const { panel, report, moves } = props;
-  const { title, duration, summary, details, stages, omissions, opinion, comparisons } = report;
+  const { title, duration, takeaways, coverage, drawings, opinion } = report;
   const { whyNotCounted } = panel.state.value;
   return (
     <section class="report" ref={moves.results} tabIndex={-1} aria-label="Review" data-first-focus>
       <header>
-        <div>
-          <p class="muted">{duration ? `${title} · ${duration}` : title}</p>
-          <h2>{summary}</h2>
-          {details !== '' && <p class="muted">{details}</p>}
-          {whyNotCounted && <p class="muted">{whyNotCounted}</p>}
-        </div>
-        <Actions panel={panel} report={report} />
+        <p class="muted">{duration ? `${title} · ${duration}` : title}</p>
+        <Actions panel={panel} />
       </header>
-      <StageLines stages={stages} omissions={omissions} />
+      <div class="report-lead">
+        <div>
+          <Takeaways panel={panel} takeaways={takeaways} />
+          {coverage && <Coverage panel={panel} {...coverage} isHeadline={takeaways.length === 0} />}
+        </div>
+        {drawings.includes('own') && <Drawing panel={panel} which="own" />}
+      </div>
       <Opinion panel={panel} opinion={opinion} />
-      <Comparisons panel={panel} comparisons={comparisons} />
+      <StageLines {...report} />
+      {whyNotCounted && <p class="muted">{whyNotCounted}</p>}
+      <Comparisons panel={panel} report={report} />
       <Folds folds={listFolds(props)}>
         <CopyForAssistant panel={panel} />
       </Folds>
@@ -47,44 +51,36 @@ export function ReportView(props: ReportProps) {
   );
 }
 
-/** The blue button leads to the practice for the most important gap, or else on through the plan. */
-function Actions({ panel, report: { practice } }: Pick<ReportProps, 'panel' | 'report'>) {
+/** The page's blue button belongs to its first takeaway. */
+function Actions({ panel }: PanelProps) {
   const { next } = panel.state.value;
   return (
     <div class="review-again">
       <Button appearance="secondary" onClick={() => void panel.attempt('again', null)}>
         Try again
       </Button>
-      {next && (
-        <Button appearance={practice ? 'secondary' : 'primary'} onClick={() => void panel.attempt('continue', null)}>
-          {nextLabel(next)}
-        </Button>
-      )}
-      {!next && !practice && (
-        <Button appearance="secondary" onClick={() => void panel.attempt('chooseAnother', null)}>
-          Another interview
-        </Button>
-      )}
-      {practice && <Button onClick={() => void panel.attempt('practice', practice.exercise)}>{practice.label}</Button>}
+      <Button appearance="secondary" onClick={() => void panel.attempt(next ? 'continue' : 'chooseAnother', null)}>
+        {next ? nextLabel(next, 'Next in your plan') : 'Another interview'}
+      </Button>
     </div>
   );
 }
 
 function listFolds({ panel, report, moves }: ReportProps): Fold[] {
   const { questions, current } = panel.state.value;
-  const { tests, drawings, estimates, miscalculations, talks, otherPoints } = report;
+  const { takeaways, otherTakeaways, tests, estimates, miscalculations, talks, otherPoints } = report;
   // Each change to the scenario has its own points and strong answer.
   const changes = questions.length > 1 && (
     <Navigation questions={questions} current={current} onShow={(index) => void moves.show(index)} />
   );
   const hasNumbers = estimates.length + miscalculations.length > 0;
   return [
-    tests.length > 0 && { label: 'What we tested', content: <Tests panel={panel} tests={tests} /> },
-    (drawings.includes('own') || hasNumbers || talks.length > 0) && {
-      label: 'Your drawing and answers',
+    (otherTakeaways.length + tests.length + talks.length > 0 || hasNumbers) && {
+      label: 'Every test and answer',
       content: (
         <>
-          {drawings.includes('own') && <Drawing panel={panel} which="own" />}
+          <Takeaways panel={panel} takeaways={otherTakeaways} start={takeaways.length + 1} />
+          {tests.length > 0 && [<h4 key="heading">Your tests</h4>, <Tests key="list" panel={panel} tests={tests} />]}
           {hasNumbers && [<h4 key="heading">Your estimates</h4>, <Estimates key="list" {...report} />]}
           {talks.length > 0 && [
             <h4 key="heading">Your deep dives</h4>,
@@ -99,13 +95,13 @@ function listFolds({ panel, report, moves }: ReportProps): Fold[] {
         <>
           {changes}
           {current > 0 && <Html class="prose" html={questions[current]!.prompt} />}
-          <Rows panel={panel} rows={otherPoints} />
+          <Rows panel={panel} rows={otherPoints} isDecidedByMarks={report.isDecidedByMarks} />
         </>
       ),
     },
     {
       label: 'The whole solution',
-      content: [changes, <StrongAnswer key="answer" panel={panel} report={report} />],
+      content: [changes, <StrongAnswer key="answer" panel={panel} />],
     },
   ].filter((fold) => fold !== false);
 }

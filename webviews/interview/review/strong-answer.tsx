@@ -1,5 +1,4 @@
 /** The one place with the strong answer: the worked solution, beside what the candidate wrote. */
-import type { Report } from '../../../src/shared/contract/report.ts';
 import { STAGE_TITLES } from '../../../src/shared/contract/stages.ts';
 import { Button } from '../../kit/button.tsx';
 import { answeringPart } from '../../questions/answering.ts';
@@ -8,10 +7,9 @@ import { Levels, Mistakes, Sources } from '../../questions/solution.tsx';
 import { FollowUps } from '../../questions/spoken/follow-ups.tsx';
 import { StageReview } from '../stages/feedback.tsx';
 import { Transcript } from '../talk/transcript.tsx';
-import { Drawing } from './drawing.tsx';
 import type { PanelProps } from './exercise-link.tsx';
 
-export function StrongAnswer({ panel, report }: PanelProps & { readonly report: Report }) {
+export function StrongAnswer({ panel }: PanelProps) {
   const { current, answer, feedback, interview, stages } = panel.state.value;
   const answering = answeringPart(panel);
   const whole = answer?.kind === 'text' ? [{ title: '', text: answer.text }] : [];
@@ -34,7 +32,6 @@ export function StrongAnswer({ panel, report }: PanelProps & { readonly report: 
       </div>
       {feedback && (
         <div>
-          {current === 0 && report.drawings.includes('strong') && <Drawing panel={panel} which="strong" />}
           <Illustrated panel={answering} html={feedback.solution} />
           {feedback.design !== undefined && (
             <Button appearance="secondary" onClick={() => void panel.attempt('openDesign', { index: 0 })}>

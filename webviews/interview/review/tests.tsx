@@ -1,9 +1,7 @@
 /** The tests of a design, each with its outcome, what happened, and its run. */
-import { useState } from 'preact/hooks';
 import type { Outcome, Report, ReportedTest } from '../../../src/shared/contract/report.ts';
-import { capitalized } from '../../../src/shared/util/text.ts';
-import { LazyPicture } from '../../questions/illustrated.tsx';
 import type { PanelProps } from './exercise-link.tsx';
+import { useReplay } from './replay.tsx';
 
 const SIGNS: Readonly<Record<Outcome, string>> = {
   'still breaks': '✗',
@@ -31,17 +29,15 @@ function OutcomeLabel({ outcome, label }: Pick<ReportedTest, 'outcome' | 'label'
 }
 
 function Test({ panel, test }: PanelProps & { readonly test: ReportedTest }) {
-  const { id, title, outcome, label, flaw, paragraphs, assumptions, hasRun, practice } = test;
-  const [isWatching, setWatching] = useState(false);
-  const watch = isWatching ? 'Hide it' : 'Watch it';
+  const { id, title, outcome, label, paragraphs, assumptions, hasRun } = test;
+  const replay = useReplay(panel, hasRun ? id : undefined, 'Watch it', title);
   return (
     <li>
       <OutcomeLabel outcome={outcome} label={label} />
       <div class="report-story">
         <strong>{title}</strong>
-        {paragraphs.map((paragraph, index) => (
+        {paragraphs.map((paragraph) => (
           <p key={paragraph} class="muted">
-            {index === 0 && flaw !== undefined && <strong>{capitalized(flaw)}. </strong>}
             {paragraph}
           </p>
         ))}
@@ -56,29 +52,8 @@ function Test({ panel, test }: PanelProps & { readonly test: ReportedTest }) {
           </details>
         )}
       </div>
-      <div class="report-links">
-        {hasRun && (
-          <button
-            type="button"
-            class="review-link"
-            aria-label={`${watch}: ${title}`}
-            aria-expanded={isWatching}
-            onClick={() => setWatching(!isWatching)}
-          >
-            {watch}
-          </button>
-        )}
-        {practice && (
-          <button type="button" class="review-link" onClick={() => void panel.attempt('practice', practice.exercise)}>
-            {practice.label}
-          </button>
-        )}
-      </div>
-      {isWatching && (
-        <div class="review-details">
-          <LazyPicture name={id} make={(options) => panel.request('replay', { id }, options)} />
-        </div>
-      )}
+      <div class="report-links">{replay.button}</div>
+      {replay.picture}
     </li>
   );
 }

@@ -44,7 +44,9 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
               <div key={index}>
                 <dt>{exchange.question}</dt>
                 <dd>{exchange.answer}</dd>
-                <Reading {...exchange} onCorrect={(meant) => correct({ place: index, meant })} />
+                {index === asked.length - 1 && (
+                  <Reading {...exchange} onCorrect={(meant) => correct({ place: index, meant })} />
+                )}
               </div>
             ))}
           </dl>
@@ -72,7 +74,7 @@ interface ReadingProps extends ShownExchange {
   readonly onCorrect: (meant: string | null) => void;
 }
 
-/** How a question was understood, and what else it may have meant. */
+/** How the latest question was understood, and what else it may have meant. */
 function Reading({ question, understood, offered = [], onCorrect }: ReadingProps) {
   if (understood.includes(question) || understood.length + offered.length === 0) return null;
   return (

@@ -1,12 +1,19 @@
 /** Feedback on the stages: after each one in a guided round or a one-stage mock, and in the review. */
-import { STAGE_TITLES, type StageFeedback, type StagesState } from '../../../src/shared/contract/stages.ts';
-import { listed } from '../../../src/shared/util/text.ts';
+import {
+  NOTE_STAGES,
+  STAGE_TITLES,
+  type Stage,
+  type StageFeedback,
+  type StagesState,
+} from '../../../src/shared/contract/stages.ts';
 import { answeringPart } from '../../questions/answering.ts';
 import { Illustrated } from '../../questions/illustrated.tsx';
-import { Comparisons } from '../review/comparison.tsx';
+import { Rows } from '../review/comparison.tsx';
 import { Evidence } from '../review/evidence.tsx';
 import type { PanelProps } from '../review/exercise-link.tsx';
 import { clockOf } from './stage-bar.tsx';
+
+const DESIGN_NOTES: readonly (Stage | null)[] = [...NOTE_STAGES, 'design'];
 
 interface FeedbackProps {
   readonly panel: PanelProps['panel'];
@@ -15,8 +22,9 @@ interface FeedbackProps {
 }
 
 export function Feedback({ panel, feedback, stages }: FeedbackProps) {
-  const { observations, comparisons, points, model } = feedback;
-  const own = stages.notes.find(({ stage }) => stage === stages.stage);
+  const { observations, rows, points, model } = feedback;
+  const compared = stages.stage === 'design' || stages.stage === 'deep-dives' ? DESIGN_NOTES : [stages.stage];
+  const notes = stages.notes.filter(({ stage }) => compared.includes(stage));
   return (
     <>
       <div>
@@ -25,11 +33,21 @@ export function Feedback({ panel, feedback, stages }: FeedbackProps) {
         ))}
       </div>
       <Unasked {...stages} />
-      <Comparisons panel={panel} comparisons={comparisons} />
-      {own && !comparisons.some((each) => each.own.includes(own.text)) && (
+      {notes.length > 0 && (
         <div>
           <h3>You wrote</h3>
-          <p class="stage-note">{own.text}</p>
+          {notes.map(({ stage, text }) => (
+            <p key={stage} class="stage-note">
+              {notes.length > 1 && <strong>{STAGE_TITLES[stage]}: </strong>}
+              {text}
+            </p>
+          ))}
+        </div>
+      )}
+      {rows.length > 0 && (
+        <div>
+          <h3>A strong answer</h3>
+          <Rows panel={panel} rows={rows} />
         </div>
       )}
       {model !== '' && (
@@ -53,16 +71,16 @@ export function Feedback({ panel, feedback, stages }: FeedbackProps) {
 }
 
 /** Lists the facts that didn't come up, and the candidate's pace. */
-export function StageReview({ asked, unasked, pace }: StagesState) {
+export function StageReview({ unasked, pace }: StagesState) {
   return (
     <div class="stage-review">
-      <Unasked asked={asked} unasked={unasked} />
+      <Unasked unasked={unasked} />
       <PaceTable pace={pace} />
     </div>
   );
 }
 
-function Unasked({ asked, unasked }: Pick<StagesState, 'asked' | 'unasked'>) {
+function Unasked({ unasked }: Pick<StagesState, 'unasked'>) {
   const others = unasked.filter(({ isForgotten }) => !isForgotten);
   if (unasked.length === 0) return null;
   return (
@@ -75,7 +93,6 @@ function Unasked({ asked, unasked }: Pick<StagesState, 'asked' | 'unasked'>) {
           <Facts facts={others} />
         </details>
       )}
-      <Unanswered asked={asked} />
     </div>
   );
 }
@@ -92,13 +109,6 @@ function Facts({ facts }: { readonly facts: StagesState['unasked'] }) {
       ))}
     </dl>
   );
-}
-
-/** Code matches questions by their words, so a fact that is missing may have been asked for. */
-function Unanswered({ asked }: Pick<StagesState, 'asked'>) {
-  const questions = asked.flatMap(({ question, understood }) => (understood.length === 0 ? `“${question}”` : []));
-  if (questions.length === 0) return null;
-  return <p class="muted">You may have asked for one of these, since we had no answer to {listed(questions, 'or')}</p>;
 }
 
 function PaceTable({ pace }: Pick<StagesState, 'pace'>) {

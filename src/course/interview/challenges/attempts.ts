@@ -143,7 +143,8 @@ export function recordOfTrial(
   const setup = hasRun ? trial.setUp?.(input) : undefined;
   const choices = (hasRun && trial.choicesIn?.(input)) || [];
   const cause = broken?.result.report?.failure?.diagnosis?.cause;
-  const lastBroken = attempts.findLast(isBroken);
+  // After a fix, the flaw to learn from is that of the design as it was handed in.
+  const { failure } = (result.outcome === 'held' ? broken : attempts.findLast(isBroken))?.result ?? {};
   return {
     ...common,
     standing: standingOf(state, result),
@@ -156,7 +157,7 @@ export function recordOfTrial(
     ...(cause && { cause }),
     ...(setup && { basis: [setup.situation, ...tellGivens(setup), ...result.notes] }),
     ...(hasRun && { run: { text, approach } }),
-    ...(lastBroken && { broken: { text: lastBroken.text, boxes: [...(lastBroken.result.culprits ?? [])] } }),
+    ...(failure && { failure }),
     ...(choices.length > 0 && { choices: [...choices] }),
     ...(result.isGap && { isGap: true }),
     ...(state.isHinted && { isHinted: true }),

@@ -55,9 +55,21 @@ function standingOf({ responsibility, question: { answer }, component, isUnusual
   return answer.source === 'drawing' || responsibility.evident.includes(component.role) ? 'drawn' : 'claimed';
 }
 
-function recordFlaw({ id, headline, statement, followUp, remedy }: Finding, jobs: readonly Job[]): Flaw {
+function recordFlaw(
+  { id, kind, headline, statement, followUp, remedy, boxes: [boxId] }: Finding,
+  jobs: readonly Job[],
+): Flaw {
   const job = jobs.find((each) => id === `gap ${each.id}` || id === `volatile ${each.id}`)?.id;
-  return { id, headline, details: statement.slice(headline.length).trim(), followUp, remedy, job };
+  return {
+    id,
+    headline,
+    details: statement.slice(headline.length).trim(),
+    followUp,
+    remedy,
+    job,
+    boxId,
+    ...(kind === 'waste' && { isAboutSize: true }),
+  };
 }
 
 /**

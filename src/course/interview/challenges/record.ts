@@ -4,6 +4,7 @@ import { Approach, Sizing, STANDINGS, type Standing } from '../../../shared/cont
 import { DiveOutcome, MarkedAnswer } from '../../../shared/contract/dives.ts';
 import { FlowReport } from '../../../shared/contract/flow-report.ts';
 import { FLOW_FAULTS } from '../../../shared/contract/flow.ts';
+import { Failure } from '../../../shared/contract/verdict.ts';
 
 /** The first flow that was unsafe. */
 const Unsafe = v.object({
@@ -45,6 +46,8 @@ export const ChallengeRecord = v.object({
   standing: v.picklist(STANDINGS),
   /** What shows the standing: the last result, or why there was none. */
   fact: v.string(),
+  /** The flaw that is still open, or else the first one that was fixed. Earlier versions didn't store it. */
+  failure: v.optional(Failure),
   /** The first thing that went wrong. */
   mistake: v.optional(v.string()),
   /** What led to the first mistake of a race. */
@@ -68,7 +71,7 @@ export const ChallengeRecord = v.object({
   /** The last search of a race. */
   flow: v.optional(v.object({ text: v.string(), report: FlowReport })),
   unsafe: v.optional(Unsafe),
-  /** The drawing that broke last, and the id of the box that caused it. Earlier versions kept every box involved. */
+  /** Earlier versions kept the drawing that broke last, and the ids of the boxes involved. */
   broken: v.optional(v.object({ text: v.string(), boxes: v.array(v.string()) })),
   /** The options with which the last run was made. Nothing has checked that the design implements them. */
   choices: v.optional(v.array(v.string())),

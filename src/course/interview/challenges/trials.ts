@@ -14,6 +14,7 @@ import type { Race } from '../../../design/checks/challenges/race.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { Check, Result, Submission } from '../../../design/checks/check.ts';
 import type { Heading } from './record.ts';
+import { failureOfRace } from './verdict.ts';
 
 export interface TrialInput {
   readonly text: string;
@@ -95,16 +96,17 @@ function detailsOf(result: Result): Partial<PlayedTrial> {
   switch (result.kind) {
     case 'load':
     case 'incident': {
-      const { notes, costs, sizing, playback, culprit } = result;
+      const { notes, costs, sizing, playback, failure, measured, reasons } = result;
       const outcome = sizing?.verdict === 'oversized' && { outcome: sizing.verdict };
-      const culprits = culprit !== undefined && { culprits: [culprit] };
       const gap = result.outcome === 'broke' && !playback && { isGap: true };
       return {
         notes,
         costs,
         ...outcome,
         ...gap,
-        ...culprits,
+        ...(failure && { failure }),
+        ...(measured && { measured }),
+        ...(reasons && { reasons }),
         ...(sizing && { sizing }),
         ...(playback && { playback }),
       };
@@ -118,8 +120,8 @@ function detailsOf(result: Result): Partial<PlayedTrial> {
 
 /** A slip in our notation is no failure of the design, so it's reported like a statement that we can't read. */
 function detailsOfRace(report: FlowReport): Partial<PlayedTrial> {
-  const { slip, box } = report.failure?.diagnosis ?? {};
-  if (!slip) return { report, ...(box !== undefined && { culprits: [box] }) };
+  const [slip, failure] = [report.failure?.diagnosis?.slip, failureOfRace(report)];
+  if (!slip) return { report, ...(failure && { failure }) };
   const { message, line } = slip;
   const summary = line === undefined ? `${report.summary} ${message}` : 'One statement needs another line.';
   const problems = line === undefined ? [] : [{ message, line }];

@@ -4,12 +4,15 @@ import { AS_DRAWN, type Approach, type ChallengeSetup } from '../../../shared/co
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import { buildTestFields } from '../../../design/checks/challenges/fields.ts';
 import { findUntested, tellUntested } from '../../../design/checks/challenges/untested.ts';
+import { listGoals } from '../../../design/checks/challenges/verdict/table.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, type Agenda, type Planned } from './agenda.ts';
 import { countedAttempts, hasChanged, hasHeld, isFromEarlierScenario } from './attempts.ts';
+import { tabulateGoals } from './goal-table.ts';
 import { stepOfQuestion } from './question.ts';
 import { idOfStep, openDive, openTrial, type OpenTrial, type Round } from './round.ts';
+import { stateVerdict } from './verdict.ts';
 import { setUpWalk, suggestedPaths, WALK, type Proposer } from './walk.ts';
 
 /** What the page shows of the open challenge; undefined if there is none. */
@@ -85,9 +88,13 @@ function viewOfTrial(agenda: Agenda, round: Round, { trial, state }: OpenTrial):
       fields: buildTestFields(binding),
       untested: tellUntested(findUntested(binding)),
     }),
+    table: tabulateGoals(
+      binding ? listGoals(binding) : [],
+      countedAttempts(state).map(({ result }) => result),
+    ),
     runs: countedAttempts(state).length,
     isRunning: running !== undefined,
-    ...(last && { result: { ...last.result, predicted: last.predicted, ...age } }),
+    ...(last && { result: { ...last.result, ...stateVerdict(last.result), predicted: last.predicted, ...age } }),
     canHint: trial.hint !== undefined && !isHinted,
     ...(isHinted && { hint: trial.hint }),
     ...(hasHeld(state) && { cost: trial.cost }),

@@ -12,6 +12,8 @@ const Job = v.object({
   standing: v.picklist(['drawn', 'claimed', 'unusual', 'open', 'missing']),
   /** The name of its box. */
   box: v.optional(v.string()),
+  /** The id of its box. Earlier versions didn't store it. */
+  boxId: v.optional(v.string()),
   remedy: v.string(),
   /** What an interviewer asks about an unusual box. */
   followUp: v.optional(v.string()),
@@ -28,6 +30,10 @@ const Flaw = v.object({
   remedy: v.string(),
   /** The id of the job that nothing does. */
   job: v.optional(v.string()),
+  /** The id of the box that it's about. Earlier versions stored neither this nor `isAboutSize`. */
+  boxId: v.optional(v.string()),
+  /** Whether it only costs money. */
+  isAboutSize: v.optional(v.boolean()),
 });
 export type Flaw = v.InferOutput<typeof Flaw>;
 

@@ -48,7 +48,7 @@ export function againstEstimates(dive: Dive, claims: Claims, probe?: string): Co
     const estimated = claims.estimates.get(id);
     if (answered !== probe || estimated === undefined || isWithin(ESTIMATE_FACTOR, estimated, value)) return [];
     const [before, now] = [estimated, value].map((number) => withUnit(number, unit));
-    const text = `Earlier you estimated ${before} for “${ask}”. That doesn't match the ${now} that we have here.`;
+    const text = `${ask}: you estimated ${before}, and I get ${now}.`;
     return [{ with: 'estimate', text, isResolved: true }];
   });
 }

@@ -61,7 +61,7 @@ export function askNext(dive: Dive, state: DiveState, claims: Claims): DiveState
   }
   const { name, says, when = '' } = approachOf(dive, state)!;
   const back = appendLine({ ...state, phase: 'done' as const }, 'interviewer', 'Back to my first question, to sum up.');
-  return appendLine(back, 'strong answer', `${name}. ${says} ${when}`.trim());
+  return appendLine(back, 'strong answer', `${name}\n${says} ${when}`.trim());
 }
 
 /** Lets the candidate compare what they have said. */

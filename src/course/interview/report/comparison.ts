@@ -1,41 +1,39 @@
 /**
- * Chooses the rows in which the candidate's answers stand beside strong ones. A row shows a whole note, because code
- * can't tell which of its words are about a point.
+ * Puts the candidate's notes beside the solution's, with the points that a strong answer makes. A note is shown whole,
+ * because code can't tell which of its words are about a point.
  */
-import type { ComparedRow, Comparison } from '../../../shared/contract/comparison.ts';
+import {
+  COMPARED_PARTS,
+  type ComparedPart,
+  type ComparedRow,
+  type Comparison,
+} from '../../../shared/contract/comparison.ts';
 import type { ReviewedPoint } from '../../../shared/contract/questions.ts';
-import { NOTE_STAGES, STAGE_TITLES, type Stage } from '../../../shared/contract/stages.ts';
+import type { Stage } from '../../../shared/contract/stages.ts';
+import { renderCodeOf } from '../../pack/markdown.ts';
 import type { Asked } from '../answers.ts';
-import type { Job } from '../challenges/walked.ts';
 import type { Interview } from '../interview.ts';
-import { isWritten, pointsOf } from '../material.ts';
+import { isWritten, pointsOf, type WrittenQuestion } from '../material.ts';
 import { topicOfStage, type PracticedStage } from './gaps.ts';
 import { rowOfJob } from './marks.ts';
+import { outcomeOf } from './outcome.ts';
 
 /** A row with what it takes to store its mark. */
 export interface Row extends ComparedRow {
   /** The index of its point in the rubric of a question. */
   readonly point?: { readonly asked: Asked; readonly index: number };
   readonly topic?: string | undefined;
-  /** Whether a guided round holds it back until after the challenges, whatever its stage. */
-  readonly answersChallenge?: boolean;
 }
 
-interface Group extends Comparison {
-  readonly rows: Row[];
+interface PlacedRow extends Row {
+  readonly part: ComparedPart;
   /** The stage after which a guided round shows it. */
   readonly after: Stage;
 }
 
-/** A second point on the API or the data model is only shown while there are fewer rows than this. */
-const ENOUGH_ROWS = 6;
-
-const LOOKS: Readonly<Record<Job['standing'], Comparison['look']>> = {
-  missing: 'flaw',
-  unusual: 'doubt',
-  open: 'doubt',
-  claimed: 'prose',
-  drawn: 'prose',
+const EARLY_STAGES: Readonly<Record<string, PracticedStage>> = {
+  requirements: 'requirements',
+  estimation: 'estimates',
 };
 
 const VERDICTS: Readonly<Record<NonNullable<ReviewedPoint['verdict']>, string>> = {
@@ -44,75 +42,84 @@ const VERDICTS: Readonly<Record<NonNullable<ReviewedPoint['verdict']>, string>> 
   missed: "The language model didn't find this in your answer.",
 };
 
-/** The review's comparisons: the jobs in doubt, the essential points, the API and the data model. */
+/** The design, the API and the data model, as far as there is anything to compare. */
 export function listComparisons(interview: Interview): Comparison[] {
-  return listGroups(interview).map(toComparison);
+  const { scenario, stages, answers } = interview;
+  if (!isWritten(scenario.question)) return [];
+  const { api = '', dataModel = '' } = scenario.question.interview ?? {};
+  const solution = { design: '', api, 'data-model': dataModel };
+  const answer = answers.to(scenario);
+  const whole = answer?.kind === 'text' ? answer.text : '';
+  const rows = listAskedRows(interview);
+  return COMPARED_PARTS.map((part) => ({
+    part,
+    own: stages ? (stages.workOf(part)?.text ?? '') : part === 'design' ? whole : '',
+    strong: renderCodeOf(solution[part]),
+    rows: rows.filter((row) => row.part === part).map(toRow),
+  })).filter((each) => each.part === 'design' || each.strong !== '' || each.rows.length > 0);
 }
 
-/** What a guided round compares after a stage. The jobs and the design's points would answer the challenges. */
-export function listComparisonsAfter(stage: Stage, interview: Interview): Comparison[] {
-  const dueAfter = ({ after }: Group, row: Row): Stage =>
-    row.answersChallenge ? 'deep-dives' : interview.stages!.isNote(after) ? 'design' : after;
-  return listGroups(interview)
-    .map((group) => ({ ...group, rows: group.rows.filter((row) => dueAfter(group, row) === stage) }))
-    .filter(({ rows }) => rows.length > 0)
-    .map(toComparison);
+/** What a guided round compares after a stage. The design's points would answer the challenges. */
+export function listRowsAfter(stage: Stage, interview: Interview): ComparedRow[] {
+  return listAskedRows(interview)
+    .filter(({ after }) => (interview.stages!.isNote(after) ? 'design' : after) === stage)
+    .map(toRow);
 }
 
 /** The points of the shown question that no comparison has. */
 export function listOtherPoints(interview: Interview): ComparedRow[] {
-  const compared = listComparisons(interview).flatMap(({ rows }) => rows.map(({ id }) => id));
+  const compared = listPlacedRows(interview).map(({ id }) => id);
   return listPoints(interview.shown, interview)
-    .filter(({ id }) => !compared.includes(id))
+    .filter((row) => !compared.includes(row.id) && isAsked(row, interview))
     .map(toRow);
 }
 
 export function findRow(id: string, interview: Interview): Row | undefined {
-  const compared = listGroups(interview).flatMap(({ rows }) => rows);
   const points = interview.answers.asked.flatMap((asked) => listPoints(asked, interview));
-  return [...compared, ...points].find((row) => row.id === id);
+  return [...listPlacedRows(interview), ...points].find((row) => row.id === id);
 }
 
-function toComparison({ title, own, look, rows }: Group): Comparison {
-  return { title, own, look, rows: rows.map(toRow) };
+function listAskedRows(interview: Interview): PlacedRow[] {
+  return listPlacedRows(interview).filter((row) => isAsked(row, interview));
 }
 
-function toRow({ id, strong, mark, proposal }: Row): ComparedRow {
-  return { id, strong, mark, proposal };
+/** A test that ran has settled its points. One that the candidate marked with an earlier version keeps its row. */
+function isAsked({ point, mark }: Row, { scenario, challenges }: Interview): boolean {
+  if (point?.asked !== scenario || mark !== undefined) return true;
+  const ran = challenges.filter((each) => outcomeOf(each) !== 'not tested' && !each.isGap).map(({ id }) => id);
+  return !scenario.question.challenges?.some(
+    (each) => each.kind !== 'dive' && ran.includes(each.id) && each.points?.includes(point.index + 1),
+  );
+}
+
+function toRow({ id, strong, own, mark, proposal }: Row): ComparedRow {
+  return { id, strong, own, mark, proposal };
 }
 
 function markOf(id: string, { state }: Interview): Row['mark'] {
   return state.compared?.find((row) => row.id === id)?.mark;
 }
 
-/** The jobs that a box's kind or label doesn't settle, and the other flaws of the walk-through. The worst come first. */
-function compareJobs(interview: Interview): Group[] {
-  const { jobs = [], flaws = [] } = interview.state.walked ?? {};
-  const group = (id: string, strong: string, topic: string | undefined, shown: Omit<Comparison, 'rows'>): Group => ({
-    ...shown,
-    after: 'deep-dives',
-    rows: [{ id, strong, topic, mark: markOf(id, interview) }],
+/**
+ * The responsibilities that rest on the candidate's word. Those in doubt are takeaways, and only have a row if an
+ * earlier version has marked it.
+ */
+function compareJobs(interview: Interview): PlacedRow[] {
+  return (interview.state.walked?.jobs ?? []).flatMap(({ id: job, does, standing, box, remedy, topic }) => {
+    const id = rowOfJob(job);
+    const mark = markOf(id, interview);
+    if (standing !== 'claimed' && mark === undefined) return [];
+    const own = box === undefined ? undefined : `You said that ${box} ${does}.`;
+    return { id, strong: remedy, own, topic, mark, part: 'design', after: 'deep-dives' } as const;
   });
-  const ofFlaws = flaws
-    .filter(({ job }) => job === undefined)
-    .map(({ id, followUp, headline, remedy }) =>
-      group(id, remedy, undefined, { title: followUp, own: headline, look: 'flaw' }),
-    );
-  const ofJobs = (['missing', 'unusual', 'open', 'claimed'] as const)
-    .flatMap((standing) => jobs.filter((job) => job.standing === standing))
-    .map(({ id, does, standing, box, remedy, topic }) => {
-      const own = box ?? (standing === 'open' ? "You didn't say." : 'Nothing yet');
-      return group(rowOfJob(id), remedy, topic, { title: `Which box ${does}?`, own, look: LOOKS[standing] });
-    });
-  return [...ofFlaws, ...ofJobs];
 }
 
-/** A tick from before there was a comparison, or from a language model, says that the answer makes the point. */
+/** Where marks decide whether the scenario counts, a tick from an earlier checklist or a language model is one too. */
 function listPoints(asked: Asked, interview: Interview): Row[] {
   // A question's own id differs from mock to mock, and a later mock has to find the same row.
   const place = interview.answers.asked.findIndex(({ id }) => id === asked.id) + 1;
-  const ticks = interview.answers.marksOf(asked);
   const reviewed = interview.state.review?.points[asked.id];
+  const ticks = reviewed && !interview.isDecidedByMarks ? [] : interview.answers.marksOf(asked);
   return (isWritten(asked.question) ? asked.question.rubric : []).map((strong, index) => {
     const id = `point ${index + 1} of question ${place}`;
     const mark = markOf(id, interview) ?? (ticks[index] ? 'does' : undefined);
@@ -124,60 +131,34 @@ function describeProposal({ verdict, quote, note }: Partial<ReviewedPoint> = {})
   return verdict ? [VERDICTS[verdict], quote && `“${quote}”`, note].filter(Boolean).join(' ') : undefined;
 }
 
-function listGroups(interview: Interview): Group[] {
-  const jobs = compareJobs(interview);
-  const { scenario, stages, answers } = interview;
+/** The essential points, the responsibilities, and the points on the API and the data model. */
+function listPlacedRows(interview: Interview): PlacedRow[] {
+  const { scenario, stages } = interview;
   if (!isWritten(scenario.question)) return [];
   const rows = listPoints(scenario, interview);
-  const points = pointsOf(scenario.question).map((point, index) => ({ ...point, row: rows[index]! }));
-  const essential = points.filter(({ isEssential }) => isEssential);
-  if (!stages) {
-    const answer = answers.to(scenario);
-    const own = answer?.kind === 'text' ? answer.text : '';
-    const whole = { title: 'What you wrote', own, look: 'prose', after: 'deep-dives' } as const;
-    return [...jobs, { ...whole, rows: essential.map(({ row }) => row) }].filter((each) => each.rows.length > 0);
-  }
-  const noteOf = (stage: Stage): string => stages.workOf(stage)?.text ?? '';
-  const group = (stage: PracticedStage, some: readonly Row[], shown?: Partial<Group>): Group => ({
-    title: STAGE_TITLES[stage],
-    own: noteOf(stage),
-    look: 'prose',
-    after: stage,
-    rows: some.map((row) => ({ ...row, topic: topicOfStage(stage) })),
-    ...shown,
+  const essential = pointsOf(scenario.question).flatMap(({ area = '', isEssential }, index): PlacedRow | [] => {
+    const stage = EARLY_STAGES[area];
+    const placed = { part: 'design', after: stage ?? 'deep-dives', topic: stage && topicOfStage(stage) } as const;
+    return isEssential ? { ...rows[index]!, ...placed } : [];
   });
-  const essentialIn = (area: string): Row[] => essential.filter((point) => point.area === area).map(({ row }) => row);
-  const [asking, estimating] = [essentialIn('requirements'), essentialIn('estimation')];
-  const designing = essential.map(({ row }) => row).filter((row) => ![...asking, ...estimating].includes(row));
-  // The guide's points follow the question's own.
-  const guide = stages.question.interview?.rubric ?? [];
-  const ofGuide = guide.map(({ answersChallenge = false }, index) => ({
-    ...rows.at(index - guide.length)!,
-    answersChallenge,
-  }));
-  const staged = NOTE_STAGES.map((stage) => ofGuide.filter((_, index) => guide[index]!.stage === stage));
-  const isCrowded = essential.length + staged.flat().length > ENOUGH_ROWS;
-  const ofNotes = NOTE_STAGES.map((stage, index) =>
-    group(stage, staged[index]!.slice(isCrowded ? -1 : -2), { look: 'code' }),
-  );
-  const unstaged = points.filter(({ area, isEssential }) => area === 'api-and-data' && !isEssential);
-  const ofBoth = group(
-    'data-model',
-    unstaged.slice(-2).map(({ row }) => row),
-    { title: 'API and data model', own: NOTE_STAGES.map(noteOf).join('\n\n').trim(), look: 'code' },
-  );
-  return [
-    ...jobs,
-    { title: STAGE_TITLES.design, own: noteOf('design'), look: 'prose', after: 'deep-dives', rows: designing } as const,
-    ...(staged.flat().length > 0 ? ofNotes : [ofBoth]),
-    group('estimates', estimating, { own: [...listNumbers(interview), noteOf('estimates')].join('\n').trim() }),
-    group('requirements', asking),
-  ].filter((each) => each.rows.length > 0);
+  return [...essential, ...compareJobs(interview), ...(stages ? placeOnNotes(stages.question, rows) : [])];
 }
 
-function listNumbers({ stages }: Interview): string[] {
-  const numbers = stages!.workOf('estimates')?.numbers ?? [];
-  return stages!.question.estimates.flatMap(({ ask, unit }, index) =>
-    numbers[index]?.trim() ? `${ask}: ${numbers[index]} ${unit}`.trim() : [],
+/** A pack whose guide names no stages has its points on both notes with the later one. */
+function placeOnNotes(question: WrittenQuestion, rows: readonly Row[]): PlacedRow[] {
+  const place = (row: Row, part: 'api' | 'data-model', answersChallenge = false): PlacedRow => ({
+    ...row,
+    part,
+    after: answersChallenge ? 'deep-dives' : part,
+    topic: topicOfStage(part),
+  });
+  // The guide's points follow the question's own.
+  const guide = question.interview?.rubric ?? [];
+  const staged = guide.flatMap(({ stage, answersChallenge }, index) =>
+    stage ? place(rows.at(index - guide.length)!, stage, answersChallenge) : [],
+  );
+  if (staged.length > 0) return staged;
+  return pointsOf(question).flatMap(({ area, isEssential }, index) =>
+    area === 'api-and-data' && !isEssential ? place(rows[index]!, 'data-model') : [],
   );
 }

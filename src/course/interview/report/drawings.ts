@@ -1,24 +1,22 @@
 /** Chooses the drawings that a review shows. */
+import type { DesignPicture } from '../../../shared/contract/solution-picture.ts';
 import type { Interview } from '../interview.ts';
 import { isWritten } from '../material.ts';
-import { isOpenFlaw } from './outcome.ts';
+import { listTakeaways, MAX_TAKEAWAYS } from './takeaways.ts';
 
-interface ShownDrawing {
+interface ShownDrawing extends Pick<DesignPicture, 'title' | 'marks'> {
   readonly text: string;
-  /** The id of the box that caused a flaw, if one is open and its run shows which. */
-  readonly boxes: string[];
-  readonly title: string;
 }
 
-/** The drawing of the first open flaw, or else the final one. A flaw that was fixed marks nothing. */
-export function chooseOwnDrawing({ challenges, design }: Interview): ShownDrawing {
-  // Earlier versions stored every box that a run touched, which doesn't say which of them caused it.
-  const flaw = challenges.filter(isOpenFlaw).find(({ broken }) => broken?.boxes.length === 1);
-  if (!flaw?.broken) return { text: design, boxes: [], title: 'Your design' };
-  return { ...flaw.broken, title: `Your design when it broke in “${flaw.title}”` };
+/** The final drawing, with the number of each takeaway whose place is known. */
+export function chooseOwnDrawing(interview: Interview): ShownDrawing {
+  const marks = listTakeaways(interview)
+    .slice(0, MAX_TAKEAWAYS)
+    .flatMap(({ place, tone }, index) => (place ? { ...place, tone, number: index + 1 } : []));
+  return { text: interview.design, marks, title: 'Your design' };
 }
 
 export function chooseStrongDrawing({ scenario: { question } }: Interview): ShownDrawing | undefined {
   const text = isWritten(question) ? question.design : undefined;
-  return text === undefined ? undefined : { text, boxes: [], title: 'One strong design' };
+  return text === undefined ? undefined : { text, marks: [], title: 'One strong design' };
 }

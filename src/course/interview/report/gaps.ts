@@ -3,36 +3,19 @@
  * always agree.
  */
 import * as v from 'valibot';
-import { STANDINGS } from '../../../shared/contract/challenge.ts';
 import type { Stage } from '../../../shared/contract/stages.ts';
+import type { Failure } from '../../../shared/contract/verdict.ts';
 import { BUILT_IN_ID } from '../../pack/built-in.ts';
 import { Walked, type Flaw, type Job } from '../challenges/walked.ts';
+import { EndedChallenge, failureOf } from './failure.ts';
 import { MarkedRow } from './marks.ts';
-import { isOpenFlaw, isTest } from './outcome.ts';
-
-const Approach = v.object({ name: v.string(), unfit: v.optional(v.string()), isChosen: v.boolean() });
-
-const Challenge = v.object({
-  id: v.optional(v.string(), ''),
-  kind: v.string(),
-  title: v.optional(v.string(), ''),
-  standing: v.picklist(STANDINGS),
-  fact: v.optional(v.string(), ''),
-  sizing: v.fallback(v.optional(v.object({ verdict: v.string(), fact: v.string() })), undefined),
-  breaks: v.optional(v.number()),
-  mistake: v.optional(v.string()),
-  inWords: v.optional(v.unknown()),
-  isSkipped: v.optional(v.boolean()),
-  isGap: v.optional(v.boolean()),
-  dive: v.fallback(v.optional(v.object({ comparison: v.array(Approach) })), undefined),
-});
-type Challenge = v.InferOutput<typeof Challenge>;
+import { isTest, outcomeOf } from './outcome.ts';
 
 const Work = v.object({ stage: v.string(), text: v.string(), numbers: v.optional(v.array(v.string()), []) });
 
 /** The part of an interview's state that every format with challenges has stored in the same way. */
 const MockRecord = v.object({
-  challenges: v.fallback(v.array(Challenge), []),
+  challenges: v.fallback(v.array(EndedChallenge), []),
   stages: v.fallback(v.object({ asked: v.array(v.unknown()), ended: v.array(Work) }), { asked: [], ended: [] }),
   conversation: v.fallback(v.optional(v.object({ isLeft: v.optional(v.boolean()) })), undefined),
   walked: v.fallback(Walked, { jobs: [], flaws: [] }),
@@ -57,17 +40,22 @@ export function topicOfStage(stage: PracticedStage): string {
 }
 
 export type Gap =
-  | { readonly kind: 'failed test'; readonly challenge: Challenge }
+  | { readonly kind: 'failed test' | 'fixed test'; readonly challenge: EndedChallenge; readonly failure: Failure }
   | { readonly kind: 'flaw'; readonly flaw: Flaw; readonly topic: string | undefined }
   | { readonly kind: 'skipped stages'; readonly stages: readonly PracticedStage[] }
   | {
-      readonly kind: 'skipped tests' | 'unsolved dives';
-      readonly challenges: readonly Challenge[];
+      readonly kind: 'skipped tests' | 'skipped dives';
+      readonly challenges: readonly EndedChallenge[];
       /** How many tests or deep dives the mock had. */
       readonly of: number;
     }
-  | { readonly kind: 'weak approach'; readonly challenge: Challenge; readonly name: string; readonly unfit: string }
-  | { readonly kind: 'missed point'; readonly row: MarkedRow }
+  | { readonly kind: 'unsolved dive'; readonly challenge: EndedChallenge }
+  | {
+      readonly kind: 'weak approach';
+      readonly challenge: EndedChallenge;
+      readonly name: string;
+      readonly unfit: string;
+    }
   | { readonly kind: 'unusual box' | 'open job'; readonly job: Job }
   | { readonly kind: 'wrong estimates'; readonly count: number }
   | { readonly kind: 'few questions'; readonly asked: number; readonly of: number };
@@ -89,36 +77,56 @@ export function isSkipped(stage: Stage, { stages, conversation }: MockRecord): b
   return stage === 'estimates' || (conversation !== undefined && !conversation.isLeft);
 }
 
-/** Lists a mock's gaps, the worst first. */
+/**
+ * Lists a mock's gaps, the worst first: wrong data, outages and missing or unfit boxes, unsolved or skipped work, sizes,
+ * and last what was fixed. The candidate's own marks aren't among them, so that a mark never reorders the review.
+ */
 export function findGaps(record: MockRecord): Gap[] {
-  const { challenges, walked, compared, wrongEstimates, fewQuestions } = record;
+  const { challenges, walked, wrongEstimates, fewQuestions } = record;
   const [tests, dives] = [challenges.filter(isTest), challenges.filter((each) => !isTest(each))];
-  const among = (kind: 'skipped tests' | 'unsolved dives', all: Challenge[], fits: (each: Challenge) => unknown) =>
-    all.some(fits) ? [{ kind, challenges: all.filter(fits), of: all.length }] : [];
+  const broken = (kind: 'failed test' | 'fixed test', outcome: string) =>
+    tests
+      .filter((test) => outcomeOf(test) === outcome)
+      .map((challenge) => ({ kind, challenge, failure: failureOf(challenge) }));
+  const [failed, fixed] = [broken('failed test', 'still breaks'), broken('fixed test', 'broke, then held')];
+  const harming = (all: typeof failed, kind: Failure['kind']) => all.filter(({ failure }) => failure.kind === kind);
+  const outages = harming(failed, 'outage');
+  const flaws = walked.flaws.map((flaw) => ({ kind: 'flaw', flaw, topic: findJobOf(flaw, record)?.topic }) as const);
   const jobs = (kind: 'unusual box' | 'open job', standing: Job['standing']): Gap[] =>
     walked.jobs.filter((job) => job.standing === standing).map((job) => ({ kind, job }));
   const stages = (Object.keys(STAGE_TOPICS) as PracticedStage[]).filter((stage) => isSkipped(stage, record));
-  const failed = tests.filter(isOpenFlaw).map((challenge) => ({ kind: 'failed test', challenge }) as const);
-  const topicOf = ({ job }: Flaw): string | undefined => walked.jobs.find(({ id }) => id === job)?.topic;
   return [
-    ...failed.filter(({ challenge }) => !challenge.isGap),
-    ...walked.flaws.map((flaw): Gap => ({ kind: 'flaw', flaw, topic: topicOf(flaw) })),
-    // A test that couldn't run for lack of a box says less than the job that the box would do.
-    ...failed.filter(({ challenge }) => challenge.isGap),
-    ...(stages.length > 0 ? [{ kind: 'skipped stages', stages } as const] : []),
-    ...among('skipped tests', tests, (test) => test.isSkipped),
-    ...among('unsolved dives', dives, ({ standing }) => standing === 'unsolved'),
-    ...dives.flatMap(findWeakApproaches),
-    ...compared.filter(({ mark }) => mark === 'missed').map((row): Gap => ({ kind: 'missed point', row })),
+    ...harming(failed, 'wrong data'),
+    ...outages.filter(({ challenge }) => !challenge.isGap),
+    ...flaws.filter(({ flaw }) => !flaw.isAboutSize),
+    // A test that couldn't run for lack of a box says less than the responsibility that the box would have.
+    ...outages.filter(({ challenge }) => challenge.isGap),
     ...jobs('unusual box', 'unusual'),
+    ...(stages.length > 0 ? [{ kind: 'skipped stages', stages } as const] : []),
+    ...findSkipped('skipped tests', tests),
+    ...dives.flatMap(findGapOfDive),
+    ...findSkipped('skipped dives', dives),
     ...jobs('open job', 'open'),
+    ...(fewQuestions && !stages.includes('requirements') ? [{ kind: 'few questions', ...fewQuestions } as const] : []),
+    ...harming(failed, 'size'),
+    ...flaws.filter(({ flaw }) => flaw.isAboutSize),
     ...(wrongEstimates > 0 ? [{ kind: 'wrong estimates', count: wrongEstimates } as const] : []),
-    ...(fewQuestions ? [{ kind: 'few questions', ...fewQuestions } as const] : []),
+    ...(['wrong data', 'outage', 'size'] as const).flatMap((kind) => harming(fixed, kind)),
   ];
 }
 
-function findWeakApproaches(challenge: Challenge): Gap[] {
-  return (challenge.dive?.comparison ?? []).flatMap(({ name, unfit, isChosen }): Gap | [] =>
-    isChosen && unfit !== undefined ? { kind: 'weak approach', challenge, name, unfit } : [],
-  );
+function findJobOf({ job }: Flaw, { walked }: MockRecord): Job | undefined {
+  return walked.jobs.find(({ id }) => id === job);
+}
+
+function findSkipped(kind: 'skipped tests' | 'skipped dives', all: readonly EndedChallenge[]): Gap[] {
+  const challenges = all.filter((each) => each.isSkipped);
+  return challenges.length > 0 ? [{ kind, challenges, of: all.length }] : [];
+}
+
+/** The approach that a candidate chose says more than that they didn't get to the end. */
+function findGapOfDive(challenge: EndedChallenge): Gap | [] {
+  const weak = challenge.dive?.comparison.find(({ unfit, isChosen }) => isChosen && unfit !== undefined);
+  if (weak) return { kind: 'weak approach', challenge, name: weak.name, unfit: weak.unfit! };
+  return challenge.standing === 'unsolved' && !challenge.isSkipped ? { kind: 'unsolved dive', challenge } : [];
 }

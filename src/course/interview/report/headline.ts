@@ -1,16 +1,8 @@
-/** The worst fact about a mock, in the one sentence that its review and the lists share. */
+/** A gap in one sentence. The worst one heads the review of a mock, and stands for it in every list. */
 import { counted } from '../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../shared/util/text.ts';
-import { splitSentences } from '../coverage.ts';
 import { findGaps, type Gap, type MockRecord, type PracticedStage } from './gaps.ts';
-import { outcomeOf } from './outcome.ts';
-
-export interface Headline {
-  /** The sentence has no period, because lists continue it with a date. */
-  readonly fact: string;
-  /** What the review adds below it. */
-  readonly details: string;
-}
+import { isRunTest, outcomeOf } from './outcome.ts';
 
 const STAGE_NAMES: Readonly<Record<PracticedStage, string>> = {
   requirements: 'requirements',
@@ -22,10 +14,10 @@ const STAGE_NAMES: Readonly<Record<PracticedStage, string>> = {
 const TESTS = { load: 'load test', incident: 'incident', race: 'race' } as const;
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-export function headlineOf(record: MockRecord): Headline {
+/** The first takeaway, or else what the design survived. It has no period, because lists continue it with a date. */
+export function headlineOf(record: MockRecord): string {
   const [worst] = findGaps(record);
-  const { fact, details } = worst ? stateGap(worst) : stateCoverage(record);
-  return { fact: capitalized(fact).replace(/\.$/u, ''), details };
+  return (worst ? stateGap(worst) : stateSurvival(record)).replace(/\.$/u, '');
 }
 
 /** The end of a sentence, such as "you skipped the estimates". */
@@ -33,73 +25,44 @@ export function describeSkipped(stages: readonly PracticedStage[]): string {
   return `you skipped ${listed(stages.map((stage) => `the ${STAGE_NAMES[stage]}`))}`;
 }
 
-function stateGap(gap: Gap): Headline {
-  const only = (fact: string): Headline => ({ fact, details: '' });
+export function stateGap(gap: Gap): string {
   switch (gap.kind) {
     case 'failed test':
-      return stateFailure(gap.challenge);
+      return gap.failure.harm;
+    case 'fixed test':
+      return `Fixed: ${gap.failure.harm}`;
     case 'flaw':
-      return { fact: gap.flaw.headline, details: gap.flaw.details };
+      return gap.flaw.headline;
     case 'skipped stages':
-      return only(describeSkipped(gap.stages));
+      return `${capitalized(describeSkipped(gap.stages))}.`;
     case 'skipped tests':
-      return only(`you skipped ${nameOrCount(gap, 'test')}`);
-    case 'unsolved dives':
-      return only(`you left ${nameOrCount(gap, 'deep dive')} unsolved`);
+      return `You skipped ${nameOrCount(gap, 'test')}.`;
+    case 'skipped dives':
+      return `You skipped ${nameOrCount(gap, 'deep dive')}.`;
+    case 'unsolved dive':
+      return `You left the deep dive “${gap.challenge.title}” unsolved.`;
     case 'weak approach':
-      return { fact: `you chose a weak approach: “${gap.name}”`, details: gap.unfit };
-    case 'missed point':
-      return only(`you missed a point: “${gap.row.strong.replace(/\.$/u, '')}”`);
+      return `Your approach to “${gap.challenge.title}” doesn't work.`;
     case 'unusual box':
-      return {
-        fact: `you chose ${gap.job.box} as the box that ${gap.job.does}, which is unusual`,
-        details: `It may work, so be ready to defend it. ${gap.job.followUp}`,
-      };
+      return `${gap.job.box} is an unusual choice for the box that ${gap.job.does}.`;
     case 'open job':
-      return only(`you didn't say which box ${gap.job.does}`);
+      return `You didn't say which box ${gap.job.does}.`;
     case 'wrong estimates':
-      return only(`${inWords(gap.count)} of your estimates ${gap.count === 1 ? 'was' : 'were'} wrong`);
+      return `${capitalized(inWords(gap.count))} of your estimates ${gap.count === 1 ? 'was' : 'were'} wrong.`;
     case 'few questions':
-      if (gap.of === 1) return only("you didn't ask the key question");
-      return only(`you asked ${gap.asked === 0 ? 'none' : `only ${gap.asked}`} of the ${gap.of} key questions`);
+      if (gap.of === 1) return "You didn't ask the key question.";
+      return `You asked ${gap.asked === 0 ? 'none' : `only ${gap.asked}`} of the ${gap.of} key questions.`;
   }
 }
 
-/**
- * A result gives its cause first, and its figures after that. An incident's begins one sentence earlier, with the fault.
- * A design that is far too large has served its users, so its size is the fact.
- */
-function stateFailure({ kind, title, fact, sizing, isGap }: MockRecord['challenges'][number]): Headline {
-  const isOversized = sizing?.verdict === 'oversized';
-  const sentences = splitSentences(isOversized ? sizing.fact : fact).map(({ text }) => text);
-  const length = kind === 'incident' && !isOversized && !isGap ? 2 : 1;
-  return {
-    fact: sentences.slice(0, length).join(' ') || `your design failed the test “${title}”`,
-    details: [`That was in “${title}”.`, ...sentences.slice(length, length + 1)].join(' '),
-  };
-}
-
-/** Without a gap, the headline says how far the mock has looked, because it can't vouch for the rest. */
-function stateCoverage({ challenges, walked }: MockRecord): Headline {
-  const tests = challenges.filter(({ kind }) => kind in TESTS);
-  const held = tests.filter((test) => outcomeOf(test) !== 'not tested');
-  const fixes = held.filter((test) => outcomeOf(test) === 'broke, then held').length;
-  const counts = [
-    [walked.jobs.length, 'job'] as const,
-    ...Object.entries(TESTS).map(([kind, noun]) => [held.filter((test) => test.kind === kind).length, noun] as const),
-  ];
-  const covered = counts.flatMap(([count, noun]) => (count > 0 ? countInWords(count, noun) : []));
-  if (covered.length === 0) return { fact: 'Nothing was tested', details: '' };
-  const titlesOf = (some: typeof tests): string => listed(some.map(({ title }) => `“${title}”`));
-  const unrun = tests.filter((test) => !held.includes(test));
-  const found = fixes === 0 ? 'no flaw found' : `after ${countInWords(fixes, 'fix', 'fixes')}, no flaw is left`;
-  return {
-    fact: `${found} in ${listed(covered)}${unrun.length > 0 ? `, but ${titlesOf(unrun)} didn't run` : ''}`,
-    details:
-      held.length > 0
-        ? `Your drawing passed ${titlesOf(held)}, and nothing else ran on it.`
-        : 'Nothing ran on your drawing.',
-  };
+/** Says how far the mock has looked, because it can't vouch for the rest. */
+export function stateSurvival({ challenges }: MockRecord): string {
+  const held = challenges.filter((each) => isRunTest(each) && ['held', 'broke, then held'].includes(outcomeOf(each)));
+  const counts = Object.entries(TESTS).flatMap(([kind, noun]) => {
+    const { length } = held.filter((test) => test.kind === kind);
+    return length > 0 ? counted(length, noun).replace(String(length), inWords(length)) : [];
+  });
+  return counts.length === 0 ? 'No test ran on your design.' : `Your design survived ${listed(counts)}.`;
 }
 
 function nameOrCount({ challenges, of }: Extract<Gap, { challenges: unknown }>, noun: string): string {
@@ -110,8 +73,4 @@ function nameOrCount({ challenges, of }: Extract<Gap, { challenges: unknown }>, 
 
 function inWords(count: number): string {
   return NUMBERS[count] ?? String(count);
-}
-
-function countInWords(count: number, one: string, many?: string): string {
-  return counted(count, one, many).replace(String(count), inWords(count));
 }

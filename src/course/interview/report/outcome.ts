@@ -9,6 +9,11 @@ export function isTest({ kind }: { readonly kind: string }): boolean {
   return kind !== 'dive';
 }
 
+/** Whether a challenge is a load, an incident or a race. Earlier versions also counted a check of the boxes as a test. */
+export function isRunTest({ kind }: { readonly kind: string }): boolean {
+  return kind !== 'dive' && kind !== 'boxes';
+}
+
 /** A standing also reflects hints and answers in words. The outcome reflects only the runs. */
 export function outcomeOf({ standing, breaks, mistake, inWords }: Ended): Outcome {
   switch (standing) {

@@ -21,15 +21,15 @@ const STAGE_LABELS: Readonly<Record<PracticedStage, string>> = {
 export function linkGapToPractice(gap: Gap, interview: Interview): PracticeLink | undefined {
   switch (gap.kind) {
     case 'failed test':
+    case 'fixed test':
     case 'weak approach':
+    case 'unsolved dive':
       return linkToChallenge(gap.challenge.id, interview);
     case 'skipped tests':
-    case 'unsolved dives':
+    case 'skipped dives':
       return linkToChallenge(gap.challenges[0]!.id, interview);
     case 'flaw':
       return linkToLesson(gap.topic, interview);
-    case 'missed point':
-      return linkToLesson(gap.row.topic, interview);
     case 'unusual box':
     case 'open job':
       return linkToLesson(gap.job.topic, interview);
@@ -67,7 +67,7 @@ function linkToLesson(
 }
 
 /** Where an open flaw leads: to its drill or flow question, or else to its lesson, if the pack has one. */
-export function linkToPractice(record: ChallengeRecord, interview: Interview): PracticeLink | undefined {
+function linkToPractice(record: ChallengeRecord, interview: Interview): PracticeLink | undefined {
   const practice = findDrillOrFlowQuestion(record, interview.set.designDrills, findRemedy(record, interview).practice);
   if (practice && 'drillId' in practice) {
     const { topicId, questionId, drillId, problem } = practice;

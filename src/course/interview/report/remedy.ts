@@ -1,4 +1,5 @@
 /** What a candidate should practice after a challenge: the mistake that they made, and not just its topic. */
+import type { DiveOutcome } from '../../../shared/contract/dives.ts';
 import { isRunChallenge, type Challenge, type Remedy } from '../../../design/checks/challenges/challenge.ts';
 import type { WrittenQuestion } from '../material.ts';
 import type { DesignDrill } from '../../pack/design-drills/drill.ts';
@@ -59,4 +60,24 @@ export function findDrillOrFlowQuestion(
 function particularRemedy({ isMiscalculated, unsafe }: ChallengeRecord, planned: Challenge): Remedy | undefined {
   if (planned.kind === 'race') return skipsCall(unsafe) ? planned.skippedCall : undefined;
   return isRunChallenge(planned) && isMiscalculated ? planned.sizing : undefined;
+}
+
+/**
+ * The fix for the first thing that went wrong in a deep dive: an approach that works, or the right decision with its
+ * question. After a sum, the approach's trade-off.
+ * @param sums the ids of the dive's follow-ups that ask for a number
+ */
+export function adviseOnDive(
+  { comparison, answers }: DiveOutcome,
+  sums: readonly string[],
+): { readonly question?: string; readonly fix: string } {
+  const fitting = comparison.find(({ unfit }) => unfit === undefined);
+  if (fitting && comparison.some(({ isChosen, unfit }) => isChosen && unfit !== undefined))
+    return { fix: `A better choice is “${fitting.name}”. ${fitting.when ?? ''}`.trim() };
+  const decisions = answers.filter(({ probe }) => !sums.includes(probe));
+  const answer =
+    decisions.find(({ result }) => result === 'missed') ?? decisions.find(({ result }) => result === 'hinted');
+  if (answer) return { question: answer.question, fix: answer.explanation };
+  const chosen = comparison.find(({ isChosen }) => isChosen) ?? fitting;
+  return { fix: chosen?.when ? `${chosen.name}: ${chosen.when}` : '' };
 }

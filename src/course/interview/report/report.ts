@@ -5,13 +5,12 @@ import { titleOf } from '../../practice/interview.ts';
 import type { Interview } from '../interview.ts';
 import { describeOpinion } from '../model-review.ts';
 import { listComparisons, listOtherPoints } from './comparison.ts';
-import { chooseOwnDrawing, chooseStrongDrawing } from './drawings.ts';
-import { findGaps, readRecord } from './gaps.ts';
-import { headlineOf } from './headline.ts';
-import { listOmissions } from './omissions.ts';
+import { describeCoverage } from './coverage.ts';
+import { chooseStrongDrawing } from './drawings.ts';
+import { readRecord } from './gaps.ts';
 import { isTest } from './outcome.ts';
-import { linkGapToPractice } from './practice.ts';
 import { describeDuration, listStageLines } from './stage-lines.ts';
+import { listTakeaways, MAX_TAKEAWAYS } from './takeaways.ts';
 import { reportTalks } from './talks.ts';
 import { reportTest } from './tests.ts';
 
@@ -20,28 +19,30 @@ import { reportTest } from './tests.ts';
  * earlier version.
  */
 export function reportOn(interview: Interview): Report | undefined {
-  const { scenario, challenges, answers, set, isGuided } = interview;
+  const { scenario, challenges, answers, set, stages, isGuided } = interview;
   const { review, decision } = interview.state;
   if (scenario.question.kind !== 'design' || decision) return undefined;
   const tests = challenges
     .filter(isTest)
-    .map((test) => reportTest(test, interview))
+    .map(reportTest)
     .toSorted((one, other) => OUTCOMES.indexOf(one.outcome) - OUTCOMES.indexOf(other.outcome));
-  const record = readRecord(interview.state);
-  const { fact, details } = headlineOf(record);
+  const takeaways = listTakeaways(interview).map(({ place: _, ...takeaway }) => takeaway);
   return {
     title: `${set.own ?? titleOf(scenario.question)}${isGuided ? ' (guided)' : ''}`,
     duration: describeDuration(interview),
-    summary: fact.endsWith('?”') ? fact : `${fact}.`,
-    details,
-    practice: findGaps(record).flatMap((gap) => linkGapToPractice(gap, interview) ?? [])[0],
+    takeaways: takeaways.slice(0, MAX_TAKEAWAYS),
+    otherTakeaways: takeaways.slice(MAX_TAKEAWAYS),
+    coverage: takeaways.every(({ tone }) => tone === 'fixed')
+      ? describeCoverage(readRecord(interview.state))
+      : undefined,
     stages: listStageLines(interview),
+    unasked: stages?.workOf('requirements') ? stages.forgotten.map(({ question }) => question) : [],
     tests,
     comparisons: listComparisons(interview),
     otherPoints: listOtherPoints(interview),
-    omissions: listOmissions(interview),
+    isDecidedByMarks: interview.isDecidedByMarks && set.own === undefined,
     drawings: [
-      ...(isBlank(chooseOwnDrawing(interview).text) ? [] : (['own'] as const)),
+      ...(isBlank(interview.design) ? [] : (['own'] as const)),
       ...(chooseStrongDrawing(interview) ? (['strong'] as const) : []),
     ],
     talks: reportTalks(interview),

@@ -1,46 +1,34 @@
-/** A line of facts for each stage of a mock. A stage is only green if code or a language model has checked it. */
-import type { CheckedEstimate } from '../../../shared/contract/questions.ts';
-import type { Outcome, StageLine } from '../../../shared/contract/report.ts';
+/** One fact for each stage of a mock. A stage is only green if code or a language model has checked it. */
+import type { StageLine } from '../../../shared/contract/report.ts';
 import { NOTE_STAGES, STAGE_TITLES, type Stage } from '../../../shared/contract/stages.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
-import { readDesign } from '../../../design/drawing/reading/read-design.ts';
-import type { ChallengeRecord } from '../challenges/record.ts';
 import type { Interview } from '../interview.ts';
 import { countKeyQuestions } from '../stages/forgotten.ts';
 import type { Stages } from '../stages/stages.ts';
-import { isSkipped, readRecord, type MockRecord } from './gaps.ts';
+import { isSkipped, readRecord } from './gaps.ts';
 import { isTest, outcomeOf } from './outcome.ts';
-import { labelOutcome } from './tests.ts';
 
 type Line = Omit<StageLine, 'name'>;
 
 const MINUTE = 60_000;
-const SKIPPED: Line = { tone: 'failed', facts: ['Skipped'] };
+const SKIPPED: Line = { tone: 'failed', fact: 'skipped' };
+const UNCHECKED: Line = { tone: 'unchecked', fact: 'not checked' };
 
-const TONES: Readonly<Record<Outcome, Line['tone']>> = {
-  'still breaks': 'failed',
-  'broke, then held': 'mixed',
-  held: 'good',
-  'not tested': 'unchecked',
-};
-
-/** Nobody has read an API, a data model or a wrap-up, so they only have a line if they were skipped. */
+/** Nobody has read an API, a data model or a wrap-up, so they are only named if they were skipped. */
 export function listStageLines(interview: Interview): StageLine[] {
-  const { stages, state, challenges } = interview;
+  const { stages, state, design } = interview;
   const record = readRecord(state);
-  const lineOf = (stage: Stage, describe?: (stages: Stages) => Line): StageLine[] => {
-    const line = stages?.workOf(stage) && (isSkipped(stage, record) ? SKIPPED : describe?.(stages));
-    return line ? [{ name: STAGE_TITLES[stage], ...line }] : [];
-  };
-  const dives = describeDives(interview);
+  const named = (name: string, line: Line | undefined): StageLine[] => (line ? [{ name, ...line }] : []);
+  const lineOf = (stage: Stage, describe?: (stages: Stages) => Line): StageLine[] =>
+    named(STAGE_TITLES[stage], stages?.workOf(stage) && (isSkipped(stage, record) ? SKIPPED : describe?.(stages)));
   return [
     ...lineOf('requirements', describeQuestions),
     ...lineOf('estimates', () => describeEstimates(interview)),
     ...NOTE_STAGES.flatMap((stage) => lineOf(stage)),
-    { name: 'Design', ...describeDesign(interview, record) },
-    ...challenges.filter(isTest).map(describeTest),
-    ...(dives ? [{ name: 'Deep dives', ...dives }] : []),
+    ...named('Design', isBlank(design) ? { tone: 'failed', fact: 'no drawing' } : undefined),
+    ...named('Tests', describeTests(interview)),
+    ...named('Deep dives', describeDives(interview)),
     ...lineOf('wrap-up'),
   ];
 }
@@ -55,71 +43,61 @@ export function describeDuration({ stages }: Interview): string | undefined {
 
 function describeQuestions(stages: Stages): Line {
   const { asked, of, areTooFew } = countKeyQuestions(stages);
-  if (of === 0) return { tone: 'unchecked', facts: ['Not checked'] };
+  if (of === 0) return UNCHECKED;
   const shortfall = asked === 0 ? 'failed' : 'mixed';
   const tone = areTooFew ? shortfall : 2 * asked >= of ? 'good' : 'unchecked';
-  return { tone, facts: [`${asked} of ${counted(of, 'key question')}`] };
+  return { tone, fact: `${asked} of ${counted(of, 'key question')}` };
 }
 
+/** An assumption is neither right nor wrong, so it isn't counted. */
 function describeEstimates({ answers, state: { review } }: Interview): Line {
   const { estimates, miscalculations } = answers.numbers(review?.estimates);
-  const count = (fits: (estimate: CheckedEstimate) => unknown): number => estimates.filter(fits).length;
-  const counts = {
-    right: count(({ right, isAssumed }) => right && !isAssumed),
-    wrong: count(({ right }) => right === false),
-    assumed: count(({ right, isAssumed }) => right && isAssumed),
-    missing: count(({ right }) => right === null),
-  };
-  const { right, wrong, missing } = counts;
-  const hasNumbers = missing < estimates.length;
-  const told = Object.entries(counts).flatMap(([name, number]) => (number > 0 ? `${number} ${name}` : []));
+  const judged = estimates.filter(({ right, isAssumed }) => !(right && isAssumed));
+  const count = (result: boolean | null): number => judged.filter(({ right }) => right === result).length;
+  const hasNumbers = count(null) < judged.length;
   const facts = [
-    ...(hasNumbers ? [told.join(', ')] : []),
+    ...(hasNumbers ? [`${count(true)} of ${judged.length} right`] : []),
     ...(miscalculations.length > 0 ? [counted(miscalculations.length, 'wrong formula')] : []),
+    ...(hasNumbers && answers.areSpoken ? ['as the model heard them'] : []),
   ];
-  if (facts.length === 0) return { tone: 'unchecked', facts: ['Not checked'] };
-  const flawless = right > 0 ? 'good' : 'unchecked';
-  return {
-    tone: wrong + missing + miscalculations.length === 0 ? flawless : wrong > right ? 'failed' : 'mixed',
-    facts,
-    ...(answers.areSpoken && hasNumbers && { source: 'As the model heard them' }),
-  };
+  if (facts.length === 0) return UNCHECKED;
+  const isFlawless = count(true) === judged.length && miscalculations.length === 0;
+  return { tone: isFlawless ? 'good' : count(false) > count(true) ? 'failed' : 'mixed', fact: facts.join(', ') };
 }
 
-/** The walk-through takes the candidate's word for each box, so it can find a flaw but earns no tick. */
-function describeDesign({ design }: Interview, { walked: { jobs, flaws } }: MockRecord): Line {
-  if (isBlank(design)) return { tone: 'failed', facts: ['No drawing'] };
-  const count = (standing: string): number => jobs.filter((job) => job.standing === standing).length;
+function describeTests({ challenges }: Interview): Line | undefined {
+  const tests = challenges.filter(isTest);
+  if (tests.length === 0) return undefined;
+  if (tests.every((test) => test.isSkipped)) return SKIPPED;
+  const count = (outcome: string): number => tests.filter((test) => outcomeOf(test) === outcome).length;
+  const [fixed, unrun] = [count('broke, then held'), count('not tested')];
+  if (unrun === tests.length) return { tone: 'unchecked', fact: 'none ran' };
+  const passed = count('held') + fixed;
   const facts = [
-    ...(flaws.length > 0 ? [counted(flaws.length, 'flaw')] : []),
-    ...(count('unusual') > 0 ? [counted(count('unusual'), 'unusual choice')] : []),
-    ...(count('open') > 0 ? [`${counted(count('open'), 'job')} left open`] : []),
+    `${passed} of ${tests.length} passed`,
+    ...(fixed > 0 ? [`${fixed} after a fix`] : []),
+    ...(unrun > 0 ? [`${unrun} didn't run`] : []),
   ];
-  if (facts.length > 0) return { tone: flaws.length > 0 ? 'failed' : 'mixed', facts };
-  if (jobs.length > 0) return { tone: 'unchecked', facts: [`${counted(jobs.length, 'job')}, by your word`] };
-  return { tone: 'unchecked', facts: [counted(readDesign(design).boxes.length, 'box', 'boxes')] };
-}
-
-function describeTest(test: ChallengeRecord): StageLine {
-  return { name: test.title, tone: test.isSkipped ? 'failed' : TONES[outcomeOf(test)], facts: [labelOutcome(test)] };
+  const tone = count('held') === tests.length ? 'good' : count('still breaks') > 0 ? 'failed' : 'mixed';
+  return { tone, fact: facts.join(', ') };
 }
 
 function describeDives({ challenges }: Interview): Line | undefined {
   const dives = challenges.filter((each) => !isTest(each));
   if (dives.length === 0) return undefined;
   if (dives.every((dive) => dive.isSkipped)) return SKIPPED;
-  const answers = dives.flatMap(({ dive }) => dive?.answers ?? []);
-  const unaided = answers.filter(({ result }) => result === 'unaided').length;
-  const unsolved = dives.filter(({ standing }) => standing === 'unsolved').length;
+  const count = (...standings: string[]): number => dives.filter(({ standing }) => standings.includes(standing)).length;
+  const [helped, unchecked] = [count('fixed when asked', 'fixed with a hint'), count('not checked')];
+  const solved = count('held') + helped;
   const markers = dives.map(({ dive }) => dive?.markedBy);
   const isSelfMarked = markers.includes('self');
   const facts = [
-    unsolved > 0 ? `${unsolved} of ${dives.length} unsolved` : `${unaided} of ${answers.length} right without help`,
+    `${solved} of ${dives.length} solved`,
+    ...(helped > 0 ? [`${helped} with help`] : []),
+    ...(unchecked > 0 ? [`${unchecked} not checked`] : []),
+    ...(isSelfMarked ? ['by your marks'] : markers.includes('model') ? ["by the model's marks"] : []),
   ];
-  const source = isSelfMarked ? 'Marked by you' : markers.includes('model') ? 'Marked by the model' : undefined;
-  if (unsolved === dives.length || 2 * unaided < answers.length) return { tone: 'failed', facts, source };
-  if (dives.some(({ standing }) => standing !== 'held' && standing !== 'not checked'))
-    return { tone: 'mixed', facts, source };
-  const isChecked = !isSelfMarked && dives.every(({ standing }) => standing === 'held');
-  return { tone: isChecked ? 'good' : 'unchecked', facts, source };
+  const flawless = isSelfMarked || unchecked > 0 ? 'unchecked' : 'good';
+  const tone = count('unsolved') === dives.length ? 'failed' : count('unsolved') + helped > 0 ? 'mixed' : flawless;
+  return { tone, fact: facts.join(', ') };
 }

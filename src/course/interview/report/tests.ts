@@ -2,10 +2,7 @@
 import { passes } from '../../../shared/contract/flow-report.ts';
 import type { Outcome, ReportedTest } from '../../../shared/contract/report.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
-import type { Interview } from '../interview.ts';
 import { outcomeOf } from './outcome.ts';
-import { findRemedy, linkToPractice } from './practice.ts';
-import { subjectOf } from './remedy.ts';
 
 const LABELS: Readonly<Record<Outcome, string>> = {
   'still breaks': 'Still breaks',
@@ -14,27 +11,25 @@ const LABELS: Readonly<Record<Outcome, string>> = {
   'not tested': 'Not tested',
 };
 
-export function reportTest(record: ChallengeRecord, interview: Interview): ReportedTest {
-  const { id, title, basis = [], run, flow } = record;
+export function reportTest(record: ChallengeRecord): ReportedTest {
+  const { id, title, basis = [] } = record;
   const outcome = outcomeOf(record);
-  const isOpen = outcome === 'still breaks';
-  const fix = isOpen ? findRemedy(record, interview).fix : undefined;
   return {
     id,
     title,
     outcome,
     label: labelOutcome(record),
-    flaw: isOpen ? nameFlaw(record, interview) : undefined,
-    paragraphs: [
-      ...describeRuns(record),
-      describeCoverage(record),
-      describeChoices(record),
-      fix && `One way to pass this test: ${fix}`,
-    ].filter((paragraph): paragraph is string => Boolean(paragraph)),
+    paragraphs: [...describeRuns(record), describeCoverage(record), describeChoices(record)].filter(
+      (paragraph): paragraph is string => Boolean(paragraph),
+    ),
     assumptions: basis,
-    hasRun: run !== undefined || (flow?.report.failure ?? flow?.report.example) !== undefined,
-    practice: isOpen ? linkToPractice(record, interview) : undefined,
+    hasRun: hasRun(record),
   };
+}
+
+/** Whether a challenge's last run can be watched. */
+export function hasRun({ run, flow }: ChallengeRecord): boolean {
+  return run !== undefined || (flow?.report.failure ?? flow?.report.example) !== undefined;
 }
 
 export function labelOutcome(record: ChallengeRecord): string {
@@ -45,21 +40,10 @@ export function labelOutcome(record: ChallengeRecord): string {
   return record.sizing?.verdict === 'oversized' ? 'Far too large' : LABELS[outcome];
 }
 
-/** A race is named for its counterexample, because its scenario's own problem may not be the one that broke it. */
-function nameFlaw(record: ChallengeRecord, { set }: Interview): string {
-  const diagnosed = record.flow?.report.failure?.diagnosis?.name;
-  if (diagnosed !== undefined) return diagnosed;
-  if (record.isGap) return 'gap in the design';
-  if (record.kind === 'race') return 'unsafe flow';
-  // The flaw has the same name as the drill that the review links to.
-  const drill = set.designDrills.find(({ challengeId }) => challengeId === record.id);
-  return subjectOf({ ...record, subject: drill?.problem ?? record.subject }).toLowerCase();
-}
-
 function describeRuns(record: ChallengeRecord): string[] {
   const { fact, mistake, laterMistakes = [], cause, arithmetic, sizing, flow, isHinted, inWords } = record;
   const outcome = outcomeOf(record);
-  if (outcome === 'not tested' && inWords) return ["We can't run the approach that you chose."];
+  if (outcome === 'not tested' && inWords) return ['You answered in words, so nothing was run.'];
   const last = join(flow?.report.failure?.diagnosis?.cause, fact, sizing?.fact);
   const earlier = [mistake ?? [], laterMistakes].flat().filter((each) => !last.includes(each));
   const calculation = arithmetic !== undefined && !join(last, ...earlier).includes(arithmetic) ? arithmetic : undefined;
@@ -82,9 +66,7 @@ function describeCoverage({ flow }: ChallengeRecord): string | undefined {
 /** A run takes an option on trust, so its result is about that option as much as about the drawing. */
 function describeChoices({ choices, reported, standing }: ChallengeRecord): string | undefined {
   const picked = choices ?? (standing === 'held' ? reported : undefined);
-  return (
-    picked && `The run used what you picked from a list, and didn't check your drawing for it: ${picked.join(' ')}`
-  );
+  return picked && `The run took your word for this: ${picked.join(' ')}`;
 }
 
 function join(...sentences: readonly (string | undefined)[]): string {

@@ -31,7 +31,7 @@ const AREAS: Readonly<Record<Stage, readonly ReviewArea[]>> = {
   'wrap-up': [],
 };
 
-export function feedbackOnStage(stage: Stage, stages: Stages): Omit<StageFeedback, 'comparisons'> {
+export function feedbackOnStage(stage: Stage, stages: Stages): Omit<StageFeedback, 'rows'> {
   const { question, format } = stages;
   // In a whole round, the challenges test the drawing.
   const isDesignAlone = stage === 'design' && isOneStageMock(format);

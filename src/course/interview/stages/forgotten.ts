@@ -1,21 +1,22 @@
 /** Which clarifying questions a candidate forgot. The review and the record of mistakes have to agree on that. */
 import type { Fact } from '../../pack/model.ts';
-import { findAnsweringFacts } from './clarify.ts';
+import { findAnsweringFacts, findFactsInParts } from './clarify.ts';
 
 interface Asked {
+  readonly question?: string | undefined;
   readonly facts: readonly string[];
   readonly offered?: readonly string[] | undefined;
 }
 
 /**
- * The essential facts that weren't given, except those that a question may have meant.
+ * The essential facts that weren't given, except those that a question, or a part of one, may have meant.
  * @param summary the candidate's summary of the requirements. A candidate who has stated something there hasn't
  * forgotten it.
  */
 export function forgottenFacts(facts: readonly Fact[], asked: readonly Asked[], summary = ''): Fact[] {
   const stated = summary.split(/[.;,]\s|\n/u).flatMap((clause) => findAnsweringFacts(clause, facts));
-  const mayMean = ({ facts: given, offered = [] }: Asked, { id, question }: Fact): boolean =>
-    given.includes(id) || offered.includes(question);
+  const mayMean = ({ question = '', facts: given, offered = [] }: Asked, fact: Fact): boolean =>
+    given.includes(fact.id) || offered.includes(fact.question) || findFactsInParts(question, facts).includes(fact);
   return facts.filter((fact) => fact.essential && !stated.includes(fact) && !asked.some((each) => mayMean(each, fact)));
 }
 

@@ -11,8 +11,6 @@ const TESTS = {
   race: 'search your steps for races',
 } as const;
 
-const NOTHING_ELSE = 'Nothing else runs, so every other failure stays untested.';
-
 /**
  * Says what will be done with the drawing. The list is empty unless the candidate is drawing, or answering a change.
  */
@@ -39,13 +37,9 @@ function tellChallenges(planned: readonly Planned[], isRetake: boolean): string[
   const dives = has('dive') ? ' The rest is discussion.' : '';
   const runs = planned.flatMap((each) => (each.kind !== 'dive' && each.run) || []);
   const costsMoney = runs.some(({ boxes }) => boxes.some(({ utilization }) => utilization?.atLeast !== undefined));
-  const terms = [
-    `Each run names its operations, goals and numbers${isRetake ? ", which can differ from the scenario's in a retake" : ''}.`,
-    ...(costsMoney ? ['Servers cost money, so too many can fail as well as too few.'] : []),
-  ];
   return [
     `You'll walk us through your design. Then we'll ${listed(tests)}.${dives}`,
-    runs.length === 0 ? 'No traffic runs on your drawing.' : terms.join(' '),
-    NOTHING_ELSE,
+    ...(isRetake && runs.length > 0 ? ["In a retake, a run's numbers can differ from the scenario's."] : []),
+    ...(costsMoney ? ['Servers cost money, so too many can fail as well as too few.'] : []),
   ];
 }

@@ -20,7 +20,7 @@ import { forgottenFacts } from './forgotten.ts';
 import { timetableOf } from './timetable.ts';
 
 const UNCLEAR = "I'm not sure what you mean.";
-const NO_FACT = 'I have no answer to that. Rephrase it, or state an assumption.';
+const NO_FACT = "That's up to you, unless I misunderstood. State an assumption, or ask it another way.";
 const NO_FACT_SHEET = 'Your call: state an assumption.';
 
 export const SavedStages = v.object({

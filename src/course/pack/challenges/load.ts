@@ -1,6 +1,7 @@
 /** Loads the challenges of a design question, and checks the names and numbers in them. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import {
+  GOAL_KINDS,
   isRunChallenge,
   variantsOf,
   type Challenge,
@@ -18,6 +19,7 @@ interface Scenario {
   readonly deepDives?: readonly DeepDiveUse[] | undefined;
   readonly estimates?: readonly { readonly id: string }[];
   readonly conditions?: { readonly flow?: unknown };
+  readonly rubric?: readonly string[];
 }
 
 type Problem = readonly [message: string, remedy: string];
@@ -56,11 +58,13 @@ export async function loadChallenges(
 
 function findChallengeProblem(
   challenge: Challenge,
-  { conditions, deepDives = [], estimates = [] }: Scenario,
+  { conditions, deepDives = [], estimates = [], rubric = [] }: Scenario,
 ): Problem | undefined {
   const unknown = divesNamedBy(challenge).find((id) => !deepDives.some(({ dive }) => dive === id));
   if (unknown !== undefined)
     return [`The scenario has no deep dive "${unknown}".`, 'Add it to deep-dives.yaml, or correct the id.'];
+  const point = challenge.kind === 'dive' ? undefined : challenge.points?.find((each) => each > rubric.length);
+  if (point !== undefined) return [`The rubric has no point ${point}.`, 'Correct "points", which count from 1.'];
   if (challenge.kind === 'race')
     return conditions?.flow ? undefined : ['A race needs a flow.', 'Add "flow" to the conditions in question.yaml.'];
   if (!isRunChallenge(challenge)) return undefined;
@@ -84,6 +88,7 @@ export function problemOfRun(challenge: RunChallenge): Problem | undefined {
   try {
     return (
       problemWithNames(challenge) ??
+      problemWithHarms(challenge) ??
       evaluateAllNumbers(challenge)
         .map((numbers) => problemWithNumbers(challenge, numbers))
         .find(Boolean)
@@ -115,6 +120,18 @@ function problemWithNames({ kind, boxes, choices, traffic, incident, spike }: Ru
   if (traffic.every(({ goals }) => !Object.values(goals).some(Boolean)))
     return ['Nothing can fail.', 'Give an operation "goals".'];
   return undefined;
+}
+
+function problemWithHarms({ harms = {}, traffic }: RunChallenge): Problem | undefined {
+  const problems = Object.entries(harms).flatMap(([operation, words]): Problem[] => {
+    const { goals } = traffic.find(({ name }) => name === operation) ?? {};
+    if (!goals) return [[`There is no operation "${operation}".`, 'Correct its name in "harms".']];
+    const stray = GOAL_KINDS.find((kind) => words[kind] && goals[kind] === undefined);
+    return stray
+      ? [[`"${operation}" has no goal "${stray}".`, 'Add it to its "goals", or remove it from "harms".']]
+      : [];
+  });
+  return problems[0];
 }
 
 /**

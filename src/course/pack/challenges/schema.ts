@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { MECHANISM_IDS } from '../../../shared/contract/challenge.ts';
 import { ROLES } from '../../../shared/contract/conditions.ts';
 import { TECHNIQUES } from '../../../shared/contract/flow.ts';
-import { OPTION_SETTINGS } from '../../../design/checks/challenges/challenge.ts';
+import { GOAL_KINDS, OPTION_SETTINGS } from '../../../design/checks/challenges/challenge.ts';
 import { list, slug, text, wholeNumber } from '../schema/parts.ts';
 
 function optional<Schema extends v.GenericSchema>(schema: Schema, description: string) {
@@ -236,9 +236,27 @@ function settles<Rule extends v.GenericSchema>(Rule: Rule) {
   return optional(v.record(v.string(), Settlement), 'By a deep dive whose open question this asks too: how it opens.');
 }
 
+const Harm = v.strictObject({
+  name: text('Names the measured value in the table of goals, such as "Checkouts that succeed".', 50),
+  harm: text('What users suffer, in a sentence that is true however narrowly the goal is missed.', 150),
+});
+
+const harms = optional(
+  v.record(v.string(), v.strictObject(v.entriesFromList(GOAL_KINDS, v.exactOptional(Harm)))),
+  'By operation and goal: its words in a verdict. Needs "engine": "^0.1.20".',
+);
+
 const coaching = {
+  points: v.exactOptional(
+    list(
+      wholeNumber(1, 15, 'A point of the rubric, counted from 1.'),
+      'The points that its result settles, so that the review doesn\'t ask about them. Needs "engine": "^0.1.20".',
+      1,
+      15,
+    ),
+  ),
   hint: text('Points toward the fix.', 400),
-  fix: v.exactOptional(text('The fix in a sentence or two, for the page "Before the Interview".', 400)),
+  fix: v.exactOptional(text('The fix in a sentence or two, for the review and the page "Before the Interview".', 400)),
   cost: text('The model answer to "What does the fix cost?"', 600),
 };
 
@@ -265,6 +283,7 @@ export const Run = v.strictObject({
   kind: kind('load', 'incident'),
   ...heading,
   ...coaching,
+  harms,
   settles: settles(RunRule),
   replaces,
   optional: v.exactOptional(

@@ -7,7 +7,8 @@ import type { Binding } from './binding.ts';
 import { ceilingOf, heatOf, isCalculable } from './calculated.ts';
 import type { Target } from './challenge.ts';
 import { arrivalsOf, demandAt } from './demand.ts';
-import { leastRateOf, limitOn, tellDeadline } from './goals.ts';
+import { tellDeadline } from './goal-words.ts';
+import { leastRateOf, limitOn } from './goals.ts';
 
 /** A sentence for each number that was off. */
 export function tellArithmetic(binding: Binding): readonly string[] {

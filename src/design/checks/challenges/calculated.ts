@@ -7,6 +7,7 @@ import { MECHANISMS } from '../mechanisms.ts';
 import { drawnConcurrency, type Binding } from './binding.ts';
 import type { Target, Traffic } from './challenge.ts';
 import { cachesOn, demandAt } from './demand.ts';
+import { describeGoal } from './goal-words.ts';
 import { limitOn, type Cause, type Measurement } from './goals.ts';
 import { isServerless } from './roles.ts';
 import { chainTo, type Route, type Stop } from './routes.ts';
@@ -208,10 +209,12 @@ function measureFreshness(binding: Binding): readonly Measurement[] {
     const sentence =
       age === 0
         ? `A change showed in “${name}” at once.`
-        : `With ${delays}, a change could take ${duration(age * SECOND)} to show in “${name}” (goal: within ${duration(allowed * SECOND)}).`;
+        : `With ${delays}, a change could take ${duration(age * SECOND)} to show in “${name}”.`;
     const [isMet, text] = [age <= allowed, age === 0 ? 'never stale' : `up to ${duration(age * SECOND)} stale`];
     const blame = { boxes, label: 'TTL too long' };
-    return { isMet, sentence, readings: [{ kind: 'fresh', subject: name, text, isMet, blame }] };
+    const { id, harm } = describeGoal(binding, route.traffic, 'fresh');
+    const cells = [{ id, value: age === 0 ? 'at once' : duration(age * SECOND) }];
+    return { isMet, sentence, readings: [{ kind: 'fresh', subject: name, text, isMet, blame, cells, harm }] };
   });
 }
 

@@ -93,8 +93,8 @@ function bottleneckOf(binding: Binding, gauges: Gauges, boxes: readonly Componen
   // A box that has slowed down no longer has its stated rate.
   const isSlowed = box === binding.struck && binding.challenge.incident!.fault === 'slow';
   const hasRate = isKey || (!isSlowed && ceilingOf(binding, box) < Infinity);
-  const limit = hasRate ? `the limit of ${most} ${unit}` : 'full capacity';
-  const sentence = `${subject} ran at ${limit}${end < seconds.length ? ` until ${end} s` : ''}.`;
+  const limit = hasRate ? `could take only ${most} ${unit}` : 'ran at full capacity';
+  const sentence = `${subject} ${limit}, so work piled up${end < seconds.length ? ` until ${end} s` : ''}.`;
   return [{ box, sentence, hasBacklog: true }];
 }
 
@@ -150,11 +150,12 @@ function timeoutsOn(binding: Binding, slow: readonly Route[], starved: readonly 
   const { box, value } = use;
   const waits = ({ traffic, stops }: Route): boolean =>
     stops.some((stop) => stop.box === box && !stop.buffer) && value >= (numbers.of(traffic.goals.p99!) * SECOND) / 2;
-  if (slow.some(waits)) return [{ box, sentence: `Requests waited for the whole timeout of ${duration(value)}.` }];
-  const cutsOff = boxesOn(binding, starved).includes(box);
-  return cutsOff
-    ? [{ box, sentence: `The timeout of ${duration(value)} cut the calls off before they could finish.` }]
-    : [];
+  if (slow.some(waits))
+    return [{ box, sentence: `Each call to ${box.name} waited for your whole timeout of ${duration(value)}.` }];
+  if (!boxesOn(binding, starved).includes(box)) return [];
+  const isSlow = binding.challenge.incident!.fault === 'slow';
+  const trouble = isSlow ? `Calls to ${box.name} took` : `${box.name} didn’t answer for`;
+  return [{ box, sentence: `${trouble} ${duration(incidentTime * SECOND)}, and your timeout is ${duration(value)}.` }];
 }
 
 /** @param isSlow whether the operation has missed its throughput, and not only its error goal */

@@ -14,6 +14,8 @@ interface Heading {
 }
 
 interface Coaching {
+  /** The points of the scenario's rubric that its result settles, counted from 1. */
+  readonly points?: readonly number[];
   readonly hint: string;
   /** The fix itself, which the candidate sees only after the interview. */
   readonly fix?: string;
@@ -130,6 +132,8 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly choices: readonly Choice[];
   /** The operations with their loads, the most urgent first. */
   readonly traffic: readonly Traffic[];
+  /** The author's words for the goals, by operation. */
+  readonly harms?: Readonly<Record<string, Readonly<Partial<Record<GoalKind, GoalWords>>>>>;
   readonly incident?: Incident;
   readonly spike?: Spike;
   /** Why a mechanism is capped or left out. */
@@ -278,6 +282,25 @@ export interface Goals {
   readonly slack?: number;
   readonly fresh?: Amount;
   readonly kept?: boolean;
+}
+
+/** The goals that an operation can have, in the order of the table. */
+export const GOAL_KINDS = [
+  'kept',
+  'errors',
+  'p99',
+  'done',
+  'rate',
+  'total',
+  'fresh',
+] as const satisfies (keyof Goals)[];
+export type GoalKind = (typeof GOAL_KINDS)[number];
+
+export interface GoalWords {
+  /** The name of what is measured, such as "Checkouts that succeed". */
+  readonly name: string;
+  /** What users suffer if the goal is missed, however narrowly. */
+  readonly harm: string;
 }
 
 export interface Incident {

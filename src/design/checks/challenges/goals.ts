@@ -10,12 +10,13 @@ import { about, duration, requestRate } from '../../report/words.ts';
 import { growthOf } from '../../report/backlog.ts';
 import { judge, type ServiceLevel } from '../../run/goals.ts';
 import type { Binding } from './binding.ts';
-import type { Traffic } from './challenge.ts';
+import type { GoalKind, Traffic } from './challenge.ts';
 import { arrivalsOf } from './demand.ts';
+import { describeGoal, tellDeadline, tellSuccess } from './goal-words.ts';
 import type { Numbers } from './numbers.ts';
 import type { Route } from './routes.ts';
 import { levelOf } from './sampling.ts';
-import { ONSET, spanOf, steadyFrom } from './timeline.ts';
+import { spanOf, steadyFrom } from './timeline.ts';
 
 /** How one goal stands, for the playback. */
 export interface Reading extends GoalReading {
@@ -24,6 +25,10 @@ export interface Reading extends GoalReading {
   readonly blame?: { readonly boxes: readonly Component[]; readonly label: string };
   /** The measured value, by which two runs can be compared. */
   readonly figure?: Figure;
+  /** Its values in the table of goals, by the ids of their rows. */
+  readonly cells?: readonly { readonly id: string; readonly value: string }[];
+  /** What users suffer if it's missed. Without it, the measurement's own sentence says that. */
+  readonly harm?: string;
 }
 
 /** A sentence of the result, with the goals that it is about. */
@@ -45,7 +50,8 @@ export interface Cause {
   readonly hasBacklog?: boolean;
 }
 
-const DEADLINE_UNITS = Object.entries({ days: 86_400, hours: 3_600, minutes: 60 });
+/** Boxes without a stated limit take no time, so a time below this share of its goal would flatter the design. */
+const FAR_BELOW = 0.1;
 
 /** A value that isn't rounded onto the bound that it is compared with. */
 export function tellBeside(value: number, bound: number, tell: (value: number) => string): string {
@@ -111,56 +117,38 @@ function tellGoal(goal: Level): string {
   }
 }
 
-/**
- * What was measured, for the result and for the playback. Boxes without a stated limit take no time, so a time that
- * meets its goal would flatter the design, and isn't told.
- * @param window the seconds that count, as the end of a clause
- */
-function tellValue(goal: Level, { value, isMet, isGrowing }: Judgment, window: string): [clause: string, text: string] {
-  if (goal.kind === 'throughput') {
-    const rate = tellBeside(value, goal.atLeast, requestRate);
-    return [
-      value > 0 ? `throughput averaged ${isMet ? '' : 'only '}${rate}${window}` : `no request completed${window}`,
-      `${rate} completed`,
-    ];
-  }
-  if (goal.kind === 'errors') {
-    const share = tellBeside(value, goal.below, percent);
-    return [
-      value > 0 ? `${share} of requests failed or timed out${window}` : `no request failed${window}`,
-      `${share} errors`,
-    ];
-  }
-  if (value === Infinity) return ['no request succeeded', 'no answers'];
+/** What was measured, for the playback. A time that meets its goal isn't told. */
+function tellReading(goal: Level, { value, isMet, isGrowing }: Judgment): string {
+  if (goal.kind === 'throughput') return `${tellBeside(value, goal.atLeast, requestRate)} completed`;
+  if (goal.kind === 'errors') return `${tellBeside(value, goal.below, percent)} errors`;
+  if (value === Infinity) return 'no answers';
+  if (isMet) return tellGoal(goal);
   const time = tellBeside(value, goal.below, duration);
-  if (goal.kind === 'latency')
-    return isMet ? [`p99 was below ${duration(goal.below)}`, tellGoal(goal)] : [`p99 was ${time}`, `p99 ${time}`];
-  if (isGrowing)
-    return [
-      `the backlog kept growing, and was ${time} behind at the end, so later work misses the deadline`,
-      `${time} behind and growing`,
-    ];
-  return isMet
-    ? [`work was ${tellGoal(goal)}`, tellGoal(goal)]
-    : [`work was still pending after ${time}`, `pending after ${time}`];
+  if (goal.kind === 'latency') return `p99 ${time}`;
+  return isGrowing ? `${time} behind and growing` : `pending after ${time}`;
 }
 
-/** A missed goal after the value that missed it, which has named the metric already. */
-function tellBound(goal: Level): string {
-  if (goal.kind === 'errors') return `below ${percent(goal.below)}`;
-  if (goal.kind === 'latency') return `below ${duration(goal.below)}`;
-  if (goal.kind === 'done' || goal.total) return tellGoal(goal);
-  return `${goal.slack ? 'about' : 'at least'} ${requestRate(goal.atLeast)}`;
+/** What was measured, for the table. Work that misses its deadline may still be pending when the run ends. */
+function tellCell(goal: Level, { value, isMet, isGrowing }: Judgment): string {
+  if (goal.kind === 'errors') return tellBeside(1 - value, 1 - goal.below, (share) => tellSuccess(1 - share));
+  if (goal.kind === 'throughput') {
+    if (!goal.total) return tellBeside(value, goal.atLeast, (rate) => `${about(rate, 3)}/s`);
+    return value > 0 ? tellBeside(goal.total.of / value, goal.total.within, tellDeadline) : 'never';
+  }
+  if (value === Infinity) return 'no answer';
+  if (isGrowing) return `${duration(value)} and growing`;
+  if (value < FAR_BELOW * goal.below) return `under ${duration(FAR_BELOW * goal.below)}`;
+  return `${tellBeside(value, goal.below, duration)}${goal.kind === 'done' && !isMet ? ' or more' : ''}`;
+}
+
+function kindOfGoal(goal: Level): GoalKind {
+  if (goal.kind === 'throughput') return goal.total ? 'total' : 'rate';
+  return goal.kind === 'latency' ? 'p99' : goal.kind;
 }
 
 function toFigure({ kind }: Level, { name }: Traffic, { value }: Judgment): Figure {
   const tell = { errors: percent, latency: duration, throughput: requestRate, done: duration }[kind];
   return { name: `the ${NAMES[kind]} of “${name}”`, value: tell(value) };
-}
-
-export function tellDeadline(seconds: number): string {
-  const [unit, length] = DEADLINE_UNITS.find(([, each]) => seconds >= 2 * each) ?? ['seconds', 1];
-  return `${about(seconds / length)} ${unit}`;
 }
 
 /** An operation's goals in words. Empty for one that only adds load. */
@@ -176,7 +164,7 @@ export function tellGoals(traffic: Traffic, numbers: Numbers): readonly string[]
 }
 
 /**
- * Measures an operation's goals, and names all that it missed, or else all.
+ * Measures an operation's goals. Its sentence has the table's rows for those that it missed, or else for all.
  * @param until the second up to which the run is measured
  */
 export function measure(binding: Binding, route: Route, trial: Trial, until: number): Measurement[] {
@@ -188,26 +176,25 @@ export function measure(binding: Binding, route: Route, trial: Trial, until: num
     const isWaiting = until < trial.now && experienceOf(trial.users(counted), kindOf(traffic, trial)).requests === 0;
     const heading = { kind: goal.kind, subject: traffic.name };
     const pending = `${NAMES[goal.kind]} ${until <= since ? `counts from ${since} s` : 'not known yet'}`;
-    if (isWaiting && goal.kind !== 'done') return { ...heading, clause: '', text: pending, isMet: null };
+    if (isWaiting && goal.kind !== 'done') return { ...heading, row: '', text: pending, isMet: null };
     const judgment =
       goal.kind === 'done'
         ? judgeDelay(goal, binding, route, trial, until)
         : judgeLevel(goal, binding, route, trial, counted);
-    // If nothing has failed since the fault began, the seconds add nothing.
-    const isFlawless = goal.kind === 'errors' && judgment.value === 0 && since <= ONSET;
-    const window = binding.challenge.incident && !isFlawless ? ` from ${since} s to ${end} s` : '';
-    const [seen, text] = tellValue(goal, judgment, window);
+    const { id, name, harm, wanted } = describeGoal(binding, traffic, kindOfGoal(goal));
+    const value = tellCell(goal, judgment);
     return {
       ...heading,
-      clause: judgment.isMet ? seen : `${seen} (goal: ${(judgment.value < Infinity ? tellBound : tellGoal)(goal)})`,
-      text,
+      row: `${name}: ${value} (goal: ${wanted}).`,
+      text: tellReading(goal, judgment),
+      cells: [{ id, value }],
+      harm,
       ...(judgment.value < Infinity && { figure: toFigure(goal, traffic, judgment) }),
       isMet: judgment.isMet,
     };
   });
   const misses = levels.filter(({ isMet }) => !isMet);
-  const seen = listed((misses.length > 0 ? misses : levels).map(({ clause }) => clause));
-  const sentence = `For “${traffic.name}”, ${seen}.`;
+  const sentence = (misses.length > 0 ? misses : levels).map(({ row }) => row).join(' ');
   return levels.length === 0 ? [] : [{ isMet: misses.length === 0, sentence, readings: levels }];
 }
 

@@ -17,22 +17,14 @@ import type { Route } from './routes.ts';
  * still open.
  */
 export function describeLimits(binding: Binding): readonly Limit[] {
-  const { challenge, numbers, routes, targets } = binding;
+  const { challenge, routes, targets } = binding;
   const first = challenge.boxes.filter(({ id }, index) =>
     challenge.boxes.slice(0, index).every((other) => !targets.has(id) || targets.get(other.id) !== targets.get(id)),
   );
-  const { threads } = challenge;
   const rows = [
     ...first.flatMap((target) => describeCapacities(target, binding)),
     ...routes.flatMap((route) => hitRateOf(route, binding)),
-    ...(threads === undefined
-      ? []
-      : [
-          {
-            subject: 'Each service that users wait for',
-            value: `${formatNumber(numbers.of(threads))} threads in total`,
-          },
-        ]),
+    ...describeThreads(binding),
   ].filter(({ value }) => value !== '');
   return [...rows, { subject: rows.length > 0 ? 'Other boxes' : 'All boxes', value: 'about 1 ms, no limit' }];
 }
@@ -60,6 +52,18 @@ export function tellGivenAt(binding: Binding, box: Component): string {
     hasFixedFailover && `a failover takes ${duration(binding.incidentTime * SECOND)}`,
   ].filter(Boolean);
   return `Given: ${facts.join('; ') || 'enough capacity for any load'}.`;
+}
+
+/** Until the paths are known, the row is about any service. */
+function describeThreads(binding: Binding): Limit[] {
+  const { challenge, numbers, routes, boxes } = binding;
+  if (challenge.threads === undefined) return [];
+  const names = boxes.filter((box) => binding.threadsAt(box) !== undefined).map(({ name }) => name);
+  const subjects = routes.length === 0 ? ['Each service'] : names;
+  return subjects.map((subject) => ({
+    subject,
+    value: `${formatNumber(numbers.of(challenge.threads!))} threads in total`,
+  }));
 }
 
 function describeCapacities(target: Target, binding: Binding): readonly Limit[] {

@@ -16,6 +16,7 @@ import {
 import { findCauses, findCulprit, isSaturated } from './causes.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { Gauges } from './gauges.ts';
+import { describeGoal } from './goal-words.ts';
 import { limitOn, measure, type Measurement, type Reading } from './goals.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import { applyBackpressure } from './picture/backpressure.ts';
@@ -31,6 +32,8 @@ import { findUntested, tellUntested } from './untested.ts';
 import { measureUtilization } from './utilization.ts';
 import { explainFailure, explainLostWrite } from './verdict/failure.ts';
 import { explainSuccess } from './verdict/success.ts';
+import { measureGoals } from './verdict/table.ts';
+import { findWaste, findWorstHarm, listOwnSentences } from './verdict/worst-harm.ts';
 
 /** Simulated requests in a run. Each stands for as many real ones as that takes. */
 const REQUESTS = 12_000;
@@ -61,7 +64,8 @@ function calculatedMisses(binding: Binding): readonly string[] {
 }
 
 function withoutRun(outcome: ChallengeResult['outcome'], fact: string): ChallengeResult {
-  return { outcome, fact, notes: [], costs: [] };
+  const failure = outcome === 'broke' && { failure: { kind: 'outage', harm: fact, cause: '' } as const };
+  return { outcome, fact, ...failure, notes: [], costs: [] };
 }
 
 function run(binding: Binding): ChallengeResult {
@@ -109,9 +113,13 @@ function run(binding: Binding): ChallengeResult {
       : [];
   });
   const sizing = held ? judgeSizing(binding) : undefined;
+  const failure = held ? findWaste(binding, sizing) : findWorstHarm(measured, misses, reasons, culprit);
   return {
-    outcome: sizing?.verdict === 'oversized' ? 'oversized' : held ? 'held' : 'broke',
+    outcome: !held ? 'broke' : failure ? 'oversized' : 'held',
     fact,
+    ...(failure && { failure }),
+    measured: measureGoals(measured, held),
+    reasons: [...reasons, ...listOwnSentences(held ? measurements : misses)],
     ...(culprit && { culprit: culprit.id }),
     ...(sizing && { sizing }),
     notes: [
@@ -184,7 +192,11 @@ function trackWrites(binding: Binding): (until: number) => readonly Measurement[
   const told = (isMet: boolean, sentence: string, text: string): readonly Measurement[] => {
     const subject = listed(kept.map(({ traffic }) => traffic.name));
     const blame = { boxes: struck ? [struck] : [], label: text };
-    return [{ isMet, sentence, readings: [{ kind: 'kept', subject, text, isMet, blame }] }];
+    const goals = kept.map(({ traffic }) => describeGoal(binding, traffic, 'kept'));
+    const cells = goals.map(({ id }) => ({ id, value: isMet ? 'none' : 'some' }));
+    return [
+      { isMet, sentence, readings: [{ kind: 'kept', subject, text, isMet, blame, cells, harm: goals[0]!.harm }] },
+    ];
   };
   const because = replication === 'synchronous' ? ', because a replica had each one before it was confirmed' : '';
   const safe = () => told(true, `No confirmed write was lost${because}.`, 'no write lost');

@@ -236,8 +236,9 @@ function adviceOn(box: Component, { inMemory, instead = [] }: Target, isAble: bo
   const remedy = 'If we misread the box, select it on the board and change its kind.';
   if (box.product) return askAboutProduct(box.name, box.product);
   if (!isAble) return `${unmodeled(box).reason} You’ll explain it in words instead. ${remedy}`;
-  const hasLimitsByKind = inMemory !== undefined || instead.length > 0;
-  return hasLimitsByKind ? `The kind of box (${roleIn(box)}) decides its limits. ${remedy}` : undefined;
+  // We only take a box for a cache if its label says so.
+  const mayBeMisread = box.role !== 'cache' && (inMemory !== undefined || instead.length > 0);
+  return mayBeMisread ? `The kind of box (${roleIn(box)}) decides its limits. ${remedy}` : undefined;
 }
 
 /** A switch that is on selects the first option that has it, and one that is off the first option without any. */

@@ -61,13 +61,14 @@ export function buildRoute<Of extends Operation>(
 }
 
 /** A route as the candidate sees it. */
-export function pathOf({ traffic, visits, hops }: Route<Operation>, rate?: number): ChallengePath {
+export function pathOf({ traffic, visits, hops, missed }: Route<Operation>, rate?: number): ChallengePath {
   const undrawn = hops.find(({ isDrawn }) => !isDrawn);
   return {
     operation: traffic.name,
     ...(rate !== undefined && { rate }),
     path: visits,
     hops: hops.map(({ from, to, waits }) => ({ from, to, waits })),
+    ...(missed && { isIncomplete: true }),
     ...(undrawn && { undrawn: { from: undrawn.from, to: undrawn.to } }),
   };
 }

@@ -8,7 +8,6 @@ import {
   type ChallengeSetup,
   type MechanismOffer,
 } from '../../../shared/contract/challenge.ts';
-import { percent } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { Binding } from './binding.ts';
 import { isVaried, type ChallengeInput, type Operation, type Target } from './challenge.ts';
@@ -22,6 +21,7 @@ import { pathOf, type Route } from './routes.ts';
 import { tellShedding } from './shedding.ts';
 import { tellBurstWindow, tellWindow } from './timeline.ts';
 import { tellUseIn } from './uses.ts';
+import { forbidsOverload, tellBounds } from './verdict/table.ts';
 
 export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
   const binding = new Binding(input);
@@ -37,7 +37,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
     goals: [
       ...challenge.traffic.flatMap((traffic) => tellGoals(traffic, numbers)),
       ...challenge.boxes.flatMap((target) => tellUtilization(target, binding)),
-      ...tellOverload(binding),
+      ...(forbidsOverload(challenge) ? ['No box overloaded'] : []),
       ...tellFleets(binding),
     ],
     questions,
@@ -115,16 +115,11 @@ function tellReadReplicas(binding: Binding): readonly string[] {
     );
 }
 
-function tellUtilization({ id, utilization = {} }: Target, binding: Binding): readonly string[] {
-  const { targets, numbers } = binding;
-  const { atLeast, below } = utilization;
-  const bounds = [
-    ...(atLeast === undefined ? [] : [`at least ${percent(numbers.of(atLeast))}`]),
-    ...(below === undefined ? [] : [`below ${percent(numbers.of(below))}`]),
-  ];
+function tellUtilization(target: Target, binding: Binding): readonly string[] {
+  const bounds = tellBounds(target, binding);
   const window = tellBurstWindow(binding);
-  const goal = `${window === '' ? 'steady-state' : 'average'} utilization ${listed(bounds)}${window}`;
-  return bounds.length === 0 ? [] : [`${targets.get(id)?.name ?? 'Servers'}: ${goal}`];
+  const goal = `${window === '' ? 'steady-state' : 'average'} utilization ${bounds}${window}`;
+  return bounds === '' ? [] : [`${binding.targets.get(target.id)?.name ?? 'Servers'}: ${goal}`];
 }
 
 function tellFleets(binding: Binding): readonly string[] {
@@ -133,16 +128,4 @@ function tellFleets(binding: Binding): readonly string[] {
     const isSized = target.sized && box && binding.hasNumbersFor(target) && binding.scalesOut(box);
     return isSized ? `${box.name}: sized as you would run it in production` : [];
   });
-}
-
-/**
- * States the goal that no box is overloaded. An overload breaks a load even if it misses no other goal before the run
- * ends.
- */
-function tellOverload({ challenge }: Binding): readonly string[] {
-  const isSteady = challenge.traffic.some(({ seconds }) => seconds === undefined);
-  const isUnbounded = challenge.boxes.some(
-    ({ takes, utilization }) => (takes.rate ?? takes.keyRate) && !utilization?.below,
-  );
-  return isSteady && isUnbounded ? ['No box overloaded'] : [];
 }

@@ -31,6 +31,6 @@ export function spikeOf(binding: Binding): PlacedSpike | undefined {
   const { unit = 'requests' } = binding.capacityOf(box);
   const amount = counted(work, singular(unit), unit);
   const event = `At ${ONSET} s, ${spike.what} caused ${amount}`;
-  const sentence = `${event}, enough to keep ${binding.bearerOf(box).name} busy for ${duration(seconds * SECOND)}. All other work had to wait behind them.`;
+  const sentence = `${event}, enough to keep ${binding.bearerOf(box).name} busy for ${duration(seconds * SECOND)} while all other work waited.`;
   return { box, work, seconds, event, sentence };
 }

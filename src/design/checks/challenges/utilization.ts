@@ -37,10 +37,10 @@ function measureAt(target: Target, binding: Binding, trial: Trial, gauges: Gauge
   const subject = isIdle ? `You pay for ${about(binding.serversOf(box), 4)} servers of ${box.name}, and ` : '';
   const goal = isIdle ? ` (goal: at least ${percent(least)})` : isBusy ? ` (goal: below ${percent(most)})` : '';
   const blame = { boxes: [box], label: isIdle ? 'too many servers' : 'too little headroom' };
-  const told = (sentence: string, text: string, mark: boolean | null): Measurement => ({
+  const told = (sentence: string, text: string, value: string, mark: boolean | null): Measurement => ({
     isMet,
     sentence,
-    readings: [{ kind: 'utilization', subject: box.name, text, isMet: mark, blame }],
+    readings: [{ kind: 'utilization', subject: box.name, text, isMet: mark, blame, cells: [{ id: target.id, value }] }],
   });
 
   const isEarly = until < (burstWindowOf(binding) ?? 0);
@@ -48,7 +48,7 @@ function measureAt(target: Target, binding: Binding, trial: Trial, gauges: Gauge
   if (isIdle ? percent(final) !== percent(needed) : isBusy && final < STARVED * most) {
     const whose = isIdle ? 'the whole load would need only' : 'The whole load would need';
     const sentence = `${subject}${whose} ${percent(needed)} of ${isIdle ? 'them' : box.name}${goal}.`;
-    return told(sentence, `load needs ${percent(needed)} (calculated)`, isEarly ? null : false);
+    return told(sentence, `load needs ${percent(needed)} (calculated)`, percent(needed), isEarly ? null : false);
   }
   const share = until < trial.now ? shareAt(binding, gauges, box, until) : final >= most === isBusy ? final : judged;
   const seen = tellBeside(share, isIdle ? least : most, percent);
@@ -63,6 +63,7 @@ function measureAt(target: Target, binding: Binding, trial: Trial, gauges: Gauge
   return told(
     sentence,
     isOpen && until === trial.now ? `${text} (not judged while work is held up)` : text,
+    seen,
     isOpen ? null : isMet,
   );
 }

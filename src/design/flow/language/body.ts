@@ -55,7 +55,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /^(?:read|write|check|claim|hold|look up|save)\b/i,
-    "Shorthand steps can't be mixed with statements. Use select, update, insert and if.",
+    'Write this step as a statement, with select, update, insert or if.',
   ],
   [
     new RegExp(`^(?!cache)\\w+\\.(?:${COMMAND_NAMES.join('|')})\\(`, 'i'),

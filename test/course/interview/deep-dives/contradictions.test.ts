@@ -31,7 +31,7 @@ describe('an answer in a deep dive', () => {
     });
 
     it("are both named, and the dive's own number resolves the contradiction", () => {
-      const text = "Earlier you estimated 5/s for “Peak”. That doesn't match the 300/s that we have here.";
+      const text = 'Peak: you estimated 5/s, and I get 300/s.';
       assert.deepEqual(againstEstimates(dive, { estimates: new Map([['peak', 5]]) }, 'rate'), [
         { with: 'estimate', text, isResolved: true },
       ]);

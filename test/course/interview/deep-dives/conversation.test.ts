@@ -237,7 +237,7 @@ describe('a move in a deep dive', () => {
   it('ends with a strong answer to the open question', () =>
     assert.deepEqual(play([...BUFFER, ...ALL_RIGHT]).lines.at(-1), {
       by: 'strong answer',
-      text: 'Buffer. I queue. Bursts.',
+      text: 'Buffer\nI queue. Bursts.',
     }));
 
   describe('after an approach that we read from a run', () => {

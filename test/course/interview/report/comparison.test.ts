@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { headlineOfMock } from '../../../../src/course/interview/past.ts';
+import { listComparisons } from '../../../../src/course/interview/report/comparison.ts';
 import { summarizeInterview } from '../../../../src/course/interview/report/summary.ts';
-import { collectMistakes } from '../../../../src/course/mistakes/record.ts';
+import { collectMistakes, listPracticedTopics } from '../../../../src/course/mistakes/record.ts';
 import { NO_PROGRESS } from '../../../../src/course/progress/progress.ts';
 import { DAY } from '../../practice/topics.ts';
 import { contextFor, DESIGN, open } from '../box-office.ts';
-import { moveOf } from '../interviewee.ts';
+import { headlineIn, moveOf } from '../interviewee.ts';
 
 const STAGED = ['api', 'api', 'data-model', 'data-model'].map(
   (stage, index) => `{ area: api-and-data, stage: ${stage}, point: ${stage} ${index} }`,
@@ -30,7 +31,7 @@ const scenarioWith = (guide: readonly string[], essential: string): string => `q
       facts: [{ id: size, essential: true, question: How many seats?, answer: Few. }]
       requirements: Few.
       estimation: Low.
-      api: POST
+      api: "Use this:\\n\\n~~~\\nPOST /seats\\n~~~"
       dataModel: One table.
       rubric: [${guide.join()}]
 `;
@@ -49,9 +50,9 @@ async function play({ guide = STAGED, essential = '3', mode = 'mock', says = {},
     if (phase.kind === 'stage')
       mock.send({ kind: 'endStage', work, notes: { api: 'My api', 'data-model': 'My data' } });
     if (phase.kind !== 'feedback') continue;
-    const { comparisons, points } = mock.view().stages.feedback;
-    feedback[stage] = [...told(comparisons), ...points];
-    for (const { rows } of comparisons) mock.send({ kind: 'compare', row: rows[0].id, mark: 'differs' });
+    const { rows, points } = mock.view().stages.feedback;
+    feedback[stage] = [...rows.map(({ strong }) => strong), ...points];
+    if (rows.length > 0) mock.send({ kind: 'compare', row: rows[0].id, mark: 'missed' });
     mock.send({ kind: 'goOn' });
   }
   const rows = () => [
@@ -84,41 +85,48 @@ describe("the review's comparison", () => {
     );
   });
 
-  it('has only the last point on each note if the essential ones fill it', async () =>
-    assert.deepEqual(told((await play({ essential: '1, 2, 3' })).report().comparisons), [
-      'My design | Locks',
-      'My api | api 1',
-      'My data | data-model 3',
-      'Bookings: 40 /s\nMy estimates | Counts',
-      'My requirements | Asks',
-    ]));
+  it("shows the solution's own endpoints without the prose around them, or else its whole section", async () => {
+    const [design, api, tables] = (await play()).report().comparisons.map(({ strong }) => strong);
+    assert.equal(design, '');
+    assert.match(api, /^<pre[^]*POST \/seats[^]*<\/pre>\s*$/);
+    assert.match(tables, /One table\./);
+  });
 
-  it('shows both notes in a pack whose points name no stage', async () =>
+  it("doesn't ask about a point that a test has settled, unless it's marked already", async () => {
+    const interview = (await play({ essential: '3, 4' })).interview();
+    interview.set.questions[0].question.challenges = [{ id: 'seat', kind: 'race', points: [3] }];
+    const askedAfter = (standing: string, compared = []) =>
+      listComparisons(interview.with({ challenges: [{ id: 'seat', standing }], compared }))[0].rows.map(
+        ({ strong }) => strong,
+      );
+    const marked = [{ id: 'point 3 of question 1', mark: 'differs', strong: 'Locks' }];
+    assert.deepEqual(
+      [askedAfter('held'), askedAfter('unsolved'), askedAfter('not checked'), askedAfter('held', marked)],
+      [['Pages'], ['Pages'], ['Locks', 'Pages'], ['Locks', 'Pages']],
+    );
+  });
+
+  it('has the points of a pack that names no stages with the data model', async () =>
     assert.deepEqual(told((await play({ guide: ['{ area: api-and-data, point: Keys }'] })).report().comparisons), [
       'My design | Locks',
-      'My api\n\nMy data | Keys',
+      'My api | ',
+      'My data | Keys',
     ]));
 
-  it('begins with a job in doubt, and leaves out one that its box settles', async () => {
-    const first = async (box) => (await play({ says: { 'keep-writes': box } })).report().comparisons[0];
-    const [settled, unusual, missing] = [await first('db'), await first('api'), await first('no box')];
-    assert.equal(settled.own, 'My design');
-    assert.partialDeepStrictEqual(unusual, { title: 'Which box keeps the writes durably?', look: 'doubt' });
-    assert.partialDeepStrictEqual(missing, { own: 'Nothing yet', look: 'flaw' });
+  it('leaves a box in doubt to the takeaways', async () => {
+    const { report, rows } = await play({ says: { 'keep-writes': 'api' } });
+    assert.match(report().takeaways[0].harm, /^Booking service.* keeps the writes durably/);
+    assert.equal(rows().filter(({ own }) => own).length, 0);
   });
 
-  it('has a missed point as its headline, here and in the lists, until the mark is changed', async () => {
+  it("doesn't reorder the review or change the lists for a missed point", async () => {
     const { mark, report, stored } = await play();
+    const before = [report().takeaways, headlineOfMock(stored())];
     mark('api 1', 'missed');
-    assert.deepEqual(
-      [report().summary, headlineOfMock(stored()), report().practice.label],
-      ['You missed a point: “api 1”.', 'You missed a point: “api 1”', 'Learn: API design'],
-    );
-    mark('api 1', 'differs');
-    assert.equal(report().summary, 'No flaw found in one job.');
+    assert.deepEqual([report().takeaways, headlineOfMock(stored())], before);
   });
 
-  it('counts only "Mine does that" toward the rubric, and lets a mark be taken back', async () => {
+  it('counts only "Mine does this" toward the rubric, and lets a mark be taken back', async () => {
     const { mark, rows, interview } = await play();
     for (const [strong, given] of [
       ['Asks', 'does'],
@@ -153,25 +161,22 @@ describe("the review's comparison", () => {
   it('comes after each stage of a guided round, but keeps the design for after the challenges', async () => {
     const { feedback, rows } = await play({ mode: 'guided', essential: '1, 3', says: { 'keep-writes': 'api' } });
     assert.deepEqual(feedback, {
-      requirements: ['My requirements | Asks'],
+      requirements: ['Asks'],
       estimates: ['Counts'],
-      design: ['My api | api 0,api 1', 'My data | data-model 2,data-model 3'],
-      'deep-dives': [
-        'Booking service x4 | Store each write in a replicated database before confirming it.',
-        'My design | Locks',
-      ],
+      design: ['api 0', 'api 1', 'data-model 2', 'data-model 3'],
+      'deep-dives': ['Locks'],
     });
-    assert.equal(rows().filter(({ mark }) => mark === 'differs').length, 5);
+    assert.equal(rows().filter(({ mark }) => mark === 'missed').length, 3);
   });
 
   it('holds back a point that would answer a challenge in a guided round', async () => {
     const guide = STAGED.with(0, STAGED[0].replace('point:', 'answersChallenge: true, point:'));
     const { feedback } = await play({ mode: 'guided', guide });
-    assert.deepEqual([feedback.design[0], feedback['deep-dives'].at(-1)], ['My api | api 1', 'My api | api 0']);
+    assert.deepEqual([feedback.design[0], feedback['deep-dives'].at(-1)], ['api 1', 'api 0']);
   });
 
   it('stands under a headline about the key questions if nothing else went wrong', async () =>
-    assert.equal((await play({ asks: false })).report().summary, "You didn't ask the key question."));
+    assert.equal(headlineIn((await play({ asks: false })).report()), "You didn't ask the key question."));
 });
 
 describe('what went wrong in a comparison', () => {
@@ -183,15 +188,31 @@ describe('what went wrong in a comparison', () => {
   const openAfter = (...past) =>
     collectMistakes({ progress: NO_PROGRESS, past }, []).flatMap(({ wrong = [] }) => wrong);
 
-  it('comes back as a mistake, until the point is made at least two days later', async () => {
+  it('comes back as a mistake, until a mock at least two days later leaves it unchecked', async () => {
     const missed = await mock(0, 'missed');
     for (const later of [
-      await mock(1, 'does'),
-      await mock(2, undefined),
-      { ...(await mock(2, 'does')), title: 'Other' },
+      await mock(1, undefined),
+      await mock(2, 'missed'),
+      { ...(await mock(2, undefined)), title: 'Other' },
     ])
       assert.deepEqual(openAfter(missed, later), ['You missed a point: Locks']);
-    assert.deepEqual(openAfter(missed, await mock(2, 'differs')), []);
+    assert.deepEqual(openAfter(missed, await mock(2, undefined)), []);
+  });
+
+  it('comes back in Practice, as one question for the missed points on each part', async () => {
+    const { mark, stored, interview } = await play();
+    for (const point of ['api 0', 'api 1', 'Locks']) mark(point, 'missed');
+    const { topic } = interview().context.set.questions[0];
+    const { panel, ...mock } = stored();
+    const set = { questions: [{ packId: topic.packId, topicId: topic.topicId, questionId: 'seats' }] };
+    const history = { progress: NO_PROGRESS, past: [{ ...mock, panel: { ...panel, set } }] };
+    const packs = [{ modules: [{ topics: [topic] }] }];
+    const [, ...added] = listPracticedTopics(history, packs)[0].questions;
+    assert.deepEqual(
+      added.map(({ questionId, rubric }) => `${questionId} | ${rubric.join()}`),
+      ['seats: api | api 0,api 1', 'seats: design | Locks'],
+    );
+    assert.deepEqual(collectMistakes(history, packs)[0].practice.question, added[0]);
   });
 
   it('includes a job that nothing did, until a later mock that is not guided has a box for it', async () => {

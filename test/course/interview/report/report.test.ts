@@ -68,7 +68,7 @@ describe('the review of a design interview', () => {
       'was only talked about',
       { ...BROKEN, inWords: { points: [] } },
       'Not tested',
-      ["We can't run the approach that you chose."],
+      ['You answered in words, so nothing was run.'],
     ],
   ] as const)
     it(`says what happened in a test that ${name}`, () =>
@@ -102,8 +102,8 @@ describe('the review of a design interview', () => {
       kind: 'dive',
       dive: { markedBy: 'self', answers: [{ result: 'missed' }], comparison: [] },
     };
-    const { summary, tests, talks } = reportOn(HELD, dive, BROKEN);
-    assert.equal(summary, 'Seen.');
+    const { takeaways, tests, talks } = reportOn(HELD, dive, BROKEN);
+    assert.equal(takeaways[0].harm, 'Your design broke in “Title 1”.');
     assert.deepEqual(
       tests.map(({ id }) => id),
       ['c1', 'c0'],
@@ -111,26 +111,41 @@ describe('the review of a design interview', () => {
     assert.equal(talks[0].marks, '0 of 1 follow-up without help, by your own marks.');
   });
 
-  it('gives advice and a lesson only for a flaw that is still open', () => {
+  it("gives each takeaway the scenario's fix and a lesson, and a run only while it shows the harm", () => {
     const [scenario] = context.set.questions;
     const questions = [{ ...scenario, topic: { ...scenario.topic, lesson: 'lesson.md' } }];
-    const challenges = [BROKEN, FIXED].map((record) => ({ ...record, fix: 'Shard.' }));
+    const run = { text: DESIGN, approach: { answers: {}, paths: {}, mechanisms: [] } };
+    const challenges = [FIXED, BROKEN].map((record) => ({ ...record, fix: 'Shard.', run }));
     const state = { ...finished([]).interview().state, challenges };
-    const [broken, fixed] = open({ ...context, set: { ...context.set, questions } }, state).view().report.tests;
-    assert.match(broken.paragraphs.join(), /Shard\./);
-    assert.deepEqual(broken.practice.exercise, { kind: 'lesson', topicId: 'order' });
-    assert.doesNotMatch(fixed.paragraphs.join(), /Shard/);
-    assert.equal(fixed.practice, undefined);
+    const { takeaways } = open({ ...context, set: { ...context.set, questions } }, state).view().report;
+    const advice = { fix: 'Shard.', practice: { exercise: { kind: 'lesson', topicId: 'order' } } };
+    assert.partialDeepStrictEqual(takeaways, [
+      { ...advice, tone: 'failed', replay: 'c1' },
+      { ...advice, tone: 'fixed', replay: undefined },
+    ]);
   });
 
-  it('marks a box only for an open flaw, and only if the run shows which box caused it', () => {
-    const markedAfter = (record, ...boxes) => {
-      const challenges = [{ ...record, broken: { text: 'broken', boxes } }];
-      return chooseOwnDrawing(finished([]).interview().with({ challenges })).boxes;
-    };
-    assert.deepEqual(markedAfter(BROKEN, 'db'), ['db']);
-    assert.deepEqual(markedAfter(FIXED, 'db'), []);
-    assert.deepEqual(markedAfter(BROKEN, 'api', 'db'), []);
+  it('opens with three takeaways, and keeps the others for the fold', () => {
+    const { takeaways, otherTakeaways } = reportOn(...records('unsolved', 'unsolved', 'unsolved', 'unsolved'));
+    assert.deepEqual([takeaways.length, otherTakeaways.length], [3, 1]);
+  });
+
+  it('says what was covered only if no takeaway is open', () =>
+    assert.deepEqual(
+      [reportOn(HELD), reportOn(FIXED), reportOn(FIXED, BROKEN)].map(({ coverage }) => coverage?.survived),
+      [['Title 0'], ['Title 0'], undefined],
+    ));
+
+  it('marks the place of each of the three takeaways with its number', () => {
+    const places = [undefined, { box: 'db', caller: 'api' }, { box: 'api' }, { box: 'users' }];
+    const challenges = records(...places.map(() => 'unsolved')).map((record, index) => ({
+      ...record,
+      failure: { kind: 'outage', harm: 'Slow.', cause: '', place: places[index] },
+    }));
+    assert.deepEqual(chooseOwnDrawing(finished([]).interview().with({ challenges })).marks, [
+      { number: 2, tone: 'failed', box: 'db', caller: 'api' },
+      { number: 3, tone: 'failed', box: 'api' },
+    ]);
   });
 
   it('reports the tests of a mock that version 4 has stored in the same way', () => {
@@ -170,7 +185,7 @@ describe('the review of a design interview', () => {
     const { opinion, otherPoints, ...facts } = read(['held'], 'no-hire').report;
     assert.deepEqual(opinion, { verdict: 'not yet at the senior bar' });
     assert.partialDeepStrictEqual(otherPoints, [
-      { mark: 'does', proposal: `The language model found this in your answer. “${TEXT}”` },
+      { mark: undefined, proposal: `The language model found this in your answer. “${TEXT}”` },
     ]);
     const unread = finished(['held']).view().report;
     assert.deepEqual({ ...facts, opinion: undefined, otherPoints: unread.otherPoints }, unread);

@@ -20,32 +20,34 @@ describe("the lines for a mock's stages", () => {
   }
 
   const told = (interview) =>
-    Object.fromEntries(listStageLines(interview).map(({ name, tone, facts }) => [name, `${tone}: ${facts.join()}`]));
+    Object.fromEntries(listStageLines(interview).map(({ name, tone, fact }) => [name, `${tone}: ${fact}`]));
 
   it('are green only for what was checked, however much was written', async () => {
     const green = listStageLines((await finish()).interview()).filter(({ tone }) => tone === 'good');
-    assert.deepEqual(green, [{ name: 'Estimates', tone: 'good', facts: ['1 right'] }]);
+    assert.deepEqual(green, [{ name: 'Estimates', tone: 'good', fact: '1 of 1 right' }]);
   });
 
   it('count a wrong estimate, which the record keeps for the lists', async () => {
     const interview = (await finish({ number: '4000' })).interview();
-    assert.deepEqual([told(interview).Estimates, interview.saved.wrongEstimates], ['failed: 1 wrong', 1]);
+    assert.deepEqual([told(interview).Estimates, interview.saved.wrongEstimates], ['failed: 0 of 1 right', 1]);
   });
 
   it('tell a skipped stage from one that may have been said aloud', async () => {
     const lineIn = async (isSpoken) => told((await finish({ text: '', isSpoken })).interview()).API;
-    assert.deepEqual([await lineIn(true), await lineIn(false)], ['failed: Skipped', undefined]);
+    assert.deepEqual([await lineIn(true), await lineIn(false)], ['failed: skipped', undefined]);
   });
 
-  it('name each test, and are green only for one that held at once', async () => {
-    const standings = ['held', 'fixed when asked', 'unsolved', 'not checked'];
-    const challenges = standings.map((standing) => ({ kind: 'load', title: standing, standing }));
-    const lines = told((await finish()).interview().with({ challenges }));
-    assert.deepEqual(
-      standings.map((title) => lines[title]),
-      ['good: Held', 'mixed: Broke, then held', 'failed: Still breaks', 'unchecked: Not tested'],
-    );
-  });
+  for (const [standings, line] of [
+    [['held', 'held'], 'good: 2 of 2 passed'],
+    [['held', 'fixed when asked'], 'mixed: 2 of 2 passed, 1 after a fix'],
+    [['held', 'unsolved'], 'failed: 1 of 2 passed'],
+    [['held', 'not checked'], "mixed: 1 of 2 passed, 1 didn't run"],
+    [['not checked'], 'unchecked: none ran'],
+  ] as const)
+    it(`sum up the tests [${standings.join()}] as "${line}"`, async () => {
+      const challenges = standings.map((standing) => ({ kind: 'load', title: standing, standing }));
+      assert.equal(told((await finish()).interview().with({ challenges })).Tests, line);
+    });
 
   it("don't count an assumption as a right estimate", async () => {
     const interview = (await finish()).interview();
@@ -55,21 +57,7 @@ describe("the lines for a mock's stages", () => {
     const assumed = { right: true, isAssumed: true };
     assert.deepEqual(
       [lineFor({ right: true }, assumed), lineFor(assumed), lineFor({ right: true }, { right: null })],
-      ['good: 1 right, 1 assumed', 'unchecked: 1 assumed', 'mixed: 1 right, 1 missing'],
-    );
-  });
-
-  it('give the jobs no tick, and count what is wrong with them', async () => {
-    const interview = (await finish()).interview();
-    const {
-      jobs: [job],
-    } = interview.state.walked;
-    const flaw = { id: '', headline: '', details: '', followUp: '', remedy: '' };
-    const lineFor = (standing, ...flaws) =>
-      told(interview.with({ walked: { jobs: [{ ...job, standing }], flaws } })).Design;
-    assert.deepEqual(
-      [lineFor('drawn'), lineFor('unusual'), lineFor('open'), lineFor('missing', flaw)],
-      ['unchecked: 1 job, by your word', 'mixed: 1 unusual choice', 'mixed: 1 job left open', 'failed: 1 flaw'],
+      ['good: 1 of 1 right', 'unchecked: not checked', 'mixed: 1 of 2 right'],
     );
   });
 
@@ -86,7 +74,7 @@ describe("the lines for a mock's stages", () => {
   it('stand under the headline that the lists show, and the practice for its first gap', async () => {
     const { interview, view } = await finish({ text: '', number: '' });
     const panel = JSON.parse(JSON.stringify(interview().saved));
-    const { summary, practice } = view().report;
+    const [{ harm: summary, practice }] = view().report.takeaways;
     assert.match(summary, /^You skipped the requirements and the estimates/);
     assert.equal(`${headlineOfMock({ ...summarizeInterview(interview()), panel })}.`, summary);
     assert.deepEqual(practice.exercise, { kind: 'lesson', topicId: 'core/design-scenarios' });

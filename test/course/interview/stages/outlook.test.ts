@@ -34,8 +34,8 @@ describe('what the design stage announces', () => {
   it("says that a drawing isn't run if only deep dives follow", async () =>
     assert.match(await outlookWith([dive('a')]), /Nothing runs on your drawing/));
 
-  it('says that a race puts no traffic on the drawing', async () =>
-    assert.match(await outlookWith([RACE]), /search your steps for races\. No traffic runs/));
+  it('announces only the search if only a race follows', async () =>
+    assert.match(await outlookWith([RACE]), /Then we'll search your steps for races\.$/));
 
   it('names only the challenges that fit into the time', async () => {
     const challenges = [run('load'), dive('a'), dive('b'), run('incident')];

@@ -73,7 +73,7 @@ describe('a hot key on a store with capacity to spare', () => {
     const { fact } = playChallenge({ ...input, challenge: { ...input.challenge, traffic } });
     assert.match(
       fact,
-      /Requests for that key filled the connection pool, so requests for other keys waited too\. For “order”,/,
+      /Requests for that key filled the connection pool, so requests for other keys waited too\. “order” requests that succeed/,
     );
   });
 });

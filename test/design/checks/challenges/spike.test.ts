@@ -24,7 +24,10 @@ describe('a spike in a load', () => {
   it('backs up the queue from the second in which it arrives, and is named as the cause', () => {
     const { outcome, fact, queued } = playWith(20_000);
     assert.deepEqual([outcome, queued], ['broke', [false, true, true]]);
-    assert.match(fact, /^At 5 s, a large order caused 20,000 inserts, enough to keep Workers busy for 100 s\./);
+    assert.match(
+      fact,
+      /^At 5 s, a large order caused 20,000 inserts, enough to keep Workers busy for 100 s while all other work waited\./,
+    );
   });
 
   it('holds if the box catches up in time', () => {

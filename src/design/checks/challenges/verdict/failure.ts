@@ -1,13 +1,14 @@
 /** Says why a run broke: each cause, and what it did to the requests. The numbers are those of the playback. */
 import { greatest } from '../../../../shared/util/greatest.ts';
+import { formatNumber } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { about } from '../../../report/words.ts';
 import type { Binding } from '../binding.ts';
-import { ceilingOf, heatOf, keyCeilingOf } from '../calculated.ts';
+import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculated.ts';
 import { demandAt } from '../demand.ts';
 import type { Gauge } from '../gauges.ts';
-import type { Reading } from '../goals.ts';
+import { limitOn, type Cause, type Reading } from '../goals.ts';
 import { findBackedUp } from '../picture/backpressure.ts';
 import type { Metrics, Run } from '../picture/metrics.ts';
 import { findFullPool } from '../picture/waves.ts';
@@ -21,7 +22,7 @@ const MIN_RETRIES = 0.1;
 export function explainFailure(run: Run, metrics: Metrics): readonly string[] {
   const { causes } = run;
   if (causes.length === 0) return explainIncident(run, metrics);
-  const [first, ...others] = causes.map(({ sentence }) => sentence);
+  const [first, ...others] = causes.map((cause) => tellCause(run, cause));
   const { box, hasBacklog } = causes[0]!;
   return [first!, ...(hasBacklog ? explainBacklog(run, metrics, box) : []), ...others];
 }
@@ -59,8 +60,7 @@ function explainBacklog(run: Run, metrics: Metrics, box: Component): readonly st
   // If only the hot key has a limit, only its requests wait.
   const isKeyOnly = ceilingOf(binding, box) === Infinity && heatOf(binding, box) > 0;
   const wait = worst.backlog / (isKeyOnly ? keyCeilingOf(binding, box) : metrics.boxes.get(box)![at]!.rate);
-  if (!timeout || hasPriority || worst.backlog === 0 || wait === Infinity)
-    return [...tellPiles(run, metrics, box), ...(hasPriority ? [] : tellBlocking(binding, box, hurt))];
+  if (!timeout || hasPriority || worst.backlog === 0 || wait === Infinity) return tellPiles(run, metrics, box);
   const unit = binding.capacityOf(box).unit ?? 'requests';
   const queued = `With ${about(worst.backlog)} ${unit} queued${isKeyOnly ? '' : tellHotPart(binding, box, worst.backlog)}`;
   const hasTimedOut = worst.timeouts > 0 || hurt.some((route) => metrics.errors.get(route)![at]! > 0);
@@ -99,13 +99,23 @@ function tellPiles(run: Run, metrics: Metrics, box: Component): readonly string[
   return piles.length > 0 ? [`The backlog grew to ${listed(piles)}.`] : [];
 }
 
-/** Head-of-line blocking: urgent requests wait behind work that could have waited. */
-function tellBlocking(binding: Binding, box: Component, hurt: readonly Route[]): readonly string[] {
-  const urgent = hurt.filter(({ traffic }) => binding.isUrgent(traffic));
+/** Where work that may wait has held up urgent requests, that says more than the limit of their box alone. */
+export function tellCause(run: Run, { box, sentence, hasBacklog }: Cause): string {
+  const { binding } = run;
+  const urgent = findMissing(run, 'errors', 'latency', 'done').filter(
+    (route) => binding.isUrgent(route.traffic) && passes(route, box),
+  );
   const bulk = binding.routes.filter((route) => route.traffic.mayWait && passes(route, box));
-  return urgent.length > 0 && bulk.length > 0
-    ? [`Urgent ${nameRoutes(urgent)} requests had to wait behind ${nameRoutes(bulk)} requests.`]
-    : [];
+  const hasPriority = binding.uses.some(({ mechanism }) => mechanism === 'priority');
+  if (!hasBacklog || binding.struck || hasPriority || urgent.length === 0 || bulk.length === 0) return sentence;
+  const waited = `so ${nameRoutes(urgent)} requests waited behind ${nameRoutes(bulk)} requests.`;
+  if (ceilingOf(binding, box) === Infinity && heatOf(binding, box) === 0)
+    return `All work shared one line at ${box.name}, ${waited}`;
+  const { subject, most, unit } = tellLimit(binding, box, heatOf(binding, box) > 1);
+  const limited = bulk.find((route) => limitOn(binding, route) < binding.numbers.of(route.traffic.rate));
+  if (!limited) return `${subject} could take only ${most} ${unit}, ${waited}`;
+  const admitted = `${formatNumber(limitOn(binding, limited))} ${nameRoutes([limited])} requests a second`;
+  return `${subject} could take only ${most} ${unit}, and your limit still let ${admitted} through.`;
 }
 
 /** No box was saturated, so the goals were missed by the requests that need the box in trouble. */
@@ -125,7 +135,11 @@ function explainIncident(run: Run, metrics: Metrics): readonly string[] {
   const { fault, meanwhile } = challenge.incident!;
   // Without `meanwhile`, the requests that fail during a failover don't count.
   if (hurt.length === 0 || (fault === 'failover' && !meanwhile && replication !== 'none')) return [];
-  if (waiting.length === 0) return tellPiles(run, metrics, struck);
+  if (waiting.length === 0)
+    return [
+      `The ${nameRoutes(hurt)} requests had no other way than to wait for ${struck.name}.`,
+      ...tellPiles(run, metrics, struck),
+    ];
   const { caller, seconds } = findTimeout(binding, struck, waiting)!;
   const effects = {
     down: 'they couldn’t succeed during the outage',

@@ -120,7 +120,7 @@ function explainLoad(run: Run, metrics: Metrics): readonly string[] {
   return [`${opening} got at most ${about(got, 3)} ${unit}, below the limit of ${most}.`];
 }
 
-function findPeak({ binding, gauges }: Run, box: Component): Gauge {
+export function findPeak({ binding, gauges }: Run, box: Component): Gauge {
   const { challenge, uses } = binding;
   // A token bucket starts full, so the first seconds behind a rate limit aren't typical.
   const isSteady = challenge.traffic.every(({ seconds }) => seconds === undefined);

@@ -10,10 +10,13 @@ import type { Interview } from '../../../../course/interview/interview.ts';
 import { chatPrompt } from '../../../../course/interview/material.ts';
 import { challengesFaced, mistakesIn } from '../../../../course/interview/mistakes.ts';
 import { pastInterviews } from '../../../../course/interview/past.ts';
+import { findHarderScenario } from '../../../../course/interview/report/harder.ts';
 import { shortenNames } from '../../../../course/interview/report/short-names.ts';
 import { writtenIn } from '../../../../course/interview/situation.ts';
 import { designDrillsIn } from '../../../../course/pack/design-drills/offered.ts';
 import { buildDives } from '../../../../course/pack/deep-dives/dive.ts';
+import { titleOf } from '../../../../course/practice/interview.ts';
+import type { TopicQuestion } from '../../../../course/practice/topic-question.ts';
 import { buildAnswerDrawing } from '../../designs/beside-answers.ts';
 import { countingInWords } from '../../interview-results.ts';
 import type { PanelContent } from '../content.ts';
@@ -117,6 +120,13 @@ class InterviewContent implements PanelContent<InterviewContract> {
     edit: (field) => this.after(this.editor.open(field)),
     typed: async (field) => (this.editor.typed(field), null),
     again: () => this.after(this.again()),
+    startHarder: async () => {
+      const { topic, question } = this.findHarder() ?? {};
+      if (!topic || !question) return null;
+      const scenario = { packId: topic.packId, topicId: topic.topicId, questionId: question.questionId };
+      await this.services.openInterview({ interview: 'design', scenario });
+      return null;
+    },
     chooseAnother: async () => {
       await this.services.choose();
       return null;
@@ -178,7 +188,10 @@ class InterviewContent implements PanelContent<InterviewContract> {
 
   async state(): Promise<InterviewState> {
     const onward = this.isFinished() && (await this.services.next.after('mock'));
-    return { ...this.session.view, ...this.editor.state, ...onward, ...this.explainCounting() };
+    const { view } = this.session;
+    const harder = view.report?.coverage && this.findHarder();
+    const offer = harder && { harder: titleOf(harder.question) };
+    return { ...view, ...this.editor.state, ...onward, ...this.explainCounting(), ...offer };
   }
 
   restoreData(): Session['saved'] {
@@ -216,6 +229,11 @@ class InterviewContent implements PanelContent<InterviewContract> {
 
   private get isInReview(): boolean {
     return this.interview.phase.kind === 'review';
+  }
+
+  private findHarder(): TopicQuestion | undefined {
+    const { scenario, set } = this.interview;
+    return findHarderScenario(scenario.question, set.packQuestions, pastInterviews(this.services.written.all));
   }
 
   /** Whether a mock counts depends on the learner's earlier mocks and reading, which the interview doesn't know. */

@@ -45,5 +45,5 @@ export function drawingInReview(
 ): SolutionPicture {
   const shown = which === 'own' ? chooseOwnDrawing(interview) : chooseStrongDrawing(interview);
   if (!shown || interview.phase.kind !== 'review') throw new UserError(l10n.t('There is no drawing to show.'));
-  return { kind: 'design', title: shown.title, drawing: viewForChallenges(shown.text), broken: shown.boxes };
+  return { kind: 'design', title: shown.title, drawing: viewForChallenges(shown.text), marks: shown.marks };
 }

@@ -1,6 +1,11 @@
 /** The questions of a practice set, each with the mistake for which it's asked. */
 import type { Mistake } from '../../../../course/mistakes/mistake.ts';
-import { collectMistakes, returningQuestions, type History } from '../../../../course/mistakes/record.ts';
+import {
+  collectMistakes,
+  listPracticedTopics,
+  returningQuestions,
+  type History,
+} from '../../../../course/mistakes/record.ts';
 import type { DistributedSystemsTopic } from '../../../../course/pack/model.ts';
 import {
   choosePractice,
@@ -27,7 +32,7 @@ export function practiceSet(
   now: number,
 ) {
   const { l10n } = vscode;
-  const all = missed.among(catalog.topics.map(({ topic }) => topic));
+  const all = listPracticedTopics({ progress, past, missed }, catalog.packs);
   const assessed = latestResults(
     progress,
     catalog.packs.flatMap(({ modules }) => modules),
@@ -73,6 +78,7 @@ export function practiceSet(
 function tell({ l10n, env }: VsCode, mistake: Mistake): string | undefined {
   switch (mistake.kind) {
     case 'challenge':
+      if (mistake.isPoint) return l10n.t('You missed a point on this in your mock “{0}”.', mistake.mock);
       return l10n.t('This went wrong in your mock “{0}”: {1}', mistake.mock, mistake.wrong[0]!);
     case 'estimate':
       return l10n.t('In your mock “{0}”, your estimate “{1}” was off.', mistake.mock, mistake.ask);

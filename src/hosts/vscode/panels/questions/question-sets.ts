@@ -151,9 +151,13 @@ async function mixedSet(
   now: number,
   saved: SavedSet | undefined,
 ): Promise<QuestionSet> {
+  const history = { progress, past, missed };
+  const topics =
+    saved && 'practice' in subject
+      ? (await import('../../../../course/mistakes/record.ts')).listPracticedTopics(history, catalog.packs)
+      : catalog.topics.map(({ topic }) => topic);
   const kept = (saved?.questions ?? []).flatMap((asked): Chosen[] => {
-    const found = catalog.topic(asked)?.topic;
-    const [topic] = missed.among(found ? [found] : []);
+    const topic = topics.find(({ packId, topicId }) => packId === asked.packId && topicId === asked.topicId);
     // The pack may have changed in the meantime.
     const question = topic?.questions.find(({ questionId }) => questionId === asked.questionId);
     return topic && question ? [{ topic, question, why: asked.why }] : [];
@@ -163,13 +167,7 @@ async function mixedSet(
   const since = saved !== undefined && kept.length > 0 ? saved.since : now;
   const { title, chosen, minutes } = await ('interview' in subject
     ? interview(vscode, catalog, progress, past, subject, now)
-    : (await import('./practice-set.ts')).practiceSet(
-        vscode,
-        catalog,
-        { progress, past, missed },
-        subject.practice,
-        now,
-      ));
+    : (await import('./practice-set.ts')).practiceSet(vscode, catalog, history, subject.practice, now));
   const questions = (kept.length > 0 ? kept : chosen).map(({ topic, question, why }: Chosen) => ({
     id: `${since}/${idOf(questionKey(topic, question))}`,
     topic,

@@ -246,7 +246,10 @@ describe('a mock interview in its panel', () => {
       await handIn(panel);
       await panel.methods.answer(answer('10000'), signal);
       await faceChallenges(panel, { says: { 'write-once': 'no box' } });
-      assert.equal((await panel.state()).report.summary, 'Nothing recognizes a write that is sent a second time.');
+      assert.equal(
+        (await panel.state()).report.takeaways[0].harm,
+        'Nothing recognizes a write that is sent a second time.',
+      );
     });
   });
 

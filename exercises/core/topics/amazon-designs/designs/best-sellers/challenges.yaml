@@ -77,6 +77,14 @@ challenges:
     because:
       servers: One product's count lives on one shard, and the lists have all the capacity that you pay for.
       fallback: Sellers compare the ranks with their own numbers, so no sale may be dropped.
+    harms:
+      view:
+        errors: { name: Lists that load, harm: "During the deal, too many shoppers get an error instead of a list." }
+        fresh: { name: Age of a cached list, harm: Shoppers can see a list that is more than a minute old. }
+      sale:
+        errors: { name: Sales that are counted, harm: "During the deal, too many sales are never counted." }
+        done: { name: Time to count a sale, harm: "During the deal, the count falls too far behind the sales." }
+    points: [3]
     hint: How many updates a second does the deal's count get? Then add up how long a sale waits in each stage and each cache.
     fix: Add up the sales in a stream processor, so that a hot product becomes one write every few seconds. Publish finished lists from there, and keep the caches' TTLs within what is left of the minute.
     practice: { topic: counting-at-scale, question: exact-top-k }

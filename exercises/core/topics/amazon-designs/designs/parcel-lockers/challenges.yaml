@@ -18,6 +18,7 @@ challenges:
     tables: { ask: Which box keeps the slots that are reserved? }
     words: { reserve: [reservation, booking, checkout, customer], tables: [reservation, slot] }
     sameAs: { reserve: reserve a slot }
+    points: [3]
     hint: Which single statement decides who gets the slot? And what happens when the winner's app sends its request again?
     fix: In one transaction, insert the reservation under its request ID, and take the slot with an update that checks the allotment. A retry finds its own row.
     drills:
@@ -37,6 +38,11 @@ challenges:
     traffic:
       - { name: report a drop-off, does: writes, rate: parcels, reaches: [provider], words: [locker, kiosk, event, courier], goals: { errors: 0.01, done: 60, kept: true } }
     incident: { box: provider, fault: down, seconds: outage }
+    harms:
+      report a drop-off:
+        errors: { name: Drop-offs that are accepted, harm: "While text messages are down, too many drop-offs are rejected." }
+        done: { name: Time until the code is sent, harm: "When text messages go down, customers wait over a minute for their pickup code." }
+        kept: { name: Pickup codes lost, harm: "When text messages go down, some customers never get their pickup code." }
     hint: After you've answered the site, what remembers that this customer hasn't been told yet?
     fix: Record the notification in the drop-off's transaction, and let a worker send it from a durable queue until the provider accepts it. For a long outage, switch to a second provider.
     practice: { topic: messaging, question: publish-inside-the-transaction }

@@ -24,6 +24,12 @@ challenges:
       servers: That is all the write capacity that you pay for, and a faster feed would use up whatever you add.
       priority: A database serves its connections in the order in which they ask.
       batch: Each row changes a different offer, so a batch only saves round trips.
+    harms:
+      edit:
+        errors: { name: Edits that succeed, harm: "While one seller uploads a feed, too many edits by other sellers fail." }
+        done: { name: Time for an edit, harm: One seller's feed delays the other sellers' edits. }
+      feed row:
+        total: { name: Time for the whole feed, harm: The seller's feed doesn't finish in time. }
     hint: Where does an edit wait behind the feed's rows, and how fast does the feed really have to go?
     fix: Give feeds a queue of their own, and drain it at a rate that meets the deadline and still leaves the database room for the edits.
     practice: { topic: autoscaling, question: workers-for-a-backlog }
@@ -57,6 +63,7 @@ challenges:
         opening: Suppose the search index is down for half an hour, while sellers keep editing. How does it find out what it has missed?
     replaces: [propagate]
     sameAs: { tables: store, reprice: edit }
+    points: [5]
     hint: What tells search about a change if the server dies right after the commit? And what if the older change arrives last?
     fix: Raise a version with each price, and feed search from the table's change stream. The indexer writes only if the version is newer.
     drills:

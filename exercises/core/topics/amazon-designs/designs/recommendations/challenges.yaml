@@ -27,6 +27,11 @@ challenges:
     because:
       servers: Every server has the same release, and is just as slow.
       local-copy: Each shopper's list is different. Showing a shared or older list instead is a fallback.
+    harms:
+      recommend:
+        errors: { name: Pages with recommendations, harm: "When ranking stalls, too many pages get no recommendations." }
+        p99: { name: Wait for recommendations (p99), harm: "When ranking stalls, pages wait too long for it." }
+    points: [5]
     hint: How long can you wait before you give up, and what does the page show then?
     fix: Give the call a timeout that fits into what is left of the page's budget, and fall back to a list of popular products.
     practice: { topic: retries, question: timeout-from-latency }

@@ -13,6 +13,7 @@ challenges:
         opening: Suppose an app keeps retrying a change for a day, while many others come in between. Where do you remember that it was applied?
     replaces: [concurrent-changes, add-once]
     sameAs: { tables: carts, add: add an item, remove: remove an item }
+    points: [4, 5]
     hint: Writing back what you read can undo another device's change, and a plain increment runs again on a retry. Can one atomic write guard against both?
     fix: Increment the quantity and insert the request ID as an item of its own, in one transaction. If that ID is already there, the add was applied, so report success.
     drills:
@@ -39,6 +40,11 @@ challenges:
     traffic:
       - { name: add an item, does: writes, rate: changes, reaches: [carts], goals: { errors: 0.25, kept: true } }
     incident: { box: carts, fault: failover, seconds: 60, meanwhile: true }
+    harms:
+      add an item:
+        errors: { name: Adds that succeed, harm: "When a zone fails, shoppers can't add to their carts for too long." }
+        kept: { name: Confirmed items lost, harm: "When a zone fails, confirmed items vanish from carts." }
+    points: [3]
     hint: How many zones have the item when the shopper sees "added"? And where do new items go while no node takes writes?
     fix: Confirm an item once a second zone has it, in a store that has no leader or elects one in seconds. With a slow failover, accept changes in a replicated queue.
     practice: { topic: replication, question: writes-at-risk }

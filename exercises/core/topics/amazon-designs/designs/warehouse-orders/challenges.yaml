@@ -11,6 +11,7 @@ challenges:
     tables: { ask: Which box keeps the stock? }
     words: { reserve: [order, checkout, inventory], cancel: [order, checkout, inventory], tables: [stock, inventory] }
     sameAs: { reserve: reserve stock, cancel: cancel an order }
+    points: [3]
     hint: The cancellation can arrive before the reservation that it undoes, and either can arrive twice. What does a late reservation find?
     fix: Key the reservation by order, and change it together with the stock. A cancellation leaves a tombstone, which a late reservation finds.
     drills:

@@ -74,6 +74,10 @@ challenges:
       batch: Each miss comes from a different request.
       local-copy: The misses are for millions of different keys.
       fallback: The services need their data.
+    harms:
+      read after a miss:
+        errors: { name: Misses that are answered, harm: "When the cluster grows, too many cache misses get no answer from the databases." }
+    points: [2]
     hint: What share of the keys changes its node in one step, and how many misses a second is that?
     fix: Place keys by consistent hashing or fixed slots, so that only the new nodes' share moves. Then add the nodes one at a time, or warm them first, because a third of the keys is still too many.
     practice: { topic: partitioning, question: keys-that-move }
@@ -120,6 +124,11 @@ challenges:
       split: The cluster has 40 nodes.
       batch: A batch sends the same bytes over the same link.
       fallback: The databases can take even less than the node.
+    harms:
+      get:
+        errors: { name: Gets that succeed, harm: "When one entry is hot, too many gets fail." }
+        fresh: { name: Age of the entry, harm: Services can read an entry that is more than five seconds stale. }
+    points: [5]
     hint: More nodes don't help one key. Where else could its value be?
     fix: Keep hot entries in each caller's memory for a second, or copy them under several keys on different nodes.
     practice: { topic: caching, question: which-remedy }

@@ -21,6 +21,7 @@ challenges:
     sameAs: { accept: accept an order, deadline: cancel an unanswered order, place: place an order }
     jobs: [deadline]
     callsOut: [place]
+    points: [4]
     hint: The deadline can pass between reading an order's state and writing it. Which single statement picks the winner? For a new order, how do both you and the provider recognize a repeat?
     fix: Accept with an update that checks the state. Store a new order under its request ID with an outbox row, and authorize with that ID as the idempotency key.
     skippedCall:

@@ -32,6 +32,7 @@ challenges:
     sameAs: { expire: release an unpaid hold }
     jobs: [expire]
     callsOut: [pay]
+    points: [3, 5]
     hint: A stay needs all of its nights or none. And when the payment and the expiry both find the booking held, which single write decides between them?
     fix: Store the booking under its request ID and take all nights in one transaction, with an update that checks the allotment. Before you charge, move the hold to a state that can't expire, and use an idempotency key.
     skippedCall:

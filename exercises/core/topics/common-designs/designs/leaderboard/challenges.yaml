@@ -16,6 +16,7 @@ challenges:
     tables: { ask: Which box holds the true total of each player's points? }
     words: { report: [score, result, ingest*, game server] }
     sameAs: { report: report a result }
+    points: [4]
     hint: An atomic increment still runs twice. What remembers the result, and what if the server crashes between remembering it and adding the points?
     fix: Record the result's ID and add the points in one transaction or script, on a store that doesn't lose confirmed writes.
     drills:

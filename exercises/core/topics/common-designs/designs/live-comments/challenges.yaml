@@ -25,6 +25,13 @@ challenges:
       servers: New servers take minutes to start, and this is over in seconds.
       priority: A server can't tell a returning viewer from a new one before the handshake.
       local-copy: A cache can serve the latest comments, but not a handshake.
+    harms:
+      join:
+        errors: { name: New viewers who get in, harm: "While dropped viewers reconnect, too many new viewers can't join." }
+        p99: { name: Time to join (p99), harm: "While dropped viewers reconnect, new viewers wait too long to join." }
+      reconnect:
+        errors: { name: Viewers who reconnect, harm: "After a crash, too many viewers fail to reconnect." }
+        done: { name: Time until all are back, harm: "After a crash, the audience takes too long to get back." }
     hint: How many seconds of spare capacity do the reconnects need, and within how many seconds do they arrive?
     fix: Have each app wait a random time before it reconnects, over a window that is long enough for the spare capacity to take them all.
     practice: { topic: retries, question: cron-at-midnight }

@@ -35,6 +35,14 @@ challenges:
       servers: A new GPU server takes ten minutes to start.
       batch: The 64 slots are already one continuous batch.
       local-copy: Each conversation is different, so answers can't be reused.
+    harms:
+      paid message:
+        errors: { name: Paid messages answered, harm: "When free users rush in, too many paying users get an error." }
+        done: { name: A paying user's wait, harm: "When free users rush in, paying users wait too long for an answer." }
+      free message:
+        rate: { name: Free messages answered, harm: "During the spike, too few free users get an answer." }
+        done: { name: A free user's wait, harm: "During the spike, the free users who get in wait too long." }
+    points: [4]
     hint: The fleet starts only so many answers a second, however long the line is. Who is ahead of a paying user in that line?
     fix: Admit only as many free messages as the GPUs have room for beside the paying users. Reject the rest, or send them to a smaller model.
     practice: { topic: overload, question: where-to-shed }

@@ -37,6 +37,13 @@ challenges:
       priority: It indexes batches in the order in which they arrive.
       batch: These are already batches of 500 lines.
       fallback: An acknowledged batch must not be dropped.
+    harms:
+      normal batch:
+        errors: { name: Other services' batches accepted, harm: "When one service floods the logs, too many batches from the others are rejected." }
+        done: { name: Time until their lines are searchable, harm: "When one service floods the logs, the others' lines take too long to become searchable." }
+      noisy batch:
+        rate: { name: The broken service's batches kept, harm: The broken service's team gets too few of its logs to find the bug. }
+    points: [6]
     hint: A buffer keeps the flood, but everyone else waits behind it. Where can you still tell the services apart?
     fix: Give each service a quota at ingestion, so that the flood is limited or diverted before it gets into the shared log.
     practice: { topic: overload, question: flood-in-a-shared-queue }

@@ -49,6 +49,11 @@ challenges:
       - { name: message, does: writes, rate: sends, hot: hottest, reaches: [store], work: { store: 3 }, goals: { errors: 0.01, done: 1 } }
     because:
       batch: Say a call carries at most ten messages.
+    harms:
+      message:
+        errors: { name: Messages that are accepted, harm: "When one queue is busy, too many messages are rejected or time out." }
+        done: { name: Time for a message, harm: "When one queue is busy, messages take too long to get through." }
+    points: [5]
     hint: Messages don't have to arrive in order. Does anything else tie a queue to one server?
     fix: Spread each queue's messages over partitions, since they need no order, and run as many servers as the operations need, with some headroom.
     practice: { topic: dynamodb-partitions, question: throttled-at-ten-percent }

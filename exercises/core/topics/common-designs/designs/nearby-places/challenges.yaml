@@ -82,6 +82,10 @@ challenges:
       servers: Your budget pays for {budget}.
       batch: Each search is for another circle.
       fallback: No default can stand in for a search.
+    harms:
+      search:
+        errors: { name: Searches that succeed, harm: "At lunchtime, too many searches fail." }
+    points: [2]
     hint: How many places does one search read, and how many servers can answer for the busiest city?
     fix: Use a spatial index, so that a search reads only nearby places. The index takes a few gigabytes, so give every server a full copy instead of sharding by area.
     practice: { topic: search-and-location, question: more-queries }

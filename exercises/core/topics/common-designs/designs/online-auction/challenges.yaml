@@ -25,6 +25,7 @@ challenges:
     words: { bid: [bid*, buyer], close: [clos*, scheduler, timer, cron], tables: [bid, auction] }
     sameAs: { close: close an auction }
     jobs: [close]
+    points: [2, 5]
     hint: Both the price and the auction's state can change after you read them. Where do you check them, and what does the retry of an accepted bid get?
     fix: Check the price and the deadline in the update itself, and store the bid under its request ID in the same transaction.
     drills:

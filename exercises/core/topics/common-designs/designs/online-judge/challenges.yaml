@@ -16,6 +16,10 @@ challenges:
       - { name: submission, does: writes, rate: submissions, reaches: [runner], words: [submit], goals: { errors: 0.01, done: 10 } }
     because:
       batch: Each submission needs its own CPU time.
+    harms:
+      submission:
+        errors: { name: Submissions accepted, harm: "When the contest begins, too many submissions fail." }
+        done: { name: Time until the verdict, harm: "When the contest begins, contestants wait too long for their verdicts." }
     hint: A queue adds no cores. By Little's law, how many submissions are running at any moment?
     fix: Multiply the submissions a second by their CPU time, divide by the cores of a machine, add headroom, and start that many before the contest.
     practice: { topic: estimation, question: in-flight }

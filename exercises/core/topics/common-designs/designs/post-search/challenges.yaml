@@ -22,6 +22,12 @@ challenges:
     incident: { box: index, fault: down, seconds: outage }
     because:
       fallback: A post that skips the index never shows up in a search.
+    harms:
+      post:
+        errors: { name: Posts that succeed, harm: "While search is down, too many people can't post." }
+        p99: { name: Time to post (p99), harm: "While search is down, posting is too slow." }
+        kept: { name: Posts missing from search, harm: Some of the posts written during the outage never show up in search. }
+    points: [5]
     hint: When the index comes back, how does it learn what it missed?
     fix: Write each post only to its database, and let an indexer follow that database's change stream or outbox, so that it catches up after the outage.
     practice: { topic: messaging, question: publish-inside-the-transaction }

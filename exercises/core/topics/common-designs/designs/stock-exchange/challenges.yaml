@@ -36,6 +36,11 @@ challenges:
       split: With several books for a symbol, an order can miss the best price, which is in another one.
       priority: Orders match in the order in which they arrive.
       fallback: An order that skips the book doesn't trade.
+    harms:
+      order:
+        errors: { name: Orders that are accepted, harm: "When one symbol is busy, too many orders fail." }
+        done: { name: Time to match an order, harm: "When one symbol is busy, orders wait too long to be matched." }
+    points: [2]
     hint: How many orders a second can one symbol take, if each holds its book until a commit has finished?
     fix: Append the orders to a replicated log, which commits many at once. Let one thread for each symbol match them in memory, in the log's order.
     practice: { topic: estimation, question: hot-counter }

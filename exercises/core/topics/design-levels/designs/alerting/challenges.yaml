@@ -23,6 +23,11 @@ challenges:
     incident: { box: provider, fault: down, seconds: outage }
     because:
       servers: All of your servers would wait for the same provider.
+    harms:
+      page:
+        errors: { name: Pages that go out, harm: "While the phone provider is down, too many engineers are never paged." }
+        p99: { name: Time to hand off a page (p99), harm: "While the phone provider is down, pages hang for too long." }
+        done: { name: Time until a page is on its way, harm: "While the phone provider is down, engineers are paged too late." }
     hint: A queue keeps the page, but doesn't wake anyone. When do you stop waiting, and what do you try then?
     fix: Give the call a timeout of a few seconds, and then page through a second, independent provider.
     practice: { topic: retries, question: timeout-from-latency }

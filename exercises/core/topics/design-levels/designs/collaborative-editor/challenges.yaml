@@ -10,6 +10,7 @@ challenges:
     tables: { ask: Which box keeps a document's edits? }
     words: { save: [document server, doc + server, collaboration, ot, crdt, websocket], tables: [op log, operation*, change*, edit*, log, doc*] }
     sameAs: { save: save an edit }
+    points: [3]
     hint: Both servers can read the same latest version, even if each holds a lease. What stops the second from taking the same number, and how do you tell a resend from a new edit?
     fix: Append each edit under the ID that the browser gave it, and acknowledge it only then. If you number the edits, make the version unique in the store, so that a server that lost the race has to transform its edit and try again.
     drills:

@@ -28,6 +28,11 @@ challenges:
       servers: That is all the capacity that you pay for.
       batch: One call already fetches all flags.
       fallback: A default ignores the rollout percentage and the kill switch.
+    harms:
+      fetch flags:
+        errors: { name: Flag checks that succeed, harm: "At full traffic, too many flag checks fail." }
+        p99: { name: Time for a flag check (p99), harm: "At full traffic, requests wait too long for their flags." }
+        fresh: { name: Time until a change is everywhere, harm: A flag that was turned off can stay on for too long. }
     hint: How large are the rules of all 3,000 flags together, and how often do they change?
     fix: Keep all rules in each server's memory, evaluate them there, and poll well within the time in which a change has to show.
     practice: { topic: caching, question: ttl-within-a-budget }

@@ -15,6 +15,7 @@ challenges:
     tables: { ask: Which box keeps each file's current version? }
     words: { save: [commit, metadata, sync, file], tables: [metadata] }
     sameAs: { save: commit an edited file }
+    points: [6]
     hint: Can the version change between your check and your write? And what does the winner hear when it retries?
     fix: Write only if the version is still the one that was edited, and record the request ID in the same transaction, so that the winner's retry succeeds.
     drills:

@@ -54,6 +54,13 @@ challenges:
       servers: One row lives on one shard.
       priority: A database serves its connections in the order in which they ask.
       fallback: Confirming an order without checking the stock oversells.
+    harms:
+      other order:
+        errors: { name: Other orders that succeed, harm: "During the sale, too many customers can't order anything else." }
+        done: { name: Time for another order, harm: The sale slows down the orders for other products. }
+      console order:
+        total: { name: Time to sell all consoles, harm: The consoles take too long to sell. }
+    points: [4]
     hint: How many rows does the count need, or how many buyers may reach one? Then add up what the database has to do, including the reads of every row.
     fix: Split the stock over enough rows, keep the count in memory, or admit only as many buyers as one row can take. Then size the database for what still reaches it.
     practice: { topic: counting-at-scale, question: counter-shards }
@@ -89,6 +96,7 @@ challenges:
     sameAs: { tables: orders, stock: stock, reserve: console order, expire: release an unpaid reservation }
     jobs: [expire]
     callsOut: [pay]
+    points: [3, 7]
     hint: Which single statement decides who has the console, and what does the loser do next?
     fix: Store the reservation under its request ID and decrement the stock conditionally, in one transaction. A reservation can expire while its buyer pays. So before you charge, move it to a state that can't expire, and use an idempotency key. A retry that finds that state has to finish the payment.
     skippedCall:

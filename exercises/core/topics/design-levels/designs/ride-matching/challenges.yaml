@@ -54,6 +54,10 @@ challenges:
       servers: Finance approves no more than {budget}.
       split: More keys than servers add no capacity.
       batch: A batch saves round trips, but each driver's entry still has to change.
+    harms:
+      location:
+        errors: { name: Locations that are stored, harm: "At rush hour, too many drivers' locations are dropped." }
+        done: { name: Time until a location is searchable, harm: "At rush hour, riders are matched on outdated locations." }
     hint: Does a location that is obsolete in four seconds need a transaction? And how many of the updates go to your busiest key?
     fix: Keep the latest locations in memory, partitioned by city or by grid cell, on as many servers as the updates need.
     practice: { topic: search-and-location, question: key-for-moving-things }
@@ -86,6 +90,7 @@ challenges:
     tables: { ask: Which box records the ride that a driver is reserved for? }
     words: { reserve: [match*, dispatch*, assign*, rider, passenger], tables: [assign*, ride, trip] }
     sameAs: { reserve: reserve a driver }
+    points: [6]
     hint: Both requests can see a free driver. Which single write picks the rider, and what does the winner's own retry find?
     fix: Claim the driver with one conditional write that records the rider, and accept that rider's own retry.
     drills:

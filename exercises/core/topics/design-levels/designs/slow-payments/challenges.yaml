@@ -32,6 +32,13 @@ challenges:
     incident: { box: provider, fault: slow, seconds: slow }
     because:
       fallback: No default can stand in for a charge.
+    harms:
+      view the order:
+        errors: { name: Order pages that load, harm: "When the provider is slow, too many order pages fail to load." }
+        p99: { name: Time for an order page (p99), harm: "When the provider is slow, order pages get slow too." }
+      pay:
+        rate: { name: Payments that go through, harm: "When the provider is slow, too few payments get through." }
+    points: [3]
     hint: Multiply the payments a second by the time that each one holds a thread.
     fix: "Keep slow charges away from the threads that serve pages: send them from workers behind a queue, or cap them with a bulkhead that is large enough for payments to go on."
     practice: { topic: circuit-breaker, question: slow-or-dead }
@@ -70,6 +77,7 @@ challenges:
     replaces: [charge-once]
     tables: { ask: Which box keeps the orders? }
     words: { tables: [order, payment] }
+    points: [6]
     hint: After a crash, only the provider knows whether the card was charged. How can it recognize the second call?
     fix: Store the order under its request ID, and send the same ID to the provider as the idempotency key. An outbox finishes the charge after a crash.
     skippedCall:

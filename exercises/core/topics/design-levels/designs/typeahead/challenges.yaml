@@ -76,6 +76,10 @@ challenges:
       servers: Your budget pays for {budget}.
       batch: Each keystroke needs its own answer, within 100 ms.
       fallback: An empty list is what users get when it fails.
+    harms:
+      suggest:
+        errors: { name: Keystrokes with suggestions, harm: "When a big story breaks, too many keystrokes get no suggestions." }
+    points: [3]
     hint: How many queries does the box look at for the prefix "s", and how many servers can answer for that letter?
     fix: Precompute the top ten for each prefix, so that a request is one lookup. The data fits in memory, so give every server a full copy instead of sharding by letter.
     practice: { topic: search-and-location, question: design-typeahead }

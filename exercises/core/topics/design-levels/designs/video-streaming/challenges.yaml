@@ -24,6 +24,11 @@ challenges:
       servers: The limit is the region's network, which all of its servers share.
       local-copy: That spares the storage, but every byte still leaves your region.
       batch: Fewer, larger responses carry the same bytes.
+    harms:
+      fetch a segment:
+        errors: { name: Segments that arrive, harm: "At prime time, too many video segments never arrive." }
+        p99: { name: Time for a segment (p99), harm: "At prime time, video segments arrive too slowly." }
+    points: [2]
     hint: Most viewers fetch bytes that a neighbor has just fetched. Do those have to leave your region again?
     fix: Serve the segments through a CDN, so that only its misses reach your region.
     practice: { topic: files-and-edge, question: origin-after-a-change }

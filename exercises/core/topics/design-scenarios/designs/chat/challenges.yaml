@@ -22,6 +22,7 @@ challenges:
         opening: Suppose a phone sends the same message again a day later. What do you keep, so that you still recognize it?
     replaces: [order, check-mark]
     sameAs: { tables: history, post: send, fetch: catch up }
+    points: [3, 5]
     hint: Can message 8 become visible before message 7? And how does the store tell a resend from a new message?
     fix: Take the sequence number and store the message in one transaction, so that numbers become visible in order. The request ID is the message's key.
     drills:
@@ -77,6 +78,13 @@ challenges:
       servers: Finance approves no more than {budget}. More would help neither a query that visits all of them nor a key that lives on one.
       split: With a random suffix, catching up has to query every part.
       batch: A batch saves round trips, but each message is still a row.
+    harms:
+      send:
+        errors: { name: Messages that are sent, harm: "At the evening peak, too many messages fail to send." }
+        done: { name: Time to send a message, harm: "At the evening peak, messages take too long to arrive." }
+      catch up:
+        errors: { name: Catch-ups that succeed, harm: "At the evening peak, too many devices can't load what they missed." }
+        p99: { name: Time to catch up (p99), harm: "At the evening peak, devices wait too long for what they missed." }
     hint: How many shards does one device have to ask, and how many take this second's writes?
     fix: Shard the messages by conversation, so that a send and a catch-up each touch one shard, and run as many shards as both need together.
     practice: { topic: sharded-sql, question: key-for-invoices }

@@ -65,6 +65,10 @@ challenges:
     because:
       servers: One key lives on one shard.
       batch: The store's rate already assumes batched claims, and each run needs its own HTTP call.
+    harms:
+      run:
+        errors: { name: Runs that start, harm: "At 9:00, too many runs never start." }
+        done: { name: The last run's delay, harm: "At 9:00, some runs start too late." }
     hint: Divide the runs by ten seconds. How many partitions hand out that many a second, and how many workers start them?
     fix: Spread the due runs over partitions by job ID, or load them ahead of time. Size the workers to start them all well before their deadline.
     practice: { topic: dynamodb-partitions, question: throttled-at-ten-percent }
@@ -108,6 +112,7 @@ challenges:
     words: { tables: [claim, execution, run] }
     sameAs: { tables: due, work: run, takeover: run }
     jobs: [work, takeover]
+    points: [5]
     hint: A paused worker doesn't know that it has lost the run. What can its last update compare to find out?
     fix: Claim the run with a conditional update that raises the attempt number. That number is a fencing token, which the final update checks.
     drills:

@@ -46,6 +46,13 @@ challenges:
     because:
       local-copy: A cached value can miss the last put.
       batch: Each key in a batch still counts as an operation.
+    harms:
+      get:
+        errors: { name: Gets that succeed, harm: "At the peak, too many gets fail." }
+        p99: { name: Time for a get (p99), harm: "At the peak, gets are too slow." }
+      put:
+        errors: { name: Puts that succeed, harm: "At the peak, too many puts fail." }
+        done: { name: Time for a put, harm: "At the peak, puts are too slow." }
     hint: Count operations on replicas, not requests from clients. Then let two zones carry them all.
     fix: "Count the operations on replicas: a put costs three, and a get as many as it asks. Divide by what a server can take, and add half as many again for the zone that can fail."
     practice: { topic: quorums, question: smallest-read-quorum }

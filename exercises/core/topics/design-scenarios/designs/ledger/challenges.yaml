@@ -29,6 +29,7 @@ challenges:
     replaces: [no-overdraft, move-once, failover]
     tables: { ask: Which box keeps the balances? }
     words: { transfer: [ledger], tables: [ledger, balance] }
+    points: [3, 4]
     hint: Can the balance change between your check and your debit? And what do you tell a retry whose first attempt has already spent the money?
     fix: In one transaction, record the request ID, debit with an update that checks the balance, and credit. Lock the accounts in a fixed order.
     drills:

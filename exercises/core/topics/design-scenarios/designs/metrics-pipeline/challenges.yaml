@@ -33,6 +33,14 @@ challenges:
       servers: New shards would first have to copy data from the overloaded ones.
       fallback: A rule that assumes a value either misses the outage or pages everyone.
       local-copy: A cached result doesn't have the samples that show the outage.
+    harms:
+      evaluate a rule:
+        errors: { name: Alert rules evaluated, harm: "When everybody opens a dashboard, too many alert rules go unchecked." }
+        p99: { name: Time to evaluate a rule (p99), harm: "When everybody opens a dashboard, alerts come late." }
+      report:
+        errors: { name: Agents' reports accepted, harm: "When everybody opens a dashboard, too many of the agents' reports fail." }
+        p99: { name: Time for a report (p99), harm: "When everybody opens a dashboard, agents wait too long to report." }
+    points: [5]
     hint: An urgent rule only needs the last few minutes. Where else are those samples, or where could they be?
     fix: Put a log behind ingestion, and give the alert rules a consumer of their own, so that their samples never wait for the dashboards' store.
     practice: { topic: circuit-breaker, question: slow-or-dead }

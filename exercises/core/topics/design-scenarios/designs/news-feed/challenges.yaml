@@ -70,6 +70,13 @@ challenges:
       split: The inserts go to millions of different feeds, so no key is hot.
       priority: The stars' posts have the same deadline as all others.
       local-copy: No two users have the same feed.
+    harms:
+      open the feed:
+        errors: { name: Feeds that open, harm: "On awards night, too many feeds fail to open." }
+      post:
+        errors: { name: Posts that succeed, harm: "On awards night, too many posts fail." }
+        done: { name: Time until a post is in the feeds, harm: "On awards night, posts take too long to reach their followers." }
+    points: [4]
     hint: How many inserts does one star's post cause, and how many seconds of your capacity is that?
     fix: Fan out on write only for accounts below a follower threshold. Store a larger account's post once, and merge it in when a follower opens the feed.
     practice: { topic: real-time-delivery, question: celebrity-post }

@@ -37,6 +37,13 @@ challenges:
       servers: The quota is for your account, however many workers send.
       batch: The quota counts emails, not calls.
       fallback: A code that isn't sent locks the customer out.
+    harms:
+      sign-in code:
+        errors: { name: Sign-in codes that are sent, harm: "During a campaign, too many customers never get their sign-in code." }
+        done: { name: Wait for a sign-in code, harm: "During a campaign, customers wait too long for their sign-in code." }
+      campaign:
+        total: { name: Time for the whole campaign, harm: The campaign doesn't reach all of its recipients in time. }
+    points: [3]
     hint: Codes compete with the campaign in two places, in your own backlog and for the provider's quota.
     fix: Keep codes and campaigns in separate queues, and drain the campaign's at a rate that leaves part of the provider's quota for the codes.
     practice: { topic: overload, question: flood-in-a-shared-queue }
@@ -71,6 +78,7 @@ challenges:
     words: { tables: [notification, status, deliver*, sent, dedup*, history, log] }
     sameAs: { notify: sign-in code }
     jobs: [notify]
+    points: [5]
     hint: What happens to the message if the worker dies just before the call, and what if it dies just after?
     fix: Store the notification under its ID, and skip it once it's marked as sent. Mark it and acknowledge the message only after the provider's call.
     skippedCall:

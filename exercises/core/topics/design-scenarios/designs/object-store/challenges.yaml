@@ -8,6 +8,7 @@ challenges:
     replaces: [metadata]
     tables: { ask: Which box records the parts and the current version of a file? }
     words: { upload: [upload*, put, metadata], download: [download*, get, metadata], tables: [metadata] }
+    points: [5]
     hint: Which single write makes the new file visible, and what does a download that began before it still need?
     fix: Write the parts under a new version, and then switch the file to it in one write. Keep the old parts for downloads that have begun.
     drills:

@@ -9,6 +9,7 @@ challenges:
     tables: { ask: Which box counts the requests of each customer?, by: [cache, database] }
     words: { admit: [limit*, check], tables: [count*, bucket, token] }
     sameAs: { admit: check a request against its limit }
+    points: [6]
     hint: What can the other server do between your read of the bucket and your write?
     fix: Check and take the token in one atomic step, such as a conditional update, a Redis script or INCR.
     drills:

@@ -26,6 +26,13 @@ challenges:
       servers: The botnet can add attempts faster than you can add cores.
       batch: Each password has its own salt, and needs its own hash.
       fallback: Skipping the check lets the botnet in.
+    harms:
+      signed-in request:
+        errors: { name: Signed-in requests that succeed, harm: "During the attack, too many people who are already signed in get errors." }
+        p99: { name: Time for such a request (p99), harm: The attack slows down people who are already signed in. }
+      sign-in attempt:
+        rate: { name: Sign-in attempts answered, harm: "During the attack, too few sign-in attempts get an answer." }
+        done: { name: Time for a sign-in, harm: "During the attack, signing in takes too long." }
     hint: How many cores do the hashes need, and what else is waiting for those cores?
     fix: Shed sign-in attempts before they are hashed, at a rate safely below what the cores can do, and check sessions on other servers.
     practice: { topic: overload, question: where-to-shed }

@@ -15,6 +15,7 @@ challenges:
         opening: Suppose a charge is still without an answer after an hour, and its buyer has long gone. How do you get it to a definite outcome?
     replaces: [one-buyer, charge-once]
     sameAs: { tables: orders, takeover: hold }
+    points: [2, 5]
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
     fix: Hold the seat with one conditional write that accepts the holder's own retry. Charge with an idempotency key, sell only if the holder is unchanged, and refund otherwise.
     skippedCall:
@@ -59,6 +60,12 @@ challenges:
       split: The attempts are already spread over 10,000 seats.
       local-copy: A cached seat map can't decide who gets a seat.
       fallback: A hold that isn't recorded gives one seat to two fans.
+    harms:
+      checkout:
+        errors: { name: Checkouts that succeed, harm: "When the sale opens, too many fans with a hold can't check out." }
+        done: { name: Time for a checkout, harm: "When the sale opens, checking out takes too long." }
+      hold:
+        total: { name: The last fan's wait, harm: "When the sale opens, fans wait too long for their turn." }
     hint: Most fans won't get a seat. Do they all have to reach the database in the first half minute?
     fix: Put a waiting room in front of the sale, and admit fans at a rate that leaves the database room for checkouts.
     practice: { topic: overload, question: where-to-shed }
@@ -96,6 +103,12 @@ challenges:
     incident: { box: provider, fault: slow, seconds: slow }
     because:
       fallback: No default can stand in for a charge.
+    harms:
+      hold:
+        errors: { name: Holds that succeed, harm: "When payments are slow, too many other fans can't hold a seat." }
+        p99: { name: Time for a hold (p99), harm: "When payments are slow, holding a seat gets slow too." }
+      pay:
+        rate: { name: Payments that go through, harm: "When the provider is slow, too few payments get through." }
     hint: How many payments are in flight at once, and what does each of them occupy that a hold needs too?
     fix: "Take payments off the threads that serve holds: charge from workers behind a queue, use non-blocking calls, or cap them with a bulkhead."
     practice: { topic: circuit-breaker, question: slow-or-dead }

@@ -15,6 +15,7 @@ challenges:
     tables: { ask: Which box keeps the links? }
     words: { shorten: [write, create, creation, post], tables: [url, link, mapping] }
     sameAs: { shorten: shorten a URL }
+    points: [4]
     hint: What can happen between seeing that a code is free and storing it? And what does the loser do next?
     fix: "Let a unique key decide: insert the code without checking first, and take another one after a conflict."
     drills:

@@ -26,6 +26,12 @@ challenges:
       servers: Every write goes to the one primary, and sharding it would be a second migration.
       priority: A database serves its connections in the order in which they ask.
       batch: The limit already assumes batches. Each row still has to be rewritten, logged and replicated.
+    harms:
+      use the store:
+        errors: { name: Customer requests that succeed, harm: "While the rows are converted, too many customers get errors." }
+        done: { name: Time for a customer's request, harm: Converting the rows slows down the store. }
+      convert a row:
+        total: { name: Time to convert all rows, harm: The conversion doesn't finish in time. }
     hint: How much of the database is left after the customers' share, and what keeps the job within that?
     fix: Pace the job between the rate that meets the deadline and what the database has left after the customers.
     practice: { topic: autoscaling, question: workers-for-a-backlog }

@@ -25,6 +25,11 @@ challenges:
     incident: { box: shards, fault: down, seconds: outage }
     because:
       fallback: Skipping the second write leaves the shards without that change. If a job repairs them, draw it on the path.
+    harms:
+      change an order:
+        errors: { name: Order changes that succeed, harm: "While the new shards are down, too many buyers can't change their orders." }
+        p99: { name: Time for a change (p99), harm: "While the new shards are down, changing an order is too slow." }
+        kept: { name: Changes missing from the shards, harm: Some of the changes made during the outage never reach the new shards. }
     hint: Where does a change wait while the shards can't take it?
     fix: Write only to the old database, and apply its change stream to the shards, so that changes wait in the log during an outage.
     practice: { topic: messaging, question: publish-inside-the-transaction }

@@ -1,60 +1,10 @@
-/** What loads, incidents and races share: predict, run, fix, and name the cost. */
+/** What the interviewer asks in a load, an incident or a race: predict, run, fix, and name the cost. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ChallengeMove, TrialView } from '../../../src/shared/contract/challenge-step.ts';
 import { SOMETHING_ELSE } from '../../../src/shared/contract/challenge.ts';
 import { Button } from '../../kit/button.tsx';
-import { labelOfNext, type ChallengeProps } from './props.ts';
-
-const OUTCOMES = {
-  held: { sign: '✓', words: 'It held' },
-  oversized: { sign: '!', words: 'It held, but is far too large' },
-  broke: { sign: '✗', words: 'It broke' },
-  unchecked: { sign: '–', words: 'Not checked' },
-} as const;
-
-/** The latest result and the hint. It takes the focus from the button that asked for them. */
-export function Result({ trial: { result, hint, runs, isRunning } }: { readonly trial: TrialView }) {
-  const said = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => void (isRunning || said.current?.focus()), [runs, isRunning, hint]);
-  if (!result && hint === undefined) return null;
-  const outcome = OUTCOMES[result?.outcome ?? 'unchecked'];
-  return (
-    <div ref={said} class="challenge-said" tabIndex={-1}>
-      {result && (
-        <div class={`challenge-result challenge-${result.outcome}`}>
-          <p>
-            <strong>
-              <span aria-hidden="true">{outcome.sign}</span> {outcome.words}
-            </strong>
-            {remarkOn(result)}
-          </p>
-          {/* A race shows its report beside the steps. */}
-          {!result.report && <p>{result.fact}</p>}
-          {result.sizing && <p>{result.sizing.fact}</p>}
-          {result.notes.map((note) => (
-            <p key={note} class="challenge-note">
-              {note}
-            </p>
-          ))}
-        </div>
-      )}
-      {hint !== undefined && result?.outcome !== 'held' && (
-        <p class="challenge-result challenge-hint">
-          <strong>Hint:</strong> {hint}
-        </p>
-      )}
-    </div>
-  );
-}
-
-function remarkOn({ outcome, predicted, isOutdated, isFromEarlierScenario }: NonNullable<TrialView['result']>): string {
-  if (isFromEarlierScenario) return ' in an earlier version of this scenario, whose numbers may differ.';
-  if (isOutdated) return ' before your change.';
-  if (!predicted || outcome === 'unchecked' || outcome === 'oversized') return '.';
-  return predicted === outcome ? ', as you predicted.' : ", which you didn't expect.";
-}
+import type { ChallengeProps } from './props.ts';
 
 /** What the interviewer asks once a design has held. */
 export function FollowUps({ trial: { cost, result } }: { readonly trial: TrialView }) {
@@ -98,7 +48,9 @@ function FollowUp({ ask, advice, facts = [], answer }: FollowUpProps) {
       ) : (
         <>
           <p class="muted">{advice} It isn't graded.</p>
-          <Button onClick={() => (isSaid.value = true)}>Compare my answer</Button>
+          <Button appearance="secondary" onClick={() => (isSaid.value = true)}>
+            Compare my answer
+          </Button>
         </>
       )}
     </div>
@@ -107,7 +59,7 @@ function FollowUp({ ask, advice, facts = [], answer }: FollowUpProps) {
 
 const focused = (element: HTMLElement | null): void => element?.focus();
 
-interface VerdictProps extends Pick<ChallengeProps, 'view' | 'move'> {
+interface NextMoveProps extends Pick<ChallengeProps, 'view' | 'move'> {
   readonly trial: TrialView;
   /** Whether the candidate has chosen "Something else" as a mechanism. */
   readonly isOther?: boolean;
@@ -118,7 +70,7 @@ interface VerdictProps extends Pick<ChallengeProps, 'view' | 'move'> {
 }
 
 /** The interviewer's next question, and the buttons that answer it. */
-export function Verdict({ view, trial, move, isOther, isBusy, isUnwritten }: VerdictProps) {
+export function NextMove({ view, trial, move, isOther, isBusy, isUnwritten }: NextMoveProps) {
   const { kind, setup, result, runs, isRunning, canHint } = trial;
   // A double click must not press the button that takes this one's place.
   const making = (made: ChallengeMove) => (event: MouseEvent) => void (event.detail > 1 || move(made));
@@ -138,9 +90,7 @@ export function Verdict({ view, trial, move, isOther, isBusy, isUnwritten }: Ver
   if (result?.outcome === 'held' || (isSettled && !isOther))
     return (
       <Ask text="">
-        <Button appearance={trial.cost ? 'secondary' : 'primary'} onClick={making({ kind: 'next' })}>
-          {labelOfNext(view)}
-        </Button>
+        <Button onClick={making({ kind: 'next' })}>Move on</Button>
       </Ask>
     );
   if (isOther || setup.unmodeled || setup.questions.some(({ answer }) => answer?.value === SOMETHING_ELSE))
@@ -196,8 +146,10 @@ function nextStepOf({ kind, result, isSpoken }: TrialView, predicts: boolean, is
 function obstacleOf({ kind, setup, result }: TrialView): string | undefined {
   // Steps that are still being typed haven't reached the extension, so a race can always be handed in.
   if (result?.isOutdated === false && kind !== 'race')
-    return result.outcome === 'oversized' ? 'That bill won’t be approved. How many do you need?' : 'How do you fix it?';
-  return setup.obstacle;
+    return result.outcome === 'oversized' ? "That's far more than you need. How many would do?" : 'How do you fix it?';
+  // The question itself is on the screen.
+  const isAsking = setup.obstacle !== undefined && setup.questions.some(({ answer }) => !answer);
+  return isAsking && kind !== 'race' ? 'Answer the open question first.' : setup.obstacle;
 }
 
 function Ask({ text, children }: { readonly text: string; readonly children: ComponentChildren }) {

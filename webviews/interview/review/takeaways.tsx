@@ -1,0 +1,81 @@
+/** What to learn from a mock, or else what the design survived. */
+import type { Report, Takeaway } from '../../../src/shared/contract/report.ts';
+import { listed } from '../../../src/shared/util/text.ts';
+import { Button } from '../../kit/button.tsx';
+import type { PanelProps } from './exercise-link.tsx';
+import { useReplay } from './replay.tsx';
+
+interface TakeawaysProps extends PanelProps {
+  readonly takeaways: readonly Takeaway[];
+  /** The first one's number. */
+  readonly start?: number;
+}
+
+export function Takeaways({ panel, takeaways, start = 1 }: TakeawaysProps) {
+  if (takeaways.length === 0) return null;
+  return (
+    <ol class="takeaways" aria-label="Takeaways" start={start}>
+      {takeaways.map((takeaway, index) => (
+        <Item key={index} panel={panel} takeaway={takeaway} number={start + index} />
+      ))}
+    </ol>
+  );
+}
+
+function Item({ panel, takeaway, number }: PanelProps & { readonly takeaway: Takeaway; readonly number: number }) {
+  const { tone, harm, cause, fix, practice } = takeaway;
+  const replay = useReplay(panel, takeaway.replay, 'Watch it happen', harm);
+  const Heading = number === 1 ? 'h2' : 'h3';
+  const open = (): void => void panel.attempt('practice', practice!.exercise);
+  return (
+    <li>
+      <span class="takeaway-number" data-tone={tone} aria-hidden="true">
+        {number}
+      </span>
+      <div>
+        <Heading>{harm}</Heading>
+        {cause && <p class="muted">{cause}</p>}
+        {fix && <p>{fix}</p>}
+        <div class="takeaway-actions">
+          {practice &&
+            (number === 1 && tone !== 'fixed' ? (
+              <Button onClick={open}>{practice.label}</Button>
+            ) : (
+              <button type="button" class="review-link" onClick={open}>
+                {practice.label}
+              </button>
+            ))}
+          {replay.button}
+        </div>
+        {replay.picture}
+      </div>
+    </li>
+  );
+}
+
+interface CoverageProps extends PanelProps, NonNullable<Report['coverage']> {
+  /** Whether no takeaway comes before it. */
+  readonly isHeadline: boolean;
+}
+
+export function Coverage({ panel, headline, survived, unchecked, isHeadline }: CoverageProps) {
+  const { harder } = panel.state.value;
+  const Heading = isHeadline ? 'h2' : 'h3';
+  return (
+    <div class="coverage">
+      <Heading>{headline}</Heading>
+      {survived.length > 0 && <p class="muted">It passed {listed(survived.map((title) => `“${title}”`))}.</p>}
+      <p>Not checked:</p>
+      <ul class="review-lines">
+        {unchecked.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+      <div class="takeaway-actions">
+        <Button onClick={() => void panel.attempt(harder ? 'startHarder' : 'chooseAnother', null)}>
+          {harder ? `Try a harder one: ${harder}` : 'Choose another scenario'}
+        </Button>
+      </div>
+    </div>
+  );
+}
