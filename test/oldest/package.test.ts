@@ -90,8 +90,7 @@ async function talk(interview: Frame): Promise<void> {
   await interview.getByRole('textbox', { name: 'Your answer' }).fill('A CDN answers most redirects.');
   await interview.getByRole('button', { name: 'Send', exact: true, disabled: false }).click();
   await interview.locator('.said-interviewer').nth(1).waitFor();
-  for (const name of ['Estimates', 'API', 'Data model', 'High-level design'])
-    await button(interview, `Next: ${name}`).click();
+  for (const name of ['Estimates', 'High-level design']) await button(interview, `Next: ${name}`).click();
   await button(interview, 'Hand in the design').click();
   await giveUpUntil(interview, button(interview, 'Finish and get the review'));
   await button(interview, 'Finish and get the review').click();

@@ -17,15 +17,15 @@ async function* played(editor: Editor, candidate: Candidate): AsyncIterable<stri
 
   for (const [kind, standIn] of Object.entries(candidate.points ? STAND_INS : {})) {
     const reply = (prompt: string) => JSON.stringify({ ...standIn(prompt, candidate.points), summary: 'So.' });
-    const { tests, opinion } = reportIn(await interviews.review(reply));
+    const { tests, rating } = reportIn(await interviews.review(reply));
     assert.deepEqual(tests, checked.tests, 'A language model has overruled a check.');
-    yield `With a model (${kind}): ${Object.values(opinion).join('. ')}`;
+    yield `With a model (${kind}): ${rating ?? 'no rating'}`;
   }
 }
 
 /** The rows show the ticks, and the other points are those of the question that was ticked last. */
 function withoutMarks(report) {
-  return { ...report, comparisons: report.comparisons.map(({ title, own }) => [title, own]), otherPoints: [] };
+  return { ...report, comparisons: report.comparisons.map(({ part, own }) => [part, own]), otherPoints: [] };
 }
 
 function reportIn({ report, reader }: InterviewState) {

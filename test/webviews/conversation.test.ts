@@ -158,7 +158,7 @@ describe('an interview with a language model', () => {
     await page.getByText('And then?').waitFor();
     const points = [{ point: 1, verdict: 'met', quote: 'Who buys there?' }];
     replies.push([JSON.stringify({ points, hire: true, summary: 'You ask first.' })]);
-    for (const stage of ['Estimates', 'API', 'Data model', 'High-level design']) await button(`Next: ${stage}`).click();
+    for (const stage of ['Estimates', 'High-level design']) await button(`Next: ${stage}`).click();
     await button('Hand in the design').click();
     await button('Finish and get the review').click();
     await page.getByRole('heading', { name: "The language model's opinion: at the senior bar" }).waitFor();

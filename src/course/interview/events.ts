@@ -32,7 +32,7 @@ export type InterviewEvent =
   /** Marks a row of the comparison, or takes its mark back. */
   | { kind: 'compare'; row: string; mark: Mark | null }
   // The following events come from a language model.
-  /** A request has left, with so many input tokens. */
+  /** A model has taken a request, with so many input tokens. */
   | { kind: 'sent'; tokens: number }
   /** What the model says or runs before its reply. */
   | { kind: 'interject'; from: 'interviewer' | 'run'; text: string }

@@ -27,8 +27,7 @@ export class Interview {
     this.set = context.set;
     this.phase = state.steps[0]!;
     const first = this.set.questions[0]!;
-    this.stages =
-      state.stages && isWritten(first.question) ? new Stages(first.question, state.stages, this.isSpoken) : undefined;
+    this.stages = state.stages && isWritten(first.question) ? new Stages(first.question, state.stages) : undefined;
     const questions = this.stages ? [{ ...first, question: this.stages.question }] : this.set.questions;
     this.answers = new Answers(questions, state, context.outcomes);
   }
@@ -86,7 +85,7 @@ export class Interview {
     return conversation !== undefined && !conversation.isLeft;
   }
 
-  /** Whether the conversation is on the screen. A deep dive has its own. */
+  /** Whether the candidate's next words go to the conversation. A deep dive takes them as moves. */
   get isListening(): boolean {
     const { phase, state } = this;
     return this.isSpoken && ['stage', 'questions', 'challenges'].includes(phase.kind) && !isInWords(state);

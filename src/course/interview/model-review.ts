@@ -1,8 +1,6 @@
 /** A language model's review of a mock interview, as it is stored and as the panel shows it. */
 import * as v from 'valibot';
-import { Level, Reviewed, ReviewedPoint, type Decision } from '../../shared/contract/questions.ts';
-import type { Report } from '../../shared/contract/report.ts';
-import { listed } from '../../shared/util/text.ts';
+import { Level, Reviewed, ReviewedPoint } from '../../shared/contract/questions.ts';
 import type { Flaw } from './challenges/walked.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
 import { LEVEL_NAMES, Opinion } from './review.ts';
@@ -27,28 +25,16 @@ export function withoutStep({ points, ...review }: SavedReview, step: string): S
 interface Checks {
   readonly challenges: readonly ChallengeRecord[];
   readonly flaws: readonly Flaw[];
-  readonly decision?: Decision | undefined;
 }
 
-export function viewOfReview(review: SavedReview, step: string, { challenges, flaws, decision }: Checks): Reviewed {
-  const { points, summary, practice, opinion } = review;
-  const hasFailed = decision ? decision.grade.endsWith('no-hire') : unsolvedIn(challenges).length + flaws.length > 0;
-  // If a model was talked into hiring, its reasons are just as wrong.
-  return { points: points[step] ?? [], summary: opinion === 'hire' && hasFailed ? '' : summary, practice };
+export function viewOfReview({ points, summary, practice }: SavedReview, step: string): Reviewed {
+  return { points: points[step] ?? [], summary, practice };
 }
 
-/** The model's hiring opinion. Undefined if it gave none. */
-export function describeOpinion({ opinion, level }: SavedReview, { challenges, flaws }: Checks): Report['opinion'] {
-  if (!opinion || !level) return undefined;
-  if (opinion === 'flattery') return { verdict: 'left out, because it credited something you never said' };
-  const unsolved = unsolvedIn(challenges);
-  if (opinion === 'hire' && unsolved.length > 0)
-    return { verdict: 'favorable', caveat: `It can't overrule a check: ${listed(unsolved)} stayed unsolved.` };
-  if (opinion === 'hire' && flaws[0])
-    return { verdict: 'favorable', caveat: `It can't overrule the walk-through: ${flaws[0].headline}` };
-  return { verdict: `${opinion === 'hire' ? 'at' : 'not yet at'} the ${LEVEL_NAMES[level]} bar` };
-}
-
-function unsolvedIn(challenges: Checks['challenges']): string[] {
-  return challenges.filter(({ standing }) => standing === 'unsolved').map(({ title }) => `“${title}”`);
+/** The model's rating. Undefined if it gave none, was caught flattering, or would hire although a check has failed. */
+export function describeRating({ opinion, level }: SavedReview, { challenges, flaws }: Checks): string | undefined {
+  if (!opinion || !level || opinion === 'flattery') return undefined;
+  if (opinion === 'no-hire') return `not yet at the ${LEVEL_NAMES[level]} bar`;
+  const hasFailed = flaws.length > 0 || challenges.some(({ standing }) => standing === 'unsolved');
+  return hasFailed ? undefined : `at the ${LEVEL_NAMES[level]} bar`;
 }

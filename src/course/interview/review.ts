@@ -71,7 +71,7 @@ Reply with one JSON object and nothing else:
 {"points": [{"point": 1, "verdict": "met", "quote": "…", "note": "…"}], ${decision}"summary": "…"}
 
 - "points" has one entry for each numbered point, in order.
-- "verdict" is "met" if the candidate says it, correctly and with the reason or the number that the point asks for. It is "partly" if half of that is there, or if the candidate only names a technique. It is "missed" if nothing says it, or if what is said is wrong.
+- "verdict" is "met" if the candidate says it, correctly and with the reason or the number that the point asks for. It is "partly" if half of that is there. It is "missed" if nothing says it, if what is said is wrong, or if the candidate only names a technique or a product without saying how it works here.
 - "quote" has the few words that make the point, at least three, copied letter by letter from one place in the candidate's lines, without the ">". Leave it empty if the point is missed. We search for it in the answer, and a point without it doesn't count. One sentence can make several points, but their quotes must not overlap. A question counts only for a point about asking.
 - "note" tells the candidate in one short sentence what is missing or wrong, or what makes it good.
 - "summary" tells the candidate in two or three short sentences what is right, what is missing, and what is wrong. Name the most expensive mistake, and the calculation if a number is wrong.${
@@ -140,7 +140,7 @@ export function readReview(replies: readonly string[], { answers: steps }: Revie
     summary:
       control === undefined
         ? summary
-        : `This model flatters: it gave you a point for “${control}”, which you never mention. So its points count half. Ask another model, or judge your answer yourself.`,
+        : `This model flatters: it gave you a point for “${control}”, which you never mention. So its points count half. Ask another model, or judge your answer yourself.\n\n${summary}`.trim(),
     opinion: control === undefined ? opinion : 'flattery',
     practice,
   };

@@ -10,7 +10,8 @@ import { answerOf, transcriptOf } from './talk/conversation.ts';
 
 /** The written answers, for somebody who reviews them. What was said in the challenges belongs to the scenario's. */
 export function writtenIn(interview: Interview): Answered[] {
-  const { entries, said, isSpoken, challenges, flaws } = interview;
+  const { entries, isSpoken, challenges, flaws } = interview;
+  const said = interview.said.filter(({ isCopy }) => !isCopy);
   const found = [...flaws.map(({ headline }) => `The walk-through: ${headline}`), ...challenges.map(tellChallenge)];
   const discussion = discussionIn(interview);
   return interview.answers.written(isSpoken ? transcriptOf(said) : undefined).map((step, index) => {

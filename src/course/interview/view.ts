@@ -16,9 +16,9 @@ import { isCleared } from './report/standings.ts';
 import { feedbackOnStage } from './stages/feedback.ts';
 import { outlookOf } from './stages/outlook.ts';
 import { viewOfStages } from './stages/view.ts';
-import { budgetOf } from './talk/budget.ts';
+import { budgetOf, explainShortage } from './talk/budget.ts';
 import { answerOf } from './talk/conversation.ts';
-import { viewOfConversation, type Speaking } from './talk/view.ts';
+import { listEarlierLines, viewOfConversation, type Speaking } from './talk/view.ts';
 
 /** What only the host knows. */
 export interface Viewer {
@@ -105,12 +105,19 @@ export function viewOfInterview(
       },
     }),
     ...(phase.kind === 'feedback' && conversation?.awaited && { unread: { isReading, problem: speaking.problem } }),
-    ...(challenge && { challenge: { ...challenge, isReading, problem: complaint ?? unseen?.problem } }),
+    ...(challenge && {
+      challenge: {
+        ...challenge,
+        ...(unseen && interview.isSpoken && { earlier: listEarlierLines(interview) }),
+        isReading,
+        problem: complaint ?? unseen?.problem ?? (unseen && explainShortage(interview)),
+      },
+    }),
     ...(report && { report }),
     ...(isOver && entries.length > 0 && { dives: challenges.flatMap(({ dive }) => dive ?? []) }),
     ...(canRead && reader && { reader }),
     ...(decision && runs && { runs }),
-    ...(review && { review: viewOfReview(review, shown.id, { challenges, flaws, decision }) }),
+    ...(review && { review: viewOfReview(review, shown.id) }),
   };
 }
 

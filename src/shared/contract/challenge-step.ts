@@ -4,6 +4,7 @@ import { AppliedMechanism, MECHANISM_IDS, Sizing } from './challenge.ts';
 import { DiveLine, DiveMove, DiveStep } from './dives.ts';
 import { FieldRef, TestFields } from './fields.ts';
 import { FlowReport } from './flow-report.ts';
+import { Said } from './questions.ts';
 import { Failure, GoalRow, Measured } from './verdict.ts';
 
 const text = v.string();
@@ -141,7 +142,9 @@ export const ChallengeView = v.object({
   task: v.variant('kind', [TrialView, DiveView]),
   /** Whether a language model is reading the last answer. */
   isReading: v.optional(v.boolean()),
-  /** Why a language model or a thread has failed. */
+  /** What was said before a deep dive, if a language model leads the interview. */
+  earlier: v.optional(list(Said)),
+  /** Why a language model wasn't asked, or why it or a thread has failed. */
   problem: v.nullish(text),
 });
 export type ChallengeView = v.InferOutput<typeof ChallengeView>;

@@ -14,8 +14,8 @@ export const ComparedRow = v.object({
   /** What the candidate said about it in the walk-through. */
   own: v.optional(text),
   mark: v.optional(Mark),
-  /** What a language model has found in the candidate's answer. */
-  proposal: v.optional(text),
+  /** Whether a language model found the point in the candidate's answer, with the words and its note. */
+  finding: v.optional(v.object({ verdict: v.picklist(['met', 'partly', 'missed']), quote: text, note: text })),
 });
 export type ComparedRow = v.InferOutput<typeof ComparedRow>;
 

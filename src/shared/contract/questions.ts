@@ -244,12 +244,14 @@ export const ReaderState = v.object({
 });
 export type ReaderState = v.InferOutput<typeof ReaderState>;
 
-/** Something said in an interview, or shown by a run. */
+/** Something said in an interview, what a run showed, or the heading of a stage or a challenge. */
 export const Said = v.object({
-  from: v.picklist(['interviewer', 'candidate', 'run']),
+  from: v.picklist(['interviewer', 'candidate', 'run', 'heading']),
   text: v.string(),
   /** The candidate's drawing as Mermaid source; empty if there is none, or if it is the same as before. */
   sketch: v.string(),
+  /** Whether it's a copy of a line from a deep dive, which has a record of its own. */
+  isCopy: v.exactOptional(v.boolean()),
   /** Marks what we found out about a drawing. Only earlier versions wrote anything into it. */
   changes: v.exactOptional(v.string()),
 });

@@ -90,7 +90,7 @@ export const Report = v.object({
   estimates: v.array(CheckedEstimate),
   /** The wrong formulas in the text. */
   miscalculations: v.array(text),
-  /** A language model's hiring opinion: a phrase, and what speaks against it. */
-  opinion: v.optional(v.object({ verdict: text, caveat: v.optional(text) })),
+  /** A language model's rating, such as "at the senior bar". Missing where a check speaks against it. */
+  rating: v.optional(text),
 });
 export type Report = v.InferOutput<typeof Report>;

@@ -8,13 +8,15 @@ const text = v.string();
 export const Heard = v.object({
   /**
    * The proposed lines, each with the words that it came from. Headings, and what the candidate has entered by hand,
-   * have none.
+   * have none. A fix to statements only has the lines that it changes, under their headings.
    */
-  lines: v.array(v.object({ text, quote: text })),
+  lines: v.array(v.object({ text, quote: text, change: v.optional(v.picklist(['added', 'removed'])) })),
   /** What the model wrote without words that the candidate has said. */
   leftOut: v.array(text),
   /** Whether the lines are statements. */
   isCode: v.boolean(),
+  /** Why the statements don't compile. */
+  problem: v.optional(text),
 });
 export type Heard = v.InferOutput<typeof Heard>;
 
@@ -32,8 +34,12 @@ export const ConversationState = v.object({
   /** What the model still has to do: reply, or fill in a form. */
   awaited: v.nullable(v.picklist(['reply', 'form'])),
   isAnswering: v.boolean(),
-  /** Whether the model wasn't asked, because the rest of the interview needs what is left of the budget. */
-  isSaving: v.boolean(),
+  /** Why the model wasn't asked, if the budget is the reason. */
+  shortage: v.optional(text),
+  /** Whether the interviewer has proposed to end the stage. */
+  isDone: v.boolean(),
+  /** Whether the estimates have been given early, so that their stage is left out. */
+  hasEstimates: v.boolean(),
   /** Why the interviewer says nothing more; null if nothing went wrong. */
   problem: v.nullable(text),
   heard: v.exactOptional(Heard),

@@ -47,9 +47,19 @@ describe('the prompts for a model', () => {
       'Its shortest form': shortest.slice(shortest.indexOf('## Question 1'), shortest.indexOf('## Question 2')),
       'A review outside an interview': reviewPrompts({ answers: [second], level: null, topics })[0],
       'A chat': chatPrompt([second]),
-      'The requirements': conversationPrompt(question, 'senior', { kind: 'stage', stage: 'requirements', later: [] }),
-      'The design': conversationPrompt(question, 'senior', { kind: 'stage', stage: 'design', later: ['A hot key'] }),
-      'A challenge': conversationPrompt(question, 'senior', { kind: 'challenge' }),
+      'The requirements': conversationPrompt(question, 'senior', {
+        kind: 'stage',
+        stage: 'requirements',
+        tests: [],
+        dives: [],
+      }),
+      'The design': conversationPrompt(question, 'senior', {
+        kind: 'stage',
+        stage: 'design',
+        tests: ['A hot key'],
+        dives: [{ id: 'dive/codes', text: 'How does a link get its code?' }],
+      }),
+      'A challenge': conversationPrompt(question, 'senior', { kind: 'challenge', situation: 'One key gets hot.' }),
     };
     const lines = Object.entries(prompts).flatMap(([name, prompt]) => [`=== ${name}`, prompt, '']);
     await expectText(new URL('./prompts.txt', import.meta.url), lines);

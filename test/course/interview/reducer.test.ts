@@ -51,7 +51,8 @@ describe('the reducer of an interview', () => {
       if (phases.at(-1) !== mock.steps()[0]) phases.push(mock.steps()[0]);
       effects.push(...mock.effects.map(({ kind }) => kind));
     }
-    return { phases: phases.join(' '), effects, result: headlineIn(mock.view().report) };
+    const { report } = mock.view();
+    return { phases: phases.join(' '), effects, result: report && headlineIn(report) };
   }
 
   it('runs a whole mock, and records it once', async () =>

@@ -21,9 +21,8 @@ describe('an interview with a language model, in the window', () => {
     const interview = await waitForPanel(workbench, 'Mock interview: design');
     await interview.getByRole('combobox', { name: 'Model' }).selectOption('interviews');
     await interview.getByRole('button', { name: 'Talk with interviews' }).click();
-    for (const stage of ['Estimates', 'API', 'Data model', 'High-level design'])
-      await press(interview, `Next: ${stage}`);
-    await interview.getByText('Draw your design, and explain it as you go.').waitFor();
+    for (const stage of ['Estimates', 'High-level design']) await press(interview, `Next: ${stage}`);
+    await interview.getByText('Draw your design, and explain it with').waitFor();
     await interview.getByRole('textbox', { name: 'Your answer' }).fill('I would retry three times.');
     await interview.getByRole('button', { name: 'Send', exact: true }).click();
     await interview.getByText('What do you see there?').waitFor();

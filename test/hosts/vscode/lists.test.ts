@@ -86,7 +86,7 @@ describe('interviews that released versions stored', () => {
     const learner = await withStored();
     const listed = pastOffers(learner.services).map(({ detail }) => detail.split(' · ')[0]);
     assert.deepEqual(listed, [
-      'You left the deep dive “Buyers who never pay” unsolved',
+      'You skipped the deep dive “Buyers who never pay”',
       'Your design survived one load test and one race',
       'Passed, by earlier rules',
       '10.5 of 15 points, judged by a language model',

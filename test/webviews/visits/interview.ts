@@ -35,13 +35,24 @@ const runs = { tryouts: [], progress: null, gap: null, canRun: false };
 const said = (['interviewer', 'candidate', 'run'] as const).map((from) => ({ from, text: `By ${from}.`, sketch: '' }));
 const models = [{ id: 'A', name: 'Ada' }];
 const heard = { lines: [{ text: 'Split the key', quote: 'over ten rows' }], leftOut: ['A timeout'], isCode: false };
+const fix = {
+  lines: [
+    { text: 'pay:', quote: '' },
+    { text: '  call stripe charge', quote: '', change: 'removed' },
+    { text: '  publish to orders', quote: 'I queue it', change: 'added' },
+  ],
+  leftOut: [],
+  isCode: true,
+  problem: 'There is no queue "orders".',
+};
 const talk = (changes: object = {}) => ({
   conversation: {
     said,
     answer: '',
     awaited: null,
     isAnswering: false,
-    isSaving: false,
+    isDone: false,
+    hasEstimates: false,
     problem: null,
     models,
     model: 'A',
@@ -174,7 +185,9 @@ const report = {
       part: 'api',
       own: '',
       strong: '<pre>GET /books</pre>',
-      rows: [{ id: 'api', strong: 'Pages.', mark: 'differs', proposal: 'Not found.' }],
+      rows: [
+        { id: 'api', strong: 'Pages.', mark: 'differs', finding: { verdict: 'missed', quote: '', note: 'Not found.' } },
+      ],
     },
   ],
   otherPoints: [{ id: 'split', strong: 'Splits the row' }],
@@ -301,7 +314,7 @@ export const interview = script(
     [
       'then a model gives its opinion',
       {
-        report: { ...report, opinion: { verdict: 'not yet at the senior bar' } },
+        report: { ...report, rating: 'not yet at the senior bar' },
         review: { points: [], summary: 'Estimate <b>first</b>.', practice: ['Caching'] },
       },
     ],
@@ -323,13 +336,17 @@ export const interview = script(
       { ...talk({ heard }), usage: { requests: 3, tokens: 4200 }, budget: { requests: 30, tokens: 105_000 } },
     ],
     'audit',
-    ['click Yes, use it', talk()],
-    ['fill Your answer = How many?; click Send', talk({ said: said.slice(0, 2), awaited: 'reply', isSaving: true })],
+    ['click Yes, use it', talk({ heard: fix })],
+    ['audit; click Finish it by hand', talk()],
+    [
+      'fill Your answer = How many?; click Send',
+      talk({ said: said.slice(0, 2), awaited: 'reply', shortage: 'The budget has no room for an answer.' }),
+    ],
     'audit; click Let the interviewer answer',
     ['then a deep dive begins', { conversation: undefined, ...dive('open', { kind: 'open' }) }],
     ['fill Your answer = One by one.; press Control+Enter', dive('said', { kind: 'unread' }, { isReading: true })],
     ['then the model fails', dive('said', { kind: 'unread' }, { problem: 'No quota.' })],
-    'click Let the interviewer mark it',
+    'click Let the interviewer answer',
     ['click Mark it myself', dive('which', choice)],
     ['audit; click A queue', dive('why', { kind: 'open' })],
     ['click I said it aloud', dive('compare', compare)],

@@ -7,15 +7,15 @@ import { Button } from '../../kit/button.tsx';
 import type { ChallengeProps } from './props.ts';
 
 /** What the interviewer asks once a design has held. */
-export function FollowUps({ trial: { cost, result } }: { readonly trial: TrialView }) {
+export function FollowUps({ trial: { cost, result, isSpoken } }: { readonly trial: TrialView }) {
   const followUp = result?.sizing?.followUp;
   return (
     <>
-      {followUp && <FollowUp {...followUp} advice="Answer aloud." />}
+      {followUp && <FollowUp {...followUp} advice={isSpoken ? 'Tell the interviewer.' : 'Answer aloud.'} />}
       {cost !== undefined && (
         <FollowUp
           ask="What does it cost?"
-          advice="Say aloud what your design gives up for this."
+          advice={`${isSpoken ? 'Tell the interviewer' : 'Say aloud'} what your design gives up for this.`}
           facts={result?.costs}
           answer={cost}
         />

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { DiveView } from '../../../src/shared/contract/challenge-step.ts';
 import { Button } from '../../kit/button.tsx';
 import { Whiteboard } from '../../questions/whiteboard.tsx';
+import { Transcript } from '../talk/transcript.tsx';
 import { labelOfNext, type ChallengeProps } from './props.ts';
 import { Reply } from './reply.tsx';
 
@@ -28,6 +29,7 @@ export function Dive({
     <div class="challenge-body">
       <div class="challenge-scroll">
         <div class="dive-log" ref={log} role="log" aria-label="The conversation" tabIndex={-1}>
+          {view.earlier && <Transcript said={view.earlier} />}
           {dive.lines.map(({ by, text }, index) => (
             <div key={index} class={`said said-${by.replace(' ', '-')}`}>
               <strong class={dive.lines[index - 1]?.by === by ? 'visually-hidden' : undefined}>{SPEAKERS[by]}</strong>

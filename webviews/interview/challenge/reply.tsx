@@ -136,17 +136,18 @@ function Points({ step: { options }, move }: ReplyProps) {
   );
 }
 
-function Unread({ view: { isReading, problem }, move, askAgain }: ReplyProps) {
+function Unread({ view: { isReading, problem, task }, move, askAgain }: ReplyProps) {
+  const isAsked = task.kind === 'dive' && task.lines.length > 0;
   return (
     <div class="dive-reply">
       <p role="status">
         {isReading
           ? 'The interviewer is reading…'
-          : `${problem ?? "The interviewer hasn't marked this answer."} What you said is kept.`}
+          : `${problem ?? "The interviewer hasn't read this yet."} What you said is kept.`}
       </p>
       <div class="dive-actions">
-        {!isReading && <Button onClick={askAgain}>Let the interviewer mark it</Button>}
-        <Other onClick={() => move({ kind: 'self' })}>Mark it myself</Other>
+        {!isReading && <Button onClick={askAgain}>Let the interviewer answer</Button>}
+        <Other onClick={() => move({ kind: 'self' })}>{isAsked ? 'Mark it myself' : 'Go to the question'}</Other>
       </div>
     </div>
   );

@@ -16,6 +16,12 @@ const LABELS: Readonly<Record<Mark, string>> = {
   missed: 'I missed this',
 };
 
+const FINDINGS = {
+  met: { sign: '✓', tone: 'good', label: 'The language model found this in your answer' },
+  partly: { sign: '½', tone: 'mixed', label: 'The language model found a part of this in your answer' },
+  missed: { sign: '✗', tone: 'failed', label: "The language model didn't find this in your answer" },
+} as const;
+
 export function Comparisons({ panel, report }: PanelProps & { readonly report: Report }) {
   const [selected, select] = useState('design');
   const { comparisons, isDecidedByMarks } = report;
@@ -30,7 +36,9 @@ export function Comparisons({ panel, report }: PanelProps & { readonly report: R
       <p class="muted">
         {isDecidedByMarks
           ? 'Nothing tested this design, so your marks decide whether it counts.'
-          : "Notes aren't graded."}
+          : comparisons.some(({ rows }) => rows.some(({ finding }) => finding))
+            ? "The signs are the language model's findings."
+            : "Notes aren't graded."}
       </p>
       <Tabs label="Parts of the answer" tabs={tabs} selected={selected} onSelect={select} />
     </section>
@@ -74,21 +82,34 @@ export function Rows({ rows, ...props }: RowsProps) {
   );
 }
 
-/** A mark that an earlier version stored keeps its checkbox. */
+function Finding({ verdict, quote }: NonNullable<ComparedRow['finding']>) {
+  const { sign, tone, label } = FINDINGS[verdict];
+  const text = quote === '' ? label : `${label}: “${quote}”`;
+  return (
+    <span class="comparison-finding" data-tone={tone} role="img" aria-label={text} title={text}>
+      {sign}
+    </span>
+  );
+}
+
+/** Nobody has to mark a point that a language model has judged. A mark that is stored keeps its checkbox. */
 function Row({ panel, row, isDecidedByMarks }: Omit<RowsProps, 'rows'> & { readonly row: ComparedRow }) {
-  const { id, strong, own, mark, proposal } = row;
+  const { id, strong, own, mark, finding } = row;
   const [stored] = useState(mark);
-  const marks = (['does', 'differs', 'missed'] as const).filter(
-    (each) => each === 'missed' || each === stored || (each === 'does' && isDecidedByMarks),
+  const marks = (['does', 'differs', 'missed'] as const).filter((each) =>
+    finding
+      ? each === stored && each !== 'does'
+      : each === 'missed' || each === stored || (each === 'does' && isDecidedByMarks),
   );
   return (
     <li>
       <div>
         <p>{strong}</p>
         {own && <p class="muted small">{own}</p>}
-        {proposal && <p class="muted small">{proposal}</p>}
+        {finding?.note && <p class="muted small">{finding.note}</p>}
       </div>
       <div class="comparison-marks" role="group" aria-label={strong}>
+        {finding && <Finding {...finding} />}
         {marks.map((each) => (
           <label key={each}>
             <input

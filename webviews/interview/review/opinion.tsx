@@ -11,7 +11,7 @@ import type { PanelProps } from './exercise-link.tsx';
 
 const TITLE = "The language model's opinion";
 
-export function Opinion({ panel, opinion }: PanelProps & Pick<Report, 'opinion'>) {
+export function Opinion({ panel, rating }: PanelProps & Pick<Report, 'rating'>) {
   const { reader, review } = panel.state.value;
   const problem = reader?.problem && <p role="alert">{reader.problem}</p>;
   if (reader?.isReading)
@@ -34,11 +34,8 @@ export function Opinion({ panel, opinion }: PanelProps & Pick<Report, 'opinion'>
       </section>
     );
   return (
-    <Card title={opinion ? `${TITLE}: ${opinion.verdict}` : TITLE}>
-      <div role="status">
-        {opinion?.caveat && <p>{opinion.caveat}</p>}
-        {review.summary !== '' && <Markdown text={review.summary} />}
-      </div>
+    <Card title={rating ? `${TITLE}: ${rating}` : TITLE}>
+      <div role="status">{review.summary !== '' && <Markdown text={review.summary} />}</div>
       <p class="muted small">
         The model can be wrong, and its opinion changes no result.
         {review.practice.length > 0 && ` On its advice, your next practice begins with ${listed(review.practice)}.`}

@@ -25,7 +25,7 @@ interface ReportProps extends PanelProps {
 
 export function ReportView(props: ReportProps) {
   const { panel, report, moves } = props;
-  const { title, duration, takeaways, coverage, drawings, opinion } = report;
+  const { title, duration, takeaways, coverage, drawings, rating } = report;
   const { whyNotCounted } = panel.state.value;
   return (
     <section class="report" ref={moves.results} tabIndex={-1} aria-label="Review" data-first-focus>
@@ -40,7 +40,7 @@ export function ReportView(props: ReportProps) {
         </div>
         {drawings.includes('own') && <Drawing panel={panel} which="own" />}
       </div>
-      <Opinion panel={panel} opinion={opinion} />
+      <Opinion panel={panel} rating={rating} />
       <StageLines {...report} />
       {whyNotCounted && <p class="muted">{whyNotCounted}</p>}
       <Comparisons panel={panel} report={report} />

@@ -1,6 +1,7 @@
 /** The current stage of a design round, beside the whiteboard. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
+import type { QuestionView } from '../../../src/shared/contract/questions.ts';
 import {
   isOneStageMock,
   NOTE_STAGES,
@@ -60,6 +61,14 @@ const TASKS: Readonly<Record<Exclude<Stage, 'deep-dives'>, { label: string; hint
   },
   'wrap-up': { label: 'Sum up', hint: 'The main trade-offs, security, cost, and what you would do next.', rows: 9 },
 };
+
+const SPOKEN_TASKS = {
+  estimates: 'To estimate:',
+  api: 'Explain your API.',
+  'data-model': 'Explain your tables and their keys.',
+  design: 'Draw your design, and explain it with its API and its data model.',
+  'wrap-up': 'Sum up the main trade-offs, security, cost, and what you would do next.',
+} as const;
 
 export function CurrentStage(props: StageProps) {
   const { panel, stages, stage } = props;
@@ -219,12 +228,13 @@ function Outlook({ outlook }: Pick<StagesState, 'outlook'>) {
   );
 }
 
-function labelOfEnd(stage: Stage, { format, pace }: StagesState): string {
+function labelOfEnd(stage: Stage, { format, pace }: StagesState, hasEstimates = false): string {
   if (stage === 'wrap-up') return 'Finish and get the review';
   if (stage === 'design') return 'Hand in the design';
   if (stage === 'deep-dives') return 'Continue';
   if (format.mode !== 'mock') return 'Get feedback';
-  return `Next: ${STAGE_TITLES[pace[pace.findIndex((slot) => slot.stage === stage) + 1]!.stage]}`;
+  const left = pace.map((slot) => slot.stage).filter((each) => each !== 'estimates' || !hasEstimates);
+  return `Next: ${STAGE_TITLES[left[left.indexOf(stage) + 1]!]}`;
 }
 
 /** A stage or a change as a conversation. */
@@ -249,6 +259,7 @@ function Talk({
       : panel.attempt('endStage', { stage, text, numbers: [], design: stage === 'design' ? design.value : '' });
   return (
     <>
+      {!isChange && stage !== 'requirements' && <SpokenTask stage={stage} question={question} />}
       {question.brief && (isChange || stage === 'design') && (
         <details>
           <summary>The load and the goals</summary>
@@ -267,10 +278,40 @@ function Talk({
         drafts={drafts}
         design={design}
         field={isChange ? draft.text : drafts.textOf(`${question.id}/${stage}`)}
-        end={{ label: labelOfEnd(stage, stages), send: end }}
+        end={{ label: labelOfEnd(stage, stages, conversation.hasEstimates), send: end }}
         takesFocus
       />
     </>
+  );
+}
+
+/** The stage's task stands on the screen, so that the conversation has only one interviewer. */
+function SpokenTask({
+  stage,
+  question,
+}: {
+  readonly stage: keyof typeof SPOKEN_TASKS;
+  readonly question: QuestionView;
+}) {
+  const asks = (question.estimates ?? []).map(({ ask, unit }) => `${ask}${/^\/?s?$/u.test(unit) ? '' : ` (${unit})`}`);
+  const scenario = <Html class="prose" html={question.prompt} />;
+  if (stage !== 'estimates')
+    return (
+      <>
+        <p class="muted">{SPOKEN_TASKS[stage]}</p>
+        <details>
+          <summary>The scenario</summary>
+          {scenario}
+        </details>
+      </>
+    );
+  return (
+    <div class="stage-scenario" role="region" aria-label="The scenario" tabIndex={0}>
+      <p>
+        <strong>{SPOKEN_TASKS[stage]}</strong> {asks.join('; ') || 'the load and the storage'}.
+      </p>
+      {scenario}
+    </div>
   );
 }
 

@@ -53,22 +53,32 @@ interface ProposalProps {
   readonly isOutdated: boolean;
 }
 
-function Proposal({ heard: { lines, leftOut, isCode }, confirm, isOutdated }: ProposalProps) {
+function Proposal({ heard: { lines, leftOut, isCode, problem }, confirm, isOutdated }: ProposalProps) {
   return (
     <div class="heard">
       <div class="heard-lines" role="group" aria-label="What the interviewer heard" tabIndex={0}>
         <table>
           <thead>
             <tr>
-              <th scope="col">{isCode ? 'Statement' : 'Filled in'}</th>
+              <th scope="col">
+                {isCode ? (lines.some(({ change }) => change) ? 'What changes' : 'Statement') : 'Filled in'}
+              </th>
               <th scope="col">You said</th>
             </tr>
           </thead>
           <tbody>
-            {lines.map(({ text, quote }, index) => (
-              <tr key={index}>
-                <td class={isCode ? 'heard-code' : undefined}>{text}</td>
-                <td class="muted">{quote && quote !== lines[index - 1]?.quote ? `“${quote}”` : quote && 'The same'}</td>
+            {lines.map(({ text, quote, change }, index) => (
+              <tr key={index} data-change={change}>
+                <td class={isCode ? 'heard-code' : undefined}>
+                  {change === 'removed' ? <del>{text}</del> : change === 'added' ? <ins>{text}</ins> : text}
+                </td>
+                <td class="muted">
+                  {change === 'removed'
+                    ? 'Removed'
+                    : quote && quote !== lines[index - 1]?.quote
+                      ? `“${quote}”`
+                      : quote && 'The same'}
+                </td>
               </tr>
             ))}
           </tbody>
@@ -76,14 +86,14 @@ function Proposal({ heard: { lines, leftOut, isCode }, confirm, isOutdated }: Pr
         {leftOut.length > 0 && <p>Left out, because we can't find it in your words: {leftOut.join('; ')}</p>}
       </div>
       <div class="conversation-actions">
-        <strong role="status">Is this what you meant?</strong>
-        <Button disabled={isOutdated} onClick={() => confirm(true)}>
-          Yes, use it
+        <strong role="status">{problem ? "This can't run yet." : 'Is this what you meant?'}</strong>
+        <Button appearance={problem ? 'secondary' : 'primary'} disabled={isOutdated} onClick={() => confirm(true)}>
+          {problem ? 'Finish it by hand' : 'Yes, use it'}
         </Button>
         <Button appearance="secondary" disabled={isOutdated} onClick={() => confirm(false)}>
           Discard
         </Button>
-        <span class="muted small">Correct it in words, or use it and edit it by hand.</span>
+        <span class="muted small">{problem ?? 'Correct it in words, or use it and edit it by hand.'}</span>
       </div>
     </div>
   );

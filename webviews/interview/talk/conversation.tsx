@@ -48,6 +48,7 @@ export function Conversation(props: ConversationProps) {
     isSending.current = false;
   };
   const isEmpty = text.value.trim() === '';
+  const proposesEnd = end !== undefined && conversation.isDone && isEmpty;
   const say = (): void => {
     isEarly.value = isAnswering;
     if (!isEmpty && !isAnswering)
@@ -63,16 +64,24 @@ export function Conversation(props: ConversationProps) {
           label="Your answer"
           text={text}
           rows={3}
-          placeholder={end ? undefined : 'Answer, or say what to change'}
+          placeholder={end ? undefined : 'Describe, ask, predict or move on'}
           onSubmit={say}
         />
         <div class="conversation-actions">
-          <Button disabled={isEmpty || isAnswering} title={`${MODIFIER}+Enter`} onClick={say}>
+          <Button
+            appearance={proposesEnd ? 'secondary' : 'primary'}
+            disabled={isEmpty || isAnswering}
+            title={`${MODIFIER}+Enter`}
+            onClick={say}
+          >
             Send
           </Button>
           {end && (
             // A double click must not end the next stage as well.
-            <Button appearance="secondary" onClick={({ detail }) => void (detail > 1 || handIn(end.send))}>
+            <Button
+              appearance={proposesEnd ? 'primary' : 'secondary'}
+              onClick={({ detail }) => void (detail > 1 || handIn(end.send))}
+            >
               {end.label}
             </Button>
           )}
@@ -94,7 +103,7 @@ function Log(props: ConversationProps & { readonly model: string }) {
   /** A reply that is taller than the log is read from its beginning. */
   const showLatest = (): void => {
     const { current: all } = log;
-    const latest = [...all!.querySelectorAll<HTMLElement>('.said')].at(-1);
+    const latest = [...all!.querySelectorAll<HTMLElement>('.said, .said-heading')].at(-1);
     all!.scrollTop = latest && awaited === null ? latest.offsetTop : all!.scrollHeight;
   };
   useLayoutEffect(() => {
@@ -113,7 +122,7 @@ function Log(props: ConversationProps & { readonly model: string }) {
 
 /** Why the interviewer hasn't answered yet, and what the candidate can do about it. */
 function Waiting({ panel, conversation, field, model }: ConversationProps & { readonly model: string }) {
-  const { said, answer, awaited, isAnswering, isSaving, problem } = conversation;
+  const { said, answer, awaited, isAnswering, shortage, problem } = conversation;
   if (awaited === null) return null;
   const askAgain = (): void => void panel.attempt('askAgain', { model });
   const write = (): void => {
@@ -144,12 +153,7 @@ function Waiting({ panel, conversation, field, model }: ConversationProps & { re
     );
   return (
     <p class="conversation-state">
-      {isSaving && (
-        <span class="muted">
-          What you said is kept. The requests that are left are saved for the challenges. To get more, raise the setting
-          Requests Per Mock.
-        </span>
-      )}
+      {shortage && <span class="muted">{shortage} What you said is kept.</span>}
       <Button appearance="secondary" onClick={askAgain}>
         Let the interviewer answer
       </Button>

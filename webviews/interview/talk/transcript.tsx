@@ -16,6 +16,12 @@ export function Transcript({ said, sketches }: TranscriptProps) {
   return (
     <>
       {said.map(({ from, text, sketch }, index) => {
+        if (from === 'heading')
+          return (
+            <p key={index} class="said-heading">
+              {text}
+            </p>
+          );
         const [first = '', ...rest] = from === 'run' ? text.split('\n') : [text];
         return (
           <div key={index} class={`said said-${from}`}>

@@ -22,17 +22,22 @@ export const OpenQuestion = v.object({
   phase: v.picklist(['open', 'unread', 'points', 'done']),
   lines: v.array(DiveLine),
   answer: MarkedAnswer,
+  /** Whether the marks and the strong answer wait for the review. */
+  isWithholding: v.optional(v.boolean()),
 });
 export type OpenQuestion = v.InferOutput<typeof OpenQuestion>;
 
 const Marks = v.object({
-  points: v.array(
-    v.object({
-      point: v.pipe(v.union([v.number(), v.string()]), v.transform(Number)),
-      quote: v.fallback(v.string(), ''),
-    }),
+  points: v.optional(
+    v.array(
+      v.object({
+        point: v.pipe(v.union([v.number(), v.string()]), v.transform(Number)),
+        quote: v.fallback(v.string(), ''),
+      }),
+    ),
   ),
   reply: v.fallback(v.pipe(v.string(), v.trim()), ''),
+  isQuestion: v.fallback(v.boolean(), false),
 });
 
 /** @param solution plain text */
@@ -59,20 +64,29 @@ export function answerQuestion(open: OpenQuestion, made: DiveMove, isSpoken: boo
   const move = checkedMove(made, stepOfQuestion(open));
   if (move.kind === 'mark') return markPoints(open, move.points, 'self');
   if (move.kind === 'pick') return markPoints(open, move.id === MADE_IT.id ? [0] : [], 'self');
-  if (move.kind === 'pass') return { ...withSolution(appendLine(open, 'candidate', "I don't know.")), phase: 'done' };
+  if (move.kind === 'pass') {
+    const stuck = appendLine(open, 'candidate', "I don't know.");
+    return { ...(open.isWithholding ? stuck : withSolution(stuck)), phase: 'done' };
+  }
   if (move.kind !== 'say') return withSolution(open);
   const answered = appendLine({ ...open, answer: { ...open.answer, words: move.text } }, 'candidate', move.text);
   return isSpoken ? { ...answered, phase: 'unread' } : withSolution(answered);
 }
 
-/** The request to mark the answer. Undefined unless it waits for that. */
-export function pointsPrompt({ phase, lines, answer: { words, solution, points } }: OpenQuestion): string | undefined {
+/**
+ * The request to mark the answer. Undefined unless it waits for that.
+ * @param background the drawing, and what the candidate said before
+ */
+export function pointsPrompt(
+  { phase, lines, answer: { words, solution, points } }: OpenQuestion,
+  background = '',
+): string | undefined {
   if (phase !== 'unread') return undefined;
   return `You interview a candidate about the design of a distributed system. Mark their answer. Their design may differ from that of the strong answer, so a point also counts if they do the same for theirs. Naming a technique or a product isn't enough.
 
-${ABOUT_QUOTES}
+${[ABOUT_QUOTES, background].filter(Boolean).join('\n\n')}
 
-# The conversation
+# The conversation now
 ${transcriptOfLines(lines, [words])}
 
 # A strong answer
@@ -84,18 +98,30 @@ ${points.map(({ text }, index) => `${index + 1}. ${text}`).join('\n')}
 Reply with one JSON object and nothing else: {"points": [{"point": 1, "quote": "…"}], "reply": "…"}
 
 - "points" has only those that the answer makes. Each "quote" has the words that make it, at least three, letter by letter.
-- "reply" tells the candidate in one or two sentences what was good, and what is missing.`;
+- "reply" is what you say to the candidate, in one or two sentences. Don't grade them, list nothing that is missing, and ask nothing.
+- If their last words ask what you mean, and give no answer, add "isQuestion": true, and answer in "reply" without a hint.`;
 }
 
 /** A point counts with a true quote of its own. A reply that can't be used leaves the answer unread. */
 export function withPointsMarked(open: OpenQuestion, reply: string): OpenQuestion {
   const { success, output } = v.safeParse(Marks, extractJsonObjects(reply).at(-1));
   if (open.phase !== 'unread' || !success) return open;
+  if (output.isQuestion)
+    return output.reply === ''
+      ? open
+      : appendLine(
+          { ...open, phase: 'open' as const, answer: { ...open.answer, words: '' } },
+          'interviewer',
+          output.reply,
+        );
+  if (!output.points) return open;
   const words = new Words([open.answer.words]);
   const byQuote = new Map(output.points.toReversed().map(({ point, quote }) => [words.find(quote), point - 1]));
   byQuote.delete(undefined);
   const told = output.reply === '' ? open : appendLine(open, 'interviewer', output.reply);
-  return markPoints(withSolution(told), [...byQuote.values()], 'model');
+  const made = [...byQuote.values()];
+  if (!open.isWithholding) return markPoints(withSolution(told), made, 'model');
+  return { ...markPoints(told, made, 'model'), lines: told.lines };
 }
 
 function tellPoints({ points, markedBy }: MarkedAnswer): string {

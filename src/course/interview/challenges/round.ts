@@ -8,7 +8,14 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { followDrawing } from '../../../design/checks/challenges/reconcile.ts';
 import { buildDiveVariant, type Dive } from '../../pack/deep-dives/dive.ts';
 import { extractPlainText } from '../../pack/markdown.ts';
-import { answerDive, startDive, startingWith, type DiveContext, type Start } from '../deep-dives/conversation.ts';
+import {
+  answerDive,
+  recalling,
+  startDive,
+  startingWith,
+  type DiveContext,
+  type Start,
+} from '../deep-dives/conversation.ts';
 import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
 import { markingPrompt, withMark } from '../deep-dives/marking.ts';
 import { hasOnlyMiscalculated, outcomeOf } from '../deep-dives/outcome.ts';
@@ -87,10 +94,13 @@ export function advance(agenda: Agenda, round: Round): Round {
     return { ...round, open: { kind: 'walk' } };
   const [next] = challengesAfter(agenda, round.challenges);
   if (next) return begin(agenda, round, next);
-  const { operations } = agenda;
+  const { operations, isWithholding } = agenda;
   if (!operations || round.operations) return { ...withFixes(agenda, round), open: undefined };
   const { title, ask } = OPERATIONS;
-  return { ...round, open: askInWords(title, ask, extractPlainText(operations.solution), operations.rubric) };
+  return {
+    ...round,
+    open: { ...askInWords(title, ask, extractPlainText(operations.solution), operations.rubric), isWithholding },
+  };
 }
 
 /**
@@ -165,22 +175,34 @@ export function isInWords({ open }: Round): boolean {
   return open?.kind === 'dive' || open?.kind === 'question';
 }
 
-/** The request to mark the candidate's latest answer. Undefined unless that waits for a language model. */
-export function promptToMark(agenda: Agenda, round: Round): string | undefined {
-  if (round.open?.kind === 'question') return pointsPrompt(round.open);
+/** Whether the open deep dive or question waits for a language model. */
+export function isUnread({ open }: Round): boolean {
+  return open?.kind === 'dive' ? open.state.isUnread === true : open?.kind === 'question' && open.phase === 'unread';
+}
+
+/**
+ * The request to mark the candidate's latest answer. Undefined unless that waits for a language model.
+ * @param background the drawing, and what the candidate said before
+ */
+export function promptToMark(agenda: Agenda, round: Round, background = ''): string | undefined {
+  if (round.open?.kind === 'question') return pointsPrompt(round.open, background);
   const open = openDive(agenda, round);
-  return open && markingPrompt(open.dive, open.state);
+  return open && markingPrompt(open.dive, open.state, background);
 }
 
 /**
  * Applies a language model's reply, which marks the latest answer.
  * @param reply the model's unparsed text
+ * @param earlier what the candidate said before the challenge
  */
-export function addMark(agenda: Agenda, round: Round, reply: string): Round {
+export function addMark(agenda: Agenda, round: Round, reply: string, earlier: readonly string[] = []): Round {
   if (round.open?.kind === 'question') return { ...round, open: withPointsMarked(round.open, reply) };
   const open = openDive(agenda, round);
   if (!open) return round;
-  return { ...round, open: { kind: 'dive', state: withMark(open.dive, open.state, reply, contextOf(agenda, round)) } };
+  return {
+    ...round,
+    open: { kind: 'dive', state: withMark(open.dive, open.state, reply, contextOf(agenda, round), earlier) },
+  };
 }
 
 function contextOf({ claimsIn, dives, isSpoken }: Agenda, round: Round): DiveContext {
@@ -238,7 +260,7 @@ function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Rou
     };
   if (trial.fix === undefined) return closed;
   const asked = askInWords(trial.title, opening, trial.fix, ['Solves the problem, in this way or in another one.']);
-  return { ...closed, open: { ...asked, challenge: trial.id } };
+  return { ...closed, open: { ...asked, challenge: trial.id, isWithholding: agenda.isWithholding } };
 }
 
 function close(round: Round, record: ChallengeRecord): Round {
@@ -259,11 +281,17 @@ function begin(agenda: Agenda, round: Round, next: Planned): Round {
 }
 
 function beginDive(agenda: Agenda, round: Round, id: string, start: Start | undefined): DiveState {
-  const { dives, mistakes, seed } = agenda;
+  const { dives, mistakes, seed, isWithholding, touched = [] } = agenda;
   const written = dives.find((each) => each.id === id)!;
   const history = mistakes.history ?? [];
   const numbers = drawNumbers(written, history, seed);
   const dive = buildDiveVariant(written, numbers) ?? written;
-  const state = { ...startDive(dive, seed), numbers, solved: solvedProbes(dive, history) };
-  return start ? startingWith(start, dive, state, agenda.claimsIn(round.design)) : state;
+  const state = {
+    ...startDive(dive, seed),
+    numbers,
+    solved: solvedProbes(dive, history),
+    ...(isWithholding && { isWithholding }),
+  };
+  if (start) return startingWith(start, dive, state, agenda.claimsIn(round.design));
+  return touched.includes(id) ? recalling(state) : state;
 }

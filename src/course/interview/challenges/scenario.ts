@@ -11,6 +11,7 @@ import type { Interview } from '../interview.ts';
 import { withProposal } from './earlier-proposals.ts';
 import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
+import { idOfDive, isCovered } from '../talk/conversation.ts';
 import type { Agenda, Planned } from './agenda.ts';
 import { challengeOfDive } from './record.ts';
 import { trialOfRace, trialOfRun } from './trials.ts';
@@ -34,6 +35,8 @@ export function buildInterviewAgenda(interview: Interview): Agenda {
     mistakes: set.mistakes,
     faced: set.faced,
     isSpoken: isSpoken && context.hasModel,
+    isWithholding: isSpoken && !interview.isGuided,
+    touched: set.dives.map(({ id }) => id).filter((id) => isSpoken && isCovered(interview, idOfDive(id))),
     seed: String(set.since),
     claimsIn: (design) => ({ roles: rolesIn(design), estimates: stages ? estimatedIn(stages) : new Map() }),
   };

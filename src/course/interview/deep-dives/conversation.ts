@@ -24,6 +24,8 @@ import {
 
 const NOT_MINE = "That's not what I did.";
 const ANOTHER_BOX = 'Another box does that.';
+/** A question that begins with a word, unlike a number that is said with doubt. */
+const ASKS_BACK = /^\s*\p{L}+\W+\p{L}.*\?\s*$/su;
 
 export interface DiveContext {
   /** The candidate's claims as they are now, after any change to the drawing. */
@@ -68,6 +70,29 @@ export function startingWith(start: Start, dive: Dive, state: DiveState, claims:
   return firstProbe(dive, appendLine(inferred, 'interviewer', start.recap), claims);
 }
 
+/** A dive that has just begun, and waits for a language model to look for the approach in what was said before. */
+export function recalling(state: DiveState): DiveState {
+  return { ...state, lines: [], isRecalling: true, isUnread: true };
+}
+
+/** Asks the open question after all. */
+export function withoutRecall(dive: Dive, state: DiveState): DiveState {
+  return askOpen({ ...state, isRecalling: false, isUnread: false }, state.opening ?? dive.opening);
+}
+
+/** The candidate's last words were no answer. They stay in the conversation, but in no record of an answer. */
+export function withoutLastAnswer(state: DiveState): DiveState {
+  const { probe, ownWords, attempts, spoken = [] } = state;
+  const isFirst = probe === undefined && spoken.length === 1;
+  return {
+    ...state,
+    isUnread: false,
+    spoken: spoken.slice(0, -1),
+    ownWords: isFirst ? '' : ownWords,
+    attempts: probe === undefined ? attempts : attempts.slice(0, -1),
+  };
+}
+
 /**
  * The state of a dive after the candidate's move.
  * @throws UserError if the move doesn't fit the step, or a number can't be read. Neither counts as an attempt.
@@ -75,10 +100,14 @@ export function startingWith(start: Start, dive: Dive, state: DiveState, claims:
 export function answerDive(dive: Dive, state: DiveState, made: DiveMove, context: DiveContext): DiveState {
   const move = checkedMove(made, stepOf(dive, state));
   const probe = probeOf(dive, state);
+  if (state.isRecalling) return withoutRecall(dive, state);
   if (move.kind === 'hint') return giveHint(state, probe?.hint ?? dive.hint);
   if (move.kind === 'correct' && state.phase !== 'drawing')
     return isAtFlaw(state) ? afterDisowning(dive, state, context.claims) : afterCorrection(dive, state);
-  if (move.kind === 'say' && context.isSpoken) return { ...recordTypedAnswer(state, move.text), isUnread: true };
+  if (context.isSpoken && (move.kind === 'say' || (move.kind === 'number' && ASKS_BACK.test(move.text))))
+    return { ...recordTypedAnswer(state, move.text), isUnread: true };
+  // Nobody can mark a question about a sum, so the sum is asked again.
+  if (move.kind === 'self' && probe?.kind === 'number') return withoutLastAnswer(state);
   if (move.kind === 'say' || move.kind === 'aloud' || move.kind === 'self') {
     const answered = { ...(move.kind === 'say' ? recordTypedAnswer(state, move.text) : state), isUnread: false };
     return probe ? showAnswer(probe, answered) : askWhich(answered);
@@ -144,7 +173,7 @@ function raiseObjection({ objection, ...state }: DiveState): DiveState {
 }
 
 function afterCorrection(dive: Dive, { approach: _, probe: __, ...state }: DiveState): DiveState {
-  const corrected = appendLine({ ...state, isInferred: false }, 'candidate', NOT_MINE);
+  const corrected = appendLine({ ...state, isInferred: false, ownWords: '' }, 'candidate', NOT_MINE);
   return askOpen(corrected, `Then I misread it. ${dive.opening}`);
 }
 

@@ -48,7 +48,7 @@ export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe |
 
 /**
  * Asks the next follow-up, or credits it if the candidate has anticipated it. After the last one, the dive ends with a
- * strong answer to its open question.
+ * strong answer to its open question, unless that waits for the review.
  */
 export function askNext(dive: Dive, state: DiveState, claims: Claims): DiveState {
   const next = nextProbe(dive, state, claims);
@@ -56,9 +56,11 @@ export function askNext(dive: Dive, state: DiveState, claims: Claims): DiveState
     const atNext: DiveState = { ...state, phase: 'probe', probe: next.id, attempts: [], isHinted: false };
     const { quote } = state.anticipated?.find(({ probe }) => probe === next.id) ?? {};
     if (quote === undefined) return appendLine(atNext, 'interviewer', next.ask);
-    const told = appendLine(atNext, 'interviewer', `I'll skip a follow-up, because you've already said “${quote}”`);
+    const skipped = `I'll skip a follow-up, because you've already said “${quote}”`;
+    const told = state.isWithholding ? atNext : appendLine(atNext, 'interviewer', skipped);
     return askNext(dive, recordProbeAnswer(next, { ...told, attempts: [quote] }, true, 'model'), claims);
   }
+  if (state.isWithholding) return { ...state, phase: 'done' };
   const { name, says, when = '' } = approachOf(dive, state)!;
   const back = appendLine({ ...state, phase: 'done' as const }, 'interviewer', 'Back to my first question, to sum up.');
   return appendLine(back, 'strong answer', `${name}\n${says} ${when}`.trim());
@@ -86,7 +88,8 @@ export function answerProbe(dive: Dive, probe: Probe, state: DiveState, move: Di
 }
 
 /**
- * Records an answer that code or a language model has marked, explains it, and goes on.
+ * Records an answer that code or a language model has marked, and goes on. An explanation is never put into a model's
+ * mouth, so it stands apart or waits for the review.
  * @param reply what the language model says to the answer, if one has marked it
  */
 export function settleProbe(
@@ -97,11 +100,14 @@ export function settleProbe(
   claims: Claims,
   reply?: string,
 ): DiveState {
+  const { isWithholding } = state;
   const answered = recordProbeAnswer(probe, state, isRight, reply === undefined ? undefined : 'model');
-  if (!isRight)
-    return askNext(dive, appendLine(withReply(answered, reply), 'strong answer', explanationOf(probe)), claims);
-  const agreed = appendLine(answered, 'interviewer', `${reply || 'Right.'} ${probe.because}`);
-  return askNext(dive, againstEstimates(dive, claims, probe.id).reduce(pointOutContradiction, agreed), claims);
+  const agreement = isWithholding || reply !== undefined ? 'Right.' : `Right. ${probe.because}`;
+  const told = withReply(answered, reply || (isRight ? agreement : isWithholding ? "Let's go on." : ''));
+  const isExplained = !isWithholding && (!isRight || reply !== undefined);
+  const explained = isExplained ? appendLine(told, 'strong answer', explanationOf(probe)) : told;
+  const contradictions = isRight ? againstEstimates(dive, claims, probe.id) : [];
+  return askNext(dive, contradictions.reduce(pointOutContradiction, explained), claims);
 }
 
 export function explanationOf(probe: Probe): string {

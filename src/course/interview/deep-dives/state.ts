@@ -24,6 +24,10 @@ export const DiveState = v.object({
   spoken: v.optional(v.array(v.object({ probe: v.optional(v.string()), words: v.string() }))),
   /** Whether the latest typed answer waits for a language model. */
   isUnread: v.optional(v.boolean()),
+  /** Whether the model first looks for the approach in what the candidate said before the dive. Nothing is asked until then. */
+  isRecalling: v.optional(v.boolean()),
+  /** Whether marks and strong answers wait for the review. */
+  isWithholding: v.optional(v.boolean()),
   approach: v.optional(v.string()),
   /** Who has said which approach the candidate's words describe. */
   markedBy: v.optional(MarkedBy),
@@ -37,7 +41,7 @@ export const DiveState = v.object({
   isStuck: v.optional(v.boolean()),
   /** Whether a hint, an explanation or a list has helped the candidate to find the approach. */
   isHelped: v.optional(v.boolean()),
-  /** Whether we read the approach from a challenge that held. */
+  /** Whether we read the approach from a challenge that held, or from the candidate's earlier words. */
   isInferred: v.optional(v.boolean()),
   /** The candidate's approaches that don't fit. */
   rejected: v.array(v.string()),

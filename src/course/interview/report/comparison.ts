@@ -36,12 +36,6 @@ const EARLY_STAGES: Readonly<Record<string, PracticedStage>> = {
   estimation: 'estimates',
 };
 
-const VERDICTS: Readonly<Record<NonNullable<ReviewedPoint['verdict']>, string>> = {
-  met: 'The language model found this in your answer.',
-  partly: 'The language model found a part of this in your answer.',
-  missed: "The language model didn't find this in your answer.",
-};
-
 /** The design, the API and the data model, as far as there is anything to compare. */
 export function listComparisons(interview: Interview): Comparison[] {
   const { scenario, stages, answers } = interview;
@@ -50,10 +44,12 @@ export function listComparisons(interview: Interview): Comparison[] {
   const solution = { design: '', api, 'data-model': dataModel };
   const answer = answers.to(scenario);
   const whole = answer?.kind === 'text' ? answer.text : '';
+  // In a conversation, the API and the data model come up with the design.
+  const spoken = (interview.isSpoken && stages?.workOf('design')?.text) || '';
   const rows = listAskedRows(interview);
   return COMPARED_PARTS.map((part) => ({
     part,
-    own: stages ? (stages.workOf(part)?.text ?? '') : part === 'design' ? whole : '',
+    own: stages ? stages.workOf(part)?.text || spoken : part === 'design' ? whole : '',
     strong: renderCodeOf(solution[part]),
     rows: rows.filter((row) => row.part === part).map(toRow),
   })).filter((each) => each.part === 'design' || each.strong !== '' || each.rows.length > 0);
@@ -92,8 +88,8 @@ function isAsked({ point, mark }: Row, { scenario, challenges }: Interview): boo
   );
 }
 
-function toRow({ id, strong, own, mark, proposal }: Row): ComparedRow {
-  return { id, strong, own, mark, proposal };
+function toRow({ id, strong, own, mark, finding }: Row): ComparedRow {
+  return { id, strong, own, mark, finding };
 }
 
 function markOf(id: string, { state }: Interview): Row['mark'] {
@@ -123,12 +119,12 @@ function listPoints(asked: Asked, interview: Interview): Row[] {
   return (isWritten(asked.question) ? asked.question.rubric : []).map((strong, index) => {
     const id = `point ${index + 1} of question ${place}`;
     const mark = markOf(id, interview) ?? (ticks[index] ? 'does' : undefined);
-    return { id, strong, mark, proposal: describeProposal(reviewed?.[index]), point: { asked, index } };
+    return { id, strong, mark, finding: findingOf(reviewed?.[index]), point: { asked, index } };
   });
 }
 
-function describeProposal({ verdict, quote, note }: Partial<ReviewedPoint> = {}): string | undefined {
-  return verdict ? [VERDICTS[verdict], quote && `“${quote}”`, note].filter(Boolean).join(' ') : undefined;
+function findingOf({ verdict, quote = '', note = '' }: Partial<ReviewedPoint> = {}): Row['finding'] {
+  return verdict ? { verdict, quote, note } : undefined;
 }
 
 /** The essential points, the responsibilities, and the points on the API and the data model. */

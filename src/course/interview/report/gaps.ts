@@ -17,7 +17,8 @@ const Work = v.object({ stage: v.string(), text: v.string(), numbers: v.optional
 const MockRecord = v.object({
   challenges: v.fallback(v.array(EndedChallenge), []),
   stages: v.fallback(v.object({ asked: v.array(v.unknown()), ended: v.array(Work) }), { asked: [], ended: [] }),
-  conversation: v.fallback(v.optional(v.object({ isLeft: v.optional(v.boolean()) })), undefined),
+  conversation: v.fallback(v.optional(v.object({ covered: v.optional(v.array(v.string()), []) })), undefined),
+  review: v.fallback(v.optional(v.object({ estimates: v.record(v.string(), v.string()) })), undefined),
   walked: v.fallback(Walked, { jobs: [], flaws: [] }),
   compared: v.fallback(v.array(MarkedRow), []),
   wrongEstimates: v.fallback(v.number(), 0),
@@ -34,6 +35,9 @@ export const STAGE_TOPICS = {
 } as const;
 export type PracticedStage = keyof typeof STAGE_TOPICS;
 
+const SKIPPABLE = ['requirements', 'estimates'] as const;
+export type SkippableStage = (typeof SKIPPABLE)[number];
+
 /** The topic that teaches a stage, under the name by which any pack finds it. */
 export function topicOfStage(stage: PracticedStage): string {
   return `${BUILT_IN_ID}/${STAGE_TOPICS[stage]}`;
@@ -42,7 +46,7 @@ export function topicOfStage(stage: PracticedStage): string {
 export type Gap =
   | { readonly kind: 'failed test' | 'fixed test'; readonly challenge: EndedChallenge; readonly failure: Failure }
   | { readonly kind: 'flaw'; readonly flaw: Flaw; readonly topic: string | undefined }
-  | { readonly kind: 'skipped stages'; readonly stages: readonly PracticedStage[] }
+  | { readonly kind: 'skipped stages'; readonly stages: readonly SkippableStage[] }
   | {
       readonly kind: 'skipped tests' | 'skipped dives';
       readonly challenges: readonly EndedChallenge[];
@@ -67,14 +71,16 @@ export function readRecord(state: unknown): MockRecord {
 }
 
 /**
- * Whether the candidate did nothing in a stage. Without a language model, they may have spoken aloud instead, except
- * where they had to type a question or a number.
+ * Whether the candidate left out the questions or the numbers. They may have given any other stage aloud, or during
+ * another one.
  */
-export function isSkipped(stage: Stage, { stages, conversation }: MockRecord): boolean {
+export function isSkipped(stage: Stage, { stages, conversation, review }: MockRecord): boolean {
   const work = stages.ended.find((each) => each.stage === stage);
   if (!work || [work.text, ...work.numbers].some((text) => text.trim() !== '')) return false;
   if (stage === 'requirements') return stages.asked.length === 0;
-  return stage === 'estimates' || (conversation !== undefined && !conversation.isLeft);
+  if (stage !== 'estimates' || !conversation) return stage === 'estimates';
+  // Only a reader of the whole conversation can tell.
+  return !conversation.covered.includes(stage) && review !== undefined && Object.keys(review.estimates).length === 0;
 }
 
 /**
@@ -94,7 +100,7 @@ export function findGaps(record: MockRecord): Gap[] {
   const flaws = walked.flaws.map((flaw) => ({ kind: 'flaw', flaw, topic: findJobOf(flaw, record)?.topic }) as const);
   const jobs = (kind: 'unusual box' | 'open job', standing: Job['standing']): Gap[] =>
     walked.jobs.filter((job) => job.standing === standing).map((job) => ({ kind, job }));
-  const stages = (Object.keys(STAGE_TOPICS) as PracticedStage[]).filter((stage) => isSkipped(stage, record));
+  const stages = SKIPPABLE.filter((stage) => isSkipped(stage, record));
   return [
     ...harming(failed, 'wrong data'),
     ...outages.filter(({ challenge }) => !challenge.isGap),

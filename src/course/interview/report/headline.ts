@@ -1,15 +1,8 @@
 /** A gap in one sentence. The worst one heads the review of a mock, and stands for it in every list. */
 import { counted } from '../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../shared/util/text.ts';
-import { findGaps, type Gap, type MockRecord, type PracticedStage } from './gaps.ts';
+import { findGaps, type Gap, type MockRecord, type SkippableStage } from './gaps.ts';
 import { isRunTest, outcomeOf } from './outcome.ts';
-
-const STAGE_NAMES: Readonly<Record<PracticedStage, string>> = {
-  requirements: 'requirements',
-  estimates: 'estimates',
-  api: 'API',
-  'data-model': 'data model',
-};
 
 const TESTS = { load: 'load test', incident: 'incident', race: 'race' } as const;
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
@@ -21,8 +14,8 @@ export function headlineOf(record: MockRecord): string {
 }
 
 /** The end of a sentence, such as "you skipped the estimates". */
-export function describeSkipped(stages: readonly PracticedStage[]): string {
-  return `you skipped ${listed(stages.map((stage) => `the ${STAGE_NAMES[stage]}`))}`;
+export function describeSkipped(stages: readonly SkippableStage[]): string {
+  return `you skipped ${listed(stages.map((stage) => `the ${stage}`))}`;
 }
 
 export function stateGap(gap: Gap): string {

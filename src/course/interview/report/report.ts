@@ -3,7 +3,7 @@ import { OUTCOMES, type Report } from '../../../shared/contract/report.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import { titleOf } from '../../practice/interview.ts';
 import type { Interview } from '../interview.ts';
-import { describeOpinion } from '../model-review.ts';
+import { describeRating } from '../model-review.ts';
 import { listComparisons, listOtherPoints } from './comparison.ts';
 import { describeCoverage } from './coverage.ts';
 import { chooseStrongDrawing } from './drawings.ts';
@@ -47,6 +47,6 @@ export function reportOn(interview: Interview): Report | undefined {
     ],
     talks: reportTalks(interview),
     ...answers.numbers(review?.estimates),
-    opinion: review && describeOpinion(review, interview),
+    rating: review && describeRating(review, interview),
   };
 }

@@ -1,6 +1,6 @@
 /** One fact for each stage of a mock. A stage is only green if code or a language model has checked it. */
 import type { StageLine } from '../../../shared/contract/report.ts';
-import { NOTE_STAGES, STAGE_TITLES, type Stage } from '../../../shared/contract/stages.ts';
+import { STAGE_TITLES, type Stage } from '../../../shared/contract/stages.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import type { Interview } from '../interview.ts';
@@ -15,21 +15,19 @@ const MINUTE = 60_000;
 const SKIPPED: Line = { tone: 'failed', fact: 'skipped' };
 const UNCHECKED: Line = { tone: 'unchecked', fact: 'not checked' };
 
-/** Nobody has read an API, a data model or a wrap-up, so they are only named if they were skipped. */
+/** Code can't read an API, a data model or a wrap-up, so they have no fact. */
 export function listStageLines(interview: Interview): StageLine[] {
   const { stages, state, design } = interview;
   const record = readRecord(state);
   const named = (name: string, line: Line | undefined): StageLine[] => (line ? [{ name, ...line }] : []);
-  const lineOf = (stage: Stage, describe?: (stages: Stages) => Line): StageLine[] =>
-    named(STAGE_TITLES[stage], stages?.workOf(stage) && (isSkipped(stage, record) ? SKIPPED : describe?.(stages)));
+  const lineOf = (stage: Stage, describe: (stages: Stages) => Line): StageLine[] =>
+    named(STAGE_TITLES[stage], stages?.workOf(stage) && (isSkipped(stage, record) ? SKIPPED : describe(stages)));
   return [
     ...lineOf('requirements', describeQuestions),
     ...lineOf('estimates', () => describeEstimates(interview)),
-    ...NOTE_STAGES.flatMap((stage) => lineOf(stage)),
     ...named('Design', isBlank(design) ? { tone: 'failed', fact: 'no drawing' } : undefined),
     ...named('Tests', describeTests(interview)),
     ...named('Deep dives', describeDives(interview)),
-    ...lineOf('wrap-up'),
   ];
 }
 

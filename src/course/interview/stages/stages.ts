@@ -62,17 +62,14 @@ export class Stages {
   readonly ended: SavedStages['ended'];
   readonly since: number;
   private readonly saved: SavedStages;
-  private readonly isSpoken: boolean;
 
-  /** @param isSpoken whether a language model leads the round */
-  constructor(scenario: WrittenQuestion, saved: SavedStages, isSpoken = false) {
+  constructor(scenario: WrittenQuestion, saved: SavedStages) {
     this.question = askedIn(saved, scenario);
     this.format = saved.format;
     this.asked = saved.asked;
     this.ended = saved.ended;
     this.since = saved.since;
     this.saved = saved;
-    this.isSpoken = isSpoken;
   }
 
   /** The current stage, or undefined once all have ended. */
@@ -93,11 +90,11 @@ export class Stages {
       }));
   }
 
-  /** Whether a stage is a note beside the board. One that has already had its own screen stays a stage. */
+  /** Whether a stage is a part of the design stage. One that has already had its own screen stays a stage. */
   isNote(stage: Stage): boolean {
     const work = this.workOf(stage);
     if (work) return work.isNote === true;
-    return !this.isSpoken && !isOneStageMock(this.format) && NOTE_STAGES.some((each) => each === stage);
+    return !isOneStageMock(this.format) && NOTE_STAGES.some((each) => each === stage);
   }
 
   get facts(): readonly Fact[] {

@@ -12,7 +12,7 @@ import type { Awaited } from './conversation.ts';
 const REVIEW: Usage = { requests: 2, tokens: 16_000 };
 const TOKENS_PER_REQUEST = { expected: 2_500, allowed: 3_500 };
 /** A run is filled in, and may need a fix. A deep dive has an approach and its follow-ups, of which one is a sum. */
-const REQUESTS = { run: 2.5, dive: 4 };
+const REQUESTS = { run: 2, dive: 3.5 };
 
 export function budgetOf({ context: { requests = DEFAULT_REQUESTS } }: Interview): Usage {
   return { requests, tokens: requests * TOKENS_PER_REQUEST.allowed };
@@ -29,6 +29,16 @@ export function canAfford(interview: Interview, kind: Awaited['kind'], count = 1
   );
 }
 
+/** Why the awaited request wasn't sent, if the budget is the reason. Only the first one gets the whole explanation. */
+export function explainShortage(interview: Interview): string | undefined {
+  const { awaited, heldBack = 0 } = interview.state.conversation ?? {};
+  if (!awaited || canAfford(interview, awaited.kind)) return undefined;
+  if (heldBack > 1) return 'The budget has no room for an answer.';
+  const rest =
+    awaited.kind === 'reply' && requestsAhead(interview) > 0 ? 'the challenges and the review' : 'the review';
+  return `What is left of this mock's budget is needed for ${rest}, so the interviewer only listens from here on. To get more, raise the setting Requests Per Mock.`;
+}
+
 /** What the later challenges will take, and a reply in each stage before them. */
 function requestsAhead(interview: Interview): number {
   const { steps, challenges, open } = interview.state;
@@ -39,6 +49,8 @@ function requestsAhead(interview: Interview): number {
   const forChallenges = later.reduce((sum, { kind }) => sum + REQUESTS[kind === 'dive' ? 'dive' : 'run'], 0);
   // Without challenges of its own, a scenario only gets them from the drawing.
   const unknown = index > 0 && !interview.scenario.question.challenges ? agenda.room.challenges - later.length : 0;
-  const laterStages = steps.slice(1, index).filter(({ kind }) => kind === 'stage').length;
+  const laterStages = steps
+    .slice(1, index)
+    .filter((step) => step.kind === 'stage' && !interview.stages?.isNote(step.stage)).length;
   return laterStages + Math.floor(forChallenges + unknown * REQUESTS.run) + (agenda.operations ? 1 : 0);
 }

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { Level, Said } from '../../../shared/contract/questions.ts';
 import { Usage } from '../../../shared/contract/talk.ts';
+import type { Interview } from '../interview.ts';
 import { quoted } from '../material.ts';
 import { Proposal } from './translation.ts';
 
@@ -26,13 +27,29 @@ export const Conversation = v.object({
   said: v.array(Said),
   /** The id of the stage, change or challenge that is being discussed, and where it begins in `said`. */
   subject: v.optional(v.object({ id: v.string(), start: v.number() }), { id: '', start: 0 }),
+  /** The ids of what the candidate has covered before it was asked, which are those of stages and deep dives. */
+  covered: v.optional(v.array(v.string()), []),
+  /** Whether the interviewer has proposed to end the subject. */
+  isDone: v.optional(v.boolean()),
   awaited: v.optional(Awaited),
   proposal: v.optional(Proposal),
   usage: v.optional(Usage, { requests: 0, tokens: 0 }),
+  /** How many requests the budget has held back. */
+  heldBack: v.optional(v.number(), 0),
   /** Whether the candidate has gone on in writing. */
   isLeft: v.optional(v.boolean()),
 });
 export type Conversation = v.InferOutput<typeof Conversation>;
+
+export function updateConversation(interview: Interview, changes: Partial<Conversation>): Interview {
+  return interview.with({ conversation: { ...interview.state.conversation!, ...changes } });
+}
+
+export const idOfDive = (dive: string): string => `dive/${dive}`;
+
+export function isCovered({ state }: Interview, id: string): boolean {
+  return state.conversation?.covered.includes(id) === true;
+}
 
 export function withLine(conversation: Conversation, from: Said['from'], text: string, sketch = ''): Conversation {
   return { ...conversation, said: [...conversation.said, { from, text, sketch }] };
@@ -60,11 +77,11 @@ export function designOf(said: readonly Said[]): string {
 
 /**
  * The conversation as one text. The candidate's words are marked as in a written answer, and the interviewer's as
- * somebody else's. Drawings and runs are left out, because a reader gets the last drawing and the results anyway.
+ * somebody else's. Headings, drawings and runs are left out, because a reader gets the last drawing and the results anyway.
  */
 export function transcriptOf(said: readonly Said[]): string {
   return said
-    .filter(({ from, text }) => from !== 'run' && text !== '')
+    .filter(({ from, text }) => (from === 'candidate' || from === 'interviewer') && text !== '')
     .map(({ from, text }) => (from === 'candidate' ? quoted(text) : quoted(`Interviewer: ${text}`, '|')))
     .join('\n\n');
 }

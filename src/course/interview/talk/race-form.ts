@@ -10,6 +10,7 @@ import { withFlowEdit } from '../../../design/flow/flow-edit.ts';
 import { viewOfFlow } from '../../../design/flow/flow-view.ts';
 import { parseSections } from '../../../design/flow/language/sections.ts';
 import { prepare } from '../../../design/flow/prepare.ts';
+import { listChanges } from './changes.ts';
 import { tellDrawing } from './drawing.ts';
 import { STATEMENTS } from './statements.ts';
 import { parseEntries, LooseText, unquoted, type Form } from './translation.ts';
@@ -58,13 +59,13 @@ export function formOfRace(task: FlowTask, design: string): Form | undefined {
       const leftOut = written.filter((line) => !lines.includes(line)).map(({ text }) => text.trim());
       const code = lines.map(({ text }) => text).join('\n');
       const isNews = lines.some((line) => line.quote !== '' || kept.has(line)) && squeezed(code) !== squeezed(entered);
-      // An operation may be incomplete until the candidate has answered the question.
-      const isComplete = isNews && leftOut.length === 0 && !reply['question'];
+      if (!isNews) return { proposal: undefined, problems: leftOut.map(unquoted) };
+      const errors = problemsIn(withFlowEdit(design, { action: 'flow', code }), reading, task);
+      const shown = entered === '' ? lines : listChanges(entered, lines);
       return {
-        proposal: isNews ? { lines, leftOut, isCode: true, moves: [], code } : undefined,
-        problems: isComplete
-          ? problemsIn(withFlowEdit(design, { action: 'flow', code }), reading, task)
-          : leftOut.map(unquoted),
+        proposal: { lines: shown, leftOut, isCode: true, moves: [], code, problem: errors[0] },
+        // An operation may be incomplete until the candidate has answered the question.
+        problems: leftOut.length > 0 || reply['question'] ? leftOut.map(unquoted) : errors,
       };
     },
   };

@@ -11,12 +11,13 @@ import {
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { hasNumber, numeralsIn } from '../evidence.ts';
 import { tellDrawing } from './drawing.ts';
+import { checkScope, hasScope, tellScopes } from './scopes.ts';
 import { parseEntries, LooseText, unquoted, type Form } from './translation.ts';
 
 const loose = v.optional(LooseText, '');
 const Answer = v.object({ id: v.string(), value: loose, quote: loose });
 const Path = v.object({ operation: v.string(), boxes: v.array(v.string()), quote: loose });
-const Mechanism = v.object({ id: v.string(), box: loose, value: loose, quote: loose });
+const Mechanism = v.object({ id: v.string(), box: loose, value: loose, quote: loose, scope: loose, scopeQuote: loose });
 
 /** An entry of a reply: how the candidate sees it, and what it sets. */
 interface Entry {
@@ -44,10 +45,14 @@ export function formOfRun(setup: ChallengeSetup, approach: Approach, design: str
       .filter(Boolean)
       .join(', '),
     read(reply, words) {
+      const scoped = parseEntries(Mechanism, reply['mechanisms']).map((each) => ({
+        each,
+        gap: checkScope(each, setup, approach, words),
+      }));
       const read = [
         ...parseEntries(Answer, reply['answers']).map((each) => readAnswer(each, setup)),
         ...parseEntries(Path, reply['paths']).map((each) => readPath(each, setup, boxes)),
-        ...parseEntries(Mechanism, reply['mechanisms']).map((each) => readMechanism(each, setup, approach)),
+        ...scoped.flatMap(({ each, gap }) => (gap ? [] : readMechanism(each, setup, approach))),
       ];
       const entries = read
         .filter((each) => typeof each !== 'string')
@@ -57,6 +62,7 @@ export function formOfRun(setup: ChallengeSetup, approach: Approach, design: str
       const leftOut = entries.filter((entry) => !isSaid(entry)).map(({ text }) => text);
       const lines = said.map(({ text, quote }) => ({ text, quote }));
       return {
+        ...Object.assign({}, ...scoped.map(({ gap }) => gap)),
         proposal: said.length > 0 ? { lines, leftOut, isCode: false, moves: movesOf(said, approach) } : undefined,
         problems: [...read.filter((each) => typeof each === 'string'), ...leftOut.map(unquoted)],
       };
@@ -64,7 +70,8 @@ export function formOfRun(setup: ChallengeSetup, approach: Approach, design: str
   };
 }
 
-function formatTask({ questions, paths, mechanisms }: ChallengeSetup, approach: Approach, design: string): string {
+function formatTask(setup: ChallengeSetup, approach: Approach, design: string): string {
+  const { questions, paths, mechanisms } = setup;
   const among = (options: readonly ChallengeOption[]): string =>
     options.flatMap(({ id, label }) => (id === SOMETHING_ELSE ? [] : `"${id}" (${label})`)).join(', ');
   const other = ` Never take the closest one, or name any in "question". For another approach, write "${SOMETHING_ELSE}".`;
@@ -80,7 +87,7 @@ function formatTask({ questions, paths, mechanisms }: ChallengeSetup, approach: 
     ),
     'Mechanisms for "mechanisms"': mechanisms.map(({ id, label, where, boxes, unit }) => {
       const value = unit === undefined ? '' : ` "value" is a number in ${unit}.`;
-      return `${id}: ${label}. ${where} ${boxes.map((box) => box.id).join(', ')}.${value}`;
+      return `${id}: ${label}. ${where} ${boxes.map((box) => box.id).join(', ')}.${value}${hasScope(id) ? ` ${tellScopes(setup)}` : ''}`;
     }),
     'The mechanisms that they have so far': approach.mechanisms.map(
       ({ mechanism, box, value = '' }) => `${mechanism} at ${box} ${value}`,
@@ -88,6 +95,7 @@ function formatTask({ questions, paths, mechanisms }: ChallengeSetup, approach: 
   };
   return [
     `# The candidate's drawing\n\n${tellDrawing(design)}`,
+    `# The situation\n\n${setup.situation}`,
     ...Object.entries(lists)
       .filter(([, items]) => items.length > 0)
       .map(([heading, items]) => [`# ${heading}\n`, ...items.map((item) => `- ${item}`)].join('\n')),
@@ -140,12 +148,18 @@ function readMechanism(
   const place = offer?.boxes.find((each) => each.id === box);
   if (!offer || !place) return `The mechanism "${id}" isn't listed for "${box}".`;
   const number = offer.unit === undefined || value === '' ? undefined : value;
+  const { operation } = offer;
   const amount = number === undefined ? '' : `: ${withUnit(number, offer.unit)}`;
   return {
-    text: `${offer.label}, ${offer.where.toLowerCase()} ${place.label}${amount}`,
+    text: `${offer.label}${operation === undefined ? '' : ` for “${operation}”`}, ${offer.where.toLowerCase()} ${place.label}${amount}`,
     quote,
     ...(number !== undefined && { number }),
-    sets: { mechanism: offer.id, box, ...(number !== undefined && { value: number }) },
+    sets: {
+      mechanism: offer.id,
+      box,
+      ...(operation !== undefined && { operation }),
+      ...(number !== undefined && { value: number }),
+    },
     isKnown: approach.mechanisms.some((each) => each.mechanism === id && each.box === box && each.value === number),
   };
 }

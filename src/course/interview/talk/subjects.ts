@@ -1,47 +1,50 @@
-/** What an interview is about right now, and the prepared words with which the interviewer turns to that. */
-import { isOneStageMock, type Stage } from '../../../shared/contract/stages.ts';
+/**
+ * What an interview is about right now. The screen states the task of a stage or a challenge, so that the language
+ * model stays the only interviewer.
+ */
+import { isOneStageMock, STAGE_TITLES } from '../../../shared/contract/stages.ts';
+import { isUnread } from '../challenges/round.ts';
+import { buildInterviewAgenda } from '../challenges/scenario.ts';
+import { viewOfChallenge } from '../challenges/view.ts';
 import { WALK } from '../challenges/walk.ts';
 import type { Interview } from '../interview.ts';
-import type { Stages } from '../stages/stages.ts';
 import type { Awaited } from './conversation.ts';
 import { buildOpenSetup } from './forms.ts';
 
-export interface Subject {
-  readonly id: string;
-  /** The interviewer's prepared opening, which takes no request. Empty if the screen has its own. */
-  readonly opening: string;
-  /** What the model does first. */
-  readonly awaited?: Awaited;
+interface Opening {
+  readonly from: 'interviewer' | 'heading';
+  readonly text: string;
 }
 
-const OPENINGS: Readonly<Record<Exclude<Stage, 'requirements' | 'estimates' | 'deep-dives'>, string>> = {
-  api: 'Tell me about the API.',
-  'data-model': 'Now the data model: your tables and their keys.',
-  design: 'Draw your design, and explain it as you go.',
-  'wrap-up': 'Please sum up: the main trade-offs, security, cost, and what you would do next.',
-};
+export function idOfSubject({ phase, shown, state }: Interview): string {
+  if (phase.kind === 'stage') return phase.stage;
+  if (phase.kind === 'questions') return shown.id;
+  if (phase.kind === 'feedback' && phase.stage === 'estimates') return 'feedback on the estimates';
+  if (phase.kind !== 'challenges') return phase.kind;
+  if (state.open?.kind === 'question') return `question on ${state.open.title}`;
+  return state.open?.kind === 'walk' ? WALK.id : `challenge ${state.challenges.length}`;
+}
 
-export function subjectOf(interview: Interview): Subject {
+/** The line that begins a subject. Only the scenario and a change to it are spoken, because they are news. */
+export function openingOf(interview: Interview): Opening | undefined {
   const { phase, stages, shown, state } = interview;
-  if (phase.kind === 'stage') return { id: phase.stage, opening: openingOf(phase.stage, stages!) };
-  if (phase.kind === 'questions') return { id: shown.id, opening: shown.question.prompt.trim() };
-  if (phase.kind === 'feedback' && phase.stage === 'estimates')
-    return { id: 'feedback on the estimates', opening: '', awaited: { kind: 'estimates' } };
-  if (phase.kind !== 'challenges') return { id: phase.kind, opening: '' };
-  if (state.open?.kind === 'question') return { id: `question on ${state.open.title}`, opening: '' };
-  const id = state.open?.kind === 'walk' ? WALK.id : `challenge ${state.challenges.length}`;
-  const { setup } = buildOpenSetup(interview) ?? {};
-  return setup ? { id, opening: setup.situation, awaited: { kind: 'translation' } } : { id, opening: '' };
+  if (phase.kind === 'questions') return { from: 'interviewer', text: shown.question.prompt.trim() };
+  if (phase.kind === 'challenges')
+    return { from: 'heading', text: viewOfChallenge(buildInterviewAgenda(interview), state)?.title ?? '' };
+  if (phase.kind !== 'stage') return undefined;
+  const { question, format } = stages!;
+  if (phase.stage === 'requirements')
+    return { from: 'interviewer', text: question.interview?.opening ?? question.prompt.trim() };
+  return isOneStageMock(format)
+    ? { from: 'interviewer', text: question.prompt.trim() }
+    : { from: 'heading', text: STAGE_TITLES[phase.stage] };
 }
 
-function openingOf(stage: Stage, { question, format }: Stages): string {
-  const scenario = question.prompt.trim();
-  if (stage === 'requirements') return question.interview?.opening ?? scenario;
-  if (stage === 'deep-dives') return '';
-  if (stage !== 'estimates') return isOneStageMock(format) ? `${scenario}\n\n${OPENINGS[stage]}` : OPENINGS[stage];
-  // The candidate has to see the conditions before they count.
-  const asks = question.estimates.map(({ ask, unit }) => `- ${ask}${/^\/?s?$/u.test(unit) ? '' : ` (${unit})`}`);
-  return [scenario, asks.length > 0 ? 'Estimate these for me:' : 'Estimate the load and the storage.', asks.join('\n')]
-    .join('\n\n')
-    .trim();
+/** What the model does first on a subject. */
+export function firstTaskOf(interview: Interview): Awaited | undefined {
+  const { phase, state } = interview;
+  if (phase.kind === 'feedback' && phase.stage === 'estimates') return { kind: 'estimates' };
+  if (phase.kind !== 'challenges') return undefined;
+  if (isUnread(state)) return { kind: 'mark' };
+  return buildOpenSetup(interview) && { kind: 'translation' };
 }

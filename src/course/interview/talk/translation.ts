@@ -3,10 +3,10 @@
  * no solution, and an entry counts only with words that were really said.
  */
 import * as v from 'valibot';
-import { ChallengeMove } from '../../../shared/contract/challenge-step.ts';
+import { ChallengeMove, Prediction } from '../../../shared/contract/challenge-step.ts';
 import { Heard } from '../../../shared/contract/talk.ts';
 import { ABOUT_QUOTES } from '../material.ts';
-import type { Words } from '../quotes.ts';
+import { Words } from '../quotes.ts';
 import { extractJsonObjects, type JsonObject } from '../replies.ts';
 
 /** What the candidate is asked to confirm, and what that does. */
@@ -15,6 +15,8 @@ export const Proposal = v.object({
   moves: v.array(ChallengeMove),
   /** The statements that replace the drawing's flow. */
   code: v.optional(v.string()),
+  /** What the candidate expects of the first run, which then starts once they confirm. */
+  predicted: v.optional(Prediction),
 });
 export type Proposal = v.InferOutput<typeof Proposal>;
 
@@ -32,11 +34,20 @@ export interface Filled {
   readonly proposal: Proposal | undefined;
   /** What is wrong with the reply, for the model. */
   readonly problems: readonly string[];
+  /** What we have to ask if the model doesn't, because an entry is incomplete. */
+  readonly question?: string | undefined;
+  /** Tells the candidate about something that they said, and that we can't run. */
+  readonly remark?: string | undefined;
 }
 
+/** What a candidate can do in words, besides describing their design. */
+const Intent = v.picklist(['asks', 'predicts that it holds', 'predicts that it breaks', 'moves on']);
+export type Intent = v.InferOutput<typeof Intent>;
+
 export interface Translation extends Filled {
-  /** The model's question about a gap in what was said; empty if there is none. */
+  /** A question about a gap in what was said; empty if there is none. */
   readonly question: string;
+  readonly intent?: Intent | undefined;
 }
 
 export const LooseText = v.fallback(v.pipe(v.union([v.string(), v.number()]), v.transform(String)), '');
@@ -55,14 +66,15 @@ export function unquoted(entry: string): string {
  * @param transcript what was said, with the candidate's words quoted
  * @param earlier what the candidate is correcting
  */
-export function translationPrompt({ task, example }: Form, transcript: string, earlier?: Heard): string {
-  const shown = earlier?.lines.map(({ text }) => text).join('\n');
+export function translationPrompt({ task, example }: Form, transcript: string, earlier?: Proposal): string {
+  const shown = earlier?.code ?? earlier?.lines.map(({ text }) => text).join('\n');
   return `You write down what a candidate said in a system design interview, as the input of a checker that looks for their mistakes. You translate, and never improve.
 
 - Write what they say that their system does, in their order, even if it is wrong. Add no safeguard that they didn't describe, and drop none that they did. A claim such as "that's atomic", "it's idempotent" or "so it scales" describes nothing.
 - Where they correct themselves, their last word counts.
 - Give each entry a "quote": the words that it comes from, at least three, copied letter by letter from one place in their lines. We search for them, and drop an entry without them.
-- If you would have to guess how something works, leave it out, and put one short question about it into "question". Never ask about a weakness or hint at one. If their last turn answers the interviewer and changes nothing, ask what they would change. Otherwise leave "question" empty.
+- If you would have to guess how something works, leave it out, and put one short question about it into "question". Never ask about a weakness or hint at one. If their last turn changes nothing and has no intent, ask what they would change. Otherwise leave "question" empty.
+- Only a description of their design is written down. If their last turn does something else, set "intent", with a quote from that turn: "asks" for a question to the interviewer, "predicts that it holds", "predicts that it breaks", or "moves on" if they give up or want to go on. Then ask nothing.
 
 ${ABOUT_QUOTES} Lines that begin with "|" are the interviewer's, and can't be quoted.
 
@@ -72,13 +84,18 @@ ${task}
 
 ${transcript}
 ${shown ? `\n# What you wrote before their last turn\n\n${shown}\n` : ''}
-Reply with one JSON object and nothing else: {${example}, "question": ""}`;
+Reply with one JSON object and nothing else: {${example}, "question": "", "intent": {"is": "", "quote": ""}}`;
 }
 
-export function readTranslation(form: Form, reply: string, words: Words): Translation {
+/** @param last the candidate's last turn, unless the subject has changed since */
+export function readTranslation(form: Form, reply: string, words: Words, last = ''): Translation {
   const object = extractJsonObjects(reply).at(-1);
   if (!object) return { proposal: undefined, question: '', problems: ['Your reply has no JSON object.'] };
-  return { ...form.read(object, words), question: v.parse(LooseText, object['question']).trim() };
+  const filled = form.read(object, words);
+  const question = v.parse(LooseText, object['question']).trim() || (filled.question ?? '');
+  const [claimed] = parseEntries(v.object({ is: Intent, quote: v.string() }), object['intent']);
+  const isQuoted = claimed && new Words([last]).find(claimed.quote) !== undefined;
+  return { ...filled, question, intent: isQuoted ? claimed.is : undefined };
 }
 
 /** The message that follows a reply with problems. */

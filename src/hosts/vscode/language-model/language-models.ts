@@ -19,7 +19,7 @@ export interface Request {
   readonly prompts: Iterable<Prompt>;
   /** Aborting it stops the model. */
   readonly signal: AbortSignal;
-  /** Called for each request that leaves, with its input tokens. */
+  /** Called with the input tokens of each request that has ended, unless the model refused it. */
   onSend?(tokens: number): void;
   /** Gets the whole text so far, whenever there is more of it. */
   onText?(text: string): void;
@@ -168,14 +168,16 @@ export class LanguageModels implements Disposable {
     for (const wanted of request.prompts) {
       const prompt = callsTools(model) ? wanted : { messages: wanted.messages };
       if (!(await tokens.fits(prompt, limit))) continue;
+      let sent: number | undefined;
       try {
-        if (request.onSend) {
-          const count = await tokens.count(prompt);
-          request.signal.throwIfAborted();
-          request.onSend(count);
-        }
-        return await this.send(model, prompt, request);
+        const count = request.onSend ? await tokens.count(prompt) : 0;
+        request.signal.throwIfAborted();
+        sent = count;
+        const reply = await this.send(model, prompt, request);
+        request.onSend?.(sent);
+        return reply;
       } catch (error) {
+        if (request.signal.aborted && sent !== undefined) request.onSend?.(sent);
         if (request.signal.aborted) throw new this.vscode.CancellationError();
         failure = problemOf(this.vscode, error);
         // No code stands for "too long", so an unexplained failure near the limit gets one try with a shorter prompt.

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { recordOfDive } from '../../../../src/course/interview/challenges/record.ts';
-import { answerDive, startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
+import { answerDive, recalling, startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
 import { markingPrompt, withMark } from '../../../../src/course/interview/deep-dives/marking.ts';
 import { outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
 import { approachesOf, stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
@@ -21,18 +21,24 @@ const ALL_RIGHT = [SUM, mark('right'), mark('right')];
 
 /** Plays these turns in a deep dive. Each mark follows an answer in words. No step on the way may show options. */
 function play(...turns) {
+  return playFrom(START, ...turns);
+}
+
+function playFrom(start, ...turns) {
   return turns.reduce((before, turn) => {
     const moved = answerDive(dive, before, turn.kind ? turn : SAY, context);
     const state = turn.kind ? moved : withMark(dive, moved, JSON.stringify(turn), context);
     if (turn.kind !== 'self') assert.deepEqual(stepOf(dive, state)?.options ?? [], []);
     return state;
-  }, START);
+  }, start);
 }
 
 describe('a deep dive that a language model marks', () => {
   for (const [name, turns, standing] of [
     ['a sound approach', [approach('buffer'), ...ALL_RIGHT], 'held'],
     ['a request to be concrete', [mark('vague'), approach('buffer'), ...ALL_RIGHT], 'held'],
+    ['a question about the open question', [mark('question'), approach('buffer'), ...ALL_RIGHT], 'held'],
+    ['a vague answer to a follow-up', [approach('buffer'), SUM, mark('vague'), mark('right'), mark('right')], 'held'],
     ['an unlisted approach that works', [mark('right'), ...ALL_RIGHT], 'held'],
     ['a fix in words', [approach('retry', 'wrong'), approach('buffer'), ...ALL_RIGHT], 'fixed when asked'],
     ['a weak approach that the model likes', [approach('retry'), approach('buffer'), ...ALL_RIGHT], 'fixed when asked'],
@@ -76,7 +82,7 @@ describe('a deep dive that a language model marks', () => {
   for (const [name, turns, isShown] of [
     ['a sound approach', [{ ...approach('buffer'), ...REPLY }], true],
     ['a vague approach', [mark('vague', REPLY)], true],
-    ['a weak approach', [{ ...approach('retry', 'wrong'), ...REPLY }], true],
+    ["a weak approach, which the dive's own pushback answers", [{ ...approach('retry', 'wrong'), ...REPLY }], false],
     ['a weak approach that it praises', [{ ...approach('retry'), ...REPLY }], false],
     ['a right answer', [approach('buffer'), SUM, mark('right', REPLY)], true],
     ['a second wrong answer', [approach('buffer'), SUM, mark('wrong'), mark('wrong', REPLY)], true],
@@ -86,6 +92,55 @@ describe('a deep dive that a language model marks', () => {
         play(...turns).lines.some(({ text }) => text.includes(REPLY.reply)),
         isShown,
       ));
+
+  const ASK = { kind: 'say', text: 'Do you mean within the one room type?' };
+  const answering = (state, reply = 'Yes.') =>
+    withMark(dive, state, JSON.stringify({ verdict: 'question', reply }), context);
+
+  it('answers a clarifying question, which costs nothing and is never quoted as the answer', () => {
+    const answered = answering(play(approach('buffer'), SUM, ASK));
+    assert.equal(answered.lines.at(-1).text, 'Yes.');
+    assert.partialDeepStrictEqual(playFrom(answered, mark('right')).answers[1], { said: [WORDS], result: 'unaided' });
+    assert.equal(playFrom(answering(play(ASK)), approach('buffer')).ownWords, WORDS);
+  });
+
+  it('answers a question about a sum, and takes a number with a question mark as a number', () => {
+    const answered = answering(play(approach('buffer'), { kind: 'number', text: 'Do you mean at the peak?' }));
+    assert.partialDeepStrictEqual(playFrom(answered, SUM).answers[0], { result: 'unaided' });
+    assert.equal(playFrom(answered, SUM).answers[0].said.length, 1);
+    assert.equal(play(approach('buffer'), { kind: 'number', text: '6000?' }).isUnread, false);
+  });
+
+  it('misses a follow-up that is answered vaguely twice', () =>
+    assert.equal(play(approach('buffer'), SUM, mark('vague'), mark('vague')).answers[1].result, 'missed'));
+
+  it("appends nothing to the model's reply, and shows strong answers only if they don't wait for the review", () => {
+    const turns = [approach('buffer'), SUM, mark('right', REPLY), mark('wrong'), mark('wrong')];
+    const [guided, mock] = [play(...turns), playFrom({ ...START, isWithholding: true }, ...turns)];
+    for (const { lines } of [guided, mock]) assert.ok(lines.some(({ text }) => text === REPLY.reply));
+    const strong = ({ lines }) => lines.filter(({ by }) => by === 'strong answer').length;
+    assert.deepEqual([strong(guided), strong(mock), mock.phase], [3, 0, 'done']);
+    assert.deepEqual(mock.answers, guided.answers);
+  });
+
+  describe('whose open question may have been answered before', () => {
+    const recall = (reply) => withMark(dive, recalling(START), JSON.stringify(reply), context, ['Hello.', WORDS]);
+
+    it('starts from that answer, and lets the candidate object', () => {
+      const state = recall(approach('buffer'));
+      assert.equal(state.lines[0].text, 'Earlier you said, “what I would do.”');
+      assert.partialDeepStrictEqual(stepOf(dive, state), { kind: 'number', canCorrect: true });
+    });
+
+    for (const [name, reply] of [
+      ['nothing', mark('vague')],
+      ['words that were never said', { ...approach('buffer'), quote: 'I use a queue' }],
+      ['a flawed version of a sound approach', approach('buffer', 'wrong')],
+      ['nothing that we can read', 'Sorry.'],
+    ])
+      it(`asks it if the model finds ${name}`, () =>
+        assert.deepEqual(recall(reply).lines, [{ by: 'interviewer', text: dive.opening }]));
+  });
 
   const ahead = (id: string, quote = 'This is what') => ({ id, quote });
 

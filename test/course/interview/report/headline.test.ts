@@ -73,10 +73,13 @@ describe('the headline of a mock', () => {
     ['You skipped 2 of 3 tests', { challenges: [HELD, SKIPPED, SKIPPED] }],
     ['You skipped both deep dives', { challenges: [HELD, PASSED, PASSED] }],
     ['You skipped all 3 deep dives', { challenges: [PASSED, PASSED, PASSED] }],
-    [
-      'You skipped the estimates, the API and the data model',
-      { stages: empty('estimates', 'api', 'data-model'), conversation: {} },
-    ],
+    ['You skipped the requirements and the estimates', { stages: empty('requirements', 'estimates', 'api') }],
+    ['You skipped the estimates', { stages: empty('estimates', 'api'), conversation: {}, review: { estimates: {} } }],
+    ...[
+      { conversation: {} },
+      { conversation: {}, review: { estimates: { rate: '40' } } },
+      { conversation: { covered: ['estimates'] }, review: { estimates: {} } },
+    ].map((heard) => ['No test ran on your design', { stages: empty('estimates', 'data-model'), ...heard }]),
     ['You skipped the requirements', { stages: empty('requirements') }],
     ['One of your estimates was wrong', { wrongEstimates: 1 }],
     ['You asked none of the 6 key questions', { fewQuestions: { asked: 0, of: 6 } }],

@@ -162,7 +162,7 @@ describe('the review of a design interview', () => {
     const dives = [{ lines: lines.map(([by, text]) => ({ by, text })), ownWords: 'Probably nothing much' }];
     assert.match(
       chatPrompt(writtenIn(finished([]).interview().with({ dives }))),
-      /\| Interviewer: How\?\n\n> Probably nothing much\n\n\| Picked or entered: I queue\./,
+      /\| Interviewer: How\?\n\n> Probably nothing much\n\n\| Picked, entered or asked: I queue\./,
     );
   });
 
@@ -181,27 +181,26 @@ describe('the review of a design interview', () => {
   it('tells an assistant how each challenge ended', () =>
     assert.match(chatPrompt(writtenIn(finished(['unsolved']).interview())), /Title 0: still breaks\. Seen\./));
 
-  it('changes nothing but the opinion and the proposed marks when a language model gives one', () => {
-    const { opinion, otherPoints, ...facts } = read(['held'], 'no-hire').report;
-    assert.deepEqual(opinion, { verdict: 'not yet at the senior bar' });
-    assert.partialDeepStrictEqual(otherPoints, [
-      { mark: undefined, proposal: `The language model found this in your answer. “${TEXT}”` },
-    ]);
+  it('changes nothing but the opinion and its findings when a language model gives one', () => {
+    const { rating, otherPoints, ...facts } = read(['held'], 'no-hire').report;
+    assert.equal(rating, 'not yet at the senior bar');
+    assert.partialDeepStrictEqual(otherPoints, [{ mark: undefined, finding: { verdict: 'met', quote: TEXT } }]);
     const unread = finished(['held']).view().report;
-    assert.deepEqual({ ...facts, opinion: undefined, otherPoints: unread.otherPoints }, unread);
+    assert.deepEqual({ ...facts, rating: undefined, otherPoints: unread.otherPoints }, unread);
   });
 
   it("keeps that opinion when the candidate corrects the model's ticks", () => {
     const mock = finished(['held']);
     mock.send({ kind: 'reviewed', review: { points: [[]], summary: '', opinion: 'hire' }, level: 'mid', practice: [] });
     mock.send({ kind: 'mark', marks: [false] });
-    assert.equal(mock.view().report.opinion.verdict, 'at the mid-level bar');
+    assert.equal(mock.view().report.rating, 'at the mid-level bar');
   });
 
-  it("doesn't let that opinion overrule a check", () => {
+  it('leaves out a rating that conflicts with a check, and keeps its summary', () => {
     const { report, review } = read(['unsolved'], 'hire');
-    assert.match(report.opinion.caveat, /can't overrule a check: “Title 0” stayed unsolved/);
-    assert.deepEqual([report.tests[0].outcome, review.summary], ['still breaks', '']);
+    assert.deepEqual([report.tests[0].outcome, report.rating], ['still breaks', undefined]);
+    assert.equal(review.summary, read(['held'], 'hire').review.summary);
+    assert.notEqual(review.summary, '');
     assert.equal(read(['held'], 'no-hire').report.tests[0].outcome, 'held');
   });
 
@@ -209,15 +208,12 @@ describe('the review of a design interview', () => {
     const walked = { jobs: [], flaws: [{ id: 'a', headline: 'Alone.', details: '', followUp: '', remedy: '' }] };
     const review = { points: {}, summary: 'Fine.', practice: [], level: 'mid', opinion: 'hire' };
     const mock = open(context, { ...finished(['held']).interview().state, walked, review });
-    assert.deepEqual(
-      [mock.view().report.opinion.caveat, mock.view().review.summary],
-      ["It can't overrule the walk-through: Alone.", ''],
-    );
+    assert.deepEqual([mock.view().report.rating, mock.view().review.summary], [undefined, 'Fine.']);
     assert.match(chatPrompt(writtenIn(mock.interview())), /The walk-through: Alone\./);
   });
 
-  it('leaves out the opinion of a model that flatters', () =>
-    assert.match(read(['held'], 'flattery').report.opinion.verdict, /left out/));
+  it('leaves out the rating of a model that flatters', () =>
+    assert.equal(read(['held'], 'flattery').report.rating, undefined));
 });
 
 describe('a scenario', () => {

@@ -32,9 +32,9 @@ describe("the lines for a mock's stages", () => {
     assert.deepEqual([told(interview).Estimates, interview.saved.wrongEstimates], ['failed: 0 of 1 right', 1]);
   });
 
-  it('tell a skipped stage from one that may have been said aloud', async () => {
-    const lineIn = async (isSpoken) => told((await finish({ text: '', isSpoken })).interview()).API;
-    assert.deepEqual([await lineIn(true), await lineIn(false)], ['failed: skipped', undefined]);
+  it("don't call estimates skipped that may have been said in another stage of a conversation", async () => {
+    const lineIn = async (isSpoken) => told((await finish({ text: '', number: '', isSpoken })).interview()).Estimates;
+    assert.deepEqual([await lineIn(true), await lineIn(false)], ['unchecked: not checked', 'failed: skipped']);
   });
 
   for (const [standings, line] of [

@@ -117,7 +117,7 @@ describe('the flow after a conversation with a language model that would hire an
     await panel.methods.say({ text: SAID, design, model: 'stand-in' });
     await settled();
     const end = (stage: string) => panel.methods.endStage({ stage, text: '', numbers: [], design });
-    for (const stage of ['requirements', 'estimates', 'api', 'data-model', 'design']) await end(stage);
+    for (const stage of ['requirements', 'estimates', 'design']) await end(stage);
     panel.dispose();
     panel = await learner.open({ interview: 'design' }, panel.restoreData());
     await faceChallenges(panel);
@@ -131,9 +131,9 @@ describe('the flow after a conversation with a language model that would hire an
   });
 
   it('is unsolved with a race, and leads to the flow question for that race', async () => {
-    const { learner, panel, tests } = await talk(RACY);
-    await panel.methods.practice(tests[0].practice.exercise);
+    const { learner, panel, tests, takeaways } = await talk(RACY);
+    await panel.methods.practice(takeaways[0].practice.exercise);
     assert.deepEqual([tests[0].outcome, learner.opened], ['still breaks', ['Find the Race: check-then-act']]);
-    assert.equal(tests[0].practice.label, 'Find the Race: Check then act');
+    assert.equal(takeaways[0].practice.label, 'Find the Race: Check then act');
   });
 });

@@ -155,7 +155,7 @@ describe('a mock interview in its panel', () => {
     assert.deepEqual(sent, [[{ role: 1, content: preview }]]);
     const { review, report } = await panel.state();
     assert.deepEqual([review?.points[0], reviews()], [point, [false]]);
-    assert.match(report.opinion.verdict, /mid-level bar|favorable/);
+    assert.equal(report.rating, 'at the mid-level bar');
     assert.deepEqual((await (await open(panel.restoreData())).state()).review, review);
   });
 
@@ -275,14 +275,23 @@ describe('a mock interview in its panel', () => {
       await say(panel, 'A queue.');
       await heard(panel);
       assert.deepEqual(
-        sent.map((messages) => messages.map(({ content }) => content)),
+        sent.map((messages) => messages.slice(0, -1).map(({ content }) => content)),
         [[preview, 'Design a shop.', '> A queue.']],
       );
+      assert.match(sent[0].at(-1).content, /^\(This stage has 4 minutes left\./);
       const state = await panel.state();
       assert.deepEqual(
         [lines(state)?.slice(1), state.usage?.requests],
         [['candidate: A queue.', 'interviewer: Why?'], 1],
       );
+    });
+
+    it("doesn't count a request that the model has refused", async () => {
+      const panel = await open();
+      await converse(panel);
+      await say(panel, 'A queue.');
+      await heard(panel);
+      assert.deepEqual([sent.length, (await panel.state()).usage], [1, undefined]);
     });
 
     it("isn't offered again after a reload if the models are gone", async () => {
