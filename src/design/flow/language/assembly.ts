@@ -57,6 +57,12 @@ export interface MissingArrow {
   readonly message: string;
 }
 
+export interface MissingColumn {
+  readonly table: string;
+  readonly column: string;
+  readonly line: number;
+}
+
 export class Assembly {
   readonly boxes: Boxes;
   readonly tables: Table[] = [];
@@ -69,6 +75,10 @@ export class Assembly {
   /** The box that the candidate has named for each table, whatever its declaration says. */
   readonly places = new Map<string, string>();
   readonly missingArrows: MissingArrow[] = [];
+  /** The columns that the flow's inserts name, although their tables lack them. */
+  readonly missingColumns: MissingColumn[] = [];
+  /** The columns that those inserts have added, as "table.column". */
+  readonly addedColumns = new Set<string>();
   readonly queues = new Map<string, string>();
   /** The lines that send a message with a partition key or a message group. */
   readonly keyedSends: (number | undefined)[] = [];

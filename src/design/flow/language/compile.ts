@@ -11,7 +11,7 @@ import type { Program, Trigger } from '../engine/program.ts';
 import type { Value } from '../engine/values.ts';
 import { isUnordered } from '../stores.ts';
 import { CLIENTS } from '../wording.ts';
-import { Assembly, quoted } from './assembly.ts';
+import { Assembly, type MissingColumn, quoted } from './assembly.ts';
 import { Body } from './body.ts';
 import { Emitter, type Guard } from './emitter.ts';
 import { Hosts } from './hosts.ts';
@@ -23,7 +23,7 @@ import { readReceive } from './clients/services.ts';
 import { nameInHeading, parseSections, type Sections } from './sections.ts';
 import { plainStatement } from './service-code.ts';
 import { ensureQueue } from './services.ts';
-import { setUp } from './setup.ts';
+import { addColumns, setUp } from './setup.ts';
 
 export interface Source {
   readonly lines: readonly SourceLine[];
@@ -56,7 +56,14 @@ const MAX_STATEMENTS = 60;
 export const linesOf = (given: string): readonly SourceLine[] =>
   given.split('\n').map((text) => ({ text, line: undefined }));
 
+/** A question's tables have only the columns that its rules need, so an insert may bring others from the data model. */
 export function compileStatements(source: Source, boxes: Boxes): Compilation {
+  const first = compileWith([], source, boxes);
+  const { missingColumns } = first.assembly;
+  return missingColumns.length > 0 && source.given !== '' ? compileWith(missingColumns, source, boxes) : first;
+}
+
+function compileWith(columns: readonly MissingColumn[], source: Source, boxes: Boxes): Compilation {
   const problems: FlowProblem[] = [];
   const guard: Guard = (line, compile) => {
     try {
@@ -83,6 +90,7 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
   if (own.homes.length === 0) assembly.home = boxes.get(placement?.tables)?.id ?? reachableHome(top, own, guard);
   setUp(top, given, guard);
   setUp(top, own, guard);
+  addColumns(top, columns, guard);
 
   const drafts = problems.length > 0 ? [] : readDrafts(top, given, own, headless, guard);
   const triggers = new Map<Draft, Trigger>();

@@ -1,9 +1,12 @@
 /** What stands above a flow's operations: its tables, its constants, and what is stored at the start. */
+import { groupBy } from '../../../shared/util/group-by.ts';
+import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { entryIn, rowOf } from '../engine/keyspace.ts';
 import type { Table } from '../engine/program.ts';
 import { COMMANDS, type Result } from '../engine/redis.ts';
 import { NotModeled } from '../engine/values.ts';
+import type { MissingColumn } from './assembly.ts';
 import { withPlainRedisCalls } from './clients/redis.ts';
 import { evaluateConstant } from './constants.ts';
 import { addFirstItem, isItemCall } from './dynamodb.ts';
@@ -31,6 +34,20 @@ export function setUp(top: Emitter, { declarations, preamble }: Sections, guard:
           'The question decides what is stored at the start.',
           'Move this statement into an operation.',
         );
+    });
+}
+
+/** Adds the columns that inserts have brought, and says so, because one of them may be a typo. */
+export function addColumns(top: Emitter, missing: readonly MissingColumn[], guard: Guard): void {
+  for (const [line, all] of groupBy(missing, (each) => each.line))
+    guard(line, () => {
+      const table = top.assembly.table(all[0]!.table);
+      const names = all.map(({ column }) => column).filter((column) => !table.columns.includes(column));
+      if (names.length === 0) return;
+      const text = `alter table ${table.name} ${names.map((name) => `add column ${name}`).join(', ')}`;
+      declare(Object.assign(top, { source: { text, line } }), text);
+      for (const name of names) top.assembly.addedColumns.add(`${table.name}.${name}`);
+      top.assume(`This insert adds ${listed(names.map((name) => `"${name}"`))} to the columns of ${table.name}.`);
     });
 }
 

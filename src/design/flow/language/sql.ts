@@ -6,7 +6,7 @@ import { expressionsOf, within } from '../engine/liveness.ts';
 import type { Assignment, Conflict, Expression, Query, Statement, Table } from '../engine/program.ts';
 import { isTime } from '../engine/times.ts';
 import { overwritesOnInsert, readsStale, writesStale } from '../stores.ts';
-import { apply, constant, type Assembly } from './assembly.ts';
+import { apply, constant, type Assembly, type MissingColumn } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import type { Parser } from './expressions.ts';
 import { splitAt, unquoted } from './outline.ts';
@@ -216,11 +216,23 @@ function parseAssignments(parser: Parser, table: Table): readonly Assignment[] {
 }
 
 /** Parses what follows "insert" into one statement for each row. */
-export function parseInsert(
-  parser: Parser,
-  { assembly, authoredAt }: Emitter,
-): readonly (Statement & { kind: 'insert' })[] {
-  const { tokens } = parser;
+/**
+ * The columns that an insert adds to its table. If it also leaves out one that has no default, it has probably renamed
+ * that column, and a run would fail for a reason that the author never meant.
+ */
+function findOwnColumns(
+  { name: table, columns, defaults }: Table,
+  names: readonly string[],
+  line: number,
+): readonly MissingColumn[] {
+  const isRequired = (otherwise: Expression): boolean =>
+    otherwise.kind === 'serial' ? otherwise.isImplied === true : otherwise.kind === 'value' && otherwise.value === null;
+  if (columns.some((column, at) => !names.includes(column) && isRequired(defaults[at]!))) return [];
+  return names.flatMap((column) => (columns.includes(column.split('.').at(-1)!) ? [] : { table, column, line }));
+}
+
+export function parseInsert(parser: Parser, out: Emitter): readonly (Statement & { kind: 'insert' })[] {
+  const [{ tokens }, { assembly, authoredAt }] = [parser, out];
   const ignores = tokens.take('ignore', 'or ignore');
   tokens.take('into');
   const table = assembly.table(tokens.lastName());
@@ -228,10 +240,14 @@ export function parseInsert(
   parser.box = table.box;
   if (ignores) parser.use('insert ignore');
   const alias = tokens.take('as') && tokens.name();
-  const columns = tokens.sees('(')
-    ? tokens.enclosed(() => tokens.list(() => resolveColumn(table, tokens.name())))
-    : undefined;
-  const { rows, where } = parseRows(parser);
+  const names = tokens.sees('(') ? tokens.enclosed(() => tokens.list(() => tokens.name())) : undefined;
+  if (names && authoredAt !== undefined) assembly.missingColumns.push(...findOwnColumns(table, names, authoredAt));
+  const columns = names?.map((name) => resolveColumn(table, name));
+  const isAdded = (position: number): boolean => assembly.addedColumns.has(`${table.name}.${names?.[position]}`);
+  const { rows, where } = parseRows(
+    parser,
+    (position) => (isAdded(position) && readPayload(parser, out)) || parser.expression(),
+  );
   parser.scopes.push(
     { table, alias },
     { table, alias: tokens.take('as') ? tokens.name() : 'excluded', isExcluded: true },
@@ -263,13 +279,31 @@ export const replacing = (columns: readonly number[]): Conflict => ({
   set: columns.map((index) => [index, { kind: 'column', scope: 1, index }]),
 });
 
-function parseRows(parser: Parser): {
+/** Reads a parameter such as `:total`, for which the question has no value. Only an added column can take one. */
+function readPayload({ tokens }: Parser, out: Emitter): Expression | undefined {
+  const [token, next] = [tokens.peek(), tokens.peek(1)];
+  if (token?.kind !== 'parameter' || ![',', ')'].includes(next?.value ?? '') || out.lookUp(token.value))
+    return undefined;
+  tokens.next();
+  out.assume(`:${token.value} has no value here, so every request stores 1.`);
+  return constant(1);
+}
+
+function parseRows(
+  parser: Parser,
+  readValue: (position: number) => Expression,
+): {
   readonly rows: readonly (readonly (Expression | undefined)[])[];
   readonly where: Expression | undefined;
 } {
   const { tokens } = parser;
-  const row = (): (Expression | undefined)[] =>
-    tokens.list(() => (tokens.take('default') ? undefined : parser.expression()));
+  const row = (): (Expression | undefined)[] => {
+    let position = -1;
+    return tokens.list(() => {
+      position++;
+      return tokens.take('default') ? undefined : readValue(position);
+    });
+  };
   if (tokens.take('default values')) return { rows: [[]], where: undefined };
   const isSelect = tokens.expect('values', 'value', 'select') === 'select';
   if (isSelect && tokens.find('from') !== tokens.find('from dual')) {

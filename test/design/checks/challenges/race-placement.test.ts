@@ -184,3 +184,26 @@ describe('where a race runs', () => {
     ]);
   });
 });
+
+describe('an insert with columns of its own', () => {
+  const given = 'table orders (id primary key)\nwork x2:\nfinally: count(orders) = 2 else "Lost."';
+  const reportOn = (...lines) =>
+    examineRace('u[Users] --> api[API] --> db[(PostgreSQL)]', 'u api db', ['work:', ...lines].join('\n  '), { given })
+      .report;
+  const INSERT = "insert into orders (id, user_id, total, status) values (:request_id, :user_id, :total, 'pending')";
+
+  it('adds them to the table, also for the statements before it, and says so', () => {
+    const { verdict, summary, notes } = reportOn('select status from orders where id = :request_id', INSERT);
+    assert.equal(verdict, 'safe', summary);
+    assert.deepEqual(
+      notes.map(({ message }) => message).filter((message) => message.includes('columns')),
+      ['This insert adds "user_id", "total" and "status" to the columns of orders.'],
+    );
+  });
+
+  it('is refused if it may have renamed a column', () =>
+    assert.match(
+      reportOn('insert into orders (order_id) values (:request_id)').problems[0].message,
+      /has no column "order_id"/,
+    ));
+});
