@@ -31,3 +31,13 @@ describe('a box that names a product', () => {
     }
   });
 });
+
+describe('a store that is named with what it keeps', () => {
+  const kindOf = (text) => viewOfDrawing(text).boxes.find(({ label }) => /er$/.test(label)).kind;
+
+  it('is that store, unless it calls another box or only works on the store', () => {
+    const labels = ['Memcached session holder', 'Postgres order tracker', 'Postgres importer'];
+    assert.deepEqual(labels.map(drawingWith).map(kindOf), ['cache', 'database', 'service']);
+    assert.equal(kindOf('flowchart LR\n u[Users] --> a[API] --> t[Postgres order tracker] --> db[(MySQL)]'), 'service');
+  });
+});

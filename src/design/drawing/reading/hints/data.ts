@@ -1,10 +1,43 @@
 /** Stores, their details, and what is on the users' devices. */
-import { among, CLIENTS, isCalledOnlyBy, isEndOfAService, isLeaf, ROUTERS, SERVICES } from '../surroundings.ts';
+import { likeliest, type Meaning } from '../senses.ts';
+import {
+  among,
+  CLIENTS,
+  isCalledOnlyBy,
+  isEndOfAService,
+  isLeaf,
+  ROUTERS,
+  SERVICES,
+  type Place,
+} from '../surroundings.ts';
+import { termsIn } from '../vocabulary.ts';
 import { arrowSays, HOLDERS, isHolder, STORES, type Hint } from './hint.ts';
 
 const WHEREABOUTS = /\b(?:presence|registry|routing|to \w+ server)\b/;
 
+/** What a word weighs that only its ending makes a service, such as "holder". */
+const AGENT_WEIGHT = 6;
+
+/**
+ * Whether a name such as "Postgres order tracker" says which store a box is, and what it keeps. A "Postgres migrator"
+ * works on the store instead, and any such code would have an arrow to it.
+ */
+function isStoreWithPurpose(box: Place, kind: Meaning): boolean {
+  const [product] = termsIn(box.name);
+  if (product?.use !== 'product' || !product.isFirst || likeliest(product.senses) !== kind) return false;
+  const purpose = box.name.slice(product.words.length).trim().split(' ');
+  // A counter or a lock may be the only copy of its data, so the whiteboard asks which kind of store has it.
+  if (purpose.includes('counter') || purpose.includes('lock')) return false;
+  return purpose.length > 1 && box.weight <= AGENT_WEIGHT && isEndOfAService(box);
+}
+
 export const DATA: readonly Hint[] = [
+  ...([...STORES, 'cache'] as const).map((kind): Hint => ({
+    of: ['service'],
+    senses: { [kind]: 6 },
+    because: 'it names a store, and calls nothing.',
+    applies: (box) => isStoreWithPurpose(box, kind),
+  })),
   {
     of: [undefined],
     senses: { database: 4.5 },
