@@ -14,6 +14,8 @@ export interface Trial {
   readonly headline?: string;
   /** A sentence that says what the run measured, or what the search found. */
   readonly fact: string;
+  /** What qualifies the outcome of a run. */
+  readonly remarks?: readonly string[];
   /** The goals, limits and settings that a run rests on. */
   readonly basis: readonly string[];
   /** The id of the box that made a run break. */
@@ -32,12 +34,13 @@ export async function tryDesign({ test }: DrillContent, design: DrillDesign, poo
   if (!result) throw new UserError('The run was stopped.', 'Run it again.');
   const outcome = result.outcome === 'held' || result.outcome === 'broke' ? result.outcome : 'unchecked';
   if (result.kind === 'race') return { outcome, fact: result.fact, basis: [], report: result.report };
-  const { fact, setup, notes, sizing, culprit, playback } = result;
+  const { fact, setup, remarks = [], notes, sizing, culprit, playback } = result;
   return {
     outcome,
     fact: sizing?.verdict === 'oversized' ? `${sizing.fact} ${fact}` : fact,
     ...(sizing?.verdict === 'oversized' && { headline: 'It keeps up, but it’s far too large.' }),
-    basis: [...setup.goals.map((goal) => `Goal: ${goal}.`), ...tellGivens(setup), ...notes],
+    remarks,
+    basis: [...setup.goals.map((goal) => `Goal: ${goal}.`), ...tellGivens(setup), ...remarks, ...notes],
     ...(culprit !== undefined && { culprit }),
     ...(playback && { playback }),
   };

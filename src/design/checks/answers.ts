@@ -73,10 +73,10 @@ function parseApproach(answers: readonly Entry[]): Approach {
   };
 }
 
-function takes({ questions, paths, mechanisms }: ChallengeSetup, key: string): boolean {
+function takes({ questions, paths, mechanisms, sayable = mechanisms }: ChallengeSetup, key: string): boolean {
   return (
     questions.some(({ id, answer }) => id === key && answer?.source === 'candidate') ||
     paths.some(({ operation }) => key === PATH + operation) ||
-    mechanisms.some(({ id, boxes }) => boxes.some((box) => key === `${id} ${box.id}`))
+    sayable.some(({ id, boxes }) => boxes.some((box) => key === `${id} ${box.id}`))
   );
 }

@@ -65,7 +65,7 @@ export interface TryoutCheck extends Heading {
   readonly conditions?: Conditions | undefined;
 }
 
-interface Played extends Pick<ChallengeResult, 'culprit' | 'notes' | 'costs' | 'sizing' | 'playback'> {
+interface Played extends Pick<ChallengeResult, 'culprit' | 'remarks' | 'notes' | 'costs' | 'sizing' | 'playback'> {
   readonly setup: ChallengeSetup;
 }
 

@@ -3,7 +3,7 @@
  * and what it does there. That is a setting of the run, on the whiteboard as in a challenge, or an `Effect`.
  */
 import { MECHANISM_IDS, type MechanismId } from '../../shared/contract/challenge.ts';
-import { counted, formatNumber } from '../../shared/util/numbers.ts';
+import { counted, formatNumber, percent } from '../../shared/util/numbers.ts';
 import { parseNumber } from '../../shared/util/quantity.ts';
 import { SECOND, type Micros } from '../../engine/sim/time.ts';
 import { affirms, splitIntoClauses } from '../drawing/model/mentions.ts';
@@ -22,6 +22,10 @@ export interface Use {
   readonly value: number;
   /** Whether only a label's words name it, and no setting states it. */
   readonly isOnlyNamed?: boolean;
+  /** The number on each arrow that states it, by the id of the caller. Without this, it guards all calls to the box. */
+  readonly byCaller?: ReadonlyMap<string, number>;
+  /** The box beside the path that decides for this one, as a waiting room does for a gateway. */
+  readonly decider?: Component;
 }
 
 /** What a challenge says about one of its boxes. */
@@ -38,7 +42,8 @@ export interface Placement {
   readonly isAwaited: boolean;
   /** Whether the box has a limited number of threads. */
   readonly hasThreads: boolean;
-  readonly operationCount: number;
+  /** Why the box can't choose which operation goes first. Undefined if it can. */
+  readonly cannotReorder: string | undefined;
   /** Whether the challenge has an operation that may wait. */
   readonly hasDeferrableWork: boolean;
   /** Whether the box gets an operation that may wait. */
@@ -48,6 +53,8 @@ export interface Placement {
   readonly mayCopyLocally: boolean;
   /** Whether it's a user's own device, and not a server that makes calls. */
   readonly isDevice: boolean;
+  /** Whether it's the first box of a path that runs code. */
+  readonly isSender: boolean;
   readonly sendsBurst: boolean;
 }
 
@@ -77,12 +84,18 @@ export interface Passing {
   readonly needsWholeKey: boolean;
   /** Whether the challenge has another operation that may wait instead. */
   readonly isUrgent: boolean;
+  /** The seconds for which a user's call stays open, where the challenge states more than its run takes. */
+  readonly callSeconds?: number | undefined;
 }
 
-/** The calls to a box while nothing is broken. */
+/** The calls that a mechanism guards, while nothing is broken. */
 export interface HealthyCalls {
   readonly time: Micros;
   readonly inFlight: number;
+  /** The calls a second. */
+  readonly rate: number;
+  /** Whether they come from a queue, so that a limit delays them. */
+  readonly isQueued: boolean;
 }
 
 interface Mechanism {
@@ -104,8 +117,6 @@ interface Mechanism {
   readonly isInverse?: boolean;
   /** Whether only the whiteboard's run takes that setting, because a challenge has its `effect` instead. */
   readonly isOnlyDrawn?: boolean;
-  /** Whether a challenge gives it to all boxes, wherever it was put. */
-  readonly isGlobal?: boolean;
   /** Whether a challenge with an operation that may wait applies it only to that one. */
   readonly sparesUrgentWork?: boolean;
   /** Whether it gives up calls, at a rate that only a run can tell. */
@@ -115,6 +126,8 @@ interface Mechanism {
   /** The mechanism that needs no number of its own beside this one. */
   readonly standsInFor?: MechanismId;
   effect?(value: number, passing: Passing): Effect;
+  /** Why the mechanism can't act at a box, so that it isn't offered there. */
+  misplacement?(placement: Placement): string | false | undefined;
   /** Why the mechanism is left out at a box in any challenge. */
   excuse?(placement: Placement): string | false;
   /** The most that applies at a box, or 0. By default, any number does. */
@@ -151,7 +164,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     isOnlyDrawn: true,
     effect: (servers) => ({ servers }),
     most: ({ scalesOut, allows }) => (scalesOut ? (allows.servers ?? Infinity) : 0),
-    excuse: ({ isServerless }) => isServerless && 'It adds partitions by itself.',
+    misplacement: ({ isServerless }) => isServerless && 'It adds partitions by itself.',
   },
   split: {
     label: 'Split or copy the hot key',
@@ -184,8 +197,8 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     cost: 'Each server can serve stale data until its copy is refreshed.',
     words: ['local cache', 'local copy', 'in process', 'near cache', 'local evaluation'],
     effect: () => ({ keepsCopy: true }),
-    most: ({ mayCopyLocally, isDevice }) => Number(mayCopyLocally && !isDevice),
-    excuse: ({ isDevice }) => isDevice && 'A cache on one user’s device doesn’t help any other user.',
+    most: ({ mayCopyLocally }) => Number(mayCopyLocally),
+    misplacement: ({ isDevice }) => isDevice && 'A cache on one user’s device doesn’t help any other user.',
   },
   'rate-limit': {
     label: 'Rate limit',
@@ -206,6 +219,12 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
       const isTotal = !isOnlyNamed || (isTarget && !Number.isNaN(value));
       return getsDeferrableWork || (isTotal && (startsDeferrableWork || !hasDeferrableWork));
     },
+    objectionTo(limit, { rate, isQueued }) {
+      if (limit >= rate) return false;
+      return isQueued
+        ? `Your rate limit of ${formatNumber(limit)} req/s falls behind even on a normal day, which brings ${about(rate)} req/s.`
+        : `Your rate limit of ${formatNumber(limit)} req/s also rejects ${percent(1 - limit / rate)} of a normal day’s ${about(rate)} req/s.`;
+    },
   },
   jitter: {
     label: 'Random delay (jitter)',
@@ -217,6 +236,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     words: ['random delay', 'reconnect + jitter'],
     effect: (spread) => ({ spread }),
     most: ({ sendsBurst }) => (sendsBurst ? Infinity : 0),
+    misplacement: ({ isSender }) => !isSender && 'The requests have arrived by then, and only their sender can wait.',
     excuse: ({ sendsBurst }) => !sendsBurst && 'Its requests already come evenly, so a delay spreads nothing.',
   },
   priority: {
@@ -227,10 +247,8 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     cost: 'Low-priority work can starve.',
     words: ['strict priority', 'priority queue', 'by priority'],
     setting: 'priority',
-    isGlobal: true,
     standsInFor: 'rate-limit',
-    most: ({ allows }) => allows.priority ?? 1,
-    matters: ({ operationCount }) => operationCount > 1,
+    misplacement: ({ cannotReorder }) => cannotReorder,
   },
   timeout: {
     ...ON_CALLS,
@@ -262,6 +280,8 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     setting: 'bulkhead',
     sheds: true,
     sparesUrgentWork: true,
+    // By Little's law, each slot lets one call through in the time that a call takes.
+    effect: (size, { isUrgent, callSeconds }) => (callSeconds && !isUrgent ? { admits: size / callSeconds } : {}),
     objectionTo: (size, { inFlight }) =>
       size < inFlight && `Your bulkhead also rejects healthy calls: a normal day has ${about(inFlight)} in flight.`,
   },
@@ -283,6 +303,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     cost: 'Waiting requests still hold memory and sockets, which this run doesn’t limit.',
     setting: 'blocking',
     isInverse: true,
+    misplacement: ({ isDevice }) => isDevice && 'A user’s device has no thread pool to run out of.',
     matters: ({ hasThreads }) => hasThreads,
   },
 };
@@ -308,11 +329,12 @@ export function settingsFor(uses: readonly Use[]): Partial<Settings> {
   return Object.fromEntries(entries);
 }
 
-/** What these mechanisms do together. Their factors multiply, and no two have any other effect in common. */
+/** What these mechanisms do together. Their factors multiply, and the lowest limit decides what gets in. */
 export function effectOf(uses: readonly Use[], passing: Passing): Effect {
   return uses.reduce<Effect>((sum, { mechanism, value }) => {
     const effect = MECHANISMS[mechanism].effect?.(value, passing);
-    return { ...sum, ...effect, work: (sum.work ?? 1) * (effect?.work ?? 1) };
+    const admits = Math.min(sum.admits ?? Infinity, effect?.admits ?? Infinity);
+    return { ...sum, ...effect, work: (sum.work ?? 1) * (effect?.work ?? 1), ...(admits < Infinity && { admits }) };
   }, {});
 }
 
@@ -350,7 +372,7 @@ export function tellMechanism({ mechanism, box, value }: Use): string {
 /** A mechanism with its place, such as "a timeout of 2 s on calls to Stripe". */
 export function tellUse(use: Use): string {
   const where = use.mechanism === 'servers' ? 'for' : MECHANISMS[use.mechanism].where.toLowerCase();
-  return `${tellMechanism(use)} ${where} ${use.box.name}`;
+  return `${tellMechanism(use)} ${where} ${(use.decider ?? use.box).name}`;
 }
 
 /** A store's count can stand for shards or for replicas, and "node" is true of both. */
@@ -371,20 +393,23 @@ export function drawnUses(
   const isCall = ({ from, to }: { from: string; to: string }): boolean =>
     to === box.id && callers.some(({ id }) => id === from);
   const arrows = design?.arrows.filter(isCall) ?? [];
-  const calls: Partial<Settings>[] = [
-    ...arrows.map(({ settings }) => settings),
-    ...callers.map(({ id, drawnSettings }) => ({
-      ...drawnSettings,
-      ...arrows.find(({ from }) => from === id)?.settings,
-    })),
-  ];
+  const statedOn = ({ id, drawnSettings }: Component, mechanism: MechanismId): [string, number][] => {
+    const own = arrows.filter(({ from }) => from === id).map(({ settings }) => settings);
+    const value = statedIn([...own, { ...drawnSettings, ...own[0] }], mechanism, box);
+    return value === undefined ? [] : [[id, value]];
+  };
   const labelOf = ({ id }: Component): string => source?.chart.nodes.get(id)?.label ?? '';
   const own = [labelOf(box), ...(source?.chart.edges.filter(isCall).map(({ link }) => link.label) ?? [])];
   return MECHANISM_IDS.flatMap((mechanism) => {
     const { place } = MECHANISMS[mechanism];
     const others = place === 'target' || place === 'call' ? callers : mechanism === 'local-copy' ? attached : [];
     const labels = [...own, ...others.map(labelOf)];
-    const stated = statedIn(place === 'call' ? calls : [box.drawnSettings], mechanism, box);
+    const onArrows = place === 'call' ? callers.flatMap((caller) => statedOn(caller, mechanism)) : [];
+    if (onArrows.length > 0) {
+      const byCaller = new Map(onArrows.filter(([, each]) => each < Infinity));
+      return byCaller.size === 0 ? [] : { mechanism, box, value: Math.min(...byCaller.values()), byCaller };
+    }
+    const stated = place === 'call' ? undefined : statedIn([box.drawnSettings], mechanism, box);
     const value = stated ?? amountIn(labels, mechanism);
     return value === undefined || value === Infinity
       ? []

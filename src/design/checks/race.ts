@@ -3,7 +3,7 @@ import { passes, type FlowReport } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { findFlowBlocks } from '../drawing/reading/flow-blocks.ts';
 import { examineFlows, examineTask, runnablesIn } from '../flow/examine.ts';
-import { buildPlacement } from './challenges/race-placement.ts';
+import { buildPlacement, explainUnfitStore } from './challenges/race-placement.ts';
 import type { Conclusion, Context, Found, RaceCheck } from './check.ts';
 
 export function checkRace(check: RaceCheck, { text, approach }: Context): Found<'race'> {
@@ -31,10 +31,11 @@ export function checkRace(check: RaceCheck, { text, approach }: Context): Found<
   const ignored = task
     ? others.map(({ firstLine }) => `The flow in line ${firstLine + 1}. The question takes only the first.`)
     : [];
+  const unfit = task && explainUnfitStore({ ...check, task }, text, approach);
   return {
-    ...outcomeOf(report, check),
+    ...(unfit ? { outcome: 'broke', reason: `The flow has no store. ${unfit}` } : outcomeOf(report, check)),
     basis: 'stated',
-    fact: report.summary,
+    fact: unfit ?? report.summary,
     notChecked: [...(isDecided ? [] : [subject]), ...ignored],
     flows,
     report,

@@ -32,6 +32,19 @@ export function askAboutProduct(name: string, product: string): string {
   return `We can’t tell whether “${name}” is ${product} itself. Answer the question above the drawing.`;
 }
 
+/** Whether the drawing shows that a box is a load balancer or a CDN, which keeps no data of its own and does no work. */
+export function isOnlyForwarding({ kind, kindOrigin }: Component): boolean {
+  return (kind === 'cdn' || kind === 'balancer') && kindOrigin === 'drawn';
+}
+
+/** What such a box does instead of a job, as the end of a sentence. */
+export function tellForwarding({ kind }: Component): string {
+  return kind === 'cdn' ? 'only caches and forwards responses' : 'only forwards requests';
+}
+
 export function unmodeled(box: Component): Unmodeled {
-  return { reason: `We can’t simulate ${box.name} in this role.`, question: questionAbout(box) };
+  const question = questionAbout(box);
+  return isOnlyForwarding(box)
+    ? { reason: `You named ${box.name} for this role, but that box ${tellForwarding(box)}.`, question, isUnfit: true }
+    : { reason: `We can’t simulate ${box.name} in this role.`, question };
 }

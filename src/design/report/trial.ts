@@ -46,6 +46,8 @@ export class Trial {
   /** When each goal about single requests was first missed. Only exact runs have any. */
   readonly breaches = new Map<string, Breach>();
   readonly takeovers: Takeover[] = [];
+  /** The nodes to which some circuit breaker has stopped the calls. */
+  readonly cutOff = new Set<NodeId>();
   /** How far the trial has run, in seconds. */
   now = 0;
   private readonly stops = new Map<number, number>();
@@ -88,6 +90,7 @@ export class Trial {
     // Boxes write a second down at its very end.
     while (simulator.advance(second * SECOND + 2)) {
       for (const note of simulator.lastNotes as readonly DesignNote[]) {
+        if (note.note === 'opened') this.cutOff.add(note.callee);
         if (note.note === 'failed-over' || note.note === 'avoiding')
           this.takeovers.push({ at: simulator.now, node: simulator.lastNode, note: note as Takeover['note'] });
       }

@@ -35,7 +35,8 @@ function flowsIn({ results }: Assessment) {
 /** Converts an assessment to JSON data. Released versions have all fields but `results`. */
 export function assessmentAsJson(assessment: Assessment): object {
   const { outcome, reason, results, notChecked } = assessment;
-  const challenges = playedIn(assessment).map(({ id, title, outcome: ending, fact, notes, setup, basis }) => {
+  const challenges = playedIn(assessment).map(({ id, title, outcome: ending, fact, setup, basis, ...played }) => {
+    const notes = [...(played.remarks ?? []), ...played.notes];
     const [{ questions, paths }, givens] = [setup, tellGivens(setup)];
     const told = ending === 'open' ? 'unchecked' : ending;
     return { id, title, outcome: told, fact, notes, questions, paths, givens, isConfirmed: basis === 'stated' };
@@ -107,7 +108,7 @@ function tellRun(result: Result): readonly string[] {
   return [result.fact, ...goals.map(({ title, isMet, seen }) => `${isMet ? '✓' : '✗'} ${title}. ${seen}`)];
 }
 
-function tellChallenge({ id, title, outcome, fact, sizing, notes, setup }: Played): string {
+function tellChallenge({ id, title, outcome, fact, sizing, remarks = [], notes, setup }: Played): string {
   const { situation, goals, questions, paths } = setup;
   const unconfirmed = questions.filter(({ answer }) => answer?.source !== 'candidate');
   const asked = unconfirmed.map((question) => {
@@ -122,6 +123,7 @@ function tellChallenge({ id, title, outcome, fact, sizing, notes, setup }: Playe
   const said = sizing?.verdict === 'oversized' ? 'far too large' : outcome === 'open' ? 'not checked' : outcome;
   return [
     `${title}: ${said}.${isOpen ? '' : ` ${fact}`}`,
+    ...remarks,
     ...(sizing ? [`${sizing.fact} ${sizing.followUp?.ask ?? ''}`.trim()] : []),
     ...(outcome === 'held' ? [] : [situation, `Goals: ${goals.join('; ')}.`]),
     ...notes,

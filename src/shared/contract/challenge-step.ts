@@ -9,6 +9,17 @@ const text = v.string();
 const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
 const options = list(v.object({ id: text, label: text }));
 const links = list(v.object({ from: text, to: text, waits: v.boolean() }));
+const offers = list(
+  v.object({
+    id: v.picklist(MECHANISM_IDS),
+    label: text,
+    where: text,
+    boxes: options,
+    unit: v.exactOptional(text),
+    operation: v.exactOptional(text),
+    value: v.exactOptional(text),
+  }),
+);
 
 /** `ChallengeSetup` explains its fields. */
 const Setup = v.object({
@@ -38,19 +49,13 @@ const Setup = v.object({
   ),
   limits: v.exactOptional(list(v.object({ subject: text, value: text }))),
   givens: list(text),
-  mechanisms: list(
-    v.object({
-      id: v.picklist(MECHANISM_IDS),
-      label: text,
-      where: text,
-      boxes: options,
-      unit: v.exactOptional(text),
-      operation: v.exactOptional(text),
-      value: v.exactOptional(text),
-    }),
+  mechanisms: offers,
+  sayable: v.exactOptional(offers),
+  misplaced: v.exactOptional(
+    list(v.object({ mechanism: v.picklist(MECHANISM_IDS), label: text, box: text, reason: text })),
   ),
   obstacle: v.exactOptional(text),
-  unmodeled: v.exactOptional(v.object({ reason: text, question: text })),
+  unmodeled: v.exactOptional(v.object({ reason: text, question: text, isUnfit: v.exactOptional(v.boolean()) })),
 });
 
 export const Prediction = v.picklist(['held', 'broke']);
@@ -61,6 +66,7 @@ export const TrialResult = v.object({
   outcome: v.picklist(['held', 'oversized', 'broke', 'unchecked']),
   sizing: v.optional(Sizing),
   fact: text,
+  remarks: v.optional(list(text)),
   notes: list(text),
   costs: list(text),
   report: v.optional(FlowReport),

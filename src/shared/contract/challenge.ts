@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { Link } from '../util/legs.ts';
 import type { Playback } from './live.ts';
 
-/** The mechanisms are the same for every challenge, so that the list gives no answer away. */
+/** A mock offers every mechanism that a box of the drawing can have, so that the list gives no answer away. */
 export const MECHANISM_IDS = [
   'servers',
   'split',
@@ -97,6 +97,15 @@ export interface MechanismOffer {
   readonly value?: string;
 }
 
+/** A mechanism that the candidate has put where it can't act. The run leaves it out. */
+export interface MisplacedMechanism {
+  readonly mechanism: MechanismId;
+  readonly label: string;
+  readonly box: string;
+  /** The sentences that say why. */
+  readonly reason: string;
+}
+
 /** Whether a mechanism is about the operation that a challenge would limit with it. */
 export function isAbout({ operation }: AppliedMechanism, limited: string | undefined): boolean {
   return operation === undefined || operation === limited;
@@ -113,11 +122,13 @@ export function tellGivens({ limits = [], givens }: Pick<ChallengeSetup, 'limits
   return [...limits.map(({ subject, value }) => `${subject}: ${value}.`), ...givens];
 }
 
-/** A box that the candidate has named for a role in which we can't run it. It is never a failure. */
+/** A box that the candidate has named for a role in which we can't run it. It is only a failure if it's unfit. */
 export interface Unmodeled {
   readonly reason: string;
   /** What the interviewer asks instead of a run. */
   readonly question: string;
+  /** Whether no such box can have the role, as a load balancer can't keep orders. */
+  readonly isUnfit?: boolean;
 }
 
 export function tellUnmodeled({ reason, question }: Unmodeled): string {
@@ -137,6 +148,9 @@ export interface ChallengeSetup {
   /** What else the run takes from the drawing and the answers, a sentence each. */
   readonly givens: readonly string[];
   readonly mechanisms: readonly MechanismOffer[];
+  /** The same with the boxes where they can't act. A candidate may name one in words, and then hears why it can't. */
+  readonly sayable?: readonly MechanismOffer[];
+  readonly misplaced?: readonly MisplacedMechanism[];
   /** Why the challenge can't be played yet, and what to do. */
   readonly obstacle?: string;
   /** Why the challenge can't be played with these answers at all. */
@@ -160,7 +174,9 @@ export interface ChallengeResult {
   readonly fact: string;
   /** The id of the box that made a run break, if the run shows one. */
   readonly culprit?: string;
-  /** What the run rests on, and what it left out or capped. */
+  /** What qualifies the outcome: how much was shed, and the mechanisms that couldn't act or made no difference. */
+  readonly remarks?: readonly string[];
+  /** What the run rests on, and what it didn't test. */
   readonly notes: readonly string[];
   /** What each mechanism in the run costs. */
   readonly costs: readonly string[];

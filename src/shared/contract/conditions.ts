@@ -60,6 +60,10 @@ export interface Responsibility {
   readonly doubts: readonly string[];
   /** The kinds of boxes that usually do it. Missing for a technique, which any box may use. */
   readonly by?: readonly Role[];
+  /** The further kinds that can do it, such as a load balancer for a technique that routes requests. */
+  readonly alsoBy?: readonly Role[];
+  /** What names a product that can't do it, although others of its kind can. */
+  readonly neverBy?: readonly string[];
   /** The kinds that do it without saying so, as a database keeps data. */
   readonly evident: readonly Role[];
   /** The id of a challenge's question about the same box, so that a walk-through asks only once. */

@@ -82,8 +82,9 @@ export interface Finding {
   readonly shownBy?: 'load' | FailureName;
 }
 
-/** Whether a finding only says that we can't check an answer. */
-export const isUnchecked = ({ kind }: Finding): boolean => kind === 'unchecked';
+/** Whether a finding leaves a responsibility open, because we can't accept the box that was named for it. */
+export const isUnchecked = (finding: Finding): boolean =>
+  finding.kind === 'unchecked' || (finding.kind === 'unfit' && !counts(finding));
 
 /** What we believe only because a label says so, each with how the candidate can correct it. */
 export const assumptionsIn = ({ findings }: Judgment): readonly string[] =>

@@ -2,7 +2,12 @@
 import { useSignal, type Signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
-import { isAbout, type AppliedMechanism, type MechanismOffer } from '../../../src/shared/contract/challenge.ts';
+import {
+  isAbout,
+  type AppliedMechanism,
+  type MechanismOffer,
+  type MisplacedMechanism,
+} from '../../../src/shared/contract/challenge.ts';
 import { CloseIcon } from '../../kit/icons.tsx';
 
 interface MechanismsProps {
@@ -13,7 +18,7 @@ interface MechanismsProps {
 }
 
 export function Mechanisms({ trial, onChange, isOther }: MechanismsProps) {
-  const { mechanisms: offers, questions } = trial.setup;
+  const { mechanisms: offers, misplaced = [], questions } = trial.setup;
   /** The extension's list lags behind the keys. */
   const applied = useSignal(trial.mechanisms);
   const isChoosing = useSignal(false);
@@ -56,6 +61,8 @@ export function Mechanisms({ trial, onChange, isOther }: MechanismsProps) {
     <div ref={group} class="mechanisms" role="group" aria-label="Mechanisms">
       {applied.value.map((each, index) => {
         const offer = offers.find(({ id, boxes }) => id === each.mechanism && boxes.some((box) => box.id === each.box));
+        const stray = misplaced.find(({ mechanism, box }) => mechanism === each.mechanism && box === each.box);
+        if (stray) return <Misplaced key={index} {...stray} remove={() => remove(index)} />;
         // The mechanism stays in the design, for a challenge that has its box and its operation.
         if (!offer || !isAbout(each, offer.operation)) return null;
         const change = (changed: AppliedMechanism): void => apply(applied.value.with(index, changed));
@@ -77,6 +84,18 @@ export function Mechanisms({ trial, onChange, isOther }: MechanismsProps) {
           <p class="muted small">To add a queue, a cache or another box, draw it on the board.</p>
         </div>
       )}
+    </div>
+  );
+}
+
+function Misplaced({ label, reason, remove }: MisplacedMechanism & Pick<MechanismProps, 'remove'>) {
+  return (
+    <div class="mechanism" role="group" aria-label={label}>
+      <strong>{label}</strong>
+      <div class="mechanism-fields">{reason}</div>
+      <button type="button" class="close" aria-label={`Remove: ${label}`} onClick={remove}>
+        <CloseIcon />
+      </button>
     </div>
   );
 }

@@ -33,7 +33,7 @@ export function Result({ trial: { result, hint, runs, isRunning } }: { readonly 
           {/* A race shows its report beside the steps. */}
           {!result.report && <p>{result.fact}</p>}
           {result.sizing && <p>{result.sizing.fact}</p>}
-          {result.notes.map((note) => (
+          {[...(result.remarks ?? []), ...result.notes].map((note) => (
             <p key={note} class="challenge-note">
               {note}
             </p>

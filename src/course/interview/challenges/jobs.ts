@@ -1,6 +1,6 @@
 /** Asks who does each of a scenario's jobs, and records what follows from the answers. Nothing runs, so it's no test. */
 import type { Approach, ChallengeSetup } from '../../../shared/contract/challenge.ts';
-import { assumptionsIn, counts, type Finding } from '../../../shared/contract/judgment.ts';
+import { assumptionsIn, counts, isUnchecked, type Finding } from '../../../shared/contract/judgment.ts';
 import { assess } from '../../../design/checks/assess.ts';
 import type { PathsCheck } from '../../../design/checks/check.ts';
 import { conditionsFor } from '../../../design/checks/paths/check.ts';
@@ -44,9 +44,12 @@ export function judgeJobs({ check, asksAboutKeys }: JobsCheck, text: string, app
 
 function recordJob(assignment: Assignment, findings: readonly Finding[]): Job {
   const { id, does, remedy, topic } = assignment.responsibility;
-  const doubt = findings.find((finding) => finding.id === `unchecked ${id}`);
+  const own = findings.filter((finding) => finding.id === `${finding.kind} ${id}`);
+  const doubt = own.find(isUnchecked);
   const standing = doubt ? 'unusual' : standingOf(assignment);
-  return { id, does, standing, box: assignment.component?.name, remedy, followUp: doubt?.followUp, topic };
+  const { name: box, id: boxId } = assignment.component ?? {};
+  const unfit = own.some(({ kind }) => kind === 'unfit') && { isUnfit: true };
+  return { id, does, standing, box, boxId, ...unfit, remedy, followUp: doubt?.followUp, topic };
 }
 
 function standingOf({ responsibility, question: { answer }, component, isUnusual }: Assignment): Job['standing'] {
@@ -56,7 +59,7 @@ function standingOf({ responsibility, question: { answer }, component, isUnusual
 }
 
 function recordFlaw({ id, headline, statement, followUp, remedy }: Finding, jobs: readonly Job[]): Flaw {
-  const job = jobs.find((each) => id === `gap ${each.id}` || id === `volatile ${each.id}`)?.id;
+  const job = jobs.find((each) => ['gap', 'volatile', 'unfit'].some((kind) => id === `${kind} ${each.id}`))?.id;
   return { id, headline, details: statement.slice(headline.length).trim(), followUp, remedy, job };
 }
 

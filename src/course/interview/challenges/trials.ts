@@ -95,7 +95,7 @@ function detailsOf(result: Result): Partial<PlayedTrial> {
   switch (result.kind) {
     case 'load':
     case 'incident': {
-      const { notes, costs, sizing, playback, culprit } = result;
+      const { remarks, notes, costs, sizing, playback, culprit } = result;
       const outcome = sizing?.verdict === 'oversized' && { outcome: sizing.verdict };
       const culprits = culprit !== undefined && { culprits: [culprit] };
       const gap = result.outcome === 'broke' && !playback && { isGap: true };
@@ -105,6 +105,7 @@ function detailsOf(result: Result): Partial<PlayedTrial> {
         ...outcome,
         ...gap,
         ...culprits,
+        ...(remarks && { remarks }),
         ...(sizing && { sizing }),
         ...(playback && { playback }),
       };

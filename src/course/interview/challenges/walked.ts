@@ -12,6 +12,10 @@ const Job = v.object({
   standing: v.picklist(['drawn', 'claimed', 'unusual', 'open', 'missing']),
   /** The name of its box. */
   box: v.optional(v.string()),
+  /** The id of its box. Earlier versions didn't store it. */
+  boxId: v.optional(v.string()),
+  /** Whether its box can't do it, as a load balancer can't. Without this, an `unusual` box is only a doubt. */
+  isUnfit: v.optional(v.boolean()),
   remedy: v.string(),
   /** What an interviewer asks about an unusual box. */
   followUp: v.optional(v.string()),

@@ -30,7 +30,8 @@ interface Entry {
 }
 
 /** Builds a run's form. Returns undefined if the challenge has nothing to set. */
-export function formOfRun(setup: ChallengeSetup, approach: Approach, design: string): Form | undefined {
+export function formOfRun(shown: ChallengeSetup, approach: Approach, design: string): Form | undefined {
+  const setup = { ...shown, mechanisms: shown.sayable ?? shown.mechanisms };
   const { questions, paths, mechanisms } = setup;
   if (questions.length + paths.length + mechanisms.length === 0) return undefined;
   const { boxes } = readDesign(design);

@@ -66,6 +66,10 @@ const Target = v.strictObject({
   needs: optional(Need, 'What the named box has to be. Any other leaves the challenge unchecked.'),
   apartFrom: v.exactOptional(slug('The id of a box that has to be another one in the drawing.')),
   takes: v.optional(described(Capacity, 'Its limits. It has no others.'), {}),
+  callSeconds: optional(
+    Amount,
+    'How long a call keeps its slot in a bulkhead, if "takes" has no "seconds". Needs "engine": "^0.1.20".',
+  ),
   landsOn: v.exactOptional(
     slug('The id of the box on which its work lands. Its limits are then shown and blamed at that box.'),
   ),
@@ -152,6 +156,10 @@ const Traffic = v.strictObject({
   wholeKey: optional(v.boolean(), 'Whether it has to visit every part of a split key.'),
   mayWait: optional(v.boolean(), 'Whether rate limits are meant for this operation.'),
   retries: optional(v.boolean(), 'Whether a rejected request comes back, so that a rate limit delays it.'),
+  lostIfRefused: optional(
+    v.boolean(),
+    'Whether nobody sends a refused request again, so that it counts against "total". Needs "engine": "^0.1.20".',
+  ),
   patience: optional(Amount, 'Seconds for which its users wait. By default, 10, or twice its "p99".'),
   goals: v.optional(described(Goals, 'What it has to achieve.'), {}),
 });

@@ -1,5 +1,11 @@
 /** Adds the mechanisms to a challenge's layout: those that are drawn or added, and the numbers that we ask for. */
-import { isAbout, MECHANISM_IDS, type Approach, type MechanismId } from '../../../shared/contract/challenge.ts';
+import {
+  isAbout,
+  MECHANISM_IDS,
+  type Approach,
+  type MechanismId,
+  type MisplacedMechanism,
+} from '../../../shared/contract/challenge.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import type { Component, Connection } from '../../drawing/model/model.ts';
@@ -15,10 +21,10 @@ import {
   type Effect,
   type Use,
 } from '../mechanisms.ts';
+import { findLimiterBeside, findStandInArrow } from './beside.ts';
 import { cachesOn } from './demand.ts';
 import { Layout } from './layout.ts';
-import { isShownAs } from './needs.ts';
-import { chainTo, type Stop } from './routes.ts';
+import { chainTo, nameRoutes, type Stop } from './routes.ts';
 
 /** A challenge as it applies to one drawing and its author's answers. */
 export class Binding extends Layout {
@@ -28,8 +34,12 @@ export class Binding extends Layout {
   standIn: Connection | undefined;
   /** The mechanisms that labels name on the paths, but that the run doesn't have. */
   readonly ignored: readonly Use[];
-  /** The notes that say why the run caps a use of a mechanism or leaves it out, by the id of the use. */
+  /** The remarks that say why the run caps a use of a mechanism or leaves it out, by the id of the use. */
   readonly refusals = new Map<string, string>();
+  /** The mechanisms that the candidate has added where they can't act. */
+  readonly misplaced: MisplacedMechanism[] = [];
+  /** The ids of the questions about boxes beside the paths. A run without their answers leaves those boxes out. */
+  readonly optionalQuestions: readonly string[];
   private readonly estimatedRate: number | undefined;
   private drawn: readonly Use[] = [];
   private readonly used = new Map<string, Use>();
@@ -43,6 +53,11 @@ export class Binding extends Layout {
     for (const use of [...this.askServers(), ...this.askTimeout(), ...this.askPace(), ...this.askOverflow()])
       this.use(use);
     this.askTtls();
+    const asked = this.questions.length;
+    for (const use of [...this.askAboutLimiter(), ...this.askAboutStandIn()]) this.use(use);
+    this.optionalQuestions = this.questions.slice(asked).map(({ id }) => id);
+    // A fallback only starts at a timeout.
+    for (const use of this.askTimeout()) this.use(use);
     this.ignored = this.findIgnored(drawn);
   }
 
@@ -75,17 +90,34 @@ export class Binding extends Layout {
     );
   }
 
+  /** The mechanisms at a box. With a caller, one that guards calls has the number of that caller's arrow, if any. */
+  usesAt(box: Component, caller?: Component): readonly Use[] {
+    return this.uses.flatMap((use) => {
+      if (use.box !== box) return [];
+      if (!caller || !use.byCaller) return use;
+      const value = use.byCaller.get(caller.id);
+      return value === undefined ? [] : { ...use, value };
+    });
+  }
+
+  /** The mechanisms that act on an operation at one of its stops. */
+  usesOn({ box, caller }: Stop, traffic: Traffic): readonly Use[] {
+    const isSpared = ({ mechanism }: Use): boolean =>
+      MECHANISMS[mechanism].sparesUrgentWork === true && this.isUrgent(traffic);
+    return this.usesAt(box, caller?.box).filter((use) => !isSpared(use));
+  }
+
   /** What the mechanisms at a box do to it, and to an operation there. */
   effectAt(box: Component, traffic?: Traffic): Effect {
     const passing = this.routes.filter(({ stops }) => stops.some((stop) => stop.box === box));
-    const effect = effectOf(
-      this.uses.filter((use) => use.box === box),
-      {
-        rate: passing.reduce((sum, route) => sum + this.numbers.of(route.traffic.rate), 0),
-        needsWholeKey: traffic?.wholeKey === true,
-        isUrgent: traffic !== undefined && this.isUrgent(traffic),
-      },
-    );
+    const stop = passing.find((route) => route.traffic === traffic)?.stops.find((each) => each.box === box);
+    const { callSeconds } = this.targetsAt(box).find((target) => target.callSeconds !== undefined) ?? {};
+    const effect = effectOf(this.usesAt(box, stop?.caller?.box), {
+      rate: passing.reduce((sum, route) => sum + this.numbers.of(route.traffic.rate), 0),
+      needsWholeKey: traffic?.wholeKey === true,
+      isUrgent: traffic !== undefined && this.isUrgent(traffic),
+      callSeconds: callSeconds !== undefined && stop && !stop.buffer ? this.numbers.of(callSeconds) : undefined,
+    });
     const copies = this.copiesIn(box);
     return copies > 1 ? { ...effect, keys: (effect.keys ?? 1) * copies } : effect;
   }
@@ -94,24 +126,25 @@ export class Binding extends Layout {
     return this.capacityOf(box).servers ?? this.effectAt(box).servers ?? 1;
   }
 
-  /** Whether a box can have a mechanism that the candidate has put elsewhere. */
-  canHave(mechanism: MechanismId, box: Component): boolean {
-    return MECHANISMS[mechanism].most?.(this.buildPlacement(box)) !== 0;
+  /** Whether a mechanism can act at a box at all, although the challenge may still cap it or leave it out. */
+  canAct(mechanism: MechanismId, box: Component): boolean {
+    return (
+      this.placesFor(mechanism).includes(box) && this.explainMisplacement({ mechanism, box, value: 1 }) === undefined
+    );
   }
 
-  /** Whether a mechanism can change the run at a box. */
-  isEffective(mechanism: MechanismId, box: Component): boolean {
+  /** Whether a mechanism can change the run at a box, or on one caller's arrow to it. */
+  isEffective(mechanism: MechanismId, box: Component, caller?: Component): boolean {
     const matters = MECHANISMS[mechanism].matters?.(this.buildPlacement(box)) ?? true;
-    const { place, sparesUrgentWork } = MECHANISMS[mechanism];
-    const guarded = this.routes.filter(({ traffic }) => !sparesUrgentWork || !this.isUrgent(traffic));
-    const isCalled = guarded.some(({ stops }) => stops.some((stop) => stop.box === box && stop.caller));
-    return matters && (isCalled || place !== 'call') && this.maxOf({ mechanism, box, value: 1 }) > 0;
+    return (
+      matters && this.maxOf({ mechanism, box, value: 1, ...(caller && { byCaller: new Map([[caller.id, 1]]) }) }) > 0
+    );
   }
 
-  /** Whether the run takes a mechanism from its setting on a box, or on the calls to that box. */
-  readsSetting(mechanism: MechanismId, box: Component): boolean {
+  /** Whether the run takes a mechanism from its setting on a box, or on a caller's arrow to that box. */
+  readsSetting(mechanism: MechanismId, box: Component, caller?: Component): boolean {
     const isStated = MECHANISMS[mechanism].isStatedAt?.(box) ?? true;
-    return isStated && this.isEffective(mechanism, box) && this.isMeantForThis({ mechanism, box, value: 1 });
+    return isStated && this.isEffective(mechanism, box, caller) && this.isMeantForThis({ mechanism, box, value: 1 });
   }
 
   /** Whether the run has a mechanism with the drawing's number, as far as the challenge allows it. */
@@ -121,14 +154,31 @@ export class Binding extends Layout {
   }
 
   /** Why a mechanism is capped or left out at a box. It is empty if nobody has given a reason. */
-  explainLimitOn(mechanism: MechanismId, box: Component): string {
-    const excuse = MECHANISMS[mechanism].excuse?.(this.buildPlacement(box));
+  explainLimitOn(mechanism: MechanismId, box: Component, byCaller?: Use['byCaller']): string {
+    const misplacement = this.explainMisplacement({ mechanism, box, value: 1, ...(byCaller && { byCaller }) });
+    const excuse = misplacement || MECHANISMS[mechanism].excuse?.(this.buildPlacement(box));
     return excuse || this.numbers.fill(this.challenge.because[mechanism] ?? '');
   }
 
   /** The number that the candidate has given for a mechanism in the estimates, if it was for this load. */
   estimateFor(mechanism: MechanismId): string | undefined {
     return mechanism === 'rate-limit' ? this.estimatedRate?.toString() : undefined;
+  }
+
+  /** Why a mechanism can't act where it is. It's empty if only the challenge says why, and undefined if it can act. */
+  private explainMisplacement({ mechanism, box, byCaller }: Use): string | undefined {
+    const { place, sparesUrgentWork, misplacement } = MECHANISMS[mechanism];
+    if (place !== 'call') {
+      const reason = misplacement?.(this.buildPlacement(box));
+      return reason === false ? undefined : reason;
+    }
+    const isGuarded = ({ box: callee, caller }: Stop): boolean =>
+      callee === box && caller !== undefined && (byCaller?.has(caller.box.id) ?? true);
+    const calling = this.routes.filter(({ stops }) => stops.some(isGuarded));
+    if (calling.length === 0) return `No tested request calls ${box.name}.`;
+    return sparesUrgentWork && calling.every(({ traffic }) => this.isUrgent(traffic))
+      ? `Only ${nameRoutes(calling)} requests make those calls, so it holds back no “${this.limitedBy(mechanism)}” request.`
+      : undefined;
   }
 
   private askAmount(mechanism: MechanismId, box: Component, text: string): readonly Use[] {
@@ -160,7 +210,9 @@ export class Binding extends Layout {
 
   private findIgnored(drawn: readonly Use[]): readonly Use[] {
     // One label can name a mechanism at several boxes, so it counts as read if any of them takes it.
-    const read = [...this.uses, ...drawn.filter((use) => this.isMeantForThis(use))].map(({ mechanism }) => mechanism);
+    const isRead = (use: Use): boolean =>
+      this.isMeantForThis(use) || this.refusals.has(idOfUse(use.mechanism, use.box.id));
+    const read = [...this.uses, ...drawn.filter(isRead)].map(({ mechanism }) => mechanism);
     // A name such as "Video bucket" says what a box is, and states no mechanism.
     const unread = drawn.filter(
       ({ mechanism, box, isOnlyNamed }) =>
@@ -181,7 +233,18 @@ export class Binding extends Layout {
       if (this.isRuledOut({ mechanism, box, value }))
         this.objections.push(this.tellRuledOut({ mechanism, box, value }));
       else this.use({ mechanism, box, value });
+      if (this.canAct(mechanism, box)) continue;
+      const reason = this.refusals.get(idOfUse(mechanism, id));
+      if (reason) this.misplaced.push({ mechanism, label: MECHANISMS[mechanism].label, box: id, reason });
     }
+    // A setting that can't act is listed as untested, but a candidate who drew it as the fix has to hear why.
+    for (const use of drawn)
+      if (
+        isDrawnInVain(use, this.uses) &&
+        this.placesFor(use.mechanism).includes(use.box) &&
+        this.explainMisplacement(use)
+      )
+        this.use(use);
     for (const { mechanism, box } of fitting) {
       const standsIn = (use: Use): boolean => use.box === box && MECHANISMS[use.mechanism].standsInFor === mechanism;
       if (this.uses.some((use) => use.mechanism === mechanism || standsIn(use))) continue;
@@ -203,9 +266,9 @@ export class Binding extends Layout {
     const effect =
       max > 0
         ? `this challenge allows at most ${formatNumber(max)}, so the run uses that`
-        : 'that doesn’t apply here, so the run leaves it out';
-    const note = `The design has ${tellUse(use)}, but ${effect}. ${this.explainLimitOn(use.mechanism, use.box)}`.trim();
-    this.notes.push(note);
+        : `${this.explainMisplacement(use) === undefined ? 'that doesn’t apply here' : 'it can’t act there'}, so the run leaves it out`;
+    const reason = this.explainLimitOn(use.mechanism, use.box, use.byCaller);
+    const note = `The design has ${tellUse(use)}, but ${effect}. ${reason}`.trim();
     this.refusals.set(idOfUse(use.mechanism, use.box.id), note);
   }
 
@@ -226,11 +289,8 @@ export class Binding extends Layout {
     const [{ box }, need] = [use, this.standInFor(use)];
     if (MECHANISMS[use.mechanism].standsInForBox && box === this.struck) this.standIn = this.drawnFallback;
     if (!need) return;
-    const { connections, components } = this.model;
-    const onPath = new Set(this.boxes.map(({ id }) => id));
-    const callees = connections.filter(({ from, to }) => onPath.has(from) && !onPath.has(to));
-    const standIn = callees.map(({ to }) => components.get(to)!).find((callee) => isShownAs(callee, need));
-    this.standIn = callees.find(({ to }) => to === standIn?.id);
+    this.standIn = findStandInArrow(this, need);
+    const standIn = this.model.components.get(this.standIn?.to ?? '');
     if (standIn) this.notes.push(`We assumed that ${standIn.name} answers what ${box.name} doesn’t.`);
     else
       this.objections.push(`A fallback for ${box.name} needs ${need.what}, and no arrow leads from the path to one.`);
@@ -242,8 +302,9 @@ export class Binding extends Layout {
   }
 
   /** The largest value that a mechanism may have at a box, or 0 if it doesn't apply there. */
-  private maxOf({ mechanism, box }: Use): number {
-    if (!this.placesFor(mechanism).includes(box)) return 0;
+  private maxOf(use: Use): number {
+    const { mechanism, box } = use;
+    if (!this.placesFor(mechanism).includes(box) || this.explainMisplacement(use) !== undefined) return 0;
     return MECHANISMS[mechanism].most?.(this.buildPlacement(box)) ?? Infinity;
   }
 
@@ -274,18 +335,43 @@ export class Binding extends Layout {
 
   private askTimeout(): readonly Use[] {
     const { struck, challenge } = this;
-    if (!struck || challenge.incident?.fault === 'failover' || this.amountOf('timeout', struck) !== undefined)
-      return [];
+    if (!struck || challenge.incident?.fault === 'failover') return [];
     // Behind a queue nobody waits for the call, but a fallback only starts at its timeout, and an answer stays.
     const matters = this.amountOf('fallback', struck) !== undefined || this.asking.hasAnswerFor('timeout', struck);
-    const caller = this.stops.find(({ box, buffer }) => box === struck && (!buffer || matters))?.caller;
-    return caller
-      ? this.asking.askAmount(
-          'timeout',
-          struck,
-          `What is the timeout on calls from ${caller.box.name} to ${struck.name}? Type "none" for no timeout.`,
-        )
-      : [];
+    const isUnbounded = ({ box, caller }: Stop): boolean =>
+      box === struck && !this.usesAt(box, caller?.box).some(({ mechanism }) => mechanism === 'timeout');
+    const open = this.stops.filter(isUnbounded);
+    const caller = open.find(({ buffer }) => !buffer || matters)?.caller;
+    if (!caller) return [];
+    const text = `What is the timeout on calls from ${caller.box.name} to ${struck.name}? Type "none" for no timeout.`;
+    const drawn = this.used.get(idOfUse('timeout', struck.id))?.byCaller;
+    return this.asking.askAmount('timeout', struck, text).map((use) => {
+      const answered = open.flatMap((stop) => (stop.caller ? [[stop.caller.box.id, use.value] as const] : []));
+      return drawn ? { ...use, byCaller: new Map([...drawn, ...answered]) } : use;
+    });
+  }
+
+  /** A waiting room or a rate limiter is often drawn beside the path, where a gateway asks it whom to let in. */
+  private askAboutLimiter(): readonly Use[] {
+    const route = this.routes.find(({ traffic }) => traffic.mayWait);
+    const isAsked = this.questions.some(({ id, answer }) => !answer && id.startsWith(idOfUse('rate-limit', '')));
+    if (!route || this.challenge.incident || isAsked || this.uses.some(({ mechanism }) => mechanism === 'rate-limit'))
+      return [];
+    const { limiter, host } = findLimiterBeside(this, route) ?? {};
+    if (!limiter || !host) return [];
+    const text = `Your drawing has ${limiter.name} beside the path of “${route.traffic.name}”. How many of those requests does it let in? Type "none" if it doesn’t limit them.`;
+    return this.askAmount('rate-limit', limiter, text).map((use) => ({ ...use, box: host, decider: limiter }));
+  }
+
+  /** A second provider may be drawn without a word on when it's used. */
+  private askAboutStandIn(): readonly Use[] {
+    const box = this.struck;
+    const use: Use | undefined = box && { mechanism: 'fallback', box, value: 1 };
+    const need = use && this.amountOf('fallback', use.box) === undefined && this.standInFor(use);
+    const standIn = need && this.model.components.get(findStandInArrow(this, need)?.to ?? '');
+    if (!use || !standIn) return [];
+    const text = `Does ${standIn.name} take over when a call to ${use.box.name} fails?`;
+    return this.asking.askWhether(idOfUse('fallback', use.box.id), text) ? [use] : [];
   }
 
   /** Under a load, nothing fails by itself, so the candidate says when the fallback begins. */
@@ -328,6 +414,12 @@ export class Binding extends Layout {
       );
     });
   }
+}
+
+/** Whether a drawn mechanism could be meant as the fix, and no other box has it. A count of servers isn't one. */
+function isDrawnInVain({ mechanism, value }: Use, uses: readonly Use[]): boolean {
+  const isPlaced = mechanism === 'priority' || mechanism === 'jitter' || mechanism === 'bulkhead';
+  return isPlaced && !Number.isNaN(value) && !uses.some((use) => use.mechanism === mechanism);
 }
 
 /** How many messages a consumer works on at a time, if the drawing says so. */

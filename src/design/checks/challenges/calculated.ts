@@ -6,10 +6,11 @@ import { about, duration } from '../../report/words.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import { drawnConcurrency, type Binding } from './binding.ts';
 import type { Target, Traffic } from './challenge.ts';
-import { cachesOn, demandAt } from './demand.ts';
+import { cachesOn, demandAt, workAt } from './demand.ts';
 import { limitOn, type Cause, type Measurement } from './goals.ts';
 import { isServerless } from './roles.ts';
 import { chainTo, type Route, type Stop } from './routes.ts';
+import { drawnShedding } from './shedding.ts';
 
 /** Misses that make a run pointless, because the design doesn't do its job even when it's fast. */
 export function findCalculatedFlaws(binding: Binding): readonly string[] {
@@ -92,15 +93,6 @@ export function hasHotKey(binding: Binding): boolean {
   return binding.boxes.some((box) => heatOf(binding, box) > 1);
 }
 
-/** What a design pays for its mechanisms. */
-export function measureCosts(binding: Binding): readonly Measurement[] {
-  const tight = guardsTooTight(binding).map((sentence): Measurement => {
-    const subject = binding.struck!.name;
-    return { isMet: false, sentence, readings: [{ kind: 'guard', subject, text: 'healthy calls fail', isMet: false }] };
-  });
-  return [...tight, ...measureFreshness(binding)];
-}
-
 /** The share of a box's capacity that its load needs. */
 export function utilizationOf(binding: Binding, box: Component): number {
   return demandAt(binding, box).load / throughputOf(binding, box);
@@ -121,7 +113,21 @@ export function isHeldBack(binding: Binding, box: Component): boolean {
 function isGuarded(binding: Binding, box: Component): boolean {
   const isRoutine = box !== binding.struck && binding.isAsDrawn('timeout', box);
   const guards = binding.uses.filter((use) => use.box === box && MECHANISMS[use.mechanism].sheds);
-  return guards.some(({ mechanism }) => mechanism !== 'timeout' || !isRoutine);
+  return guards.some(({ mechanism }) => mechanism !== 'timeout' || !isRoutine) || hasFullQueue(binding, box);
+}
+
+/**
+ * Whether a bounded queue sheds the work that may wait for the box. Only a bound that the first half of the run reaches
+ * counts, since a larger one would hide the overload.
+ */
+function hasFullQueue(binding: Binding, box: Component): boolean {
+  return binding.routes.some(({ traffic, stops }) => {
+    const way = traffic.mayWait ? stops.filter((stop) => stop.box === box).flatMap(chainTo) : [];
+    const bound = Math.min(...way.map((stop) => drawnShedding(binding, stop.box).queueLimit ?? Infinity));
+    if (bound === Infinity) return false;
+    const excess = demandAt(binding, box).load - ceilingOf(binding, box);
+    return bound * workAt(binding, box, traffic) < (excess * binding.challenge.seconds) / 2;
+  });
 }
 
 /** The units of work a second that all servers of a box can do. */
@@ -175,27 +181,8 @@ function unfilledStores({ targets, routes, struck }: Binding): readonly string[]
   });
 }
 
-/**
- * Describes the guards that are too tight. A guard of the box that the incident strikes has to let a normal day's calls
- * through.
- */
-function guardsTooTight(binding: Binding): readonly string[] {
-  const { struck, routes, numbers, uses } = binding;
-  const seconds = struck && binding.capacityOf(struck).seconds;
-  if (!struck || seconds === undefined) return [];
-  const callers = routes.filter(({ stops }) => stops.some(({ box }) => box === struck));
-  const rate = callers.reduce(
-    (sum, { traffic }) => sum + numbers.of(traffic.rate) * (1 - numbers.of(traffic.hitRate ?? 0)),
-    0,
-  );
-  const healthy = { time: seconds * SECOND, inFlight: rate * seconds };
-  return uses.flatMap(
-    ({ mechanism, box, value }) => (box === struck && MECHANISMS[mechanism].objectionTo?.(value, healthy)) || [],
-  );
-}
-
 /** A cache can fetch a copy just before it expires in the next one, so their TTLs add up. */
-function measureFreshness(binding: Binding): readonly Measurement[] {
+export function measureFreshness(binding: Binding): readonly Measurement[] {
   return binding.routes.flatMap((route) => {
     const { name, goals, lag = 0 } = route.traffic;
     if (goals.fresh === undefined) return [];

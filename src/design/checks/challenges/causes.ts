@@ -3,18 +3,43 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
-import { SATURATED } from '../../report/trial.ts';
+import { SATURATED, type Trial } from '../../report/trial.ts';
 import { about, duration } from '../../report/words.ts';
 import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 import { ceilingOf, heatOf, findOverloads, tellLimit, utilizationOf } from './calculated.ts';
 import type { Gauge, Gauges } from './gauges.ts';
+import { findLimitingBulkhead } from './uses.ts';
 import { leastRateOf, type Cause, type Reading } from './goals.ts';
+import { findLoss } from './loss.ts';
+import { findTightGuards } from './normal-day.ts';
 import type { Route } from './routes.ts';
 import { drawnShedding } from './shedding.ts';
 import { spikeOf } from './spike.ts';
+import { spanOf } from './timeline.ts';
 
-export function findCauses(binding: Binding, gauges: Gauges, readings: readonly Reading[]): readonly Cause[] {
+export function findCauses(
+  binding: Binding,
+  gauges: Gauges,
+  trial: Trial,
+  readings: readonly Reading[],
+): readonly Cause[] {
+  const losses = binding.routes.flatMap((route) => {
+    const loss = findLoss(binding, route, trial, spanOf(route.traffic, binding));
+    return loss ? { ...loss, name: route.traffic.name } : [];
+  });
+  // Lost work and a guard that is too tight are their own explanations.
+  const unexplained = readings.filter(
+    ({ kind, subject, isMet }) =>
+      isMet === false && kind !== 'guard' && !(kind === 'throughput' && losses.some(({ name }) => name === subject)),
+  );
+  return [
+    ...(unexplained.length > 0 ? explainMisses(binding, gauges, unexplained) : findTightGuards(binding)),
+    ...losses.map(({ box, sentence }) => ({ box, sentence, label: 'refused work is lost' })),
+  ];
+}
+
+function explainMisses(binding: Binding, gauges: Gauges, readings: readonly Reading[]): readonly Cause[] {
   const missing = (...kinds: Reading['kind'][]): readonly Route[] =>
     binding.routes.filter(({ traffic }) =>
       readings.some(({ kind, subject, isMet }) => isMet === false && subject === traffic.name && kinds.includes(kind)),
@@ -164,6 +189,11 @@ function lowLimitsOn(binding: Binding, { traffic, stops }: Route, isSlow: boolea
     const { admits = Infinity } = binding.effectAt(box, traffic);
     const onlyDelays = traffic.retries === true || buffer !== undefined || stops.some((stop) => stop.buffer === box);
     if (admits >= needed || (onlyDelays && !isSlow)) return [];
+    const bulkhead = findLimitingBulkhead(binding, box, traffic);
+    if (bulkhead) {
+      const sentence = `Each call to ${box.name} takes ${duration((bulkhead.value / admits) * SECOND)}, so a bulkhead of ${formatNumber(bulkhead.value)} let through only ${about(admits)} req/s, which is too few for “${traffic.name}”.`;
+      return { box, sentence, label: 'bulkhead too small' };
+    }
     const sentence = `The rate limit at ${box.name} let through only ${formatNumber(admits)} req/s, which is too few for “${traffic.name}”.`;
     return { box, sentence, label: 'rate limit too low' };
   });

@@ -162,6 +162,8 @@ export interface Target {
   /** The id of a target that has to be another box. */
   readonly apartFrom?: string;
   readonly takes: Capacity;
+  /** How long a call keeps its slot in a bulkhead, if the goals don't count that time. */
+  readonly callSeconds?: Amount;
   /** The id of the target on which its work lands. Its limits are then that box's, and it only waits for them. */
   readonly landsOn?: string;
   readonly inMemory?: Capacity;
@@ -261,6 +263,8 @@ export interface Traffic extends Operation {
   readonly mayWait?: boolean;
   /** Whether a rejected request comes back, so that a rate limit delays it. */
   readonly retries?: boolean;
+  /** Whether nobody sends a refused request again, so that it's missing from the total. */
+  readonly lostIfRefused?: boolean;
   /** How long the operation's users wait, in seconds. */
   readonly patience?: Amount;
   readonly goals: Goals;

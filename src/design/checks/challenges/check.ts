@@ -14,7 +14,8 @@ export function checkChallenge(challenge: RunChallenge, context: Context): Found
   const { questions } = setup;
   const isAnswered =
     questions.every(({ kind, answer }) => answer && (answer.source === 'candidate' || kind === 'number')) ||
-    questions.some(({ answer }) => answer?.value === NO_BOX);
+    questions.some(({ answer }) => answer?.value === NO_BOX) ||
+    setup.unmodeled?.isUnfit === true;
   const basis = isConfirmed || isAnswered ? 'stated' : 'read';
   if (outcome === 'held') return { ...played, setup, basis, outcome };
   if (outcome === 'oversized') {

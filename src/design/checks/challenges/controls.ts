@@ -82,7 +82,7 @@ function settingsOfBox(binding: Binding, box: Component): readonly Setting[] {
 
 function settingsOfCall(binding: Binding, { caller, callee }: Call): readonly Setting[] {
   const mechanisms = MECHANISM_IDS.filter((id) => MECHANISMS[id].place === 'call');
-  const guards = mechanisms.flatMap((id) => settingOfMechanism(binding, id, callee));
+  const guards = mechanisms.flatMap((id) => settingOfMechanism(binding, id, callee, caller));
   if (!binding.challenge.callersRetry) return guards;
   const drawn = drawnRetries(caller, callee, binding.model);
   const others = RETRY_SETTINGS.filter((name) => !guards.some((guard) => guard.name === name));
@@ -97,12 +97,15 @@ function orUnset(name: SettingName, value: Value | undefined): Setting {
   return { name, value: value ?? (name === 'timeout' ? Infinity : SETTINGS[name].neutral) };
 }
 
-function settingOfMechanism(binding: Binding, mechanism: MechanismId, box: Component): readonly Setting[] {
-  const { setting: name, isInverse = false, isGlobal } = MECHANISMS[mechanism];
-  if (name === undefined || !binding.readsSetting(mechanism, box)) return [];
-  const use = binding.uses.find((each) => each.mechanism === mechanism && (isGlobal || each.box === box));
-  // A mechanism for all boxes is switched off where it was switched on.
-  if (use && use.box !== box) return [];
+function settingOfMechanism(
+  binding: Binding,
+  mechanism: MechanismId,
+  box: Component,
+  caller?: Component,
+): readonly Setting[] {
+  const { setting: name, isInverse = false } = MECHANISMS[mechanism];
+  if (name === undefined || !binding.readsSetting(mechanism, box, caller)) return [];
+  const use = binding.usesAt(box, caller).find((each) => each.mechanism === mechanism);
   const fact = idOfUse(mechanism, box.id);
   if (SETTINGS[name].unit === 'switch') return [{ name, fact, value: (use !== undefined) !== isInverse }];
   // The run's count of servers includes the drawn replicas, which have a field of their own.

@@ -66,6 +66,14 @@ export function demandAt(binding: Binding, box: Component, routes = binding.rout
   return { load, hotLoad };
 }
 
+/** The requests a second of an operation that get past the caches to a stop, if no limit holds any back. */
+export function unlimitedRateAt(binding: Binding, stop: Stop, route: Route): number {
+  return chainTo(stop).reduce(
+    (rate, each) => rate * missRateBefore(binding, each, route),
+    arrivalsOf(binding, route).rate,
+  );
+}
+
 /** The boxes that keep a copy of what an operation reads, in the order of its path. */
 export function cachesOn(binding: Binding, route: Route): readonly Component[] {
   const isCache = (stop: Stop): boolean => isSharedCache(binding, stop, route) || hasCopy(binding, stop, route);

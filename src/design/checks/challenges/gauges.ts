@@ -6,7 +6,7 @@ import type { Part } from '../../run/part.ts';
 import type { Binding } from './binding.ts';
 import { throughputOf } from './calculated.ts';
 import { arrivalsOf, demandAt, workAt } from './demand.ts';
-import type { Route } from './routes.ts';
+import { chainTo, type Route } from './routes.ts';
 import { smoothSeries } from './sampling.ts';
 import { spikeOf, type PlacedSpike } from './spike.ts';
 import { usersId, type Testbed } from './testbed.ts';
@@ -93,9 +93,19 @@ export class Gauges {
   /** The calls to a box that its callers' pools allow. A sampled run's pools have more slots, which rest in between. */
   mostOpenAt(box: Component): number {
     const part = this.trial.plan.parts[this.testbed.nodeOf(box.id)]!;
-    return sum(
-      this.callersOf(part).map((caller) => Math.min(caller.callees.get(part.node)!.bulkhead, threadsOf(caller))),
+    const pools = this.callersOf(part).map((caller) =>
+      Math.min(caller.callees.get(part.node)!.bulkhead, threadsOf(caller)),
     );
+    // A call keeps its slot in every bulkhead on its way, as far back as the last queue.
+    const slots = this.routesTo(box).map(({ traffic, stops }) => {
+      const stop = stops.find((each) => each.box === box)!;
+      const way = chainTo(stop).filter(({ buffer }) => buffer === stop.buffer);
+      const bulkheads = way
+        .flatMap((each) => this.binding.usesOn(each, traffic))
+        .filter(({ mechanism }) => mechanism === 'bulkhead');
+      return Math.min(...bulkheads.map(({ value }) => value));
+    });
+    return Math.min(sum(pools), slots.length > 0 ? sum(slots) : Infinity);
   }
 
   /** The calls on an arrow of the run. */

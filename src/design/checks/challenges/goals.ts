@@ -12,8 +12,9 @@ import { judge, type ServiceLevel } from '../../run/goals.ts';
 import type { Binding } from './binding.ts';
 import type { Traffic } from './challenge.ts';
 import { arrivalsOf } from './demand.ts';
+import { findLoss } from './loss.ts';
 import type { Numbers } from './numbers.ts';
-import type { Route } from './routes.ts';
+import { counterId, type Route } from './routes.ts';
 import { levelOf } from './sampling.ts';
 import { ONSET, spanOf, steadyFrom } from './timeline.ts';
 
@@ -53,11 +54,6 @@ export function tellBeside(value: number, bound: number, tell: (value: number) =
   return isRounded ? `just ${value < bound ? 'under' : 'over'} ${tell(bound)}` : tell(value);
 }
 
-/** The id of the box that counts an operation's finished writes. A queue accepts more than gets done. */
-export function counterId({ name }: Traffic): string {
-  return `counter ${name}`;
-}
-
 /** A throughput goal. Only a challenge has a load that is fixed, so only there can a goal ask for a rate. */
 interface Throughput {
   readonly kind: 'throughput';
@@ -73,6 +69,8 @@ interface Judgment {
   readonly isMet: boolean;
   /** Whether a deadline is only missed after the run. */
   readonly isGrowing?: boolean;
+  /** The share of a job that is refused and lost, if that misses its total. */
+  readonly lost?: number;
 }
 
 const NAMES = { errors: 'error rate', latency: 'p99 latency', throughput: 'throughput', done: 'longest wait' };
@@ -116,7 +114,12 @@ function tellGoal(goal: Level): string {
  * meets its goal would flatter the design, and isn't told.
  * @param window the seconds that count, as the end of a clause
  */
-function tellValue(goal: Level, { value, isMet, isGrowing }: Judgment, window: string): [clause: string, text: string] {
+function tellValue(
+  goal: Level,
+  { value, isMet, isGrowing, lost }: Judgment,
+  window: string,
+): [clause: string, text: string] {
+  if (lost !== undefined) return [`${percent(lost)} of the work was lost`, `${percent(lost)} lost`];
   if (goal.kind === 'throughput') {
     const rate = tellBeside(value, goal.atLeast, requestRate);
     return [
@@ -153,9 +156,9 @@ function tellBound(goal: Level): string {
   return `${goal.slack ? 'about' : 'at least'} ${requestRate(goal.atLeast)}`;
 }
 
-function toFigure({ kind }: Level, { name }: Traffic, { value }: Judgment): Figure {
+function toFigure({ kind }: Level, { name }: Traffic, { value, lost }: Judgment): Figure {
   const tell = { errors: percent, latency: duration, throughput: requestRate, done: duration }[kind];
-  return { name: `the ${NAMES[kind]} of “${name}”`, value: tell(value) };
+  return { name: `the ${NAMES[kind]} of “${name}”`, value: lost === undefined ? tell(value) : `${percent(lost)} lost` };
 }
 
 export function tellDeadline(seconds: number): string {
@@ -244,6 +247,8 @@ function judgeLevel(goal: Level, binding: Binding, route: Route, trial: Trial, s
   const value = Math.min(limit, answered, counter ? trial.mean(counter, 'arrivals', span) : Infinity);
   const least = goal.atLeast / (1 + (goal.slack ?? 0));
   const isMet = value >= least;
+  const loss = goal.total && findLoss(binding, route, trial, span);
+  if (loss) return { value, isMet: false, lost: loss.share };
   // If all that was let in got done, the sample differs from the stated rate only by chance.
   const expected = [Math.min(limit, binding.numbers.of(traffic.rate))];
   const level = levelOf(value, span[1] - span[0], { weight: trial.scale, expected });

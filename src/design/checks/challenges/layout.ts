@@ -10,9 +10,13 @@ import { failoverTimeOf } from './failover.ts';
 import { isShownAs, findUnmetNeed } from './needs.ts';
 import { Numbers } from './numbers.ts';
 import { mergeTiers, type Tier } from './peers.ts';
+import { explainFixedOrder } from './priority.ts';
 import { Questions, tellReplication, type Replication } from './questions.ts';
 import { isServerless, roleIn } from './roles.ts';
 import { mayCopyLocally, buildRoute, type Route, type Stop } from './routes.ts';
+
+/** The roles of the boxes that run the candidate's code. */
+const CODE_ROLES = ['server', 'gateway', 'client'];
 
 /** A challenge on one drawing, before any mechanism. */
 export class Layout {
@@ -146,6 +150,17 @@ export class Layout {
     return this.stops.some((stop) => stop.box === box && !stop.buffer);
   }
 
+  /** Whether work waits at a box for its capacity or its threads. Beyond a quota, it's rejected instead. */
+  hasLine(box: Component): boolean {
+    const { rate, keyRate, concurrency } = this.capacityOf(box);
+    return (rate ?? keyRate ?? concurrency ?? this.threadsAt(box)) !== undefined;
+  }
+
+  /** Whether the challenge lets a box serve urgent work first. */
+  mayReorder(box: Component): boolean {
+    return this.targetsAt(box).find(({ allows }) => allows.priority !== undefined)?.allows.priority ?? true;
+  }
+
   getsSpike(box: Component): boolean {
     return this.targetsAt(box).some(({ id }) => id === this.challenge.spike?.box);
   }
@@ -168,12 +183,11 @@ export class Layout {
     return this.challenge.boxes.filter(({ id }) => this.targets.get(id) === box);
   }
 
-  /** Where a candidate can put a mechanism, whether or not it helps. */
+  /** The boxes of a mechanism's kind of place, whether or not it can act there. */
   placesFor(mechanism: MechanismId): readonly Component[] {
     const { place } = MECHANISMS[mechanism];
     // The first is the default: a server for code, and the box in trouble for a guard.
-    if (place === 'code')
-      return ['server', 'gateway', 'client'].flatMap((role) => this.boxes.filter((box) => box.role === role));
+    if (place === 'code') return CODE_ROLES.flatMap((role) => this.boxes.filter((box) => box.role === role));
     if (place === 'path') return this.boxes.filter(({ role }) => role !== 'client');
     const targets = this.boxes.filter((box) => this.targetsAt(box).length > 0);
     return [...targets.filter((box) => box === this.struck), ...targets.filter((box) => box !== this.struck)];
@@ -187,14 +201,14 @@ export class Layout {
     const { routes, numbers } = this;
     const {
       fallback = false,
-      priority = true,
+      priority: _,
       ...amounts
     } = this.targetsAt(box).reduce<Target['allows']>((first, { allows }) => ({ ...allows, ...first }), {});
+    const sent = routes.filter(({ stops }) => stops.find((stop) => CODE_ROLES.includes(stop.box.role))?.box === box);
     return {
       allows: {
         ...Object.fromEntries(Object.entries<Amount>(amounts).map(([id, most]) => [id, numbers.of(most)])),
         fallback: Number(fallback !== false),
-        priority: Number(priority),
       },
       scalesOut: this.scalesOut(box),
       isServerless: isServerless(box),
@@ -202,15 +216,14 @@ export class Layout {
       isTarget: this.targetsAt(box).length > 0,
       isAwaited: this.isAwaited(box),
       hasThreads: (this.threadsAt(box) ?? box.drawnSettings.workers) !== undefined,
-      operationCount: routes.length,
+      cannotReorder: explainFixedOrder(this, box),
       hasDeferrableWork: this.deferrable !== undefined,
       getsDeferrableWork: this.isForDeferrableWork(box),
       startsDeferrableWork: routes.some(({ traffic, stops }) => traffic.mayWait && stops[0]?.box === box),
       mayCopyLocally: routes.some(mayCopyLocally),
       isDevice: box.role === 'client' && this.targetsAt(box).length === 0,
-      sendsBurst: routes.some(
-        ({ traffic, stops }) => traffic.seconds !== undefined && stops.some((stop) => stop.box === box),
-      ),
+      isSender: sent.length > 0,
+      sendsBurst: sent.some(({ traffic }) => traffic.seconds !== undefined),
     };
   }
 

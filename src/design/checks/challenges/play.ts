@@ -9,7 +9,7 @@ import {
   findCalculatedFlaws,
   hasIdleServers,
   heatOf,
-  measureCosts,
+  measureFreshness,
   findOverloads,
   utilizationOf,
 } from './calculated.ts';
@@ -18,6 +18,7 @@ import type { ChallengeInput } from './challenge.ts';
 import { Gauges } from './gauges.ts';
 import { limitOn, measure, type Measurement, type Reading } from './goals.ts';
 import { MECHANISMS } from '../mechanisms.ts';
+import { measureGuards } from './normal-day.ts';
 import { applyBackpressure } from './picture/backpressure.ts';
 import { readMetrics } from './picture/metrics.ts';
 import { averageWaves } from './picture/waves.ts';
@@ -30,6 +31,7 @@ import { ONSET } from './timeline.ts';
 import { findUntested, tellUntested } from './untested.ts';
 import { measureUtilization } from './utilization.ts';
 import { explainFailure, explainLostWrite } from './verdict/failure.ts';
+import { listRemarks } from './verdict/remarks.ts';
 import { explainSuccess } from './verdict/success.ts';
 
 /** Simulated requests in a run. Each stands for as many real ones as that takes. */
@@ -44,6 +46,7 @@ export function playChallenge(input: ChallengeInput): ChallengeResult {
   const binding = new Binding(input);
   const answered = (value: string) => binding.questions.find(({ answer }) => answer?.value === value);
   if (answered(SOMETHING_ELSE)) return withoutRun('unchecked', 'We can’t run this approach.');
+  if (binding.unmodeled?.isUnfit) return withoutRun('broke', binding.unmodeled.reason);
   if (binding.unmodeled) return withoutRun('unchecked', tellUnmodeled(binding.unmodeled));
   const gap = answered(NO_BOX);
   if (gap) return withoutRun('broke', `You had no box for this: “${gap.text}”`);
@@ -58,6 +61,11 @@ function calculatedMisses(binding: Binding): readonly string[] {
   const misses = [...findOverloads(binding), ...measureCosts(binding).filter(({ isMet }) => !isMet)];
   const hasIdle = binding.challenge.boxes.some((target) => hasIdleServers(binding, target));
   return [...misses.map(({ sentence }) => sentence), ...(hasIdle ? ['You pay for idle servers.'] : [])];
+}
+
+/** What a design pays for its mechanisms. */
+function measureCosts(binding: Binding): readonly Measurement[] {
+  return [...measureGuards(binding), ...measureFreshness(binding)];
 }
 
 function withoutRun(outcome: ChallengeResult['outcome'], fact: string): ChallengeResult {
@@ -91,7 +99,7 @@ function run(binding: Binding): ChallengeResult {
   const misses = measurements.filter(({ isMet }) => !isMet);
   const held = misses.length === 0;
   const finalReadings = measurements.flatMap(({ readings }) => readings);
-  const causes = findCauses(binding, gauges, finalReadings);
+  const causes = findCauses(binding, gauges, trial, finalReadings);
   const culprit = held ? undefined : findCulprit(binding, causes, finalReadings);
   const measured = { binding, testbed, trial, gauges, causes, readingsUntil };
   const metrics = applyBackpressure(averageWaves(readMetrics(measured), measured), measured);
@@ -101,7 +109,7 @@ function run(binding: Binding): ChallengeResult {
   const results = (held ? measurements : misses)
     .toSorted((one, other) => isGuard(other) - isGuard(one))
     .map(({ sentence }) => sentence);
-  const fact = [tellIncident(binding), ...reasons, ...results].join(' ').trim();
+  const fact = [...new Set([tellIncident(binding), ...reasons, ...results])].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
     return missRate > 0 && missRate < 1
@@ -109,16 +117,18 @@ function run(binding: Binding): ChallengeResult {
       : [];
   });
   const sizing = held ? judgeSizing(binding) : undefined;
+  const remarks = listRemarks(measured, metrics, held);
   return {
     outcome: sizing?.verdict === 'oversized' ? 'oversized' : held ? 'held' : 'broke',
     fact,
     ...(culprit && { culprit: culprit.id }),
     ...(sizing && { sizing }),
+    ...(remarks.length > 0 && { remarks }),
     notes: [
       ...new Set(notes),
       ...cached,
       ...tellUntested(findUntested(binding)),
-      ...tellRejections(binding),
+      ...tellRetryAssumption(binding),
       ...(held ? tellSaturation(binding, gauges) : []),
     ],
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
@@ -126,28 +136,12 @@ function run(binding: Binding): ChallengeResult {
   };
 }
 
-/**
- * Says what rate limits reject. An operation without a goal for its errors can hold although most of it is rejected.
- */
-function tellRejections(binding: Binding): readonly string[] {
+function tellRetryAssumption(binding: Binding): readonly string[] {
   return binding.routes.flatMap((route) => {
-    const { name, rate, retries, from } = route.traffic;
-    const awaited = {
-      ...route,
-      stops: route.stops.filter((stop) => !route.stops.some(({ buffer }) => buffer === stop.box) && !stop.buffer),
-    };
-    const share = 1 - limitOn(binding, awaited) / binding.numbers.of(rate);
-    // A job of the candidate's own slows down instead.
-    if (share <= 0 || from !== undefined) return [];
-    const others = binding.challenge.traffic.filter(
-      (each) => binding.isUrgent(each) && each.goals.errors !== undefined,
-    );
-    return [
-      retries
-        ? `We assumed that “${name}” requests retry with backoff until your rate limit lets them in.`
-        : `Your rate limit rejects ${percent(share)} of “${name}” requests.`,
-      ...others.map((each) => `“${each.name}” requests don’t count against that limit.`),
-    ];
+    const { name, rate, retries } = route.traffic;
+    return retries && limitOn(binding, route) < binding.numbers.of(rate)
+      ? `We assumed that “${name}” requests retry with backoff until your rate limit lets them in.`
+      : [];
   });
 }
 

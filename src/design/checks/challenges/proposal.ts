@@ -1,4 +1,5 @@
 /** The path that we propose for an operation, from the arrows and labels of the drawing. */
+import { findFeed } from '../paths/feeds.ts';
 import { PathFinder } from '../paths/paths.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import { isOrigin, type Component, type DesignModel } from '../../drawing/model/model.ts';
@@ -83,7 +84,9 @@ function wayThrough(
       shortest,
       traffic.does === 'reads' ? finderIn(withReversedArrows(model), start).chainTo(goal.id) : [],
     ];
-    return ways.find((way) => way.length > 0) ?? [];
+    const possible = ways.filter((way) => way.length > 0);
+    const hopsOf = (way: readonly string[]) => way.slice(1).map((to, at) => ({ from: way[at]!, to }));
+    return possible.find((way) => !findFeed(traffic, goal, hopsOf(way), model)) ?? possible[0] ?? [];
   });
   const cachesOf = (id: string): readonly string[] =>
     model.connections.flatMap(({ from, to }) => {

@@ -17,7 +17,7 @@ import { affirms, splitIntoClauses } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Choice, Option, Target } from './challenge.ts';
 import { idOfUse, parseAmount, secondsIn, unitOf, type Use } from '../mechanisms.ts';
-import { askAboutProduct, unmodeled } from '../unusual-boxes.ts';
+import { askAboutProduct, isOnlyForwarding, unmodeled } from '../unusual-boxes.ts';
 import { findEligibleBoxes, meets } from './needs.ts';
 import { findPeers } from './peers.ts';
 import { roleIn } from './roles.ts';
@@ -35,6 +35,11 @@ const REPLICATION: readonly { readonly id: Replication; readonly label: string }
 export const REPLICATION_QUESTION = 'replication';
 
 const TTL_WORDS = ['ttl', 'cache*', 'kept', 'in process', 'max age', 'refresh*', 'every'];
+
+const YES_OR_NO = [
+  { id: 'yes', label: 'Yes' },
+  { id: 'no', label: 'No' },
+];
 
 const OTHER = { id: SOMETHING_ELSE, label: 'Something else' };
 
@@ -180,6 +185,11 @@ export class Questions {
     return options.find(({ id }) => id === answer)?.id;
   }
 
+  /** Whether the candidate has said yes. */
+  askWhether(id: string, text: string): boolean {
+    return this.ask({ id, kind: 'yes or no', text, options: YES_OR_NO }, undefined) === 'yes';
+  }
+
   /** How many seconds a cache keeps a copy. Undefined while it is open. */
   askTtl(box: Component): number | undefined {
     const id = `ttl ${box.id}`;
@@ -235,7 +245,8 @@ export class Questions {
 function adviceOn(box: Component, { inMemory, instead = [] }: Target, isAble: boolean): string | undefined {
   const remedy = 'If we misread the box, select it on the board and change its kind.';
   if (box.product) return askAboutProduct(box.name, box.product);
-  if (!isAble) return `${unmodeled(box).reason} You’ll explain it in words instead. ${remedy}`;
+  if (!isAble)
+    return `${unmodeled(box).reason} ${isOnlyForwarding(box) ? '' : 'You’ll explain it in words instead. '}${remedy}`;
   const hasLimitsByKind = inMemory !== undefined || instead.length > 0;
   return hasLimitsByKind ? `The kind of box (${roleIn(box)}) decides its limits. ${remedy}` : undefined;
 }

@@ -12,7 +12,7 @@ import { readDesign } from '../../drawing/reading/read-design.ts';
 import { Boxes } from '../../flow/boxes.ts';
 import { traitsOf } from '../../flow/capabilities.ts';
 import { findPlaces, type Place } from '../../flow/places.ts';
-import { unmodeled } from '../unusual-boxes.ts';
+import { isOnlyForwarding, unmodeled } from '../unusual-boxes.ts';
 import { askAboutReplay, askAboutStandby, idOfStandby, optionFor, optionsFor } from './questions.ts';
 import { proposeForRace } from './race-paths.ts';
 import { namedForTables, findPrimary, sharedStore, storesIn } from './race-tables.ts';
@@ -55,6 +55,12 @@ export function buildPlacement(race: Race, text: string, approach: Approach): { 
       paths: Object.fromEntries(routes.map(({ traffic, hops }) => [traffic.heading, hops])),
     },
   };
+}
+
+/** Why the box that the candidate has named for the tables can't keep any. Undefined if it may. */
+export function explainUnfitStore(race: Race, text: string, { answers }: Approach): string | undefined {
+  const named = namedForTables(race, readAsDrawn(text), answers);
+  return named && isOnlyForwarding(named) ? unmodeled(named).reason : undefined;
 }
 
 /** A question for the tables and one for each block, answered with the boxes that a run would use. */

@@ -2,6 +2,7 @@
 import type { Approach, ChallengePath } from '../../../shared/contract/challenge.ts';
 import type { Link } from '../../../shared/util/legs.ts';
 import { listed } from '../../../shared/util/text.ts';
+import { findFeed, type Fed } from '../paths/feeds.ts';
 import { linksIn } from '../paths/paths.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
@@ -24,6 +25,8 @@ export interface Route<Of extends Operation = Traffic> {
   readonly hops: readonly Hop[];
   /** A target box that the route doesn't reach. */
   readonly missed: Component | undefined;
+  /** A target box that the route only reaches the way its writes do. */
+  readonly fed: Fed | undefined;
 }
 
 export interface Hop extends Link {
@@ -57,7 +60,9 @@ export function buildRoute<Of extends Operation>(
   const isLookup = ({ box, caller }: Stop): boolean => isSideCache(traffic, box) && needed.has(caller!);
   const missed = goals.find((goal) => !walked.some(({ box }) => findTier(goal, targets, model).includes(box)));
   const stops = missed ? walked : walked.filter((stop) => needed.has(stop) || isLookup(stop));
-  return { traffic, visits, walked, stops, hops: hopsAlong(visits, walked, model), missed };
+  const hops = hopsAlong(visits, walked, model);
+  const [fed] = goals.flatMap((goal) => findFeed(traffic, goal, hops, model) ?? []);
+  return { traffic, visits, walked, stops, hops, missed, fed };
 }
 
 /** A route as the candidate sees it. */
@@ -75,6 +80,11 @@ export function pathOf({ traffic, visits, hops }: Route<Operation>, rate?: numbe
 /** The operations of these routes in a sentence, such as `“hold” and “pay”`. */
 export function nameRoutes(routes: readonly Route[]): string {
   return listed(routes.map(({ traffic }) => `“${traffic.name}”`));
+}
+
+/** The id of the box that counts an operation's finished writes in a run. A queue accepts more than gets done. */
+export function counterId({ name }: Traffic): string {
+  return `counter ${name}`;
 }
 
 /** The stops from the start through this one. */

@@ -6,10 +6,12 @@ import {
   type Approach,
   type ChallengeQuestion,
   type ChallengeSetup,
+  type MechanismId,
   type MechanismOffer,
 } from '../../../shared/contract/challenge.ts';
 import { percent } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
+import type { Component } from '../../drawing/model/model.ts';
 import { Binding } from './binding.ts';
 import { isVaried, type ChallengeInput, type Operation, type Target } from './challenge.ts';
 import { tellGoals } from './goals.ts';
@@ -30,7 +32,8 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
   const uses = binding.uses.filter(
     ({ mechanism, box }) => !(challenge.callersRetry && mechanism === 'timeout' && binding.isAsDrawn(mechanism, box)),
   );
-  const obstacle = obstacleIn(binding, input.approach);
+  const isPlayable = !unmodeled && !questions.some(isBoxless);
+  const obstacle = obstacleIn(binding, input.approach) ?? (isPlayable ? obstacleOfQuestions(questions) : undefined);
   const preface = challenge.kind === 'load' && isVaried(challenge, input.variant) ? 'Let’s change the numbers. ' : '';
   return {
     situation: preface + numbers.fill(challenge.situation),
@@ -51,7 +54,9 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
       ...tellReadReplicas(binding),
       ...(uses.length === 0 ? [] : [`The design has ${listed(uses.map((use) => tellUseIn(binding, use)))}.`]),
     ],
-    mechanisms: offersIn(binding),
+    mechanisms: offersIn(binding, (id, box) => binding.canAct(id, box)),
+    sayable: offersIn(binding, () => true),
+    ...(binding.misplaced.length > 0 && { misplaced: binding.misplaced }),
     ...(obstacle !== undefined && { obstacle }),
     ...(unmodeled && { unmodeled }),
   };
@@ -61,17 +66,23 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
 export function obstacleIn(binding: Binding, { mechanisms }: Approach): string | undefined {
   const { questions, paths, unmodeled } = binding;
   if (unmodeled) return undefined;
-  if (questions.some(({ answer }) => answer?.value === SOMETHING_ELSE || answer?.value === NO_BOX)) return undefined;
-  const obstacle = obstacleOnPaths(paths) ?? obstacleOfQuestions(questions);
+  if (questions.some(isBoxless)) return undefined;
+  const required = questions.filter(({ id }) => !binding.optionalQuestions.includes(id));
+  const obstacle = obstacleOnPaths(paths) ?? obstacleOfQuestions(required);
   if (obstacle !== undefined) return obstacle;
   const vague = mechanisms.find(
     ({ mechanism, box, value = '' }) =>
-      binding.placesFor(mechanism).some(({ id }) => id === box) && parseAmount(mechanism, value) === undefined,
+      binding.placesFor(mechanism).some((place) => place.id === box && binding.canAct(mechanism, place)) &&
+      parseAmount(mechanism, value) === undefined,
   );
   return (
     vague &&
     `“${MECHANISMS[vague.mechanism].label}” needs a number of at least 1 (${MECHANISMS[vague.mechanism].unit}).`
   );
+}
+
+function isBoxless({ answer }: ChallengeQuestion): boolean {
+  return answer?.value === SOMETHING_ELSE || answer?.value === NO_BOX;
 }
 
 export function obstacleOfQuestions(questions: readonly ChallengeQuestion[]): string | undefined {
@@ -80,19 +91,24 @@ export function obstacleOfQuestions(questions: readonly ChallengeQuestion[]): st
 }
 
 export function obstacleOnPaths(routes: readonly Route<Operation>[]): string | undefined {
-  const obstacles = routes.flatMap(({ traffic: { name }, walked, missed }) => {
+  const obstacles = routes.flatMap(({ traffic: { name }, walked, missed, fed }) => {
     const undrawn = walked.find(({ isUndrawn }) => isUndrawn);
     if (undrawn)
       return `“${name}” needs an arrow from ${undrawn.caller!.box.name} to ${undrawn.box.name}. Draw it, or correct the path.`;
+    if (fed)
+      return `“${name}” can’t get its data through ${fed.feeder.name}, which only feeds ${fed.store.name}. Draw an arrow for the read, or correct its path.`;
     return missed ? `“${name}” doesn’t reach ${missed.name}. Draw the arrows, or correct its path.` : [];
   });
   return obstacles[0];
 }
 
-function offersIn(binding: Binding): readonly MechanismOffer[] {
+function offersIn(
+  binding: Binding,
+  isOffered: (id: MechanismId, box: Component) => boolean,
+): readonly MechanismOffer[] {
   return MECHANISM_IDS.flatMap((id) => {
     const { label, where } = MECHANISMS[id];
-    const places = binding.placesFor(id);
+    const places = binding.placesFor(id).filter((box) => isOffered(id, box));
     const boxes = places.map((box) => optionFor(box, binding.model));
     const unit = places.length === 1 ? unitOf(id, places[0]!) : MECHANISMS[id].unit;
     const operation = binding.limitedBy(id);

@@ -12,10 +12,10 @@ import { drawnConcurrency, type Binding } from './binding.ts';
 import { isCacheFor } from './caches.ts';
 import type { Traffic } from './challenge.ts';
 import { arrivalsOf, missRateBefore, workAt } from './demand.ts';
-import { counterId } from './goals.ts';
+import { servesUrgentFirst } from './priority.ts';
 import { drawnRetries } from './retries.ts';
 import { roleIn } from './roles.ts';
-import { chainTo, type Hop, type Route, type Stop } from './routes.ts';
+import { chainTo, counterId, type Hop, type Route, type Stop } from './routes.ts';
 import { drawnShedding } from './shedding.ts';
 import { hasSteadyState, patienceOf } from './timeline.ts';
 
@@ -90,22 +90,23 @@ export class Testbed {
   }
 
   private boxFor(box: Component): Box {
-    const { rate, keyRate } = this.binding.capacityOf(box);
+    const { keyRate } = this.binding.capacityOf(box);
     const kind = this.kindOf(box);
     const limits = { ...this.unlimited(kind), ...this.threadsOf(box), ...this.limitsOf(box), ...this.standbyOf(box) };
-    // Work beyond a rate waits in the caller's line, so only that part of an outside service is the candidate's.
-    const isOwn = box.role !== 'outside service' || rate !== undefined;
-    const uses = this.binding.uses.filter((use) => {
-      const { place, isGlobal } = MECHANISMS[use.mechanism];
-      return isGlobal ? isOwn && this.binding.canHave(use.mechanism, box) : use.box === box && place !== 'call';
-    });
+    const uses = this.binding
+      .usesAt(box)
+      .filter(({ mechanism }) => MECHANISMS[mechanism].place !== 'call' && mechanism !== 'priority');
     return {
       id: box.id,
       label: box.name,
       kind,
-      settings: { ...limits, ...this.sheddingOf(box, limits.servers!), ...settingsFor(uses) },
+      settings: { ...limits, ...this.sheddingOf(box, limits.servers!), ...settingsFor(uses), ...this.priorityOf(box) },
       ...(keyRate !== undefined && { keyRate: keyRate * this.binding.copiesIn(box) }),
     };
+  }
+
+  private priorityOf(box: Component): Partial<Settings> {
+    return servesUrgentFirst(this.binding, box) ? { priority: true } : {};
   }
 
   /** A box that only passes requests on runs as a service, whatever it is. */
@@ -286,7 +287,7 @@ export class Testbed {
   /** A bulkhead guards a whole arrow. To spare the urgent calls on that arrow, the other calls get their own. */
   private addBulkhead({ box, caller, buffer }: Stop, { traffic }: Route): readonly string[] {
     const { binding } = this;
-    const hasBulkhead = binding.uses.some((use) => use.box === box && use.mechanism === 'bulkhead');
+    const hasBulkhead = binding.usesAt(box, caller?.box).some(({ mechanism }) => mechanism === 'bulkhead');
     const isShared = binding.routes
       .filter((route) => binding.isUrgent(route.traffic))
       .some(({ stops }) => stops.some((stop) => stop.box === box && stop.caller?.box === caller?.box));
@@ -313,8 +314,15 @@ export class Testbed {
     );
     const isQueue = ['queue', 'pub-sub'].includes(this.boxes.get(buffer.id)!.kind);
     return [
-      ...(isQueue ? [] : [this.addHidden(`backlog ${buffer.id} ${stop.box.id}`, buffer, 'queue', {})]),
-      ...pacers.map((each) => this.addHidden(`pacer ${each.id}`, buffer, 'service', this.pacedAt(paceOf(each)!))),
+      ...(isQueue
+        ? []
+        : [this.addHidden(`backlog ${buffer.id} ${stop.box.id}`, buffer, 'queue', this.priorityOf(buffer))]),
+      ...pacers.map((each) =>
+        this.addHidden(`pacer ${each.id}`, buffer, 'service', {
+          ...this.pacedAt(paceOf(each)!),
+          ...this.priorityOf(each),
+        }),
+      ),
       // A workflow engine also makes the call, and so can time out and fall back, which a queue can't.
       ...(buffer.role === 'server' ? [this.addHidden(`worker ${buffer.id}`, buffer, 'service', {})] : []),
     ];
@@ -330,19 +338,14 @@ export class Testbed {
       .with(-1, { ...call, settings: { ...call.settings, retries: 0, breaker: false } });
   }
 
-  private callTo({ box, caller, buffer }: Stop, traffic: Traffic): Leg {
-    const { binding } = this;
+  private callTo(stop: Stop, traffic: Traffic): Leg {
+    const [{ binding }, { box, caller, buffer }] = [this, stop];
     if (!caller) return PLAIN_LEG;
     const retrying = binding.challenge.callersRetry ? drawnRetries(caller.box, box, binding.model) : {};
     const isDotted = binding.model.connections.some(
       ({ from, to, waits }) => from === caller.box.id && to === box.id && !waits,
     );
-    const uses = binding.uses.filter(
-      (use) =>
-        use.box === box &&
-        MECHANISMS[use.mechanism].place === 'call' &&
-        !(MECHANISMS[use.mechanism].sparesUrgentWork && binding.isUrgent(traffic)),
-    );
+    const uses = binding.usesOn(stop, traffic).filter(({ mechanism }) => MECHANISMS[mechanism].place === 'call');
     return {
       waits: !(isDotted && this.tracksLoss),
       settings: { timeout: buffer ? this.redelivery : NEVER, ...retrying, ...settingsFor(uses) },
@@ -351,13 +354,12 @@ export class Testbed {
 
   private addHidden(id: string, host: Component, kind: Kind, settings: Partial<Settings>): string {
     this.hosts.set(id, host.id);
-    const global = settingsFor(this.binding.uses.filter(({ mechanism }) => MECHANISMS[mechanism].isGlobal));
     this.boxes.set(id, {
       id,
       label: host.name,
       kind,
       isNearby: true,
-      settings: { ...this.unlimited(kind), ...settings, ...global },
+      settings: { ...this.unlimited(kind), ...settings },
     });
     return id;
   }

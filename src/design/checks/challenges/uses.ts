@@ -1,9 +1,19 @@
-/** A mechanism in words, as it applies to a challenge's paths. */
+/** A mechanism as it applies to a challenge's paths. */
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { MECHANISMS, tellMechanism, tellUse, type Use } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
+import type { Traffic } from './challenge.ts';
 import { nameRoutes } from './routes.ts';
+
+/** The bulkhead that decides how many of an operation's requests a box admits, unless a rate limit does. */
+export function findLimitingBulkhead(binding: Binding, box: Component, traffic: Traffic): Use | undefined {
+  const stop = binding.routes.find((route) => route.traffic === traffic)?.stops.find((each) => each.box === box);
+  const [uses, { admits }] = [stop ? binding.usesOn(stop, traffic) : [], binding.effectAt(box, traffic)];
+  if (admits === undefined || uses.some(({ mechanism, value }) => mechanism === 'rate-limit' && value === admits))
+    return undefined;
+  return uses.find(({ mechanism }) => mechanism === 'bulkhead');
+}
 
 /**
  * A queue's limit is on what leaves it, and a limit that spares urgent work isn't a total.
@@ -16,6 +26,6 @@ export function tellUseIn(binding: Binding, use: Use, subject?: Component): stri
   const passing = binding.routes.filter(({ stops }) => stops.some((stop) => stop.box === box && !stop.buffer));
   const limited = passing.filter(({ traffic }) => !binding.isUrgent(traffic));
   const isPartial = MECHANISMS[mechanism].sparesUrgentWork && limited.length > 0 && limited.length < passing.length;
-  const phrase = box === subject ? tellMechanism(use) : tellUse(use);
+  const phrase = box === subject && !use.decider ? tellMechanism(use) : tellUse(use);
   return isPartial && !isQueue ? `${phrase} for ${nameRoutes(limited)} only` : phrase;
 }

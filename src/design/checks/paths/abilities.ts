@@ -1,7 +1,8 @@
 /** Which kinds of boxes usually do which jobs. A candidate may name any other, which we then can't check. */
 import type { Responsibility, Role } from '../../../shared/contract/conditions.ts';
 import { affirms, listsTechnique } from '../../drawing/model/mentions.ts';
-import type { Component, DesignModel } from '../../drawing/model/model.ts';
+import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
+import { isOnlyForwarding } from '../unusual-boxes.ts';
 
 /** The techniques that decide about shared state, with the kinds that can use them. */
 const STATEFUL: Readonly<Record<string, readonly Role[]>> = {
@@ -15,8 +16,9 @@ const CLAIMS_OF_STATE = ['conditional write', 'source of truth', 'system of reco
 
 /** Whether we know how this kind of box does the job. A server or a gateway can keep in memory whatever a cache can. */
 export function canTake(responsibility: Responsibility, box: Component): boolean {
-  const [{ by, words }, { role }] = [responsibility, box];
-  if (isTooVolatile(responsibility, box)) return false;
+  const [{ by, alsoBy = [], words }, { role }] = [responsibility, box];
+  if (isTooVolatile(responsibility, box) || isWrongProduct(responsibility, box)) return false;
+  if (alsoBy.includes(role)) return true;
   if (by) return by.includes(role) || (['server', 'gateway'].includes(role) && by.includes('cache'));
   const able = Object.entries(STATEFUL).flatMap(([technique, roles]) =>
     listsTechnique(words, technique) ? roles : [],
@@ -25,9 +27,19 @@ export function canTake(responsibility: Responsibility, box: Component): boolean
 }
 
 /** Whether we believe its label without asking. A box that passes requests on, or isn't ours, rarely does the work. */
-export function suits({ by = [], evident, words }: Responsibility, box: Component): boolean {
-  if ([...by, ...evident].includes(box.role)) return true;
+export function suits({ by = [], alsoBy = [], evident, words }: Responsibility, box: Component): boolean {
+  if ([...by, ...alsoBy, ...evident].includes(box.role)) return true;
   return box.role === 'outside service' ? listsTechnique(words, 'idempotency key') : !onlyForwards(box);
+}
+
+/** Whether no such box can do the job. Any other unusual box only raises a doubt. */
+export function isUnfit(responsibility: Responsibility, box: Component): boolean {
+  return isWrongProduct(responsibility, box) || (isOnlyForwarding(box) && !suits(responsibility, box));
+}
+
+function isWrongProduct({ neverBy = [] }: Responsibility, { role, words }: Component): boolean {
+  // A server's label may name the product that it calls.
+  return holdsData(role) && affirms(words, neverBy);
 }
 
 /** Whether the job is to keep data, and the box has it only in memory. */

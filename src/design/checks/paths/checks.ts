@@ -2,7 +2,7 @@
 import type { FailureName, Role } from '../../../shared/contract/conditions.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
-import { isAssumedPersistent, isTooVolatile } from './abilities.ts';
+import { isAssumedPersistent, isTooVolatile, isUnfit } from './abilities.ts';
 import type { RawFinding } from './findings.ts';
 import { areTwins } from './paths.ts';
 import type { Walkthrough } from './walkthrough.ts';
@@ -24,9 +24,10 @@ function unusualBoxes({ assignments }: Walkthrough): readonly RawFinding[] {
   return assignments.flatMap(({ responsibility, component, isUnusual }): RawFinding | [] => {
     if (!component || !isUnusual) return [];
     const about = { subject: responsibility.id, evidence: { responsibility, component } };
-    return isTooVolatile(responsibility, component)
-      ? { ...about, kind: 'volatile', restsOn: 'reading' }
-      : { ...about, kind: 'unchecked', restsOn: 'assumptions' };
+    if (isTooVolatile(responsibility, component)) return { ...about, kind: 'volatile', restsOn: 'reading' };
+    if (!isUnfit(responsibility, component)) return { ...about, kind: 'unchecked', restsOn: 'assumptions' };
+    // A question that lists no kinds for a technique hasn't said that this one is wrong.
+    return { ...about, kind: 'unfit', restsOn: responsibility.by ? 'reading' : 'assumptions' };
   });
 }
 

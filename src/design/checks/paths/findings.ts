@@ -8,7 +8,7 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Limit } from '../../report/capacity/limits.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { about } from '../../report/words.ts';
-import { questionAbout } from '../unusual-boxes.ts';
+import { isOnlyForwarding, questionAbout, tellForwarding } from '../unusual-boxes.ts';
 
 interface Wording {
   readonly area: Area;
@@ -49,6 +49,14 @@ const WORDINGS = {
     headline: `We assume that ${component.name} keeps its data through a restart, because its label says so.`,
     followUp: `Which writes does ${component.name} lose when it crashes?`,
     remedy: `If its data is only in memory, correct the label, or name another box that ${responsibility.does}.`,
+  }),
+
+  unfit: ({ responsibility, component }: { responsibility: Responsibility; component: Component }) => ({
+    area: responsibility.area,
+    headline: `${component.name} can’t be the box that ${responsibility.does}.`,
+    details: `${isOnlyForwarding(component) ? `That box ${tellForwarding(component)}. ` : ''}${responsibility.otherwise}`,
+    followUp: `What in your design ${responsibility.does}, and what happens without it?`,
+    remedy: responsibility.remedy,
   }),
 
   unchecked: ({ responsibility, component }: { responsibility: Responsibility; component: Component }) => ({

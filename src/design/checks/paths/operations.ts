@@ -3,6 +3,7 @@ import type { Confirmations, DesignQuestion, WalkedOperation } from '../../../sh
 import { traceLegs } from '../../../shared/util/legs.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
+import { findFeed, type Fed } from './feeds.ts';
 import type { RawFinding } from './findings.ts';
 import { areTwins, linksIn, type PathFinder } from './paths.ts';
 import type { Walkthrough } from './walkthrough.ts';
@@ -49,8 +50,15 @@ export function walkThrough(
   const missed = stops.filter(
     ({ component }) => !onPath.some((other) => other === component || areTwins(component, other)),
   );
-  if (missed.length === 0 && onPath.length > 1) return { operation };
-  return { operation, ...askAboutPath(name, missed, confirmed) };
+  if (missed.length > 0 || onPath.length <= 1) return { operation, ...askAboutPath(name, missed, confirmed) };
+  // A call that the proposal leaves to another operation can still serve the read.
+  const calls = links.filter(({ from, to }) => path.includes(from) && path.indexOf(from) < path.indexOf(to));
+  const ordered = calls.toSorted((one, other) => path.indexOf(one.to) - path.indexOf(other.to));
+  for (const stop of stops) {
+    const fed = findFeed(finder.operation, stop.component, ordered, model);
+    if (fed) return { operation, ...askAboutPath(name, [stop], confirmed, fed) };
+  }
+  return { operation };
 }
 
 export function idOfPathQuestion(operation: string): string {
@@ -58,12 +66,18 @@ export function idOfPathQuestion(operation: string): string {
 }
 
 /** People draw arrows in either direction, and read from copies, so only the candidate can tell. */
-function askAboutPath(name: string, missed: readonly Stop[], { answers }: Confirmations): Omit<Walked, 'operation'> {
+function askAboutPath(
+  name: string,
+  missed: readonly Stop[],
+  { answers }: Confirmations,
+  fed?: Fed,
+): Omit<Walked, 'operation'> {
   const names = listed([...new Set(missed.map(({ component }) => component.name))]);
   const question: DesignQuestion = {
     id: idOfPathQuestion(name),
-    text:
-      missed.length > 0
+    text: fed
+      ? `"${name}" can't get its data through ${fed.feeder.name}, which only feeds ${names}. Does it have another path there?`
+      : missed.length > 0
         ? `We see no path on which "${name}" reaches ${names}. Is there one?`
         : `We see no path for "${name}". Is there one?`,
     operations: [name],

@@ -5,7 +5,7 @@ import type { Confirmations, DesignQuestion } from '../../../shared/contract/jud
 import { affirms } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import { parseGoal } from '../../drawing/reading/comments.ts';
-import { canTake } from './abilities.ts';
+import { canTake, suits } from './abilities.ts';
 import { findEvidence, type Evidence } from './evidence.ts';
 import { areTwins, type PathFinder } from './paths.ts';
 import type { Assignment } from './walkthrough.ts';
@@ -59,9 +59,11 @@ function assign(
     isCertain: true,
   });
 
+  const { by, alsoBy = [] } = responsibility;
+  const isUnlisted = ({ role }: Component): boolean => by !== undefined && ![...by, ...alsoBy].includes(role);
   // A server can stand in for a cache, but where the drawing shows no trace of that, it's only a claim.
   const isUnusual = (box: Component): boolean =>
-    !usual.includes(box) || (evidence.says === 'unseen' && responsibility.by?.includes(box.role) === false);
+    !usual.includes(box) || !suits(responsibility, box) || (evidence.says === 'unseen' && isUnlisted(box));
   const chosen = boxes.find(({ id }) => id === answer);
   // What a question says about the load of the usual box needn't be true of another kind.
   if (chosen && isUnusual(chosen)) return { ...settled(chosen, 'candidate'), isCertain: false, isUnusual: true };

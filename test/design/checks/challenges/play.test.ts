@@ -1,55 +1,9 @@
 import assert from 'node:assert/strict';
-import { AS_DRAWN, tellGivens } from '../../../../src/shared/contract/challenge.ts';
+import { tellGivens } from '../../../../src/shared/contract/challenge.ts';
 import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
 import { tellArithmetic } from '../../../../src/design/checks/challenges/arithmetic.ts';
 import { buildIncidents } from '../../../../src/design/checks/challenges/incidents.ts';
-import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
-import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.ts';
-
-const target = (id, by, takes = {}, allows = {}) => ({
-  id,
-  ask: `Which box is the ${id}?`,
-  by,
-  words: [],
-  takes,
-  allows,
-});
-const traffic = (name, rate, reaches, more = {}) => ({
-  name,
-  does: 'writes',
-  words: [],
-  rate,
-  reaches,
-  goals: { errors: 0.01, done: 3 },
-  ...more,
-});
-const challengeOf = (boxes, operations, more = {}) => ({
-  title: 'Title',
-  situation: '',
-  numbers: {},
-  seconds: 30,
-  choices: [],
-  because: {},
-  boxes,
-  traffic: operations,
-  ...more,
-});
-const inputOf = (challenge, drawing, approach = {}, variant = 0) => ({
-  text: `flowchart LR\n${drawing}`,
-  challenge,
-  variant,
-  approach: { ...AS_DRAWN, ...approach },
-});
-const play = (...input) => playChallenge(inputOf(...input));
-const setUp = (...input) => setUpChallenge(inputOf(...input));
-const using = (...uses) => ({ mechanisms: uses.map(([mechanism, box, value]) => ({ mechanism, box, value })) });
-
-function assertOutcome(expected, ...input) {
-  const { outcome, fact } = play(...input);
-  assert.equal(outcome, expected, fact);
-}
-
-const PLAIN = 'u[Users] --> api[API] --> db[(PostgreSQL)]';
+import { assertOutcome, challengeOf, inputOf, PLAIN, play, setUp, target, traffic, using } from './small.ts';
 
 describe('a load on a hot key', () => {
   const hotRow = (allows) =>
@@ -105,7 +59,7 @@ describe('a load on a hot key', () => {
     const batch = using(['batch', 'db', '10']);
     assertOutcome('held', hotRow({ batch: 10 }), PLAIN, batch);
     assertOutcome('broke', hotRow({ batch: 2 }), PLAIN, batch);
-    assert.match(play(hotRow({}), PLAIN, batch).notes[0], /leaves it out\. It would oversell\.$/);
+    assert.match(play(hotRow({}), PLAIN, batch).remarks[0], /leaves it out\. It would oversell\.$/);
   });
 
   it('is not hidden by a queue or a dotted arrow', () => {
@@ -252,7 +206,10 @@ describe('urgent work beside a backlog', () => {
 
   it('needs priority in a shared queue', () => {
     assertOutcome('broke', challenge, shared, paced('20'));
-    assertOutcome('held', challenge, shared, { ...paced('20'), ...using(['priority', 'q']) });
+    assertOutcome('held', challenge, shared.replace('SQS', 'RabbitMQ'), {
+      ...paced('20'),
+      ...using(['priority', 'q']),
+    });
   });
 
   it('needs a pace with separate queues', () => {
@@ -520,9 +477,9 @@ describe('what a mechanism costs', () => {
       ));
 
     it("isn't shared on a user's device", () => {
-      const { outcome, notes } = play(challenge, PLAIN, kept('4', 'u'));
+      const { outcome, remarks } = play(challenge, PLAIN, kept('4', 'u'));
       assert.equal(outcome, 'broke');
-      assert.match(notes[0], /one user’s device/);
+      assert.match(remarks[0], /one user’s device/);
     });
 
     it('breaks a challenge that rules it out', () =>
@@ -634,9 +591,9 @@ describe('what the candidate has said', () => {
   });
 
   it('says how much a limit rejects', () =>
-    assert.ok(
-      play(challenge, PLAIN, limitFor('import')).notes.includes('Your rate limit rejects 83% of “import” requests.'),
-    ));
+    assert.deepEqual(play(challenge, PLAIN, limitFor('import')).remarks, [
+      'The design sheds 83% of “import” requests.',
+    ]));
 
   it('takes no limit from a box that is named for the urgent operation', () => {
     const named = challengeOf([database], [{ ...operations[0], words: ['waiting room'] }, operations[1]]);

@@ -5,6 +5,7 @@
 import type { Component } from '../../../drawing/model/model.ts';
 import { demandAt } from '../demand.ts';
 import type { Gauge } from '../gauges.ts';
+import { servesUrgentFirst } from '../priority.ts';
 import { chainTo, type Route, type Stop } from '../routes.ts';
 import { faultAt } from '../timeline.ts';
 import type { Metrics, Run } from './metrics.ts';
@@ -41,8 +42,7 @@ export function waitsForPool(box: Component, { binding, causes }: Run): boolean 
 
 function findLinesFor(box: Component, { binding, causes }: Run): readonly Line[] {
   if (binding.stops.some(({ buffer }) => buffer === box)) return [];
-  const hasPriority =
-    binding.uses.some(({ mechanism }) => mechanism === 'priority') && binding.canHave('priority', box);
+  const hasPriority = servesUrgentFirst(binding, box);
   const waiting = binding.routes.filter(({ traffic }) => !hasPriority || !binding.isUrgent(traffic));
   const exhaustsPool = causes.some((cause) => cause.box === box && cause.exhaustsPool);
   return waiting.flatMap((route) => {

@@ -9,11 +9,12 @@ import type { Binding } from '../binding.ts';
 import { limitOn, type Reading } from '../goals.ts';
 import { nameRoutes, type Route } from '../routes.ts';
 import { ONSET, patienceOf, spanOf, steadyFrom } from '../timeline.ts';
+import { findLimitingBulkhead } from '../uses.ts';
 import { NOTICEABLE, type Metrics, type Run } from './metrics.ts';
 import { findFullPool } from './waves.ts';
 
 /** Shedding a smaller share of an operation doesn't qualify a success. */
-const MIN_SHED = 0.1;
+const MIN_SHED = 0.02;
 /** The seconds whose failures tell how requests fail. A single one may have no sampled request. */
 const RECENT = 3;
 
@@ -75,7 +76,9 @@ function shedUntil(until: number, { traffic }: Route, shares: readonly number[],
 function tellFate(run: Run, route: Route, share: number, at: number): string {
   const { binding } = run;
   const excess = 1 - limitOn(binding, route) / binding.numbers.of(route.traffic.rate);
-  if (excess > 0 && share <= excess + 3 * NOTICEABLE) return 'are rejected by the rate limit';
+  const isBulkhead = route.stops.some(({ box }) => findLimitingBulkhead(binding, box, route.traffic));
+  if (excess > 0 && share <= excess + 3 * NOTICEABLE)
+    return `are rejected by the ${isBulkhead ? 'bulkhead' : 'rate limit'}`;
   const pool = findFullPool(run);
   if (pool?.route === route && pool.rejects) return 'are rejected by the bulkhead';
   // A box can complete work for users who have given up, so "failing" alone would seem to contradict its rate.

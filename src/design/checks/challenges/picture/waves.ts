@@ -6,8 +6,7 @@ import type { Component } from '../../../drawing/model/model.ts';
 import { meanOf } from '../../../report/trial.ts';
 import { demandAt } from '../demand.ts';
 import type { Gauge } from '../gauges.ts';
-import { counterId } from '../goals.ts';
-import type { Route } from '../routes.ts';
+import { counterId, type Route } from '../routes.ts';
 import { hasSteadyState, ONSET, steadyFrom } from '../timeline.ts';
 import type { Metrics, Run } from './metrics.ts';
 

@@ -12,6 +12,7 @@ import { isHeldByKey, isSaturated } from '../causes.ts';
 import { demandAt, missRateBefore } from '../demand.ts';
 import type { Gauge } from '../gauges.ts';
 import type { Metrics, Run } from '../picture/metrics.ts';
+import { servesUrgentFirst } from '../priority.ts';
 import { drawnRetries } from '../retries.ts';
 import { chainTo, nameRoutes, type Route } from '../routes.ts';
 import { drawnShedding } from '../shedding.ts';
@@ -74,7 +75,9 @@ function tellThreads({ binding, gauges }: Run, { boxes }: Metrics): readonly str
   const open = about(Math.max(...boxes.get(struck)!.map((gauge) => gauge.open)));
   if (gauges.threadsAt(caller) === Infinity)
     return [`With non-blocking I/O, ${caller.name} kept up to ${open} calls open without holding a thread.`];
-  const guards = binding.uses.filter(({ mechanism, box }) => box === struck && MECHANISMS[mechanism].sheds);
+  const guards = binding.uses.filter(({ mechanism, box }) =>
+    mechanism === 'bulkhead' ? callers.some((stop) => stop.box === box) : box === struck && MECHANISMS[mechanism].sheds,
+  );
   // A timeout that never fires has saved no thread.
   const hasFired = gauges.of(struck).some(({ timeouts }) => timeouts > 0);
   const active = guards.filter(({ mechanism }) => mechanism === 'bulkhead' || hasFired);
@@ -134,8 +137,7 @@ function findPeak({ binding, gauges }: Run, box: Component): Gauge {
 function tellCourse({ binding, gauges }: Run, { boxes }: Metrics, box: Component): string {
   const end = gauges.of(box).findLastIndex(isSaturated) + 1;
   if (end < gauges.of(box).length) return `, but had caught up by ${end} s`;
-  if (binding.uses.some(({ mechanism }) => mechanism === 'priority'))
-    return ', but strict priority let the urgent requests go first';
+  if (servesUrgentFirst(binding, box)) return ', but strict priority let the urgent requests go first';
   const places = binding.stops.flatMap((stop) => (stop.box === box ? chainTo(stop) : []));
   return places.every((stop) => boxes.get(stop.box)!.at(-1)!.backlog === 0) ? ', but no backlog built up' : '';
 }
@@ -159,7 +161,9 @@ function listProtections(binding: Binding, box: Component, seconds: readonly Gau
   const isIdle = ({ mechanism, value }: Use): boolean =>
     !challenge.incident && (mechanism === 'breaker' || (mechanism === 'rate-limit' && value >= sent));
   const isActive = (use: Use): boolean =>
-    LOAD_SHAPERS.includes(use.mechanism) && !isIdle(use) && way.some((stop) => stop.box === use.box);
+    (LOAD_SHAPERS.includes(use.mechanism) || (use.mechanism === 'priority' && !isSaturated(seconds.at(-1)!))) &&
+    !isIdle(use) &&
+    way.some((stop) => stop.box === use.box);
   const calls = challenge.callersRetry
     ? way.flatMap(({ caller, box: callee }) => (caller ? drawnRetries(caller.box, callee, model) : []))
     : [];

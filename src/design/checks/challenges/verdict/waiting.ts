@@ -16,10 +16,10 @@ export interface Timeout {
 
 /** The shortest timeout on the way to a box. Undefined if nobody on these routes waits for that box. */
 export function findTimeout(binding: Binding, box: Component, routes = binding.routes): Timeout | undefined {
-  const { challenge, model, uses, numbers } = binding;
+  const { challenge, model, numbers } = binding;
   const ofCall = ({ caller, box: callee }: Stop): readonly Timeout[] => {
     if (!caller) return [];
-    const added = uses.find((use) => use.mechanism === 'timeout' && use.box === callee)?.value;
+    const added = binding.usesAt(callee, caller.box).find(({ mechanism }) => mechanism === 'timeout')?.value;
     const timeout = added ?? (challenge.callersRetry ? drawnRetries(caller.box, callee, model).timeout : undefined);
     return timeout === undefined ? [] : [{ caller: caller.box, seconds: timeout / SECOND }];
   };

@@ -73,6 +73,7 @@ conditions:
       otherwise: Adding or losing one node moves almost every key, and the misses overload the databases.
       remedy: Use consistent hashing with virtual nodes, or a fixed number of slots that are assigned to nodes.
       area: scaling
+      alsoBy: [gateway]
       words: [consistent hash, ring, vnode, virtual node, slot, rendezvous, ketama, jump hash, maglev, shard map, partition map, redis cluster]
       unless: [hash mod*, modulo, mod n]
     - id: evict

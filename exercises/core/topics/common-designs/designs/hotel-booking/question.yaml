@@ -101,6 +101,7 @@ conditions:
       topic: cqrs
       area: scaling
       operations: [search]
+      alsoBy: [cdn]
       words: [search index, elasticsearch, opensearch, cache, redis, read replica]
   flow:
     ask: Two stays overlap on a night with one room left, and one guest retries. A third guest pays just as their hold expires. Walk me through booking and paying.

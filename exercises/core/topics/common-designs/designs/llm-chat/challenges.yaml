@@ -26,6 +26,7 @@ challenges:
         needs: { what: a model server, by: [outside service], words: [gpu, vllm, inference, llm, model, triton, sglang, tensorrt] }
         words: [gpu, vllm, inference, llm, model]
         takes: { unit: new answers, servers: servers, rate: 8 }
+        callSeconds: 8
         sized: true
         allows: { fallback: true }
     traffic:

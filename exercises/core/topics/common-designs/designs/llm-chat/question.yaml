@@ -92,6 +92,7 @@ conditions:
       remedy: Give each user a quota of tokens and a limit on concurrent answers.
       topic: overload
       area: scaling
+      alsoBy: [gateway, cdn]
       words: [quota, rate limit, per user, fair, token bucket, token budget, throttl]
 mistakes:
   - answer: Size the GPU fleet for the average load, and let autoscaling handle the peak.

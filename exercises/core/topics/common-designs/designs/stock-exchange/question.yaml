@@ -100,6 +100,7 @@ conditions:
       otherwise: Traders can't see the market, or have to poll the engine.
       remedy: Publish the engine's output through separate market data servers.
       topic: messaging
+      alsoBy: [cdn]
       words: [market data, feed, multicast, ticker, quote, persistent connection]
 mistakes:
   - answer: Keep the order book in a database, and match in a transaction.

@@ -117,6 +117,7 @@ conditions:
       remedy: Send a heartbeat to a dead man's switch that runs somewhere else.
       topic: failure-detection
       area: failures
+      alsoBy: [outside service]
       words: [dead man, deadman, watchdog, heartbeat, meta monitor, canary]
 mistakes:
   - answer: Elect a leader that evaluates the rules.

@@ -150,6 +150,7 @@ conditions:
       remedy: Route each document to one server that orders its changes, or relay them over pub/sub.
       topic: real-time-delivery
       operations: [change]
+      alsoBy: [gateway]
       words: [by doc, per doc, doc id, document id, owner, sticky, consistent hash, pub sub, sequencer, lease]
       doubts: [round robin, any server]
     - id: keep-changes

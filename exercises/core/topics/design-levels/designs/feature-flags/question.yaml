@@ -97,6 +97,7 @@ conditions:
       otherwise: A flag can't be switched off in an emergency.
       remedy: Publish a versioned snapshot that servers poll every few seconds, or stream the changes.
       topic: aws-resilience
+      alsoBy: [cdn]
       words: [poll, push, stream, sse, watch, subscribe, pub sub, relay, every 5 s]
       unless: [at startup + only]
       doubts: [on deploy, redeploy]

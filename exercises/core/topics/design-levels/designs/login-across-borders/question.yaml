@@ -85,6 +85,7 @@ conditions:
       otherwise: Travelers can't log in.
       remedy: Look up the home region by a keyed hash of the email address, and forward the login there.
       topic: partitioning
+      alsoBy: [gateway, cdn]
       words: [directory, home region + look up, forward, proxy, router, routing, travel]
   flow:
     ask: A customer and a thief enter the same one-time code at the same instant. Walk me through the steps that accept a code.

@@ -11,7 +11,7 @@ prompt: |
   - Your servers can handle 2,000 concurrent requests, shared by the whole site
   - After ten seconds, customers press *Pay* again
   - No customer is charged twice, and no unpaid order ships
-essential: [3, 4, 6]
+essential: [3, 4, 6, 8]
 areas: { estimation: [1], api-and-data: [4, 5, 6], scaling: [3], failures: [2, 7, 8] }
 rubric:
   - Computes 120 payments in flight on a normal day, and 6,000 when the provider is slow.

@@ -75,6 +75,7 @@ conditions:
       area: scaling
       operations: [suggest]
       by: [cache, database]
+      alsoBy: [cdn]
       words: [trie, top 10, top k, top ten, precomput, prefix cache, prefix index, prefix table, fst, completion]
       unless: [like]
       doubts: [group by, order by]

@@ -181,6 +181,7 @@ conditions:
       operations: [send]
       by: [cache, pub/sub, database, queue]
       evident: [pub/sub]
+      alsoBy: [gateway]
       words: [session, presence, registry, connection, routing, router, pub sub, subscribe, who is, fan out]
 mistakes:
   - answer: Sort messages by the sender's timestamp.

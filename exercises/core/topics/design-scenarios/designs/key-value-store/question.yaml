@@ -87,6 +87,7 @@ conditions:
       topic: partitioning
       area: scaling
       operations: [get, put]
+      alsoBy: [gateway]
       words: [sharding, ring, range, tablet]
       unless: [hash mod*, modulo, mod n]
     - id: replicate

@@ -32,7 +32,7 @@ challenges:
         sized: true
     traffic:
       - { name: sign-in code, does: writes, rate: codes, reaches: [provider], words: [otp, urgent, high, transactional, code, critical], goals: { errors: 0.01, done: 10 } }
-      - { name: campaign, does: writes, rate: campaign, mayWait: true, reaches: [provider], words: [marketing, bulk, low], goals: { total: { of: emails, within: 10800 }, slack: 0.25 } }
+      - { name: campaign, does: writes, rate: campaign, mayWait: true, lostIfRefused: true, reaches: [provider], words: [marketing, bulk, low], goals: { total: { of: emails, within: 10800 }, slack: 0.25 } }
     because:
       servers: The quota is for your account, however many workers send.
       batch: The quota counts emails, not calls.

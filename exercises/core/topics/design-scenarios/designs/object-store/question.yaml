@@ -104,6 +104,7 @@ conditions:
       operations: [download, upload]
       by: [object store, database, server]
       evident: [object store]
+      neverBy: [mysql, mariadb, postgres*, aurora, rds, oracle, sql, relational, rdbms, vitess, cockroach*, spanner]
       words: [storage node, data node, chunk, block, blob, disk, storage server, fragment, volume, osd]
       unless: [blob column]
     - id: survive-fire

@@ -116,6 +116,7 @@ conditions:
       topic: overload
       operations: [call]
       by: [gateway, server, cache]
+      alsoBy: [cdn]
       words: [rate limit, limiter, token bucket, leaky bucket, sliding window, fixed window, throttl, gcra, "429"]
     - id: share-count
       does: keeps one count for each customer across all 50 servers

@@ -17,8 +17,9 @@ challenges:
         by: [server, outside service]
         words: [password, sign in, login, auth, identity]
         takes: { unit: hashes, servers: servers, rate: 40 }
+        callSeconds: 0.25
         sized: true
-      - { id: sessions, ask: "In that region, which box checks that a request is signed in?", by: [server, gateway], words: [verif*, validat*, session, jwt, auth] }
+      - { id: sessions, ask: "In that region, which box checks that a request is signed in?", by: [server, gateway, cdn], words: [verif*, validat*, session, jwt, auth] }
     traffic:
       - { name: signed-in request, does: reads, rate: 20000, reaches: [sessions], work: { sessions: 0.0004 }, goals: { errors: 0.01, p99: 1 } }
       - { name: sign-in attempt, does: writes, rate: attempts, mayWait: true, reaches: [passwords], goals: { rate: served, slack: 0.25, done: 5 } }

@@ -94,6 +94,7 @@ conditions:
       sameAs: sessions
       area: scaling
       operations: [request]
+      alsoBy: [gateway, cdn]
       words: [jwt, signed token, access token, verify + local, validate + local, public key, jwks, session + replica, session + global, session + cache]
       unless: [single region, every request + virginia]
       doubts: [central]
@@ -113,6 +114,7 @@ conditions:
       remedy: Keep tokens short-lived, or push a list of revocations to every region.
       topic: replication
       area: failures
+      alsoBy: [outside service]
       words: [revo, deny list, block list, blacklist, sign out, log out, invalidat, epoch, "60 s", "1 min", short lived]
       unless: [access token + 24 h]
       doubts: ["30 day", "7 day", long lived]
