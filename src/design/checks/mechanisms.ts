@@ -400,10 +400,13 @@ export function drawnUses(
   };
   const labelOf = ({ id }: Component): string => source?.chart.nodes.get(id)?.label ?? '';
   const own = [labelOf(box), ...(source?.chart.edges.filter(isCall).map(({ link }) => link.label) ?? [])];
+  // A delay that an arrow names is its sender's.
+  const leaving = source?.chart.edges.filter(({ from }) => from === box.id) ?? [];
+  const sent = [labelOf(box), ...leaving.map(({ link }) => link.label)];
   return MECHANISM_IDS.flatMap((mechanism) => {
     const { place } = MECHANISMS[mechanism];
     const others = place === 'target' || place === 'call' ? callers : mechanism === 'local-copy' ? attached : [];
-    const labels = [...own, ...others.map(labelOf)];
+    const labels = mechanism === 'jitter' ? sent : [...own, ...others.map(labelOf)];
     const onArrows = place === 'call' ? callers.flatMap((caller) => statedOn(caller, mechanism)) : [];
     if (onArrows.length > 0) {
       const byCaller = new Map(onArrows.filter(([, each]) => each < Infinity));

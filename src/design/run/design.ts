@@ -34,6 +34,8 @@ export interface Box {
   readonly isNearby?: boolean;
   /** The calls a second that one key takes, if a challenge states that. */
   readonly keyRate?: number;
+  /** The kinds of requests that its queue limit never rejects, as indexes into the design's requests. */
+  readonly neverSheds?: readonly number[];
 }
 
 /** Points the way that requests travel, so an arrow leads from a queue to its consumer. */

@@ -96,11 +96,18 @@ export class Testbed {
     const uses = this.binding
       .usesAt(box)
       .filter(({ mechanism }) => MECHANISMS[mechanism].place !== 'call' && mechanism !== 'priority');
+    // A bounded line with priority makes room for urgent work by rejecting the rest.
+    const choosesWhatToShed =
+      servesUrgentFirst(this.binding, box) && drawnShedding(this.binding, box).queueLimit !== undefined;
+    const neverSheds = this.binding.routes.flatMap(({ traffic }, index) =>
+      choosesWhatToShed && this.binding.isUrgent(traffic) ? index : [],
+    );
     return {
       id: box.id,
       label: box.name,
       kind,
       settings: { ...limits, ...this.sheddingOf(box, limits.servers!), ...settingsFor(uses), ...this.priorityOf(box) },
+      ...(neverSheds.length > 0 && { neverSheds }),
       ...(keyRate !== undefined && { keyRate: keyRate * this.binding.copiesIn(box) }),
     };
   }
@@ -298,7 +305,7 @@ export class Testbed {
   private addLimiter({ box }: Stop, { traffic, stops }: Route): readonly string[] {
     const { admits } = this.binding.effectAt(box, traffic);
     if (admits === undefined || stops.some(({ buffer }) => buffer === box)) return [];
-    const settings = traffic.retries ? this.pacedAt(admits) : { rateLimit: admits };
+    const settings = traffic.retries ? this.pacedAt(admits) : { rateLimit: Math.max(SETTINGS.rateLimit.least, admits) };
     return [this.addHidden(`${traffic.retries ? 'pacer' : 'limiter'} ${box.id}`, box, 'service', settings)];
   }
 

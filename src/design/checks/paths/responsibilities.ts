@@ -38,7 +38,8 @@ function assign(
   const boxes = [...model.components.values()];
   const usual = boxes.filter(
     (component) =>
-      canTake(responsibility, component) || (responsibility.regions !== undefined && component.role === 'server'),
+      (canTake(responsibility, component) && suits(responsibility, component)) ||
+      (responsibility.regions !== undefined && component.role === 'server'),
   );
   const question: DesignQuestion = {
     id: responsibility.id,
@@ -63,7 +64,7 @@ function assign(
   const isUnlisted = ({ role }: Component): boolean => by !== undefined && ![...by, ...alsoBy].includes(role);
   // A server can stand in for a cache, but where the drawing shows no trace of that, it's only a claim.
   const isUnusual = (box: Component): boolean =>
-    !usual.includes(box) || !suits(responsibility, box) || (evidence.says === 'unseen' && isUnlisted(box));
+    !usual.includes(box) || (evidence.says === 'unseen' && isUnlisted(box));
   const chosen = boxes.find(({ id }) => id === answer);
   // What a question says about the load of the usual box needn't be true of another kind.
   if (chosen && isUnusual(chosen)) return { ...settled(chosen, 'candidate'), isCertain: false, isUnusual: true };

@@ -149,7 +149,11 @@ export class Queue extends Station {
     const { context } = this;
     const { log } = context.store;
     const { request, hasIdempotencyKey, isLast } = job.call;
-    if (this.unacknowledged * this.site.scale >= this.settings.queueLimit && this.unacknowledged > 0)
+    if (
+      this.unacknowledged * this.site.scale >= this.settings.queueLimit &&
+      this.unacknowledged > 0 &&
+      this.mayShed(request)
+    )
       return this.refuse(job, 'queue full');
     if (this.writes(request)) context.note({ note: 'published', request });
     if (!this.settings.durable) return this.broadcast(job);

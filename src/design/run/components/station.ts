@@ -151,6 +151,10 @@ export abstract class Station extends Component {
     return this.settings.queueLimit;
   }
 
+  protected mayShed({ kind }: Request): boolean {
+    return !this.site.part.box.neverSheds?.includes(kind);
+  }
+
   /** What decides a request's server or partition. Requests are made at random, so their times pick a part of a split key. */
   protected partitionKeyOf({ key, at }: Request): number {
     return key === 0 ? at % this.settings.keySplit : key;
@@ -171,7 +175,8 @@ export abstract class Station extends Component {
     if (!this.isConnected(job)) this.refuse(job, 'not connected');
     else if (this.site.part.oversized[call.request.kind]) this.refuse(job, 'too large');
     else if (!this.limits.admit(job, weight)) this.refuse(job, 'rate limit');
-    else if (pool.isFull && pool.waiting.length * this.site.scale >= this.queueLimit) this.refuse(job, 'queue full');
+    else if (pool.isFull && pool.waiting.length * this.site.scale >= this.queueLimit && this.mayShed(call.request))
+      this.refuse(job, 'queue full');
     else if (this.settings.priority) pool.enter(job, (other) => call.request.kind < other.call.request.kind);
     else pool.enter(job);
   }

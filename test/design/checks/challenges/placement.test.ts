@@ -23,7 +23,7 @@ describe('strict priority', () => {
     ['q[[Kafka]]', undefined],
     ['c[[Code queue]] & q[[Bulk queue]]', ['w']],
   ])
-    it(`is offered at ${places ?? 'no box'} with ${queues}`, () =>
+    it(`is offered at ${String(places ?? 'no box')} with ${String(queues)}`, () =>
       assert.deepEqual(offered('priority', quota, through(queues)), places));
 
   it('is offered at a box with a line and at its caller, unless the challenge forbids it', () => {
@@ -64,6 +64,17 @@ describe('strict priority', () => {
     assertOutcome('held', challenge, drawing, using(['priority', 'w']));
   });
 
+  for (const [way, bounded] of [
+    ['q[[Priority queue]] --> w[Worker]', 'q'],
+    ['w[Worker, strict priority]', 'w'],
+  ])
+    it(`makes a full line at ${bounded} reject the work that may wait first`, () => {
+      const challenge = urgentAndBulk(target('gpus', ['server'], { rate: 30, servers: 1 }));
+      const drawing = `u[Users] --> ${way}\n%% ${bounded}: queue limit 30`;
+      assertOutcome('held', challenge, drawing);
+      assertOutcome('broke', challenge, drawing.replace('Priority q', 'Q').replace(', strict priority', ''));
+    });
+
   it('is named by a result that rests on it', () => {
     const approach = { ...using(['priority', 'q']), answers: { 'rate-limit q': '20' } };
     assert.match(play(quota, through('q[[RabbitMQ]]'), approach).fact, /^With .*strict priority at RabbitMQ/);
@@ -80,6 +91,9 @@ describe('jitter', () => {
   );
 
   it('is offered only at the sender', () => assert.deepEqual(offered('jitter', burst, PLAIN), ['u']));
+
+  it('is the sender’s if its arrow names it', () =>
+    assertOutcome('held', burst, PLAIN.replace('-->', '-- random delay of 7 s -->')));
 
   it('spreads nothing at a box that the burst has reached', () => {
     const { outcome, remarks } = play(burst, PLAIN, using(['jitter', 'api', '7']));
@@ -126,6 +140,12 @@ describe('a bulkhead', () => {
       /^Each call to PostgreSQL takes 250 ms, so a bulkhead of 5 let through only 20 req\/s/,
     );
     assert.match(play(challenge, PLAIN, using(['bulkhead', 'db', '15'])).fact, /throughput averaged 60 req\/s\.$/);
+  });
+
+  it('can be so small that it lets less than one call a second through', () => {
+    const slow = { ...target('row', ['database'], { rate: 100, servers: 1 }), callSeconds: 8 };
+    const challenge = challengeOf([slow], [traffic('try', 300, ['row'], { mayWait: true, goals: { rate: 40 } })]);
+    assert.match(play(challenge, PLAIN, using(['bulkhead', 'db', '4'])).fact, /let through only 0\.5 req\/s/);
   });
 
   it('in front of a service limits the threads that its slow calls hold', () => {

@@ -14,7 +14,6 @@ describe('a mechanism that made no difference', () => {
   it('is a breaker that never opened, behind a timeout that no call reached', () =>
     assert.deepEqual(remarksWith('30 s'), [
       'The circuit breaker on calls to Stripe made no difference, because it never opened. It counts failed calls, and none timed out.',
-      'The timeout of 30 s on calls to Stripe made no difference, because no call ran into it.',
     ]));
 
   it('isn’t a breaker that opened', () => assert.equal(remarksWith('1 s'), undefined));
@@ -26,6 +25,7 @@ describe('a mechanism that made no difference', () => {
   for (const [use, reason] of [
     [['rate-limit', 'api', '11'], 'fewer requests than that arrived'],
     [['bulkhead', 'db', '50'], 'it was never full'],
+    [['timeout', 'db', '5 s'], 'no call ran into it'],
     [['priority', 'db'], 'no backlog built up'],
     [['split', 'db', '5'], 'no key was hot'],
     [['non-blocking', 'api'], 'this test doesn’t limit its threads'],
@@ -33,7 +33,7 @@ describe('a mechanism that made no difference', () => {
     it(`can be ${use[0]}`, () =>
       assert.deepEqual(
         play(calm, PLAIN, using(use)).remarks.map((remark) => remark.split(', because ')[1]),
-        [`${reason}.`],
+        [`${String(reason)}.`],
       ));
 
   it('gets no remark if it’s only a routine part of a design that holds', () =>

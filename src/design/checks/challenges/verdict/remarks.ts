@@ -2,6 +2,8 @@
 import { capitalized } from '../../../../shared/util/text.ts';
 import { tellUse, type Use } from '../../mechanisms.ts';
 import type { Binding } from '../binding.ts';
+import { isSaturated } from '../causes.ts';
+import type { Gauge } from '../gauges.ts';
 import { demandAt, unlimitedRateAt } from '../demand.ts';
 import { tellShed } from '../picture/errors.ts';
 import type { Metrics, Run } from '../picture/metrics.ts';
@@ -21,9 +23,10 @@ export function listRemarks(run: Run, metrics: Metrics, hasHeld: boolean): reado
 }
 
 /** Most drawings have routine timeouts and limits, which aren't worth a remark while the design holds. */
-function isMeantAsFix({ input, struck }: Binding, { mechanism, box }: Use, hasHeld: boolean): boolean {
+function isMeantAsFix({ input, uses }: Binding, { mechanism, box }: Use, hasHeld: boolean): boolean {
   if (input.approach.mechanisms.some((added) => added.mechanism === mechanism && added.box === box.id)) return true;
-  return mechanism === 'timeout' ? !hasHeld && box === struck : !hasHeld || mechanism === 'breaker';
+  const startsFallback = uses.some((use) => use.box === box && use.mechanism === 'fallback');
+  return mechanism === 'breaker' || (!hasHeld && (mechanism !== 'timeout' || startsFallback));
 }
 
 /** Completes "…, because". It's false unless the run or the stated numbers show that the mechanism never acted. */
@@ -51,7 +54,7 @@ function explainIdleness(run: Run, metrics: Metrics, use: Use): string | false {
     case 'rate-limit':
       return isNeverReached(binding, use) && 'fewer requests than that arrived';
     case 'priority':
-      return [...metrics.boxes.values()].flat().every(({ backlog }) => backlog === 0) && 'no backlog built up';
+      return [...metrics.boxes.values()].flat().every(isCalm) && 'no backlog built up';
     case 'split':
       return demandAt(binding, box).hotLoad === 0 && 'no key was hot';
     case 'non-blocking':
@@ -59,6 +62,11 @@ function explainIdleness(run: Run, metrics: Metrics, use: Use): string | false {
     default:
       return false;
   }
+}
+
+/** A short line is too small for a gauge to show, but a box that has one is saturated or rejects work. */
+function isCalm(gauge: Gauge): boolean {
+  return gauge.backlog === 0 && gauge.rejected === 0 && !isSaturated(gauge);
 }
 
 /** Retries, a spike and the backlog of an outage can bring more than the stated rates. */
