@@ -23,6 +23,7 @@ const WINDOWS = ['shared window', 'window two-folders', 'window no-folder'];
 const LONG_RUNS = [
   'course/grader/{account/mutants,exercises,wrong-results}',
   'course/pack/symptoms',
+  'design/checks/challenges/single-changes',
   'design/flow/engine/reduction',
   'engine/check/{effort,consistency/budget,consistency/definitions,linearizability/exhaustive,transactions/exhaustive}',
   'engine/protocols/{multi-paxos/multi-paxos,paxos/paxos,raft/planted-bugs}',

@@ -18,7 +18,7 @@ const ALL_CONTENT = [
   'course/plan/core-plan',
   'course/practice/{cards,learners,question-bank}',
   'course/progress/built-in-path',
-  'design/checks/paths/drawings',
+  'design/checks/{challenges/single-changes,paths/drawings}',
   'design/drawing/reading/examples',
   'design/flow/{headlines,play/schedule,questions}',
   'engine/protocols/{checkpoints,golden-runs}',
