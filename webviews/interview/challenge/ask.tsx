@@ -93,6 +93,12 @@ export function NextMove({ view, trial, move, isOther, isBusy, isUnwritten }: Ne
         <Button onClick={making({ kind: 'next' })}>Move on</Button>
       </Ask>
     );
+  if (setup.unmodeled?.isUnfit)
+    return (
+      <Ask text={`${setup.unmodeled.reason} Name another box, or this challenge stays unsolved.`}>
+        {link('Move on', { kind: 'next' })}
+      </Ask>
+    );
   if (isOther || setup.unmodeled || setup.questions.some(({ answer }) => answer?.value === SOMETHING_ELSE))
     return (
       <Ask text={tellUnrunnable(trial)}>

@@ -167,10 +167,23 @@ export function recordOfTrial(
   };
 }
 
-/** The record of a trial that the candidate has left for an approach that we can't run. A failure stands. */
+/** The record of a trial that the candidate has left for an approach that we can't run. A failure stands, and a box that can't have its role is one. */
 export function recordOfUnrunnable(trial: Trial, state: TrialState, unmodeled?: Unmodeled): ChallengeRecord {
   const record = recordOfTrial(trial, state);
   const broken = state.attempts.findLast(isBroken)?.result;
+  if (unmodeled?.isUnfit && !broken) {
+    const failure = { kind: 'outage', harm: unmodeled.reason, cause: '' } as const;
+    const { harm } = failure;
+    return {
+      ...record,
+      standing: 'unsolved',
+      fact: harm,
+      mistake: harm,
+      fix: trial.fix ?? trial.hint,
+      failure,
+      isGap: true,
+    };
+  }
   const fact = unmodeled ? tellUnmodeled(unmodeled) : "You proposed an approach that we can't run.";
   return broken === undefined
     ? { ...record, standing: 'not checked', fact }

@@ -116,6 +116,9 @@ export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, des
   const open = openTrial(agenda, round);
   if (!open) return moveInDive(agenda, round, move);
   const { trial, state } = open;
+  const isLeaving = (move.kind === 'next' || move.kind === 'discuss') && !hasHeld(state);
+  const { unmodeled } = isLeaving ? trial.setUp({ ...state, text: design }) : {};
+  if (unmodeled?.isUnfit) return close(round, recordOfUnrunnable(trial, state, unmodeled));
   if (move.kind === 'next') {
     const skipped = state.attempts.length === 0 && { isSkipped: true };
     return close(round, { ...recordOfTrial(trial, state), ...discountDemonstration(trial, state), ...skipped });

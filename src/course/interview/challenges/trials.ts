@@ -96,7 +96,7 @@ function detailsOf(result: Result): Partial<PlayedTrial> {
   switch (result.kind) {
     case 'load':
     case 'incident': {
-      const { notes, costs, sizing, playback, failure, measured, reasons } = result;
+      const { remarks, notes, costs, sizing, playback, failure, measured, reasons } = result;
       const outcome = sizing?.verdict === 'oversized' && { outcome: sizing.verdict };
       const gap = result.outcome === 'broke' && !playback && { isGap: true };
       return {
@@ -107,6 +107,7 @@ function detailsOf(result: Result): Partial<PlayedTrial> {
         ...(failure && { failure }),
         ...(measured && { measured }),
         ...(reasons && { reasons }),
+        ...(remarks && { remarks }),
         ...(sizing && { sizing }),
         ...(playback && { playback }),
       };

@@ -13,8 +13,9 @@ import type { Binding } from './binding.ts';
 import type { GoalKind, Traffic } from './challenge.ts';
 import { arrivalsOf } from './demand.ts';
 import { describeGoal, tellDeadline, tellSuccess } from './goal-words.ts';
+import { findLoss } from './loss.ts';
 import type { Numbers } from './numbers.ts';
-import type { Route } from './routes.ts';
+import { counterId, type Route } from './routes.ts';
 import { levelOf } from './sampling.ts';
 import { spanOf, steadyFrom } from './timeline.ts';
 
@@ -59,11 +60,6 @@ export function tellBeside(value: number, bound: number, tell: (value: number) =
   return isRounded ? `just ${value < bound ? 'under' : 'over'} ${tell(bound)}` : tell(value);
 }
 
-/** The id of the box that counts an operation's finished writes. A queue accepts more than gets done. */
-export function counterId({ name }: Traffic): string {
-  return `counter ${name}`;
-}
-
 /** A throughput goal. Only a challenge has a load that is fixed, so only there can a goal ask for a rate. */
 interface Throughput {
   readonly kind: 'throughput';
@@ -79,6 +75,8 @@ interface Judgment {
   readonly isMet: boolean;
   /** Whether a deadline is only missed after the run. */
   readonly isGrowing?: boolean;
+  /** The share of a job that is refused and lost, if that misses its total. */
+  readonly lost?: number;
 }
 
 const NAMES = { errors: 'error rate', latency: 'p99 latency', throughput: 'throughput', done: 'longest wait' };
@@ -118,7 +116,8 @@ function tellGoal(goal: Level): string {
 }
 
 /** What was measured, for the playback. A time that meets its goal isn't told. */
-function tellReading(goal: Level, { value, isMet, isGrowing }: Judgment): string {
+function tellReading(goal: Level, { value, isMet, isGrowing, lost }: Judgment): string {
+  if (lost !== undefined) return `${percent(lost)} lost`;
   if (goal.kind === 'throughput') return `${tellBeside(value, goal.atLeast, requestRate)} completed`;
   if (goal.kind === 'errors') return `${tellBeside(value, goal.below, percent)} errors`;
   if (value === Infinity) return 'no answers';
@@ -129,7 +128,8 @@ function tellReading(goal: Level, { value, isMet, isGrowing }: Judgment): string
 }
 
 /** What was measured, for the table. Work that misses its deadline may still be pending when the run ends. */
-function tellCell(goal: Level, { value, isMet, isGrowing }: Judgment): string {
+function tellCell(goal: Level, { value, isMet, isGrowing, lost }: Judgment): string {
+  if (lost !== undefined) return `${percent(lost)} lost`;
   if (goal.kind === 'errors') return tellBeside(1 - value, 1 - goal.below, (share) => tellSuccess(1 - share));
   if (goal.kind === 'throughput') {
     if (!goal.total) return tellBeside(value, goal.atLeast, (rate) => `${about(rate, 3)}/s`);
@@ -146,9 +146,9 @@ function kindOfGoal(goal: Level): GoalKind {
   return goal.kind === 'latency' ? 'p99' : goal.kind;
 }
 
-function toFigure({ kind }: Level, { name }: Traffic, { value }: Judgment): Figure {
+function toFigure({ kind }: Level, { name }: Traffic, { value, lost }: Judgment): Figure {
   const tell = { errors: percent, latency: duration, throughput: requestRate, done: duration }[kind];
-  return { name: `the ${NAMES[kind]} of “${name}”`, value: tell(value) };
+  return { name: `the ${NAMES[kind]} of “${name}”`, value: lost === undefined ? tell(value) : `${percent(lost)} lost` };
 }
 
 /** An operation's goals in words. Empty for one that only adds load. */
@@ -231,6 +231,8 @@ function judgeLevel(goal: Level, binding: Binding, route: Route, trial: Trial, s
   const value = Math.min(limit, answered, counter ? trial.mean(counter, 'arrivals', span) : Infinity);
   const least = goal.atLeast / (1 + (goal.slack ?? 0));
   const isMet = value >= least;
+  const loss = goal.total && findLoss(binding, route, trial, span);
+  if (loss) return { value, isMet: false, lost: loss.share };
   // If all that was let in got done, the sample differs from the stated rate only by chance.
   const expected = [Math.min(limit, binding.numbers.of(traffic.rate))];
   const level = levelOf(value, span[1] - span[0], { weight: trial.scale, expected });
