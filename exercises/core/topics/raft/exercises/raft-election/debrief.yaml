@@ -34,5 +34,13 @@ questions:
       writes, because the old one can't reach a majority, but its clients wait in vain, and a read from its memory could
       be stale. I'd let a leader step down when it hasn't heard from a majority for an election timeout, and confirm its
       leadership before each read.
+  - question: >-
+      Does your server restart its election timeout when it grants a vote? What happens if it doesn't?
+    answer: >-
+      It should, as Figure 2 of the paper says. Otherwise, a voter whose timeout has nearly expired starts an election
+      of its own before the winner's first heartbeat arrives, and its later term deposes the leader that it has just
+      voted for. There is still at most one leader per term, but the cluster takes longer to get a stable one. I
+      wouldn't restart the timeout for a request that I refuse, because a candidate with an old log could then keep
+      delaying the servers that can win.
 followUps:
   - cluster-size

@@ -69,9 +69,10 @@
   changes: |
     constructor: this.#votedFor = context.store.get<NodeId | null>('votedFor') ?? null; → nothing
 
-- because: The timeout restarts a little later, as long as the disk takes.
+- because: A vote that doesn't restart the timer leads to another election at worst. The leader's heartbeats come soon.
   changes: |
     #answer: this.#waitForLeader(); await this.#save(); → await this.#save(); this.#waitForLeader();
+    #answer: this.#waitForLeader(); → nothing
 
 - because: The candidate waits for votes a little longer, as long as the disk takes.
   changes: |

@@ -49,23 +49,6 @@ export function lateRequest(): readonly Fault[] {
   ];
 }
 
-/** Server 2 refuses server 0, whose log is shorter, and much later votes for server 1 in the same term. No heartbeat follows. */
-export function lateVote(): readonly Fault[] {
-  return [
-    ...[1, 2].map((node): Fault => ({ at: 0.1, kind: 'command', node, command: 'append' })),
-    ...[0, 1].flatMap((node): Fault[] => [
-      { at: 5, kind: 'pause', node },
-      { at: AWAKE, kind: 'resume', node },
-    ]),
-    ...restart(2, 5, AWAKE),
-    { at: 1, kind: 'cut', from: 0, to: 1 },
-    { at: 1, kind: 'cut', from: 1, to: 0 },
-    { at: 1, kind: 'cut', from: 2, to: 1 },
-    { at: AWAKE + 50, kind: 'cut', from: 0, to: 2 },
-    link(1, 2, 130),
-  ];
-}
-
 /**
  * Server 2 votes for server 0 in term 1, gets an entry, and crashes while it saves its vote for server 1 in term 2. Then
  * server 0 asks again, in term 2 and with an empty log. The disk may hold the new term beside the old vote.
