@@ -139,6 +139,7 @@ async function load(files: PackFiles, origin: PackOrigin, environment: LoadEnvir
       packId,
       title,
       version,
+      engine: file.value.engine,
       description,
       authors,
       license,

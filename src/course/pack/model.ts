@@ -24,7 +24,7 @@ export type Difficulty = TopicFile['difficulty'];
 export type ItemState = 'new' | 'in-progress' | 'done';
 
 /** A pack on disk, and its origin. */
-export interface Pack extends Written<PackFile, 'engine' | 'edition' | 'modules' | 'handsOn'> {
+export interface Pack extends Written<PackFile, 'edition' | 'modules' | 'handsOn'> {
   readonly packId: string;
   /** The location of its files: an absolute path or URI, in the form that its `PackFiles` understands. */
   readonly root: string;

@@ -31,6 +31,17 @@ describe('the design drills of a pack', () => {
     assert.match(drill.fixes[0].design.text, /API x20\]\n {2}api --> db/);
   });
 
+  it("take their lesson from the challenge's practice, but only in a pack for a format before 0.1.19", async () => {
+    const lessonIn = async (engine, drills) => {
+      const files = filesWith(drills, [{ ...LOAD, proofs, practice: { topic: 'clocks', question: 'which' } }]);
+      const pack = packOf(await load({ ...files, 'pack.json': files['pack.json'].replace('^0.1.0', engine) }));
+      return designDrillsOf([pack])[0].lesson;
+    };
+    for (const drills of [undefined, [{ ...DRILL, lesson: undefined }]])
+      assert.deepEqual([await lessonIn('^0.1.18', drills), await lessonIn('^0.1.19', drills)], ['clocks', undefined]);
+    assert.equal(await lessonIn('^0.1.18', [{ ...DRILL, lesson: 'order' }]), 'order');
+  });
+
   const { kind, numbers, boxes, traffic } = LOAD;
   const own = { ...DRILL, challenge: undefined, title: 'Own', situation: 'Busy.', cost: 'Money.' };
 
