@@ -43,7 +43,12 @@ export async function writeSite(args: readonly string[], context: CommandContext
   const files = nodeFiles(folder ?? context.builtInPack);
   const site = await buildSite(pack, (file) => compilePreset(files, file, folder), context.built);
   updateGeneratedFolder(values.out, site);
-  context.print(`The site with ${counted(pack.simulators!.length, 'simulator')} is in ${values.out}.`);
+  const count = pack.simulators?.length ?? 0;
+  if (count === 0)
+    context.complain(
+      `“${pack.title}” has no simulators, so its site is empty. List them in its simulators.yaml, or start from the example that "dsim new-pack --play" creates.`,
+    );
+  context.print(`The site with ${counted(count, 'simulator')} is in ${values.out}.`);
   context.print(
     `Open ${pathToFileURL(path.resolve(values.out, 'index.html')).href}, or copy the folder to any static host.`,
   );
@@ -60,8 +65,6 @@ async function loadSimulators(folder: string | undefined, context: CommandContex
     .filter(({ file }) => result.kind === 'faulty' || file.startsWith('simulators'))
     .map(({ file, line, message, remedy }) => `${path.join(folder ?? '', file)}:${line}: ${message} ${remedy}`);
   if (result.kind === 'faulty' || problems.length > 0) throw new UsageError(problems.join('\n'));
-  if (!result.pack.simulators?.length)
-    throw new UsageError(`“${result.pack.title}” has no simulators. List them in its simulators.yaml.`);
   return result.pack;
 }
 
