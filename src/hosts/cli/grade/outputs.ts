@@ -77,7 +77,9 @@ export function formatTable({ exercise, grades, similarities }: Grades): string 
 /** The first failure in full, which the table cuts off. Only a case that its learner may see at once is told. */
 export function describeFirstFailure({ exercise, grades: [grade] }: Grades): string | undefined {
   const visible = exercise.cases.filter((each) => isShown(each, 'visible')).map(({ id }) => id);
-  const failure = grade?.cases.find(({ id, state }) => state === 'failed' && visible.includes(id));
+  const failure = grade?.cases.find(
+    ({ id, state }) => (state === 'failed' || state === 'errored') && visible.includes(id),
+  );
   if (!failure) return undefined;
   const testCase = exercise.cases.find(({ id }) => id === failure.id)!;
   const lines = failureText(failure, testCase, grade?.wording).split('\n');

@@ -60,6 +60,14 @@ Failures by test case:
     );
   });
 
+  it('have the first failure in full if its case has ended with an error', () => {
+    const cases = [{ id: 'counts', state: 'errored', message: 'It differs. The usual reasons: maps.' }];
+    assert.equal(
+      describeFirstFailure({ ...grades, grades: [{ ...HOSTILE, cases }] }),
+      'First failure (counts):\n  It differs. The usual reasons: maps.',
+    );
+  });
+
   it("have the first failure's hint below its message, in the learner's language", () => {
     const cases = [{ id: 'counts', state: 'failed', message: 'It lost 2.', hint: 'Is it null?' }];
     const grade = { ...HOSTILE, cases, wording: (text) => text.replace('null', 'None') };
