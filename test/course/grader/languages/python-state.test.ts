@@ -47,35 +47,77 @@ const LOADED_AGAIN = {
   "a class's counter": `${LOGGER}import itertools\nclass A:\n    ids = itertools.count()`,
   'a frozen dataclass with a list': `${FROZEN}STEP = Step([])`,
   'a closure that counts': `def make():\n    n = 0\n    def f():\n        nonlocal n\n        n += 1\n    return f\nf = make()`,
-  'a logger and a random id': `${LOGGER}import uuid\nID = uuid.uuid4().hex`,
-  'a logger and the time': `${LOGGER}import time\nSTART = time.time()`,
-  'a logger and a greeting': `${LOGGER}print("hello")`,
+  'a random id': 'import uuid\nID = uuid.uuid4().hex',
+  'the time': 'import time\nSTART = time.time()',
+  'a greeting': 'print("hello", end="")',
+  'a callback that it schedules': 'import asyncio\nasyncio.get_running_loop().call_soon(int)',
+  'a function that imports another of them': 'def f():\n    from . import ids',
 };
 
 /** Notes each load in a place that outlasts modules. */
 const COUNTING =
-  '\n__import__("sys").argv.append("loaded")\ndef loads(): return __import__("sys").argv.count("loaded")\n';
+  '\n__import__("sys").argv.append("loaded")\ndef loads(_): return __import__("sys").argv.count("loaded")\n';
 
 describe("a Python solution's modules", () => {
   before(needs(python));
   let interpreter: string;
   before(async () => (interpreter = (await findInstallation(python)).programs!['python3']));
 
-  function countLoadsInTwoLives(text: string): number {
+  /** Calls a function once for each entry of `lives`, and returns the values. At most `alive` lives overlap. */
+  function callIn(lives: number[], files: Record<string, string>, name: string, alive = Infinity) {
     const disk = new Disk();
-    disk.write({ 'solution.py': text + COUNTING });
-    const call = { do: 'call', now: 0, id: 1, name: 'loads', values: [], begin: { seed: 1, store: {} } };
-    const input = [1, 2].map((life) => `${JSON.stringify({ ...call, life })}\n`).join('');
+    disk.write(files);
+    const events = lives.map((life, index) => ({
+      ...{ do: 'call', life, now: 0, id: index, name, values: [{ term: 1 }] },
+      ...(lives.indexOf(life) === index && {
+        begin: { seed: life, store: {} },
+        ended: life > alive ? [life - alive] : [],
+      }),
+    }));
+    const input = events.map((event) => `${JSON.stringify(event)}\n`).join('');
     const driver = inProject('src/course/grader/languages/python/dsim_driver/start.py');
     const options = { input, env: { ...process.env, ...python.env }, encoding: 'utf8' } as const;
     const output = execFileSync(interpreter, ['-S', driver, disk.folder, 'solution.py'], options);
     disk.remove();
-    return JSON.parse(output.trim().split('\n')[1]).value;
+    return output
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line).value);
   }
+
+  const countLoadsInTwoLives = (text: string): number => callIn([1, 2], { 'solution.py': text + COUNTING }, 'loads')[1];
 
   for (const [what, text] of Object.entries(SHARED))
     it(`are shared with ${what}`, () => assert.equal(countLoadsInTwoLives(text), 1));
 
   for (const [what, text] of Object.entries(LOADED_AGAIN))
     it(`are loaded in each life with ${what}`, () => assert.equal(countLoadsInTwoLives(text), 2));
+
+  it('belong to one node, even if a function imports them', () => {
+    const files = {
+      'solution.py': 'def count(_):\n    import ids\n    return next(ids.numbers)',
+      'ids.py': 'numbers = iter(range(9))',
+    };
+    assert.deepEqual(callIn([1, 2, 1, 2, 3], files, 'count'), [0, 0, 1, 1, 0]);
+  });
+
+  const ENTRY = `import sys, typing
+from dataclasses import dataclass
+@dataclass(frozen=True)
+class Entry:
+    term: int = 0
+`;
+
+  it('have their own classes in annotations', () => {
+    const text = `${ENTRY}def fits(entry: typing.Optional["Entry"] = Entry()): return type(entry) is Entry`;
+    assert.deepEqual(callIn([1, 2, 3], { 'solution.py': text }, 'fits'), [true, true, true]);
+  });
+
+  it('are freed, so that memory levels off over thousands of lives', () => {
+    const text = `${ENTRY}def measure(entry: Entry = Entry()) -> int: return sys.getallocatedblocks()`;
+    const lives = Array.from({ length: 3_000 }, (_, index) => index + 1);
+    const blocks = callIn(lives, { 'solution.py': text }, 'measure', 1);
+    const [early, late] = [Math.max(...blocks.slice(0, 500)), Math.max(...blocks.slice(-500))];
+    assert.ok(late < 1.05 * early, `The memory grew from ${early} blocks to ${late}.`);
+  });
 });

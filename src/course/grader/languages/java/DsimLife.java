@@ -52,6 +52,7 @@ final class DsimLife implements Dsim.Driver {
 
   /** The life whose code is running. */
   static DsimLife running() {
+    if (Dsim.driver instanceof DsimTrial trial) throw trial.fail();
     return (DsimLife) Dsim.driver;
   }
 
@@ -90,7 +91,7 @@ final class DsimLife implements Dsim.Driver {
   /** The solution, which is loaded when it is first needed. */
   DsimModules modules() {
     if (modules == null) {
-      modules = DsimOutput.load();
+      modules = DsimModules.load();
       DsimModules.warn(this);
     }
     return modules;

@@ -27,7 +27,10 @@ final class DsimModules extends ClassLoader {
   /** The full names behind the tests' simple ones: top-level classes, those inside of the main class, and errors. */
   private static final Map<String, String> fullNames = new TreeMap<>();
 
+  /** The classes that all lives use; null if each needs its own. */
   private static DsimModules shared;
+
+  private static boolean hasHadTrial;
 
   /** What {@link DsimLint} has found; empty for nothing. */
   private static List<String> finding = List.of();
@@ -73,10 +76,12 @@ final class DsimModules extends ClassLoader {
   }
 
   static DsimModules load() {
-    if (shared != null) return shared;
-    DsimModules modules = new DsimModules();
-    if (modules.isStateless()) shared = modules;
-    return modules;
+    if (!hasHadTrial) {
+      hasHadTrial = true;
+      DsimModules modules = new DsimModules();
+      if (DsimTrial.passes(modules::isStateless)) shared = modules;
+    }
+    return shared == null ? new DsimModules() : shared;
   }
 
   @Override
@@ -128,16 +133,20 @@ final class DsimModules extends ClassLoader {
     return new Dsim.RemoteError(message);
   }
 
-  private boolean isStateless() {
+  private boolean isStateless() throws ClassNotFoundException {
     DsimConstants constants = new DsimConstants();
     for (String name : codes.keySet())
       for (Field field : type(name).getDeclaredFields())
         if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && !constants.isConstant(field, null)) return false;
+    // Java initializes a class when it's first used, which would be after the trial.
+    for (String name : codes.keySet()) Class.forName(name, true, this);
     return true;
   }
 
   /** Describes an error in the form that the tests receive. */
   static Map<String, Object> describe(Throwable error) {
+    // This error only says that a static initializer has failed, whereas its cause says why and where.
+    if (error instanceof ExceptionInInitializerError && error.getCause() != null) return describe(error.getCause());
     if (error instanceof OutOfMemoryError) {
       DsimOutput.ERRORS.println(error);
       Runtime.getRuntime().halt(1);

@@ -4,7 +4,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Turns what the solution writes to its standard output and standard error into the effects of the running event. */
@@ -25,11 +24,6 @@ final class DsimOutput extends OutputStream {
   private static RandomAccessFile unsent;
   private static int unsentSize;
 
-  /** The latest classes, and what their static initializers have printed. */
-  private static DsimModules loaded;
-  private static List<Object[]> printedByLoad;
-  private static boolean isLoading;
-
   static void capture() {
     System.setOut(new PrintStream(new DsimOutput(), true, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(new DsimOutput(), true, StandardCharsets.UTF_8));
@@ -40,25 +34,6 @@ final class DsimOutput extends OutputStream {
     } catch (IOException error) {
       // Only the output before a crash is lost.
     }
-  }
-
-  /** Loads the solution. A life that shares its classes with earlier ones prints what loading them has printed. */
-  static DsimModules load() {
-    List<Object[]> earlier = printedByLoad;
-    printedByLoad = new ArrayList<>();
-    isLoading = true;
-    DsimModules modules;
-    try {
-      modules = DsimModules.load();
-      endLine();
-    } finally {
-      isLoading = false;
-    }
-    if (modules == loaded) {
-      printedByLoad = earlier;
-      for (Object[] effect : earlier) DsimLife.running().did(effect);
-    }
-    return loaded = modules;
   }
 
   /** Shows text without a line end, which would otherwise turn up in a later call. */
@@ -83,6 +58,11 @@ final class DsimOutput extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int start, int length) {
+    if (Dsim.driver instanceof DsimTrial trial) {
+      // Throwing the error would leave the text in the stream's buffer.
+      trial.fail();
+      return;
+    }
     // A life that ends may still print in a `finally`.
     if (DsimLife.running().isOver) return;
     if (hasLoggers) DsimLogs.removeRepeatedHandlers();
@@ -95,10 +75,8 @@ final class DsimOutput extends OutputStream {
   }
 
   private static void noteLine() {
-    Object[] effect = {"print", line.toString(StandardCharsets.UTF_8), places};
+    DsimLife.running().did("print", line.toString(StandardCharsets.UTF_8), places);
     line.reset();
-    if (isLoading) printedByLoad.add(effect);
-    DsimLife.running().did(effect);
   }
 
   private static void keepUnsent(byte[] bytes, int start, int length) {

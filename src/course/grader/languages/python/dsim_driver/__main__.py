@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import functools
 import gc
 import inspect
 import itertools
@@ -16,7 +15,7 @@ from typing import Any, Callable
 
 import dsim
 
-from . import awaits, logs, scheduler, threads, virtual, wire
+from . import awaits, caches, logs, scheduler, threads, virtual, wire
 from .fitting import Fit, fitter, revive_lost
 from .life import Context, Life, Store
 from .loop import Task
@@ -77,7 +76,7 @@ def invoke(target: Callable[..., Any], values: list[Any]) -> Any:
     return target(*[fit(value) for fit, value in zip(fits, values)])
 
 
-@functools.cache
+@caches.cache
 def _parameters(function: Any) -> list[Fit] | None:
     """Converters for the parameters; None for functions that take any number of values."""
     try:
@@ -103,7 +102,7 @@ def call(event: dict[str, Any]) -> dict[str, Any]:
     return outcome(invoke(target, event["values"]), event, _returns_nothing(getattr(target, "__func__", target)))
 
 
-@functools.cache
+@caches.cache
 def _returns_nothing(function: Any) -> bool:
     """Whether a function is declared to return None, and nothing else."""
     return getattr(function, "__annotations__", {}).get("return", function) in (None, "None")
@@ -199,8 +198,8 @@ def answer(line: str) -> str:
         logs.forget_warnings()
     life = lives[event["life"]]
     if life is not present:
+        life.restore_modules(present)
         present = life
-        life.restore_modules()
         asyncio._set_running_loop(life.loop)
     life.now = event["now"]
     wire.is_tracing = "trace" in event

@@ -16,7 +16,7 @@ import types
 import typing
 from typing import Any, Callable
 
-from . import wire
+from . import caches, wire
 from .shapes import camel, field_names, has_fields, hints_of, is_own, is_plain_class, kind_of, literals_of, snake
 from .values import WRITTEN_AS_TEXT, Lost, hashable
 
@@ -36,7 +36,7 @@ def fitter(hint: Any) -> Fit:
         return _guarded(hint)
 
 
-@functools.cache
+@caches.cache
 def _known_fitter(hint: Any) -> Fit:
     return _guarded(hint)
 
@@ -351,12 +351,12 @@ def _suits(cls: type, value: dict[str, Any]) -> bool:
     return value.keys() <= keys and all(value.get(name) in allowed for name, allowed in literals_of(cls).items())
 
 
-@functools.cache
+@caches.cache
 def _keys_of(cls: type) -> set[str]:
     return set(map(camel, _names_of(cls)))
 
 
-@functools.cache
+@caches.cache
 def _respelled_keys(cls: type) -> dict[str, str]:
     return {name: camel(name) for name in _names_of(cls) if camel(name) != name}
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import functools
 import random
-import sys
 import types
 from json.encoder import encode_basestring_ascii as quote
 from typing import Any, Callable
@@ -29,7 +28,7 @@ class Life:
         self.seed = seed
         self.node = node
         self.nodes = nodes
-        self.loop = Loop(lambda: self.now / 1000, self._failed)
+        self.loop = Loop(self._read_seconds, self._failed)
         self.objects: dict[int, Any] = {}
         self.promises: dict[int, asyncio.Future[Any]] = {}
         self.cells = store
@@ -46,15 +45,15 @@ class Life:
     def module(self) -> types.ModuleType:
         """The solution, which is loaded when it is first needed."""
         if self._module is None:
-            self._module = wire.exports = self._program.load()
-            self._modules = {name: sys.modules[name] for name in self._program.specs if name in sys.modules}
+            self._module = wire.exports = self._program.load(self.loop)
+            self._modules = self._program.list_modules()
         return self._module
 
-    def restore_modules(self) -> None:
-        """Annotations find their classes through `sys.modules`, where another life may have put its own since."""
-        if self._module is not None and self._module is not wire.exports:
-            wire.exports = self._module
-            sys.modules.update(self._modules)
+    def restore_modules(self, previous: Life | None) -> None:
+        """Annotations and imports in functions look into `sys.modules`, where the previous life has put its own."""
+        wire.exports = self._module or wire.exports
+        if previous and not self._program.shared:
+            previous._modules = self._program.replace_modules(self._modules)
 
     def promise(self, number: int) -> asyncio.Future[Any]:
         """A promise that the tests settle under this number."""
@@ -65,6 +64,10 @@ class Life:
 
     def next_promise_number(self) -> int:
         return 1 + len(self.promises)  # The tests number theirs downwards.
+
+    def _read_seconds(self) -> float:
+        self._program.has_read_life = True
+        return self.now / 1000
 
     def _failed(self, error: BaseException) -> None:
         if self.is_over:  # Python reports a failed task when it deletes it, which may be in a later life.

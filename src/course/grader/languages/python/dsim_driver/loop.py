@@ -77,6 +77,9 @@ class Loop(asyncio.AbstractEventLoop):
             if task := reference():
                 asyncio._unregister_task(task)
 
+    def count_ready(self) -> int:
+        return len(self._ready)
+
     def run(self) -> None:
         while self._ready:
             handle = self._ready.popleft()

@@ -14,8 +14,9 @@ from importlib.machinery import ModuleSpec
 
 import dsim
 
-from . import wire
+from . import caches, wire
 from .imports import Imports
+from .loop import Loop
 from .state import Uses, is_stateless
 
 
@@ -28,6 +29,12 @@ def _compile(source: str) -> types.CodeType:
 dataclasses.exec = lambda source, *scopes: exec(_compile(source), *scopes)
 
 
+def _observe_life(loop: Loop) -> object:
+    """A value that changes when code draws a random number, prints, sets a timer or starts a task."""
+    wire.output.end_line()
+    return random.getstate(), wire.count_effects(), loop.count_ready()
+
+
 class Program:
     def __init__(self, folder: str, entry: str):
         self.folder = os.path.abspath(folder)
@@ -35,32 +42,37 @@ class Program:
         self.codes: dict[str, types.CodeType] = {}
         self.specs: dict[str, ModuleSpec] = {}
         self.shared: types.ModuleType | None = None
-        self.printed: list[str] = []
-        """What the shared module has printed while it was loaded, which every life shows."""
         self.uses = Uses()
         self.may_share = True
         self.has_read_life = False
         """Whether code has read the time or the seed of its life."""
         sys.meta_path.insert(0, self)
 
-    def load(self) -> types.ModuleType:
+    def load(self, loop: Loop) -> types.ModuleType:
+        """Code whose loading reads or affects its life is never shared, because another life would get another result."""
         if self.shared:
-            for effect in self.printed:
-                wire.did_json(effect)
             return self.shared
-        for name in self.specs:
-            sys.modules.pop(name, None)
+        self.replace_modules({})
         if not self.may_share:
+            caches.prepare_reload()
             return importlib.import_module(self.imports.entry)
         self.has_read_life = False
-        before = (random.getstate(), wire.count_effects())
+        before = _observe_life(loop)
         module = importlib.import_module(self.imports.entry)
-        self.printed = wire.list_prints(before[1])
-        depends_on_life = self.has_read_life or before != (random.getstate(), wire.count_effects())
+        depends_on_life = self.has_read_life or before != _observe_life(loop)
         modules = [sys.modules.get(name) for name in self.codes]
-        self.may_share = None not in modules and is_stateless(modules, self.uses, only_simple=depends_on_life)
+        self.may_share = not depends_on_life and None not in modules and is_stateless(modules, self.uses)
         self.shared = module if self.may_share else None
         return module
+
+    def list_modules(self) -> dict[str, types.ModuleType]:
+        return {name: sys.modules[name] for name in self.specs if name in sys.modules}
+
+    def replace_modules(self, modules: dict[str, types.ModuleType]) -> dict[str, types.ModuleType]:
+        """Puts a life's modules into `sys.modules`, and returns those that were there."""
+        replaced = {name: sys.modules.pop(name) for name in self.specs if name in sys.modules}
+        sys.modules.update(modules)
+        return replaced
 
     # Python's import system calls these.
 

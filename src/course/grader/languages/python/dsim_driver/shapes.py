@@ -13,6 +13,8 @@ import sys
 import typing
 from typing import Any
 
+from . import caches
+
 _PROVIDED = sys.stdlib_module_names | {"dsim", "dsim_driver.scheduler"}  # The scheduler has the twin of a lock.
 _NOT_PLAIN = (BaseException, enum.Enum, int, float, collections.abc.Iterable, collections.abc.Callable)
 
@@ -28,7 +30,7 @@ def snake(name: str) -> str:
     return name if name[:1].isupper() else "".join(f"_{each.lower()}" if each.isupper() else each for each in name)
 
 
-@functools.cache
+@caches.cache
 def kind_of(cls: type) -> str:
     """Tells messages apart: a `RequestVote` is a "request-vote"."""
     return "".join(f"-{each.lower()}" if each.isupper() else each for each in cls.__name__).lstrip("-")
@@ -48,7 +50,7 @@ def has_fields(cls: Any) -> bool:
     return isinstance(cls, type) and (field_names(cls) is not None or is_plain_class(cls))
 
 
-@functools.cache
+@caches.cache
 def field_names(cls: type) -> dict[str, str] | None:
     """Each field of a dataclass or NamedTuple, with its name outside."""
     if dataclasses.is_dataclass(cls):
@@ -57,7 +59,7 @@ def field_names(cls: type) -> dict[str, str] | None:
     return {name: camel(name) for name in cls._fields} if is_named_tuple else None
 
 
-@functools.cache
+@caches.cache
 def hints_of(owner: Any) -> dict[str, Any]:
     """The annotations of a class or function. A name that only a type checker imports stands for any type."""
     unknown: dict[str, Any] = {}
@@ -84,14 +86,14 @@ class _AnyType:
         return self
 
 
-@functools.cache
+@caches.cache
 def literals_of(cls: type) -> dict[str, tuple[Any, ...]]:
     """The allowed values of each field that is a `Literal`."""
     hints = hints_of(cls).items()
     return {camel(name): typing.get_args(hint) for name, hint in hints if typing.get_origin(hint) is typing.Literal}
 
 
-@functools.cache
+@caches.cache
 def needs_kind(cls: type) -> bool:
     """Whether only its name tells a class from another one in its module."""
     names = field_names(cls)

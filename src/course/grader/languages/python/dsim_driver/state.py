@@ -12,6 +12,7 @@ import logging
 import math
 import random
 import re
+import sys
 import types
 from typing import Any, Iterable
 
@@ -93,8 +94,18 @@ def _outlives_call(node: ast.AST, defined: set[str]) -> bool:
     if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
         defaults = (*node.args.defaults, *node.args.kw_defaults)
         has_cache = any("cache" in ast.dump(decorator) for decorator in node.decorator_list)
-        return has_cache or any(isinstance(value, (ast.List, ast.Dict, ast.Set, ast.Call)) for value in defaults)
+        has_object = any(isinstance(value, (ast.List, ast.Dict, ast.Set, ast.Call)) for value in defaults)
+        return has_cache or has_object or any(map(_imports_own_module, ast.walk(node)))
     return isinstance(node, ast.Global)
+
+
+def _imports_own_module(node: ast.AST) -> bool:
+    """A module that a function imports is loaded only after the others have been judged."""
+    if isinstance(node, ast.ImportFrom):
+        names = ["" if node.level else node.module]
+    else:
+        names = [each.name for each in node.names] if isinstance(node, ast.Import) else []
+    return any(name.partition(".")[0] not in {*sys.stdlib_module_names, "dsim"} for name in names)
 
 
 def _read_depth(node: Any, parents: dict[ast.AST, Any], defined: set[str]) -> float:
@@ -113,8 +124,7 @@ def _read_depth(node: Any, parents: dict[ast.AST, Any], defined: set[str]) -> fl
     return math.inf if isinstance(parent, ast.Compare) else isinstance(parent, (ast.Starred, ast.BinOp))
 
 
-def is_stateless(modules: Iterable[types.ModuleType], uses: Uses, only_simple: bool) -> bool:
-    """`only_simple` rules out loggers, tables and other objects, so that such a module is loaded in each life."""
+def is_stateless(modules: Iterable[types.ModuleType], uses: Uses) -> bool:
     own = {module.__name__: module for module in modules}
     files = {getattr(module, "__file__", None) for module in own.values()}
     seen: set[int] = set()
@@ -150,7 +160,7 @@ def is_stateless(modules: Iterable[types.ModuleType], uses: Uses, only_simple: b
                 return True
             seen.add(id(value))
             return has_only_constants(value) and (is_constant_class if isinstance(value, type) else is_constant_function)(value)
-        return not only_simple and is_unchanged_object(value, read_depth)
+        return is_unchanged_object(value, read_depth)
 
     def is_constant_class(cls: Any) -> bool:
         members = cls.__members__.values() if issubclass(cls, enum.Enum) else ()

@@ -60,12 +60,6 @@ def did_here(parts: str) -> None:
 output = Output(lambda: ",".join(_callers()), lambda line, places: did_json(f'["print",{quote(line)},[{places}]]'))
 
 
-def list_prints(start: int) -> list[str]:
-    """The lines that were printed since there were this many effects, as effects."""
-    output.end_line()
-    return [effect for effect in _effects[start:] if effect.startswith('["print"')]
-
-
 def note(name: str, message: str) -> None:
     """Notes a possible reason for a failure, in the line that is running."""
     did("mistake", {"name": name, "message": message, "frames": callers()})
