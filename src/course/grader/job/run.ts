@@ -133,8 +133,8 @@ function runTopLevelTimers({ clock }: Bench, sandbox: Sandbox): readonly Learner
   return thrown;
 }
 
-/** Matches the names of errors that mean that a module can't be parsed or imported. */
-const LOAD_ERRORS = /^(?:Import|ModuleNotFound|Syntax|Indentation|Tab)Error$/;
+/** Matches the names of errors that mean that a module can't be parsed or imported, or that Go's driver refuses it. */
+const LOAD_ERRORS = /^(?:Declaration|Import|ModuleNotFound|Syntax|Indentation|Tab)Error$/;
 
 function checkExports(bench: Bench, realm: Realm, job: Job, sources: Sources): void {
   const loaded = bench.life.load().settled;

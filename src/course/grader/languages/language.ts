@@ -287,12 +287,6 @@ export const java: Language = {
 };
 
 /**
- * Matches the Go variables that are meant as constants: errors, tables with contents, and `_`, which holds nothing.
- * Each life still gets a copy of its own.
- */
-const GO_CONSTANT = String.raw`_\s|[eE]rr[A-Z]\w*\s+(?:error\s+)?=\s*&?[\w.]+\{|.*=\s*(?:(?:errors\.New|fmt\.Errorf|regexp\.MustCompile)\(|&?[\w.]*Error[{(]|(?:\w+\.)?Err[A-Z]|(?:map)?\[[\w.]*\](?:[\w.*[\]]|(?<=struct)\{\})+\{(?!\}))`;
-
-/**
  * The path of a built Go program. Windows only starts a program with this extension, and other systems don't mind it.
  */
 const GO_PROGRAM = '{solution}/program.exe';
@@ -336,12 +330,6 @@ export const go: Language = {
   missingPackage: '^cannot find package',
   forbidden: [
     {
-      // A variable may be declared on a line of its own, or in a group.
-      pattern: String.raw`^(?:var\s+|(?<=^var\s*\([^\n]*\n(?:(?!\))[^\n]*\n)*)\t)(?!${GO_CONSTANT})(\w+)`,
-      message:
-        'The package-level variable {name} would survive a crash, and be shared by all nodes. Put it into a struct.',
-    },
-    {
       pattern: String.raw`^[\t ]*go\s+[\w(]`,
       message: "The simulation doesn't see goroutines that go starts. Start yours with Go(func() { … }).",
     },
@@ -377,7 +365,8 @@ export const go: Language = {
     // Heaps this small would be collected all the time, in the compiler as in the solution.
     GOGC: '400',
   },
-  surprises: 'the order of a map, math/rand, and goroutines that were started without Go()',
+  surprises:
+    'the order of a map, goroutines that were started without Go(), and math/rand or crypto/rand in place of Random()',
   toolchain: {
     commands: [['go']],
     home: 'GOROOT',

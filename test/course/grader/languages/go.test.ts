@@ -226,11 +226,6 @@ describe('a solution in Go', function () {
       assert.equal(outcomeOf(await grade(text)), `solution.go:${place}: compile-error: ${why}`);
     const unknown = 'confirmed.Cent undefined (type Sale has no field or method Cent)';
     await refuses(TILL.replace('confirmed.Cents', 'confirmed.Cent'), '33:30', unknown);
-    const group = 'var (\n\terrEmpty = errors.New("empty")\n\tnames = []string{\n\t\t"tea",\n\t}\n\tsales int\n)';
-    const shared =
-      'The package-level variable sales would survive a crash, and be shared by all nodes. Put it into a struct.';
-    await refuses(TILL.replace('type Till', 'var sales int\n\n$&'), '16:1', shared);
-    await refuses(TILL.replace('type Till', `${group}\n\n$&`), '21:1', shared);
     const unseen = "The simulation doesn't see goroutines that go starts. Start yours with Go(func() { … }).";
     await refuses(`${TILL}\nfunc (t *Till) save() {\n\tgo t.store.Sync()\n}\n`, `${END + 2}:1`, unseen);
     const real = 'time.Now reads real time, but the simulation uses virtual time. Call Now().';

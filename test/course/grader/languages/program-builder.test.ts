@@ -385,18 +385,14 @@ describe('the builder of programs', () => {
   it('refuses what the simulation can’t control, but not in comments', async () => {
     for (const [language, lines] of [
       [java, ['a.parallelStream()', 'new CyclicBarrier(2)']],
-      [go, ['var a = 1', 'go a()', 'time.Sleep(1)', 'time.Now()']],
+      [go, ['go a()', 'time.Sleep(1)', 'time.Now()']],
     ] as const)
       for (const [index, line] of lines.entries()) {
         const code = `${'\n'.repeat(index)}${line}\n`;
-        const message = language.forbidden![index]!.message.replace(
-          '{name}',
-          /(?:time\.)?\w+(?=\(| =)/.exec(line)?.[0],
-        );
+        const message = language.forbidden![index]!.message.replace('{name}', /(?:time\.)?\w+(?=\()/.exec(line)?.[0]);
         assert.equal(await complaint(language, code), `${language.entry}:${index + 1}:1 ${message}`);
         assert.equal(await complaint(language, `// ${line}`), 'built');
       }
     assert.match(await complaint(java, 'new java.util.concurrent.Phaser()'), /:1:1 Phaser would block/);
-    assert.equal(await complaint(go, 'var late = errors.New("late")'), 'built');
   });
 });

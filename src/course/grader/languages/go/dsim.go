@@ -7,8 +7,8 @@ package main
 // services. Start them with Go, because the simulation doesn't see those that you start with "go".
 
 import (
-	"math"
-	"math/rand"
+	dsimMath "math"
+	dsimRand "math/rand"
 )
 
 // Run hands your constructors and functions to the tests, and a value of each error type that the instructions name.
@@ -25,14 +25,14 @@ func Await(condition func() bool) { dsimPresent.await(condition, dsimForever) }
 
 // AwaitFor is Await with a time limit. It returns whether the condition holds.
 func AwaitFor(milliseconds float64, condition func() bool) bool {
-	return dsimPresent.await(condition, math.Max(0, milliseconds))
+	return dsimPresent.await(condition, dsimMath.Max(0, milliseconds))
 }
 
 // Now is the time in milliseconds since 1970. It begins in the year 2030.
-func Now() int64 { return dsimEpoch + int64(dsimPresent.now) }
+func Now() int64 { return dsimEpoch + int64(dsimLifeToRead().now) }
 
 // Random is where random numbers come from.
-func Random() *rand.Rand { return dsimPresent.random }
+func Random() *dsimRand.Rand { return dsimLifeToRead().random }
 
 // RemoteError says that what you called has failed: a service, a table, another server.
 type RemoteError struct{ Message string }
@@ -48,14 +48,14 @@ type Store struct {
 }
 
 // Get reads a value into what a pointer points to, as json.Unmarshal does. It returns false if there is none.
-func (s *Store) Get(key string, into any) bool { return s.read(key, into) }
+func (s *Store) Get(key string, into any) bool { return s.dsimRead(key, into) }
 
-func (s *Store) Set(key string, value any) { s.write(key, dsimToldPlain(value, dsimKept)) }
+func (s *Store) Set(key string, value any) { s.dsimWrite(key, dsimToldPlain(value, dsimKept)) }
 
-func (s *Store) Delete(key string) { s.write(key, dsimTagged("undefined", nil)) }
+func (s *Store) Delete(key string) { s.dsimWrite(key, dsimTagged("undefined", nil)) }
 
 // Sync returns once everything set before is on the disk. That takes time, and the node may crash first.
-func (s *Store) Sync() { s.sync() }
+func (s *Store) Sync() { s.dsimSync() }
 
 // Context is what a process on a simulated node can use. Times are in milliseconds of virtual time.
 type Context struct {
@@ -69,7 +69,7 @@ type Context struct {
 func (c *Context) Now() float64 { return c.life.now }
 
 // Send sends a struct, which is copied. It may be delayed, lost, duplicated or overtaken.
-func (c *Context) Send(to int, message any) { c.send(to, message) }
+func (c *Context) Send(to int, message any) { c.dsimSend(to, message) }
 
 // SetTimer calls OnTimer(tag) after a delay. It replaces an earlier timer with the same tag.
 func (c *Context) SetTimer(milliseconds float64, tag string) {

@@ -3,17 +3,17 @@ package main
 // Explains names that need a capital. Go hides the others from the tests, and its compiler has no reason to complain.
 
 import (
-	"bytes"
-	"fmt"
-	"os"
-	"path/filepath"
-	"reflect"
-	"regexp"
+	dsimBytes "bytes"
+	dsimFmt "fmt"
+	dsimOS "os"
+	dsimFilepath "path/filepath"
+	dsimReflect "reflect"
+	dsimRegexp "regexp"
 )
 
 var (
 	dsimDeclarations = map[string][]any{}
-	dsimHiddenFields = map[reflect.Type]string{}
+	dsimHiddenFields = map[dsimReflect.Type]string{}
 )
 
 // dsimMissing says why a function or method wasn't found. Reflection doesn't see names without a capital, so this reads
@@ -21,28 +21,28 @@ var (
 func dsimMissing(name string) (message string, places []any) {
 	places, isKnown := dsimDeclarations[name]
 	if !isKnown {
-		places = dsimFind(regexp.MustCompile(`(?m)^func (\([^)]*\) )?` + regexp.QuoteMeta(dsimLower(name)) + `\(`))
+		places = dsimFind(dsimRegexp.MustCompile(`(?m)^func (\([^)]*\) )?` + dsimRegexp.QuoteMeta(dsimLower(name)) + `\(`))
 		dsimDeclarations[name] = places
 	}
 	if places == nil {
 		message = "there is no function or method " + dsimUpper(name)
-		if leftOut := os.Getenv("DSIM_LEFT_OUT"); leftOut != "" {
+		if leftOut := dsimOS.Getenv("DSIM_LEFT_OUT"); leftOut != "" {
 			message += ". " + leftOut
 		}
 		return message, nil
 	}
-	return fmt.Sprintf("%s needs a capital, or the tests can't call it: %s", dsimLower(name), dsimUpper(name)), places
+	return dsimFmt.Sprintf("%s needs a capital, or the tests can't call it: %s", dsimLower(name), dsimUpper(name)), places
 }
 
-func dsimFind(pattern *regexp.Regexp) (places []any) {
+func dsimFind(pattern *dsimRegexp.Regexp) (places []any) {
 	// The program is at the top of the solution's folder.
-	_ = filepath.WalkDir(filepath.Dir(os.Args[0]), func(file string, _ os.DirEntry, _ error) error {
-		if places != nil || filepath.Ext(file) != ".go" || dsimIsDriver(file) {
+	_ = dsimFilepath.WalkDir(dsimFilepath.Dir(dsimOS.Args[0]), func(file string, _ dsimOS.DirEntry, _ error) error {
+		if places != nil || dsimFilepath.Ext(file) != ".go" || dsimIsDriver(file) {
 			return nil
 		}
-		text, _ := os.ReadFile(file)
+		text, _ := dsimOS.ReadFile(file)
 		if found := pattern.FindIndex(text); found != nil {
-			places = []any{[]any{"func", file, 1 + bytes.Count(text[:found[0]], []byte("\n"))}}
+			places = []any{[]any{"func", file, 1 + dsimBytes.Count(text[:found[0]], []byte("\n"))}}
 		}
 		return nil
 	})
@@ -50,16 +50,16 @@ func dsimFind(pattern *regexp.Regexp) (places []any) {
 }
 
 // dsimHiddenField describes the first field without a capital in data of this type. It is empty if there is none.
-func dsimHiddenField(kind reflect.Type) string {
+func dsimHiddenField(kind dsimReflect.Type) string {
 	if found, isKnown := dsimHiddenFields[kind]; isKnown || kind == nil {
 		return found
 	}
 	found := ""
 	dsimHiddenFields[kind] = found // A type may contain itself.
 	switch kind.Kind() {
-	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map:
+	case dsimReflect.Pointer, dsimReflect.Slice, dsimReflect.Array, dsimReflect.Map:
 		found = dsimHiddenField(kind.Elem())
-	case reflect.Struct:
+	case dsimReflect.Struct:
 		for index := 0; found == "" && index < kind.NumField(); index++ {
 			if field := kind.Field(index); field.IsExported() || field.Anonymous {
 				found = dsimHiddenField(field.Type)
@@ -72,8 +72,8 @@ func dsimHiddenField(kind reflect.Type) string {
 	return found
 }
 
-func dsimLost(kind reflect.Type, field reflect.StructField) string {
-	return fmt.Sprintf("%s.%s needs a capital, or its value gets lost on the way: %s", kind.Name(), field.Name, dsimUpper(field.Name))
+func dsimLost(kind dsimReflect.Type, field dsimReflect.StructField) string {
+	return dsimFmt.Sprintf("%s.%s needs a capital, or its value gets lost on the way: %s", kind.Name(), field.Name, dsimUpper(field.Name))
 }
 
 // dsimWarn notes a possible reason for a failure.

@@ -4,30 +4,32 @@ package main
 // package, so everything here has a name that begins with dsim: learners have their own answer or event.
 
 import (
-	"bufio"
-	"fmt"
-	"io"
-	"os"
-	"path/filepath"
-	"reflect"
-	"runtime"
-	"strconv"
-	"strings"
+	dsimBufio "bufio"
+	dsimFmt "fmt"
+	dsimIO "io"
+	dsimOS "os"
+	dsimFilepath "path/filepath"
+	dsimReflect "reflect"
+	dsimRuntime "runtime"
+	dsimStrconv "strconv"
+	dsimStrings "strings"
 	dsimTime "time"
-	"unicode"
+	dsimUnicode "unicode"
 )
 
 var (
-	dsimInput     = bufio.NewReaderSize(os.Stdin, 1<<16)
-	dsimOutput    = os.Stdout
+	dsimInput     = dsimBufio.NewReaderSize(dsimOS.Stdin, 1<<16)
+	dsimOutput    = dsimOS.Stdout
 	dsimEffects   []any
 	dsimLives     = map[int]*dsimLife{}
-	dsimFunctions = map[string]reflect.Value{}
+	dsimFunctions = map[string]dsimReflect.Value{}
 	// dsimPrinted has what the solution has printed since the last reply. It has been read up to dsimPrintedTo.
-	dsimPrinted   *os.File
+	dsimPrinted   *dsimOS.File
 	dsimPrintedTo int64
 	// dsimPrintedAtStart has the output of init and main, which every life shows, as a restarted process would.
 	dsimPrintedAtStart []any
+	// dsimRefusal is the error about package-level variables that a crash can't reset.
+	dsimRefusal map[string]any
 	// dsimIsTracing is set while the tests replay a failure, and want to know the lines behind each effect.
 	dsimIsTracing bool
 	// dsimBatch has the messages of the last line that haven't been read, and dsimReplies the replies to the others.
@@ -73,7 +75,7 @@ func dsimRead() map[string]any {
 		dsimBatch = line
 	}
 	var message string
-	message, dsimBatch, _ = strings.Cut(dsimBatch, "\t")
+	message, dsimBatch, _ = dsimStrings.Cut(dsimBatch, "\t")
 	return dsimParse(message).(map[string]any)
 }
 
@@ -126,19 +128,20 @@ func dsimOptionalInt(value any) *int {
 
 func dsimServe(exports []any) {
 	// One goroutine runs at a time, so a second thread would be woken for nothing at every turn.
-	runtime.GOMAXPROCS(1)
+	dsimRuntime.GOMAXPROCS(1)
 	// The machine's time zone would show in the times that a solution formats.
 	dsimTime.Local = dsimTime.UTC
 	for _, each := range exports {
-		if value := reflect.ValueOf(each); value.Kind() == reflect.Func {
-			name := runtime.FuncForPC(value.Pointer()).Name()
-			dsimFunctions[name[strings.LastIndexByte(name, '.')+1:]] = value
+		if value := dsimReflect.ValueOf(each); value.Kind() == dsimReflect.Func {
+			name := dsimRuntime.FuncForPC(value.Pointer()).Name()
+			dsimFunctions[name[dsimStrings.LastIndexByte(name, '.')+1:]] = value
 		} else {
 			// An error may be a struct or a pointer to one.
-			each := reflect.Indirect(value).Type()
+			each := dsimReflect.Indirect(value).Type()
 			dsimTypes[dsimKindOf(each)] = each
 		}
 	}
+	dsimRefusal = dsimCheckVariables()
 	dsimReadPrinted()
 	dsimPrintedAtStart = dsimEffects
 	for message := dsimRead(); message != nil; message = dsimRead() {
@@ -150,14 +153,14 @@ func dsimServe(exports []any) {
 
 // dsimReadPrinted notes the lines that the solution has printed since the last time.
 func dsimReadPrinted() {
-	end, err := dsimPrinted.Seek(0, io.SeekCurrent)
+	end, err := dsimPrinted.Seek(0, dsimIO.SeekCurrent)
 	if err != nil || end == dsimPrintedTo {
 		return
 	}
 	text := make([]byte, end-dsimPrintedTo)
 	count, _ := dsimPrinted.ReadAt(text, dsimPrintedTo)
 	dsimPrintedTo = end
-	for _, line := range strings.Split(strings.TrimSuffix(string(text[:count]), "\n"), "\n") {
+	for _, line := range dsimStrings.Split(dsimStrings.TrimSuffix(string(text[:count]), "\n"), "\n") {
 		dsimEffects = append(dsimEffects, []any{"print", line})
 	}
 }
@@ -174,7 +177,7 @@ func dsimWrite(reply map[string]any) {
 		return
 	}
 	if dsimPrintedTo > 0 && dsimPrinted.Truncate(0) == nil {
-		dsimPrintedTo, _ = dsimPrinted.Seek(0, io.SeekStart)
+		dsimPrintedTo, _ = dsimPrinted.Seek(0, dsimIO.SeekStart)
 	}
 	_, _ = dsimOutput.Write(append(dsimReplies, '\n'))
 	dsimReplies = dsimReplies[:0]
@@ -185,7 +188,7 @@ func dsimAsk(question map[string]any) (any, error) {
 	dsimWrite(question)
 	answer := dsimRead()
 	if answer == nil {
-		os.Exit(0)
+		dsimOS.Exit(0)
 	}
 	if answer["error"] != nil {
 		return nil, dsimRevive(answer["error"]).(error)
@@ -218,9 +221,13 @@ func dsimHandle(each dsimEvent, reply map[string]any) {
 	objects := dsimPresent.objects
 	switch each.Do {
 	case "load":
+		if dsimRefusal != nil {
+			reply["error"] = dsimRefusal
+			return
+		}
 		names := []string{}
 		for name := range dsimFunctions {
-			names = append(names, strings.TrimPrefix(name, "New"), dsimLower(name))
+			names = append(names, dsimStrings.TrimPrefix(name, "New"), dsimLower(name))
 		}
 		for _, each := range dsimTypes {
 			names = append(names, each.Name())
@@ -247,7 +254,7 @@ func dsimHandle(each dsimEvent, reply map[string]any) {
 	case "call":
 		function := dsimFunctions[dsimUpper(each.Name)]
 		if each.On != nil {
-			function = dsimMethod(reflect.ValueOf(objects[*each.On]), dsimUpper(each.Name))
+			function = dsimMethod(dsimReflect.ValueOf(objects[*each.On]), dsimUpper(each.Name))
 		}
 		if function.IsValid() || !each.Optional {
 			dsimPerform(each, reply, function)
@@ -255,17 +262,17 @@ func dsimHandle(each dsimEvent, reply map[string]any) {
 			dsimWarn(message, places)
 		}
 	case "get", "show":
-		dsimShow(each, reply, reflect.ValueOf(objects[*each.On]))
+		dsimShow(each, reply, dsimReflect.ValueOf(objects[*each.On]))
 	}
 }
 
 type dsimMethodName struct {
-	owner reflect.Type
+	owner dsimReflect.Type
 	name  string
 }
 
 // dsimMethod is like MethodByName, which builds the method's type anew each time.
-func dsimMethod(object reflect.Value, name string) reflect.Value {
+func dsimMethod(object dsimReflect.Value, name string) dsimReflect.Value {
 	key := dsimMethodName{object.Type(), name}
 	index, isKnown := dsimMethods[key]
 	if !isKnown {
@@ -276,24 +283,24 @@ func dsimMethod(object reflect.Value, name string) reflect.Value {
 		dsimMethods[key] = index
 	}
 	if index < 0 {
-		return reflect.Value{}
+		return dsimReflect.Value{}
 	}
 	return object.Method(index)
 }
 
-func dsimShow(each dsimEvent, reply map[string]any, object reflect.Value) {
+func dsimShow(each dsimEvent, reply map[string]any, object dsimReflect.Value) {
 	name := dsimUpper(each.Name)
 	if each.Do == "show" {
 		name = "Inspect"
 	}
 	method := dsimMethod(object, name)
-	fields := reflect.Indirect(object)
+	fields := dsimReflect.Indirect(object)
 	if !method.IsValid() && each.Do == "show" {
 		if message, places := dsimMissing(name); places != nil {
 			dsimWarn(message, places)
 		}
 		reply["value"] = dsimForTests.plain(fields)
-	} else if !method.IsValid() && fields.Kind() == reflect.Struct && fields.FieldByName(name).IsValid() {
+	} else if !method.IsValid() && fields.Kind() == dsimReflect.Struct && fields.FieldByName(name).IsValid() {
 		reply["value"] = dsimForTests.plain(fields.FieldByName(name))
 	} else {
 		dsimPerform(each, reply, method)
@@ -301,7 +308,7 @@ func dsimShow(each dsimEvent, reply map[string]any, object reflect.Value) {
 }
 
 // dsimPerform calls a function of the solution. It may wait, and then its result follows later.
-func dsimPerform(each dsimEvent, reply map[string]any, function reflect.Value) {
+func dsimPerform(each dsimEvent, reply map[string]any, function dsimReflect.Value) {
 	self := dsimPresent
 	hasEnded := false
 	tell := func(name, effect string, value any) {
@@ -318,7 +325,7 @@ func dsimPerform(each dsimEvent, reply map[string]any, function reflect.Value) {
 			message, _ := dsimMissing(each.Name)
 			panic(message)
 		}
-		values := make([]reflect.Value, function.Type().NumIn())
+		values := make([]dsimReflect.Value, function.Type().NumIn())
 		for index := range values {
 			var value any
 			if index < len(each.Values) {
@@ -348,20 +355,20 @@ func dsimPerform(each dsimEvent, reply map[string]any, function reflect.Value) {
 }
 
 // dsimCallBack calls a function of the tests with the signature that the solution declares.
-func dsimCallBack(callback dsimCallback, values []reflect.Value, target reflect.Type) []reflect.Value {
+func dsimCallBack(callback dsimCallback, values []dsimReflect.Value, target dsimReflect.Type) []dsimReflect.Value {
 	given := make([]any, len(values))
 	for index, value := range values {
 		given[index] = value.Interface()
 	}
 	result, err := dsimCallFunction(callback, given)
-	returned := make([]reflect.Value, target.NumOut())
+	returned := make([]dsimReflect.Value, target.NumOut())
 	hasError := false
 	for index := range returned {
 		if target.Out(index) == dsimErrorType {
 			hasError = true
-			returned[index] = reflect.Zero(dsimErrorType)
+			returned[index] = dsimReflect.Zero(dsimErrorType)
 			if err != nil {
-				returned[index] = reflect.ValueOf(&err).Elem()
+				returned[index] = dsimReflect.ValueOf(&err).Elem()
 			}
 		} else {
 			returned[index] = dsimFit(result, target.Out(index))
@@ -375,7 +382,7 @@ func dsimCallBack(callback dsimCallback, values []reflect.Value, target reflect.
 
 func dsimCallFunction(callback dsimCallback, values []any) (any, error) {
 	if dsimPresent.isOver {
-		runtime.Goexit()
+		dsimRuntime.Goexit()
 	}
 	if callback.isAsync && !dsimIsTracing {
 		dsimReadPrinted()
@@ -419,7 +426,7 @@ func dsimMade(tag string, content any) any {
 	case "undefined":
 		return nil
 	case "number":
-		number, _ := strconv.ParseFloat(content.(string), 64)
+		number, _ := dsimStrconv.ParseFloat(content.(string), 64)
 		return number
 	case "bigint":
 		return dsimWhole(content.(string))
@@ -433,7 +440,7 @@ func dsimMade(tag string, content any) any {
 		fields := map[string]any{}
 		for _, entry := range dsimRevive(content).([]any) {
 			pair := entry.([]any)
-			fields[fmt.Sprint(pair[0])] = pair[1]
+			fields[dsimFmt.Sprint(pair[0])] = pair[1]
 		}
 		return fields
 	case "callback", "async":
@@ -458,7 +465,7 @@ func dsimMade(tag string, content any) any {
 func dsimDescribe(failure any, isPanic bool) map[string]any {
 	err, ok := failure.(error)
 	if !ok {
-		err = fmt.Errorf("%v", failure)
+		err = dsimFmt.Errorf("%v", failure)
 	}
 	names := dsimErrorNames(err)
 	described := map[string]any{"name": "error", "message": err.Error(), "frames": []any{}, "exports": names}
@@ -480,8 +487,8 @@ func dsimErrorNames(err error) []string {
 	if err == nil {
 		return names
 	}
-	kind := reflect.TypeOf(err)
-	if kind.Kind() == reflect.Pointer {
+	kind := dsimReflect.TypeOf(err)
+	if kind.Kind() == dsimReflect.Pointer {
 		kind = kind.Elem()
 	}
 	if dsimIsOwn(kind.PkgPath()) {
@@ -501,11 +508,11 @@ func dsimErrorNames(err error) []string {
 // dsimIsOwn says whether a package or function is the solution's. Its packages are imported by relative paths, and Go
 // begins the names of those with "_/".
 func dsimIsOwn(name string) bool {
-	return name == "main" || strings.HasPrefix(name, "main.") || strings.HasPrefix(name, "_/")
+	return name == "main" || dsimStrings.HasPrefix(name, "main.") || dsimStrings.HasPrefix(name, "_/")
 }
 
 func dsimIsDriver(file string) bool {
-	switch filepath.Base(file) {
+	switch dsimFilepath.Base(file) {
 	case "dsim.go", "dsim_capitals.go", "dsim_driver.go", "dsim_json.go", "dsim_life.go", "dsim_tasks.go", "dsim_values.go":
 		return true
 	}
@@ -515,23 +522,23 @@ func dsimIsDriver(file string) bool {
 // dsimPlaces are the lines of the solution that are running, the innermost first.
 func dsimPlaces() []any {
 	callers := make([]uintptr, 100)
-	frames := runtime.CallersFrames(callers[:runtime.Callers(2, callers)])
+	frames := dsimRuntime.CallersFrames(callers[:dsimRuntime.Callers(2, callers)])
 	found := []any{}
 	for more := true; more && len(found) < 20; {
-		var frame runtime.Frame
+		var frame dsimRuntime.Frame
 		frame, more = frames.Next()
 		isOwn := dsimIsOwn(frame.Function) && !dsimIsDriver(frame.File)
 		if isOwn {
-			name := frame.Function[strings.LastIndexByte(frame.Function, '.')+1:]
+			name := frame.Function[dsimStrings.LastIndexByte(frame.Function, '.')+1:]
 			found = append(found, []any{name, frame.File, frame.Line})
 		}
 	}
 	return found
 }
 
-func dsimUpper(name string) string { return dsimChange(name, unicode.ToUpper) }
+func dsimUpper(name string) string { return dsimChange(name, dsimUnicode.ToUpper) }
 
-func dsimLower(name string) string { return dsimChange(name, unicode.ToLower) }
+func dsimLower(name string) string { return dsimChange(name, dsimUnicode.ToLower) }
 
 func dsimChange(name string, first func(rune) rune) string {
 	letters := []rune(name)

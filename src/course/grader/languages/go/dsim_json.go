@@ -4,11 +4,11 @@ package main
 // for plain data, and so gets only the rare cases.
 
 import (
-	"encoding/json"
-	"math"
-	"sort"
-	"strconv"
-	"strings"
+	dsimJSON "encoding/json"
+	dsimMath "math"
+	dsimSort "sort"
+	dsimStrconv "strconv"
+	dsimStrings "strings"
 )
 
 // dsimParse reads compact, valid JSON, as the grader and this driver write it.
@@ -51,7 +51,7 @@ func (r *dsimReader) value() any {
 	case "true", "false":
 		return word == "true"
 	default:
-		number, _ := strconv.ParseFloat(word, 64)
+		number, _ := dsimStrconv.ParseFloat(word, 64)
 		return number
 	}
 }
@@ -82,13 +82,13 @@ func (r *dsimReader) quoted() string {
 	text := r.text[start+1 : r.at-1]
 	if hasOthers {
 		var decoded string
-		if err := json.Unmarshal([]byte(r.text[start:r.at]), &decoded); err != nil {
+		if err := dsimJSON.Unmarshal([]byte(r.text[start:r.at]), &decoded); err != nil {
 			panic(err)
 		}
 		return decoded
 	}
 	if hasQuotes {
-		return strings.ReplaceAll(text, `\"`, `"`)
+		return dsimStrings.ReplaceAll(text, `\"`, `"`)
 	}
 	return text
 }
@@ -99,14 +99,14 @@ func dsimAppend(out []byte, value any) []byte {
 	case nil:
 		return append(out, "null"...)
 	case bool:
-		return strconv.AppendBool(out, value)
+		return dsimStrconv.AppendBool(out, value)
 	case int:
-		return strconv.AppendInt(out, int64(value), 10)
+		return dsimStrconv.AppendInt(out, int64(value), 10)
 	case dsimCallback:
-		return strconv.AppendInt(out, int64(value.number), 10)
+		return dsimStrconv.AppendInt(out, int64(value.number), 10)
 	case float64:
-		if size := math.Abs(value); size == 0 || (size >= 1e-6 && size < 1e21) {
-			return strconv.AppendFloat(out, value, 'f', -1, 64)
+		if size := dsimMath.Abs(value); size == 0 || (size >= 1e-6 && size < 1e21) {
+			return dsimStrconv.AppendFloat(out, value, 'f', -1, 64)
 		}
 	case string:
 		return dsimAppendText(out, value)
@@ -130,7 +130,7 @@ func dsimAppend(out []byte, value any) []byte {
 		for name := range value {
 			names = append(names, name)
 		}
-		sort.Strings(names)
+		dsimSort.Strings(names)
 		out = append(out, '{')
 		for index, name := range names {
 			out = dsimAppendField(out, index, name, value[name])
@@ -164,7 +164,7 @@ func dsimAppendText(out []byte, text string) []byte {
 }
 
 func dsimAppendRare(out []byte, value any) []byte {
-	text, err := json.Marshal(value)
+	text, err := dsimJSON.Marshal(value)
 	if err != nil {
 		panic(err)
 	}

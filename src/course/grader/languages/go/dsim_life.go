@@ -1,10 +1,10 @@
 package main
 
 import (
-	"fmt"
-	"math"
-	"math/rand"
-	"reflect"
+	dsimFmt "fmt"
+	dsimMath "math"
+	dsimRand "math/rand"
+	dsimReflect "reflect"
 )
 
 // dsimEpoch is when virtual time begins: 2030-01-01.
@@ -13,8 +13,27 @@ const dsimEpoch = 1_893_456_000_000
 // dsimPresent is the life whose code is running.
 var dsimPresent *dsimLife
 
-// dsimSwapVariables is set in dsim_variables.go.
-var dsimSwapVariables = func(previous, next *dsimLife) {}
+// These are set in dsim_variables.go.
+var (
+	dsimSwapVariables  = func(previous, next *dsimLife) {}
+	dsimCheckVariables = func() map[string]any { return nil }
+)
+
+// dsimEarlyPlaces are the lines that have first asked for the time or a random number before there was a life.
+var dsimEarlyPlaces []any
+
+// dsimLifeToRead returns the present life. Before the first one, it notes the caller, whose line is then refused.
+func dsimLifeToRead() *dsimLife {
+	if dsimPresent != nil {
+		return dsimPresent
+	}
+	if dsimEarlyPlaces == nil {
+		dsimEarlyPlaces = dsimPlaces()
+	}
+	return &dsimLife{random: dsimEarlyRandom}
+}
+
+var dsimEarlyRandom = dsimRand.New(&dsimLazySource{})
 
 func dsimEnter(life *dsimLife) {
 	dsimSwapVariables(dsimPresent, life)
@@ -24,7 +43,7 @@ func dsimEnter(life *dsimLife) {
 // dsimLife is the solution on a node from a start to the next crash.
 type dsimLife struct {
 	now       float64
-	random    *rand.Rand
+	random    *dsimRand.Rand
 	tasks     *dsimTasks
 	objects   map[int]any
 	promises  map[int]*dsimPromise
@@ -36,13 +55,13 @@ type dsimLife struct {
 	// Whether the tests can do without the places of writes and messages, which take long to find.
 	isBrief bool
 	// The values of the package-level variables, while another life runs.
-	variables []reflect.Value
+	variables []dsimReflect.Value
 }
 
 // dsimLazySource seeds a generator when it is first used. Seeding takes longer than most events, and few lives need it.
 type dsimLazySource struct {
 	seed   int64
-	source rand.Source64
+	source dsimRand.Source64
 }
 
 func (s *dsimLazySource) Seed(seed int64) { *s = dsimLazySource{seed: seed} }
@@ -51,9 +70,9 @@ func (s *dsimLazySource) Int63() int64 { return s.seeded().Int63() }
 
 func (s *dsimLazySource) Uint64() uint64 { return s.seeded().Uint64() }
 
-func (s *dsimLazySource) seeded() rand.Source64 {
+func (s *dsimLazySource) seeded() dsimRand.Source64 {
 	if s.source == nil {
-		s.source = rand.NewSource(s.seed).(rand.Source64)
+		s.source = dsimRand.NewSource(s.seed).(dsimRand.Source64)
 	}
 	return s.source
 }
@@ -71,7 +90,7 @@ func dsimNewLife(begin *dsimBeginning) *dsimLife {
 		node = *begin.Node
 	}
 	made := &dsimLife{
-		random:   rand.New(&dsimLazySource{seed: begin.Seed}),
+		random:   dsimRand.New(&dsimLazySource{seed: begin.Seed}),
 		tasks:    dsimNewTasks(),
 		objects:  map[int]any{},
 		promises: map[int]*dsimPromise{},
@@ -139,14 +158,14 @@ func (l *dsimLife) reportUncaught(failure map[string]any) { l.did("uncaught", fa
 
 // dsimDelay refuses invalid delays, such as the result of a division by 0.
 func dsimDelay(milliseconds float64) float64 {
-	if !(milliseconds >= 0) || math.IsInf(milliseconds, 1) {
-		panic(fmt.Errorf("a time to wait is a number of milliseconds from 0 on, not %v", milliseconds))
+	if !(milliseconds >= 0) || dsimMath.IsInf(milliseconds, 1) {
+		panic(dsimFmt.Errorf("a time to wait is a number of milliseconds from 0 on, not %v", milliseconds))
 	}
 	return milliseconds
 }
 
 func (l *dsimLife) setTimer(milliseconds float64, due func()) int {
-	delay := dsimDelay(math.Max(0, milliseconds))
+	delay := dsimDelay(dsimMath.Max(0, milliseconds))
 	l.lastTimer++
 	l.timers[l.lastTimer] = due
 	l.did("timer", l.lastTimer, delay)
@@ -189,13 +208,13 @@ func dsimHasEnded(condition func() bool) (ended bool) {
 	return condition()
 }
 
-func (c *Context) send(to int, message any) {
+func (c *Context) dsimSend(to int, message any) {
 	if to < 0 || to > len(c.Peers) {
-		panic(fmt.Errorf("there is no node %d", to))
+		panic(dsimFmt.Errorf("there is no node %d", to))
 	}
 	data := dsimToldPlain(message, dsimKept)
 	if fields, ok := data.(dsimFields); ok {
-		owner := reflect.Indirect(reflect.ValueOf(message)).Type()
+		owner := dsimReflect.Indirect(dsimReflect.ValueOf(message)).Type()
 		var kind string
 		data, kind = dsimWithKind(fields, owner)
 		// All nodes run in this program, so whoever gets the message finds its type.
@@ -204,13 +223,13 @@ func (c *Context) send(to int, message any) {
 	c.life.did("send", to, data, c.life.places())
 }
 
-func (s *Store) read(key string, into any) bool {
-	if kind := reflect.TypeOf(into); kind == nil || kind.Kind() != reflect.Pointer {
-		panic(fmt.Errorf("store.Get(%q, …) has to know where to put the value: pass a pointer, such as &value", key))
+func (s *Store) dsimRead(key string, into any) bool {
+	if kind := dsimReflect.TypeOf(into); kind == nil || kind.Kind() != dsimReflect.Pointer {
+		panic(dsimFmt.Errorf("store.Get(%q, …) has to know where to put the value: pass a pointer, such as &value", key))
 	}
 	var value any
 	if s.remote != nil {
-		value, _ = s.call("get", key)
+		value, _ = s.dsimCall("get", key)
 	} else {
 		if dsimIsTracing {
 			s.life.did("get", key, dsimPlaces())
@@ -222,13 +241,13 @@ func (s *Store) read(key string, into any) bool {
 	if value == nil {
 		return false
 	}
-	reflect.ValueOf(into).Elem().Set(dsimFit(value, reflect.TypeOf(into).Elem()))
+	dsimReflect.ValueOf(into).Elem().Set(dsimFit(value, dsimReflect.TypeOf(into).Elem()))
 	return true
 }
 
-func (s *Store) write(key string, value any) {
+func (s *Store) dsimWrite(key string, value any) {
 	if s.remote != nil {
-		_, _ = s.call("set", key, value)
+		_, _ = s.dsimCall("set", key, value)
 		return
 	}
 	// As text, so that nobody can change it from outside.
@@ -237,9 +256,9 @@ func (s *Store) write(key string, value any) {
 	s.life.did("set", key, text, s.life.places())
 }
 
-func (s *Store) sync() {
+func (s *Store) dsimSync() {
 	if s.remote != nil {
-		_, _ = s.call("sync")
+		_, _ = s.dsimCall("sync")
 		return
 	}
 	number := s.life.nextPromiseNumber()
@@ -251,6 +270,6 @@ func (s *Store) sync() {
 	_, _ = s.life.valueOf(s.life.promise(number))
 }
 
-func (s *Store) call(name string, values ...any) (any, error) {
+func (s *Store) dsimCall(name string, values ...any) (any, error) {
 	return dsimCallFunction(s.remote[name].(dsimCallback), values)
 }

@@ -8,8 +8,8 @@ import (
 	dsimOS "os"
 )
 
-// dsimErrors keeps the real standard error open, to which the runtime reports a fatal error.
-var dsimErrors = dsimStart()
+// dsimStandardError keeps the real standard error open, to which the runtime reports a fatal error.
+var dsimStandardError = dsimStart()
 
 func dsimStart() *dsimOS.File {
 	output, errors := *dsimOS.Stdout, *dsimOS.Stderr

@@ -1,8 +1,8 @@
 package main
 
 import (
-	"errors"
-	"runtime"
+	dsimErrors "errors"
+	dsimRuntime "runtime"
 )
 
 // dsimTasks runs functions on goroutines of their own, one at a time. A function gives up its turn only when it waits
@@ -64,7 +64,7 @@ func (t *dsimTasks) run() {
 
 func (t *dsimTasks) await(condition func() bool) {
 	if t.isOver {
-		runtime.Goexit()
+		dsimRuntime.Goexit()
 	}
 	if condition() {
 		return
@@ -73,14 +73,14 @@ func (t *dsimTasks) await(condition func() bool) {
 		panic(dsimBlocked{})
 	}
 	if t.isInstant {
-		panic(errors.New("a constructor can't wait: start what takes time with Go"))
+		panic(dsimErrors.New("a constructor can't wait: start what takes time with Go"))
 	}
 	self := &dsimWaiter{condition, make(chan bool)}
 	t.waiting = append(t.waiting, self)
 	t.back <- true
 	<-self.turn
 	if t.isOver {
-		runtime.Goexit()
+		dsimRuntime.Goexit()
 	}
 }
 

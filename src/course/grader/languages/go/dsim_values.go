@@ -1,15 +1,15 @@
 package main
 
 import (
-	"encoding"
-	"encoding/json"
-	"fmt"
-	"math"
-	"reflect"
-	"sort"
-	"strconv"
-	"strings"
-	"unicode"
+	dsimEncoding "encoding"
+	dsimJSON "encoding/json"
+	dsimFmt "fmt"
+	dsimMath "math"
+	dsimReflect "reflect"
+	dsimSort "sort"
+	dsimStrconv "strconv"
+	dsimStrings "strings"
+	dsimUnicode "unicode"
 )
 
 // dsimCallback is a function of the tests.
@@ -33,64 +33,64 @@ type dsimField struct {
 func (f dsimFields) MarshalJSON() ([]byte, error) {
 	text := []byte{'{'}
 	for index, field := range f {
-		value, err := json.Marshal(field.value)
+		value, err := dsimJSON.Marshal(field.value)
 		if err != nil {
 			return nil, err
 		}
 		if index > 0 {
 			text = append(text, ',')
 		}
-		text = append(strconv.AppendQuote(text, field.name), ':')
+		text = append(dsimStrconv.AppendQuote(text, field.name), ':')
 		text = append(text, value...)
 	}
 	return append(text, '}'), nil
 }
 
 // dsimTypes are those of the messages that have been sent, and those that main hands to Run, by their kind.
-var dsimTypes = map[string]reflect.Type{}
+var dsimTypes = map[string]dsimReflect.Type{}
 
 // dsimImplementations are the types that have been stored or sent behind one of the solution's interfaces, by their kind.
-var dsimImplementations = map[string]reflect.Type{}
+var dsimImplementations = map[string]dsimReflect.Type{}
 
-var dsimErrorType = reflect.TypeOf((*error)(nil)).Elem()
+var dsimErrorType = dsimReflect.TypeOf((*error)(nil)).Elem()
 
 // dsimFit converts plain data to its declared type.
-func dsimFit(value any, target reflect.Type) reflect.Value {
-	result := reflect.New(target).Elem()
+func dsimFit(value any, target dsimReflect.Type) dsimReflect.Value {
+	result := dsimReflect.New(target).Elem()
 	if value == nil {
 		return result
 	}
 	switch target.Kind() {
-	case reflect.Interface:
+	case dsimReflect.Interface:
 		result.Set(dsimFitInterface(value, target))
-	case reflect.Pointer:
-		if given := reflect.ValueOf(value); given.Type() == target {
+	case dsimReflect.Pointer:
+		if given := dsimReflect.ValueOf(value); given.Type() == target {
 			return given
 		}
-		if target == reflect.TypeOf(&Store{}) {
-			return reflect.ValueOf(&Store{remote: value.(map[string]any)})
+		if target == dsimReflect.TypeOf(&Store{}) {
+			return dsimReflect.ValueOf(&Store{remote: value.(map[string]any)})
 		}
-		result.Set(reflect.New(target.Elem()))
+		result.Set(dsimReflect.New(target.Elem()))
 		result.Elem().Set(dsimFit(value, target.Elem()))
-	case reflect.Struct:
+	case dsimReflect.Struct:
 		text, isText := value.(string)
-		if reader, ok := result.Addr().Interface().(encoding.TextUnmarshaler); ok && isText {
+		if reader, ok := result.Addr().Interface().(dsimEncoding.TextUnmarshaler); ok && isText {
 			if err := reader.UnmarshalText([]byte(text)); err != nil {
 				panic(err)
 			}
 		}
 		fields, _ := value.(map[string]any)
 		dsimSetFields(result, fields)
-	case reflect.Slice, reflect.Array:
+	case dsimReflect.Slice, dsimReflect.Array:
 		items := dsimListOf(value)
-		if target.Kind() == reflect.Slice {
-			result.Set(reflect.MakeSlice(target, len(items), len(items)))
+		if target.Kind() == dsimReflect.Slice {
+			result.Set(dsimReflect.MakeSlice(target, len(items), len(items)))
 		}
 		for index, item := range items {
 			result.Index(index).Set(dsimFit(item, target.Elem()))
 		}
-	case reflect.Map:
-		result.Set(reflect.MakeMap(target))
+	case dsimReflect.Map:
+		result.Set(dsimReflect.MakeMap(target))
 		if items, ok := value.(dsimSet); ok {
 			for _, item := range items {
 				result.SetMapIndex(dsimFit(item, target.Key()), dsimFit(true, target.Elem()))
@@ -100,14 +100,14 @@ func dsimFit(value any, target reflect.Type) reflect.Value {
 		for name, item := range fields {
 			result.SetMapIndex(dsimFitKey(name, target.Key()), dsimFit(item, target.Elem()))
 		}
-	case reflect.Func:
-		result.Set(reflect.MakeFunc(target, func(values []reflect.Value) []reflect.Value {
+	case dsimReflect.Func:
+		result.Set(dsimReflect.MakeFunc(target, func(values []dsimReflect.Value) []dsimReflect.Value {
 			return dsimCallBack(value.(dsimCallback), values, target)
 		}))
 	default:
-		given := reflect.ValueOf(value)
-		if given.Kind() == reflect.String != (target.Kind() == reflect.String) || !given.CanConvert(target) {
-			panic(fmt.Errorf("%v is no %v", value, target))
+		given := dsimReflect.ValueOf(value)
+		if given.Kind() == dsimReflect.String != (target.Kind() == dsimReflect.String) || !given.CanConvert(target) {
+			panic(dsimFmt.Errorf("%v is no %v", value, target))
 		}
 		return given.Convert(target)
 	}
@@ -115,23 +115,23 @@ func dsimFit(value any, target reflect.Type) reflect.Value {
 }
 
 // dsimFitInterface finds a value's own type by its kind.
-func dsimFitInterface(value any, target reflect.Type) reflect.Value {
+func dsimFitInterface(value any, target dsimReflect.Type) dsimReflect.Value {
 	fields, _ := value.(map[string]any)
-	kind := fmt.Sprint(fields["kind"])
+	kind := dsimFmt.Sprint(fields["kind"])
 	if known := dsimImplementations[kind]; known != nil && target.NumMethod() > 0 && known.Implements(target) {
 		return dsimFit(value, known)
 	}
-	var given reflect.Value
+	var given dsimReflect.Value
 	if known := dsimTypes[kind]; known == nil {
-		given = reflect.ValueOf(dsimUntyped(value))
+		given = dsimReflect.ValueOf(dsimUntyped(value))
 	} else {
 		if !known.Implements(target) {
-			known = reflect.PointerTo(known)
+			known = dsimReflect.PointerTo(known)
 		}
 		given = dsimFit(value, known)
 	}
 	if !given.Type().Implements(target) {
-		dsimGiveUp(fmt.Sprintf("A value doesn't say which kind of %s it is. Use a struct that has it in a field.", target.Name()))
+		dsimGiveUp(dsimFmt.Sprintf("A value doesn't say which kind of %s it is. Use a struct that has it in a field.", target.Name()))
 	}
 	return given
 }
@@ -165,16 +165,16 @@ func dsimGiveUp(message string) {
 }
 
 // dsimFitKey reads the key of a map, which JSON has as text.
-func dsimFitKey(name string, target reflect.Type) reflect.Value {
+func dsimFitKey(name string, target dsimReflect.Type) dsimReflect.Value {
 	var key any = name
-	if target.Kind() == reflect.String {
+	if target.Kind() == dsimReflect.String {
 		return dsimFit(key, target)
 	}
-	if whole := dsimWhole(name); whole != nil && target.Kind() != reflect.Interface {
+	if whole := dsimWhole(name); whole != nil && target.Kind() != dsimReflect.Interface {
 		key = whole
-	} else if number, err := strconv.ParseFloat(name, 64); err == nil {
+	} else if number, err := dsimStrconv.ParseFloat(name, 64); err == nil {
 		key = number
-	} else if target.Kind() != reflect.Interface && json.Unmarshal([]byte(name), &key) == nil {
+	} else if target.Kind() != dsimReflect.Interface && dsimJSON.Unmarshal([]byte(name), &key) == nil {
 		key = dsimRevive(key)
 	}
 	return dsimFit(key, target)
@@ -182,17 +182,17 @@ func dsimFitKey(name string, target reflect.Type) reflect.Value {
 
 // dsimWhole reads a whole number without rounding it. It returns nil for any other text.
 func dsimWhole(text string) any {
-	if number, err := strconv.ParseInt(text, 10, 64); err == nil {
+	if number, err := dsimStrconv.ParseInt(text, 10, 64); err == nil {
 		return number
 	}
-	if number, err := strconv.ParseUint(text, 10, 64); err == nil {
+	if number, err := dsimStrconv.ParseUint(text, 10, 64); err == nil {
 		return number
 	}
 	return nil
 }
 
 // dsimSetFields also sets those of embedded structs, as if they were the struct's own.
-func dsimSetFields(target reflect.Value, fields map[string]any) {
+func dsimSetFields(target dsimReflect.Value, fields map[string]any) {
 	for index := 0; index < target.NumField(); index++ {
 		field := target.Type().Field(index)
 		if dsimIsEmbedded(field) {
@@ -205,27 +205,27 @@ func dsimSetFields(target reflect.Value, fields map[string]any) {
 	}
 }
 
-func dsimIsEmbedded(field reflect.StructField) bool {
-	return field.Anonymous && field.Type.Kind() == reflect.Struct && field.Tag.Get("json") == ""
+func dsimIsEmbedded(field dsimReflect.StructField) bool {
+	return field.Anonymous && field.Type.Kind() == dsimReflect.Struct && field.Tag.Get("json") == ""
 }
 
 // dsimToldPlain refuses a struct that would lose all of its fields on its way, as in encoding/json.
 func dsimToldPlain(value any, form dsimForm) any {
-	kind := reflect.TypeOf(value)
-	for kind != nil && (kind.Kind() == reflect.Pointer || kind.Kind() == reflect.Slice || kind.Kind() == reflect.Map) {
+	kind := dsimReflect.TypeOf(value)
+	for kind != nil && (kind.Kind() == dsimReflect.Pointer || kind.Kind() == dsimReflect.Slice || kind.Kind() == dsimReflect.Map) {
 		kind = kind.Elem()
 	}
-	isHidden := kind != nil && kind.Kind() == reflect.Struct && kind.NumField() > 0 && !(form == dsimKept && dsimIsText(kind))
+	isHidden := kind != nil && kind.Kind() == dsimReflect.Struct && kind.NumField() > 0 && !(form == dsimKept && dsimIsText(kind))
 	for index := 0; isHidden && index < kind.NumField(); index++ {
 		isHidden = !kind.Field(index).IsExported() && !kind.Field(index).Anonymous
 	}
 	if isHidden {
-		panic(fmt.Errorf("the fields of %s need names with a capital, or nobody else can read them", kind.Name()))
+		panic(dsimFmt.Errorf("the fields of %s need names with a capital, or nobody else can read them", kind.Name()))
 	}
 	if lost := dsimHiddenField(kind); lost != "" {
 		dsimWarn(lost, dsimPlaces())
 	}
-	return form.plain(reflect.ValueOf(value))
+	return form.plain(dsimReflect.ValueOf(value))
 }
 
 func dsimListOf(value any) []any {
@@ -237,28 +237,28 @@ func dsimListOf(value any) []any {
 }
 
 // dsimNameOf writes a field's name as the tests do: productName for ProductName, and id for ID.
-func dsimNameOf(field reflect.StructField) string {
-	if tag, _, _ := strings.Cut(field.Tag.Get("json"), ","); tag != "" {
+func dsimNameOf(field dsimReflect.StructField) string {
+	if tag, _, _ := dsimStrings.Cut(field.Tag.Get("json"), ","); tag != "" {
 		return tag
 	}
 	letters := []rune(field.Name)
 	for index := range letters {
-		if index > 0 && index+1 < len(letters) && unicode.IsLower(letters[index+1]) {
+		if index > 0 && index+1 < len(letters) && dsimUnicode.IsLower(letters[index+1]) {
 			break
 		}
-		letters[index] = unicode.ToLower(letters[index])
+		letters[index] = dsimUnicode.ToLower(letters[index])
 	}
 	return string(letters)
 }
 
 // dsimKindOf tells messages apart: a RequestVote is a "request-vote".
-func dsimKindOf(message reflect.Type) string {
-	var kind strings.Builder
+func dsimKindOf(message dsimReflect.Type) string {
+	var kind dsimStrings.Builder
 	for index, letter := range message.Name() {
-		if index > 0 && unicode.IsUpper(letter) {
+		if index > 0 && dsimUnicode.IsUpper(letter) {
 			kind.WriteByte('-')
 		}
-		kind.WriteRune(unicode.ToLower(letter))
+		kind.WriteRune(dsimUnicode.ToLower(letter))
 	}
 	return kind.String()
 }
@@ -278,44 +278,44 @@ const (
 // dsimLeastInexact is where the whole numbers begin that JSON's readers round.
 const dsimLeastInexact = 1 << 53
 
-var dsimTextType = reflect.TypeOf((*encoding.TextMarshaler)(nil)).Elem()
+var dsimTextType = dsimReflect.TypeOf((*dsimEncoding.TextMarshaler)(nil)).Elem()
 
 // dsimIsText says whether a struct of the standard library, such as time.Time, is written as text.
-func dsimIsText(kind reflect.Type) bool {
-	return kind.Name() != "" && !dsimIsOwn(kind.PkgPath()) && reflect.PointerTo(kind).Implements(dsimTextType)
+func dsimIsText(kind dsimReflect.Type) bool {
+	return kind.Name() != "" && !dsimIsOwn(kind.PkgPath()) && dsimReflect.PointerTo(kind).Implements(dsimTextType)
 }
 
-func dsimPlain(value any) any { return dsimForTests.plain(reflect.ValueOf(value)) }
+func dsimPlain(value any) any { return dsimForTests.plain(dsimReflect.ValueOf(value)) }
 
 // plain is the reverse of dsimFit.
-func (form dsimForm) plain(value reflect.Value) any {
+func (form dsimForm) plain(value dsimReflect.Value) any {
 	switch value.Kind() {
-	case reflect.Invalid:
+	case dsimReflect.Invalid:
 		return nil
-	case reflect.Interface, reflect.Pointer:
+	case dsimReflect.Interface, dsimReflect.Pointer:
 		if value.IsNil() {
 			return nil
 		}
 		data := form.plain(value.Elem())
-		if fields, ok := data.(dsimFields); ok && form == dsimKept && value.Kind() == reflect.Interface && value.NumMethod() > 0 {
+		if fields, ok := data.(dsimFields); ok && form == dsimKept && value.Kind() == dsimReflect.Interface && value.NumMethod() > 0 {
 			return dsimWithImplementation(fields, value.Elem().Type())
 		}
 		return data
-	case reflect.Int, reflect.Int64:
+	case dsimReflect.Int, dsimReflect.Int64:
 		if number := value.Int(); form == dsimKept && (number >= dsimLeastInexact || number <= -dsimLeastInexact) {
-			return dsimTagged("bigint", strconv.FormatInt(number, 10))
+			return dsimTagged("bigint", dsimStrconv.FormatInt(number, 10))
 		}
 		return value.Interface()
-	case reflect.Uint, reflect.Uint64:
+	case dsimReflect.Uint, dsimReflect.Uint64:
 		if form == dsimKept && value.Uint() >= dsimLeastInexact {
-			return dsimTagged("bigint", strconv.FormatUint(value.Uint(), 10))
+			return dsimTagged("bigint", dsimStrconv.FormatUint(value.Uint(), 10))
 		}
 		return value.Interface()
-	case reflect.Struct:
+	case dsimReflect.Struct:
 		if form == dsimKept && dsimIsText(value.Type()) {
-			copied := reflect.New(value.Type())
+			copied := dsimReflect.New(value.Type())
 			copied.Elem().Set(value)
-			text, _ := copied.Interface().(encoding.TextMarshaler).MarshalText()
+			text, _ := copied.Interface().(dsimEncoding.TextMarshaler).MarshalText()
 			return string(text)
 		}
 		fields := make(dsimFields, 0, value.NumField()+1)
@@ -326,13 +326,13 @@ func (form dsimForm) plain(value reflect.Value) any {
 				fields = append(fields, embedded...)
 				continue
 			}
-			isLeftOut := strings.HasSuffix(field.Tag.Get("json"), ",omitempty") && value.Field(index).IsZero()
+			isLeftOut := dsimStrings.HasSuffix(field.Tag.Get("json"), ",omitempty") && value.Field(index).IsZero()
 			if field.IsExported() && !isLeftOut {
 				fields = append(fields, dsimField{dsimNameOf(field), form.plain(value.Field(index))})
 			}
 		}
 		return fields
-	case reflect.Slice, reflect.Array:
+	case dsimReflect.Slice, dsimReflect.Array:
 		if fields, ok := value.Interface().(dsimFields); ok {
 			return fields
 		}
@@ -344,14 +344,14 @@ func (form dsimForm) plain(value reflect.Value) any {
 			return dsimTagged("set", items)
 		}
 		return items
-	case reflect.Map:
+	case dsimReflect.Map:
 		return form.plainMap(value)
-	case reflect.Float32, reflect.Float64:
-		if number := value.Float(); math.IsInf(number, 0) || math.IsNaN(number) {
-			return dsimTagged("number", strings.Replace(strconv.FormatFloat(number, 'f', -1, 64), "Inf", "Infinity", 1))
+	case dsimReflect.Float32, dsimReflect.Float64:
+		if number := value.Float(); dsimMath.IsInf(number, 0) || dsimMath.IsNaN(number) {
+			return dsimTagged("number", dsimStrings.Replace(dsimStrconv.FormatFloat(number, 'f', -1, 64), "Inf", "Infinity", 1))
 		}
 		return value.Interface()
-	case reflect.Func, reflect.Chan:
+	case dsimReflect.Func, dsimReflect.Chan:
 		return dsimTagged("opaque", value.Type().String())
 	default:
 		return value.Interface()
@@ -359,10 +359,10 @@ func (form dsimForm) plain(value reflect.Value) any {
 }
 
 // plainMap makes a set of a map whose values are true or empty, which is how Go writes sets.
-func (form dsimForm) plainMap(value reflect.Value) any {
+func (form dsimForm) plainMap(value dsimReflect.Value) any {
 	keys := value.MapKeys()
-	sort.Slice(keys, func(a, b int) bool { return fmt.Sprint(keys[a]) < fmt.Sprint(keys[b]) })
-	if item := value.Type().Elem(); item.Kind() == reflect.Struct && item.NumField() == 0 {
+	dsimSort.Slice(keys, func(a, b int) bool { return dsimFmt.Sprint(keys[a]) < dsimFmt.Sprint(keys[b]) })
+	if item := value.Type().Elem(); item.Kind() == dsimReflect.Struct && item.NumField() == 0 {
 		items := make([]any, len(keys))
 		for index, key := range keys {
 			items[index] = form.plain(key)
@@ -380,35 +380,35 @@ func (form dsimForm) plainMap(value reflect.Value) any {
 }
 
 // keyText keeps a key that isn't a string as the text of its JSON, from which it can be read back.
-func (form dsimForm) keyText(key reflect.Value) string {
+func (form dsimForm) keyText(key dsimReflect.Value) string {
 	switch {
-	case form == dsimForTests || key.Kind() == reflect.Interface || key.Kind() == reflect.Pointer:
-		return fmt.Sprint(key)
-	case key.Kind() == reflect.String:
+	case form == dsimForTests || key.Kind() == dsimReflect.Interface || key.Kind() == dsimReflect.Pointer:
+		return dsimFmt.Sprint(key)
+	case key.Kind() == dsimReflect.String:
 		return key.String()
 	case key.CanInt():
-		return strconv.FormatInt(key.Int(), 10)
+		return dsimStrconv.FormatInt(key.Int(), 10)
 	case key.CanUint():
-		return strconv.FormatUint(key.Uint(), 10)
+		return dsimStrconv.FormatUint(key.Uint(), 10)
 	}
-	text, _ := json.Marshal(form.plain(key))
+	text, _ := dsimJSON.Marshal(form.plain(key))
 	return string(text)
 }
 
 // dsimWithKind adds a struct's kind to its fields, unless it has one of its own.
-func dsimWithKind(fields dsimFields, owner reflect.Type) (dsimFields, string) {
+func dsimWithKind(fields dsimFields, owner dsimReflect.Type) (dsimFields, string) {
 	for _, field := range fields {
 		if field.name == "kind" && field.value != nil {
-			return fields, fmt.Sprint(field.value)
+			return fields, dsimFmt.Sprint(field.value)
 		}
 	}
 	return append(fields, dsimField{"kind", dsimKindOf(owner)}), dsimKindOf(owner)
 }
 
 // dsimWithImplementation notes which of the solution's structs is behind an interface.
-func dsimWithImplementation(fields dsimFields, implementation reflect.Type) dsimFields {
+func dsimWithImplementation(fields dsimFields, implementation dsimReflect.Type) dsimFields {
 	owner := implementation
-	if owner.Kind() == reflect.Pointer {
+	if owner.Kind() == dsimReflect.Pointer {
 		owner = owner.Elem()
 	}
 	if !dsimIsOwn(owner.PkgPath()) {

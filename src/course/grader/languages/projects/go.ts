@@ -3,12 +3,12 @@
  * nothing is downloaded and go.mod may ask for any version. For that, imports of the project's own packages become
  * relative.
  */
-import { groupBy } from '../../../../shared/util/group-by.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { SourceFile } from '../../verdict.ts';
 import { applyEdits } from '../source-text.ts';
 import { shadowPrints } from './go-prints.ts';
-import { findVariables, isIgnored, readUnit, type Unit } from './go-unit.ts';
+import { isIgnored, readUnit, type Unit } from './go-unit.ts';
+import { listVariables } from './go-variables.ts';
 import { fileNameOf, FIT, folderOf, type Layout, type Project } from './layout.ts';
 import { keepLowest, sharedDepth } from './ranking.ts';
 
@@ -33,6 +33,7 @@ export const goLayout: Layout = {
     const units = code.filter((file) => file !== entry && !isIgnored(file)).map(readUnit);
     const drivers = others.filter(({ path }) => fileNameOf(path) === 'dsim.go').map(readUnit);
     const locate = createLocator(others, new Set([...units, ...drivers].map(({ folder }) => folder)));
+    const needed = selectNeeded(main, units, locate, exports);
     const projectOf = (used: readonly Unit[]): Project => {
       // A learner may have moved the driver into a package of its own, so that other packages can call it.
       const imported = used.flatMap((unit) => importedFolders(unit, locate));
@@ -43,7 +44,7 @@ export const goLayout: Layout = {
         running: used.map((unit) => ({ path: unit.path, text: unit.code })),
         copies: [
           ...used.map((unit) => ({ path: unit.path, text: rewriteImports(unit, locate) })),
-          ...listVariables(used),
+          ...listVariables(used, needed),
           ...shadowPrints(used),
         ],
         ...(!main.declared.includes('main') && { flaw: NO_MAIN }),
@@ -54,25 +55,9 @@ export const goLayout: Layout = {
       };
     };
     const whole = selectPackages(main, units, locate);
-    const needed = selectNeeded(main, units, locate, exports);
     return { ...projectOf(whole), ...(needed.length < whole.length && { pruned: projectOf(needed) }) };
   },
 };
-
-/** Writes a file for each package that lists its variables for `go/dsim_variables.go`. */
-function listVariables(units: readonly Unit[]): readonly SourceFile[] {
-  // The variables of a file for another system don't exist.
-  const packages = groupBy(
-    units.filter(({ isConstrained }) => !isConstrained),
-    ({ folder }) => folder,
-  );
-  return [...packages].flatMap(([folder, files]) => {
-    const pointers = files.flatMap(findVariables).map((name) => `&${name}`);
-    const list = `func init() { dsimVariables.All = append(dsimVariables.All, ${pointers.join(', ')}) }`;
-    const text = `package ${files[0]!.package}\n\nimport dsimVariables "dsim/variables"\n\n${list}\n`;
-    return pointers.length > 0 ? [{ path: `${folder}dsim_variable_list.go`, text }] : [];
-  });
-}
 
 function createLocator(files: readonly SourceFile[], folders: ReadonlySet<string>): Locate {
   const modules = files

@@ -100,7 +100,7 @@ describe('a project in Go', () => {
 
     it('is told so if the compiler misses a name', async () => {
       const calling = `${MAIN}\nfunc half() int { return NewTill().Split(2) }`;
-      const forbidden = 'package main\n\nvar runs int';
+      const forbidden = 'package main\n\nfunc wait() { time.Sleep(1) }';
       assert.match(
         await grade({ ...files, 'solution.go': calling, 'wip.go': forbidden }),
         new RegExp(`^solution.go:5:\\d+: compile-error: .*Split undefined.*\\. ${note}$`, 'm'),
