@@ -1,0 +1,102 @@
+/** Graders that do without some of the shortcuts, for tests that demand the same verdict from all of them. */
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { inProject } from '../../../../scripts/lib/project.ts';
+import { childScript, file, request, sourceGrader } from '../support.ts';
+import { needs } from './needs.ts';
+
+/** The edits to a copy of the drivers that turn a shortcut off. */
+const EDITS = {
+  'shared code': [
+    ['python/dsim_driver/modules.py', 'self.may_share = True', 'self.may_share = False'],
+    ['java/DsimModules.java', 'boolean hasHadTrial;', 'boolean hasHadTrial = true;'],
+  ],
+  'the protocol’s shortcuts': [
+    ['python/dsim_driver/__main__.py', '"shortcuts": True', '"shortcuts": False'],
+    ['java/DsimDriver.java', 'shortcuts\\":true', 'shortcuts\\":false'],
+    ['go/dsim_driver.go', '["shortcuts"] = true', '["shortcuts"] = false'],
+  ],
+  'the reply cache': [],
+};
+
+export const SHORTCUTS = Object.keys(EDITS);
+
+function graderWithout(shortcuts) {
+  const folder = mkdtempSync(path.join(tmpdir(), 'dsim-test-'));
+  const script = path.join(folder, path.basename(childScript));
+  cpSync(childScript, script);
+  cpSync(inProject('src/course/grader/languages'), path.join(folder, 'languages'), { recursive: true });
+  for (const [name, before, after] of shortcuts.flatMap((shortcut) => EDITS[shortcut])) {
+    const driver = path.join(folder, 'languages', name);
+    const text = readFileSync(driver, 'utf8');
+    assert.ok(text.includes(before), `${name} no longer has ${before}, so this test can't turn its shortcut off.`);
+    writeFileSync(driver, text.replace(before, after));
+  }
+  const grader = sourceGrader({ childScript: script, reuse: true, warm: true });
+  return {
+    grade: (asked) => grader.grade({ ...asked, asksEveryReply: shortcuts.includes('the reply cache') }),
+    dispose() {
+      grader.dispose();
+      rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    },
+  };
+}
+
+/**
+ * Sets up a suite, and returns a function that grades with all shortcuts and without some, and demands one verdict.
+ * @param omissions each is a list of shortcuts to do without
+ */
+export function compareWithout(language, omissions) {
+  let graders = [];
+  before(needs(language));
+  before(() => (graders = [[], ...omissions].map(graderWithout)));
+  after(() => graders.forEach((grader) => grader.dispose()));
+  return async (gradeWith) => {
+    const verdicts = [];
+    for (const grader of graders) {
+      const { outcome, cases } = await gradeWith(grader);
+      assert.deepEqual(outcome, { kind: 'completed' });
+      verdicts.push(
+        cases.map(({ id, state, message, expected, actual }) => ({ id, state, message, expected, actual })),
+      );
+    }
+    const [usual, ...others] = verdicts;
+    others.forEach((other, index) =>
+      assert.deepEqual(other, usual, `The verdict differs without ${omissions[index].join(', ')}.`),
+    );
+    return usual;
+  };
+}
+
+/** What `count()` returns is right for the first case, and wrong for the second, which shows every value. */
+const CASES = `
+  restarts: (t) => {
+    // The reply cache begins to answer after 300 repeated replies.
+    for (let run = 0; run < 120; run++)
+      t.seeds(1, (t) => {
+        t.learner.call('count');
+        const last = t.learner.call('count');
+        t.advance(5);
+        t.crash();
+        t.expect.ok(t.learner.call('count') !== last, 'Nothing survives a crash.');
+      });
+  },
+  survives: (t) => {
+    const seen = [0, 1, 2].map(() => { const value = t.learner.call('count'); t.advance(5); t.crash(); return value; });
+    t.expect.equal(seen, [1, 2, 3], 'The counter survives.');
+  },`;
+
+/** Declares a test for each holder of state. */
+export function testHolders(compare, language, holders, write) {
+  for (const [kind, [holder, count]] of Object.entries(holders))
+    it(kind, async () => {
+      const asked = request('', CASES, { language, sources: [file(language.entry, write(holder, count))] });
+      const cases = await compare((grader) => grader.grade(asked));
+      assert.deepEqual(
+        cases.map(({ state }) => state),
+        ['passed', 'failed'],
+      );
+    });
+}
