@@ -425,7 +425,8 @@ finally: users has errors < 1% and db is keeping-up`,
     const exercise = 'zoes-queues/topics/zoes-queues/exercises/durable-counter';
     for (let time = 0; time < 2; time++) yield* terminal.runs('new-pack "Zoë’s queues"', { isShown: () => false });
     yield* terminal.runs('check-pack zoes-queues');
-    yield* terminal.runs('site zoes-queues --out site', { isShown: () => false });
+    for await (const line of terminal.runs('site zoes-queues --out site', { isShown: () => false }))
+      if (!line.startsWith('writes site/assets/')) yield line;
     for (const name of ['', 'Context', 't.expect.equal', 'sync()', 'Contxt']) yield* terminal.runs(`reference ${name}`);
     const added = (file: string, after: string, more: string): string =>
       disk.read(`${exercise}/${file}`).replace(after, after + more);

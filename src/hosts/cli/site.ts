@@ -46,7 +46,7 @@ export async function writeSite(args: readonly string[], context: CommandContext
   const count = pack.simulators?.length ?? 0;
   if (count === 0)
     context.complain(
-      `“${pack.title}” has no simulators, so its site is empty. List them in its simulators.yaml, or start from the example that "dsim new-pack --play" creates.`,
+      `Warning: “${pack.title}” has no simulators, so its site is empty. List them in its simulators.yaml, or start from the example that "dsim new-pack --play" creates.`,
     );
   context.print(`The site with ${counted(count, 'simulator')} is in ${values.out}.`);
   context.print(
