@@ -20,6 +20,10 @@ const ACCEPTED = {
     'var (\n\tout = os.Stdout\n\tday = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)\n\tkey = regexp.MustCompile("a")\n\tkind = reflect.TypeOf(0)\n\tupper = strings.ToUpper\n)',
     'out == os.Stdout && day.Location() == time.UTC && key.MatchString("a") && kind.Name() == "int" && upper("a") == "A"',
   ],
+  'a pool, a generic function or a method expression': [
+    'func same[T any](value T) T { return value }\nvar f = same[int]\nvar size = (*strings.Builder).Len\nvar pool = sync.Pool{New: func() any { return new(strings.Builder) }}',
+    'f(1) == 1 && size(pool.Get().(*strings.Builder)) == 0',
+  ],
   'a computed table of functions that read the virtual clock': [
     'var table = build()\nfunc build() []func() int64 {\n\treturn []func() int64{Now, func() int64 {\n\t\tn := Now()\n\t\treturn n\n\t}}\n}',
     'table[0]() == table[1]()',

@@ -151,6 +151,7 @@ const PYTHON_IDS = {
   'a class’s random number': ['import random\nclass A: ID = random.Random().random()', 'A.ID'],
   'a random default': ['import random\nN = random.random()\ndef f(n=N): return n', 'f()'],
   'an enum’s random value': ['import os\nclass A(enum.Enum): ID = os.urandom(8).hex()', 'A.ID.value'],
+  'a time-based ID': ['from uuid import uuid1\nID = uuid1().hex', 'ID'],
   'the hash of a text': ['ID = str(hash("a"))', 'ID'],
   'the time': ['import time\nID = time.time_ns() // 1000000', 'ID'],
   'the date': ['import datetime\nID = datetime.datetime.now().isoformat()', 'ID'],

@@ -9,12 +9,14 @@ import os
 import random
 import sys
 import time
+import uuid
 from typing import Callable
 
 from . import wire
 from .loop import as_completed
 
 _EPOCH = 1_893_456_000_000  # 2030-01-01, when virtual time begins
+_UUID_EPOCH = 0x01B21DD213814000  # From 1582-10-15 to 1970, in units of 100 ns
 
 
 def install(now: Callable[[], float], seed: Callable[[], int]) -> None:
@@ -46,6 +48,7 @@ def install(now: Callable[[], float], seed: Callable[[], int]) -> None:
     datetime.datetime = VirtualDatetime
     # For uuid4() and the module `secrets`.
     os.urandom = random._urandom = random.randbytes
+    uuid.uuid1 = _uuid1
     # Without a seed, random.Random() would ask the operating system for one.
     plain_seed = random.Random.seed
     random.Random.seed = lambda self, a=None, version=2: plain_seed(self, random.getrandbits(64) if a is None else a, version)
@@ -69,3 +72,11 @@ def install(now: Callable[[], float], seed: Callable[[], int]) -> None:
 
 def _with_virtual_default(convert: Callable[[float], object]) -> Callable[..., object]:
     return lambda seconds=None: convert(time.time() if seconds is None else seconds)
+
+
+def _uuid1(node: int | None = None, clock_seq: int | None = None) -> uuid.UUID:
+    """Python's own asks the operating system. Time stands still within an event, so random bits keep these IDs apart."""
+    ticks = _UUID_EPOCH + time.time_ns() // 100 + random.randrange(10_000)
+    stamp = (ticks & 0xFFFFFFFF) << 32 | (ticks >> 32 & 0xFFFF) << 16 | ticks >> 48
+    sequence = random.getrandbits(14) if clock_seq is None else clock_seq & 0x3FFF
+    return uuid.UUID(int=stamp << 64 | sequence << 48 | (random.getrandbits(48) if node is None else node), version=1)
