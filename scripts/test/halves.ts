@@ -21,7 +21,7 @@ const WINDOWS = ['shared window', 'window two-folders', 'window no-folder'];
 
 /** Long searches and random runs. The gate keeps the golden runs, each protocol's safety and the shorter sweeps. */
 const LONG_RUNS = [
-  'course/grader/{account/mutants,exercises,languages/same-verdict-all,wrong-results}',
+  'course/grader/{account/mutants,exercises,wrong-results}',
   'course/pack/symptoms',
   'design/flow/engine/reduction',
   'engine/check/{effort,consistency/budget,consistency/definitions,linearizability/exhaustive,transactions/exhaustive}',
@@ -38,7 +38,7 @@ const PROGRAMS = [
   'hosts/cli/{dsim-bin,instructors,mcp,serve}',
   'hosts/vscode/experience/experience',
   'programs/own-code/{patterns/simulators,worker-pool}',
-  'runtimes/{dsim-from-git,grader}',
+  'runtimes/{dsim-from-git,grader,same-verdict}',
 ];
 
 export const SECOND_HALF_FILES = [...IN_CHROMIUM, ...IN_EDITOR, ...LONG_RUNS, ...PROGRAMS].map(

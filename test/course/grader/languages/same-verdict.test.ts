@@ -1,4 +1,4 @@
-/** A shortcut never changes a verdict. `same-verdict-all.test.ts` tries each one alone, with many more programs. */
+/** A shortcut never changes a verdict. `test/runtimes/same-verdict.test.ts` tries each one alone, with more programs. */
 import { STARTUP_VALUES } from './holders.ts';
 import { compareWithout, SHORTCUTS, testHolders } from './without-shortcuts.ts';
 

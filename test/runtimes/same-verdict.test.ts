@@ -1,12 +1,12 @@
 /** No shortcut changes a verdict, wherever a solution keeps its state. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { inProject } from '../../../../scripts/lib/project.ts';
-import { languages } from '../../../../src/course/grader/languages/language.ts';
-import { packExercises } from '../pack-exercises.ts';
-import { file } from '../support.ts';
-import { HOLDERS, STARTUP_VALUES } from './holders.ts';
-import { compareWithout, SHORTCUTS, testHolders } from './without-shortcuts.ts';
+import { inProject } from '../../scripts/lib/project.ts';
+import { languages } from '../../src/course/grader/languages/language.ts';
+import { packExercises } from '../course/grader/pack-exercises.ts';
+import { file } from '../course/grader/support.ts';
+import { HOLDERS, STARTUP_VALUES } from '../course/grader/languages/holders.ts';
+import { compareWithout, SHORTCUTS, testHolders } from '../course/grader/languages/without-shortcuts.ts';
 
 /** How many cases each program in `test/fixtures/lab/state` passes. Its name has its exercise and its language. */
 const PASSED = {
