@@ -39,7 +39,7 @@ const PROGRAMS = [
   'hosts/cli/{dsim-bin,instructors,mcp,serve}',
   'hosts/vscode/experience/experience',
   'programs/own-code/{patterns/simulators,worker-pool}',
-  'runtimes/{dsim-from-git,grader}',
+  'runtimes/{dsim-from-git,grader,same-verdict}',
 ];
 
 export const SECOND_HALF_FILES = [...IN_CHROMIUM, ...IN_EDITOR, ...LONG_RUNS, ...PROGRAMS].map(
