@@ -73,6 +73,15 @@ describe('"Something else" in a race', () => {
     assert.equal(challenges[0].fact, 'We can’t simulate Kafka. An interviewer would ask: “How long is it retained?”');
   });
 
+  it("leaves the challenge unsolved if the box can't have its role, however the candidate leaves", () => {
+    const unmodeled = { reason: 'A load balancer only forwards.', question: '', isUnfit: true };
+    const unfit = agendaWith([], { challenges: [{ ...RACE, setUp: () => ({ ...RACE.setUp(), unmodeled }) }] });
+    for (const move of [DISCUSS, { kind: 'next' }]) {
+      const [{ standing, failure, isSkipped }] = play(unfit, move).challenges;
+      assert.deepEqual([standing, failure.harm, isSkipped], ['unsolved', unmodeled.reason, undefined]);
+    }
+  });
+
   it('does that in the deep dive that lists its approaches, if there is one', () => {
     const settling = agendaWith([sampleDive()], {
       challenges: [{ ...RACE, settles: { backlogs: { approaches: [{}] } } }],
