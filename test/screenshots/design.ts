@@ -93,7 +93,7 @@ export async function showMock(workbench: Workbench): Promise<void> {
 export async function showReview(workbench: Workbench): Promise<void> {
   await showMock(workbench);
   const frame = await waitForPanel(workbench, 'Mock interview: design');
-  const review = frame.getByRole('heading', { name: 'A strong answer' });
+  const review = frame.getByRole('heading', { name: 'Compare with a strong answer' });
   const name =
     /^(?:Move on|Next challenge|I don't know|I said it aloud|Record \d.*|Continue|Finish and get the review)$/;
   const onward = frame.getByRole('button', { name, disabled: false }).last();

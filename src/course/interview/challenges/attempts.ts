@@ -155,7 +155,7 @@ export function recordOfTrial(
     ...(result.sizing && { sizing: result.sizing }),
     ...(laterMistakes.length > 0 && { laterMistakes }),
     ...(cause && { cause }),
-    ...(setup && { basis: [setup.situation, ...tellGivens(setup), ...result.notes] }),
+    ...(setup && { basis: [setup.situation, ...tellGivens(setup), ...(result.remarks ?? []), ...result.notes] }),
     ...(hasRun && { run: { text, approach } }),
     ...(failure && { failure }),
     ...(choices.length > 0 && { choices: [...choices] }),
