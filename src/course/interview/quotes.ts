@@ -29,13 +29,13 @@ export class Words {
   }
 
   /** Finds every place that has these words. A very short quote has to be a whole passage. */
-  spansOf(quote: string): Span[] {
+  spansOf(quote: string, shortest = SHORTEST_QUOTE): Span[] {
     const wanted = (quote.match(WORD) ?? []).map(plain);
     if (wanted.length === 0) return [];
     return [...this.words.keys()]
       .filter((from) => wanted.every((word, index) => this.words[from + index]?.plain === word))
       .map((from) => ({ from, to: from + wanted.length }))
-      .filter((span) => wanted.length >= SHORTEST_QUOTE || (this.isEdge(span.from) && this.isEdge(span.to)));
+      .filter((span) => wanted.length >= shortest || (this.isEdge(span.from) && this.isEdge(span.to)));
   }
 
   /** The passages that a span touches. */

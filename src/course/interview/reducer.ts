@@ -24,7 +24,7 @@ import type { Context, State } from './state.ts';
 import { stagedSteps, WRITTEN_STEPS, type InterviewStep } from './steps.ts';
 import { withPoints } from './score.ts';
 import { answerOf } from './talk/conversation.ts';
-import { isGivenEarly } from './talk/coverage.ts';
+import { isGivenEarly, isLeftBehind } from './talk/coverage.ts';
 import { advanceConversation, inConversation, withLastWords } from './talk/turns.ts';
 
 /** Handles an event in one phase. Returns undefined for an event that its phase doesn't take. It adds to `effects`. */
@@ -62,9 +62,11 @@ function settle(interview: Interview): Interview {
       return interview.canHaveStages ? interview : interview.with({ steps: WRITTEN_STEPS });
     case 'stage': {
       if (stages?.isNote(phase.stage)) return settle(leave(interview));
-      if (stages && phase.stage !== 'deep-dives' && !isGivenEarly(interview, phase.stage)) return interview;
+      const isLeft = isLeftBehind(interview, phase.stage);
+      if (stages && phase.stage !== 'deep-dives' && !isLeft && !isGivenEarly(interview, phase.stage)) return interview;
       // Its work was done before this step, so it only stops the clock.
-      const work = { stage: phase.stage, text: '', numbers: [], design: '' };
+      const text = isLeft ? withLastWords(interview, '')[1] : '';
+      const work = { stage: phase.stage, text, numbers: [], design: '' };
       return settle(leave(interview, { stages: stages?.afterEnding(work, context.now) }));
     }
     case 'feedback':

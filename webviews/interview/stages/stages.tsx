@@ -307,10 +307,13 @@ function SpokenTask({
     );
   return (
     <div class="stage-scenario" role="region" aria-label="The scenario" tabIndex={0}>
-      <p>
-        <strong>{SPOKEN_TASKS[stage]}</strong> {asks.join('; ') || 'the load and the storage'}.
-      </p>
       {scenario}
+      <strong>{SPOKEN_TASKS[stage]}</strong>
+      <ul>
+        {(asks.length > 0 ? asks : ['The load and the storage']).map((ask) => (
+          <li key={ask}>{ask}</li>
+        ))}
+      </ul>
     </div>
   );
 }

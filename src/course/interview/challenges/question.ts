@@ -37,7 +37,7 @@ const Marks = v.object({
     ),
   ),
   reply: v.fallback(v.pipe(v.string(), v.trim()), ''),
-  isQuestion: v.fallback(v.boolean(), false),
+  asks: v.fallback(v.boolean(), false),
 });
 
 /** @param solution plain text */
@@ -99,14 +99,14 @@ Reply with one JSON object and nothing else: {"points": [{"point": 1, "quote": "
 
 - "points" has only those that the answer makes. Each "quote" has the words that make it, at least three, letter by letter.
 - "reply" is what you say to the candidate, in one or two sentences. Don't grade them, list nothing that is missing, and ask nothing.
-- If their last words ask what you mean, and give no answer, add "isQuestion": true, and answer in "reply" without a hint.`;
+- If their last words ask what you mean, and give no answer, add "asks": true, and answer in "reply" without a hint.`;
 }
 
 /** A point counts with a true quote of its own. A reply that can't be used leaves the answer unread. */
 export function withPointsMarked(open: OpenQuestion, reply: string): OpenQuestion {
   const { success, output } = v.safeParse(Marks, extractJsonObjects(reply).at(-1));
   if (open.phase !== 'unread' || !success) return open;
-  if (output.isQuestion)
+  if (output.asks)
     return output.reply === ''
       ? open
       : appendLine(

@@ -30,12 +30,12 @@ const REPLIES = {
   approach: 'For "wrong", say what goes wrong, and ask what they would do instead.',
   vague: 'For "vague", ask how the things that they named work, without a hint.',
   question:
-    'If their last words ask what you mean or about the scenario, and give no answer, the verdict is "question". Then answer it without a hint.',
+    'If their last words ask what you mean or about the scenario, and give no answer, the verdict is "question". Then answer it without a hint. If they give up or want to skip it, the verdict is "skips".',
 };
 
 const optionalText = v.fallback(v.pipe(v.string(), v.trim()), '');
 const Mark = v.object({
-  verdict: v.pipe(v.string(), v.trim(), v.toLowerCase(), v.picklist(['right', 'wrong', 'vague', 'question'])),
+  verdict: v.pipe(v.string(), v.trim(), v.toLowerCase(), v.picklist(['right', 'wrong', 'vague', 'question', 'skips'])),
   approach: v.fallback(v.pipe(v.union([v.number(), v.string()]), v.transform(Number)), 0),
   quote: optionalText,
   reply: optionalText,
@@ -95,8 +95,14 @@ export function withMark(
     return (success && withRecall(dive, before, mark, context, earlier)) || withoutRecall(dive, before);
   if (!before.isUnread || !success) return before;
   const probe = probeOf(dive, before);
-  if (mark.verdict === 'question' || probe?.kind === 'number')
+  if (mark.verdict === 'question' || (probe?.kind === 'number' && mark.verdict !== 'skips'))
     return mark.reply === '' ? before : withReply(withoutLastAnswer(before), mark.reply);
+  if (mark.verdict === 'skips') {
+    const state = withoutLastAnswer(before);
+    return probe
+      ? settleProbe(dive, probe, state, false, context.claims)
+      : withoutApproach(dive, state, context.claims);
+  }
   const approach = probe || mark.verdict === 'vague' ? undefined : approachesOf(dive, before)[mark.approach - 1];
   const words = new Words(typedIn(before).slice(-1));
   const isQuoted = words.find(mark.quote) !== undefined;

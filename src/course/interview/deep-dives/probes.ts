@@ -122,7 +122,9 @@ function isWorthAsking(probe: Probe, claims: Claims): boolean {
 function attemptAt(probe: Probe, move: DiveMove, claims: Claims): Attempt {
   const unless = (isRight: boolean, pushback: string) => (isRight ? undefined : pushback);
   if (probe.kind === 'number' && move.kind === 'number') {
-    const value = readNumber(move.text, probe.unit);
+    if (/[=≈]/u.test(move.text)) throw new UserError('Write only the result, without its calculation.');
+    // People hedge, as in "about 17".
+    const value = readNumber(move.text.replace(/^[\p{L}\s~]+/u, ''), probe.unit);
     const isRight = isWithin(probe.isExact ? EXACT_FACTOR : NUMBER_FACTOR, value, probe.value);
     return { text: withUnit(value, probe.unit), pushback: unless(isRight, 'I get a different number.') };
   }

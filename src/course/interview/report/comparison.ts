@@ -44,12 +44,13 @@ export function listComparisons(interview: Interview): Comparison[] {
   const solution = { design: '', api, 'data-model': dataModel };
   const answer = answers.to(scenario);
   const whole = answer?.kind === 'text' ? answer.text : '';
-  // In a conversation, the API and the data model come up with the design.
-  const spoken = (interview.isSpoken && stages?.workOf('design')?.text) || '';
+  // In a conversation, any part may come up in any stage before the challenges.
+  const before = stages?.ended.filter(({ stage }) => interview.isSpoken && stage !== 'wrap-up') ?? [];
+  const spoken = before.flatMap(({ text }) => text || []).join('\n\n');
   const rows = listAskedRows(interview);
   return COMPARED_PARTS.map((part) => ({
     part,
-    own: stages ? stages.workOf(part)?.text || spoken : part === 'design' ? whole : '',
+    own: stages ? spoken || (stages.workOf(part)?.text ?? '') : part === 'design' ? whole : '',
     strong: renderCodeOf(solution[part]),
     rows: rows.filter((row) => row.part === part).map(toRow),
   })).filter((each) => each.part === 'design' || each.strong !== '' || each.rows.length > 0);

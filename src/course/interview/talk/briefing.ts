@@ -26,7 +26,9 @@ export const NEXT = 'next';
 const NOW = 'What to do now';
 const FOLLOW =
   'If the candidate runs ahead or goes back, follow them. What they have said counts, whichever stage it belongs to.';
-const MOVE_ON = `Once you have heard enough, or if time is short, propose to move on, ask nothing, and end with [[${NEXT}]].`;
+const MOVE_ON = `Once you have heard enough, if time is short, or if the candidate has gone on to a later stage, say what comes next, and end with [[${NEXT}]].`;
+const HAND_IN =
+  'The candidate then goes on with the button below their answer, so tell them that once, and ask nothing.';
 
 const TASKS: Readonly<Record<Stage, string>> = {
   requirements: 'This is the stage for requirements. Answer what the candidate asks, and volunteer nothing.',
@@ -55,6 +57,7 @@ function listsFor({ interview, rubric, levels, mistakes }: WrittenQuestion, leve
   if (topic.kind === 'challenge')
     return {
       'The challenge': [topic.situation],
+      'Facts to give only when asked': (interview?.facts ?? []).map(({ answer }) => answer),
       [NOW]: [
         "A checker tests the candidate's design in this challenge, and they see each result. Answer what they ask about the situation or a result, and don't name the fix.",
         'If it held, ask why they chose this way, or what it costs, unless they have said so.',
@@ -63,7 +66,7 @@ function listsFor({ interview, rubric, levels, mistakes }: WrittenQuestion, leve
   if (topic.kind === 'change')
     return {
       'What you look for': topic.change.rubric,
-      [NOW]: ['You have changed a constraint. Ask about the weakest claim in the answer.', MOVE_ON],
+      [NOW]: ['You have changed a constraint. Ask about the weakest claim in the answer.', MOVE_ON, HAND_IN],
     };
   const isDesign = topic.stage === 'design';
   const facts = topic.stage === 'wrap-up' ? [] : (interview?.facts ?? []);
@@ -75,7 +78,10 @@ function listsFor({ interview, rubric, levels, mistakes }: WrittenQuestion, leve
     'The tests that follow. Leave their subjects for then': isDesign ? topic.tests : [],
     "Questions for later, which you don't ask. If the candidate describes their approach to one, end your reply with its mark":
       isDesign ? topic.dives.map(withMark) : [],
-    [NOW]: topic.stage === 'wrap-up' ? [TASKS[topic.stage]] : [TASKS[topic.stage], FOLLOW, MOVE_ON],
+    [NOW]:
+      topic.stage === 'wrap-up'
+        ? [TASKS[topic.stage]]
+        : [TASKS[topic.stage], FOLLOW, MOVE_ON, ...(isDesign ? [HAND_IN] : [])],
   };
 }
 

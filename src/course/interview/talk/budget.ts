@@ -36,7 +36,7 @@ export function explainShortage(interview: Interview): string | undefined {
   if (heldBack > 1) return 'The budget has no room for an answer.';
   const rest =
     awaited.kind === 'reply' && requestsAhead(interview) > 0 ? 'the challenges and the review' : 'the review';
-  return `What is left of this mock's budget is needed for ${rest}, so the interviewer only listens from here on. To get more, raise the setting Requests Per Mock.`;
+  return `What is left of this mock's budget is needed for ${rest}, so the interviewer doesn't answer this. To get more, raise the setting Requests Per Mock.`;
 }
 
 /** What the later challenges will take, and a reply in each stage before them. */

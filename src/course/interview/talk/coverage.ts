@@ -17,6 +17,16 @@ export function isGivenEarly(interview: Interview, stage: Stage): boolean {
   return stage === 'estimates' && isSpoken && isCovered(interview, stage) && state.conversation!.subject.id !== stage;
 }
 
+/**
+ * Whether the interviewer has moved on from a stage. Nothing is handed in before the design, and words count in any
+ * stage, so a mock needs no click for that.
+ */
+export function isLeftBehind({ isSpoken, state, stages }: Interview, stage: Stage): boolean {
+  const { isDone, subject } = state.conversation ?? {};
+  const isEarly = stage === 'requirements' || stage === 'estimates';
+  return isSpoken && isEarly && stages?.format.mode === 'mock' && isDone === true && subject?.id === stage;
+}
+
 /** The parts that the candidate owes before they hand in the design. */
 export function listOpenParts(interview: Interview): Part[] {
   const { stages } = interview;

@@ -1,6 +1,7 @@
 /** What follows from a translation in a challenge: a proposal to confirm, a question, or a move that was made in words. */
 import type { ChallengeMove, Prediction, TrialView } from '../../../shared/contract/challenge-step.ts';
 import { SOMETHING_ELSE } from '../../../shared/contract/challenge.ts';
+import { findFlowBlocks } from '../../../design/drawing/reading/flow-blocks.ts';
 import { withFlowEdit } from '../../../design/flow/flow-edit.ts';
 import { makeMove } from '../challenges/round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
@@ -30,11 +31,15 @@ export function afterTranslation(interview: Interview, reply: string, isFirst: b
     return updateConversation(interview, {
       awaited: { kind: 'translation', refused: { reply, problems: [...problems] } },
     });
+  const predicted = intent && PREDICTIONS[intent];
+  const shown = conversation.proposal;
+  // To predict what the shown lines do is to accept them.
+  if (shown && !shown.problem && (intent === 'agrees' || predicted) && isSame(translation.proposal ?? shown, shown))
+    return afterConfirming(interview, { ...shown, predicted: predicted ?? shown.predicted });
   const unless = problems.length > 0 ? "I couldn't write all of that down, so please finish it by hand." : '';
   const words = [remark, intent === 'asks' ? '' : question || unless].filter(Boolean).join(' ');
   // A correction may leave nothing, but a question, a failure or a move takes nothing back.
   const proposal = translation.proposal ?? (question || unless || intent ? conversation.proposal : undefined);
-  const predicted = intent && PREDICTIONS[intent];
   const heard = updateConversation(interview, {
     said: words === '' ? conversation.said : withLine(conversation, 'interviewer', words).said,
     proposal: proposal && { ...proposal, predicted: predicted ?? conversation.proposal?.predicted },
@@ -45,6 +50,10 @@ export function afterTranslation(interview: Interview, reply: string, isFirst: b
   return (
     running ?? (intent === 'asks' || isUnanswered ? updateConversation(heard, { awaited: { kind: 'reply' } }) : heard)
   );
+}
+
+function isSame(one: Proposal, other: Proposal): boolean {
+  return JSON.stringify([one.code, one.moves]) === JSON.stringify([other.code, other.moves]);
 }
 
 /** @param proposal undefined if the candidate has discarded it */
@@ -73,6 +82,7 @@ export function afterConfirming(interview: Interview, proposal: Proposal | undef
 function startRun(interview: Interview, predicted: Prediction | undefined): Interview | undefined {
   const { task } = viewOfChallenge(buildInterviewAgenda(interview), interview.state) ?? {};
   if (!task || task.kind === 'dive' || task.kind === 'walk' || !isReady(task)) return undefined;
+  if (task.kind === 'race' && findFlowBlocks(interview.state.design).length === 0) return undefined;
   if (task.runs === 0) return predicted && withMove(interview, { kind: 'run', predicted });
   return withMove(interview, { kind: 'run' });
 }

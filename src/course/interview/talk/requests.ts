@@ -10,7 +10,15 @@ import type { Interview } from '../interview.ts';
 import { isWritten, quoted, type Answered, type WrittenQuestion } from '../material.ts';
 import { estimatesPrompt } from '../spoken-estimates.ts';
 import { conversationPrompt, tellProgress, type Topic } from './briefing.ts';
-import { answerOf, designOf, transcriptOf, turnsOf, type Awaited, type Conversation } from './conversation.ts';
+import {
+  answerOf,
+  designOf,
+  latestIn,
+  transcriptOf,
+  turnsOf,
+  type Awaited,
+  type Conversation,
+} from './conversation.ts';
 import { listLaterDives, listOpenParts } from './coverage.ts';
 import { tellDrawing } from './drawing.ts';
 import { buildOpenForm, buildOpenSetup } from './forms.ts';
@@ -77,7 +85,9 @@ function promptFor(interview: Interview, conversation: Conversation, kind: Await
   // Before the challenge, the interviewer knew the rubric, which its questions may betray.
   const heard = said.filter(({ from }, index) => from === 'candidate' || index >= subject.start);
   const form = buildOpenForm(interview);
-  return form && translationPrompt(form, transcriptOf(heard), proposal);
+  return (
+    form && translationPrompt(form, transcriptOf(heard), proposal, latestIn(conversation).at(-1)?.from === 'candidate')
+  );
 }
 
 /** What a deep dive builds on. The interviewer's earlier words would only cost tokens. */

@@ -17,7 +17,7 @@ import { parseEntries, LooseText, unquoted, type Form } from './translation.ts';
 const loose = v.optional(LooseText, '');
 const Answer = v.object({ id: v.string(), value: loose, quote: loose });
 const Path = v.object({ operation: v.string(), boxes: v.array(v.string()), quote: loose });
-const Mechanism = v.object({ id: v.string(), box: loose, value: loose, quote: loose, scope: loose, scopeQuote: loose });
+const Mechanism = v.object({ id: v.string(), box: loose, value: loose, quote: loose, scope: loose, basis: loose });
 
 /** An entry of a reply: how the candidate sees it, and what it sets. */
 interface Entry {
@@ -100,7 +100,7 @@ function formatTask(setup: ChallengeSetup, approach: Approach, design: string): 
     ...Object.entries(lists)
       .filter(([, items]) => items.length > 0)
       .map(([heading, items]) => [`# ${heading}\n`, ...items.map((item) => `- ${item}`)].join('\n')),
-    'Fill in only what the candidate has said, whether or not it would help here. Most entries usually stay out. A number has to be in its quote: leave "value" empty if they named none, and ask for it.',
+    'Fill in only what the candidate has said, whether or not it would help here. Most entries usually stay out. A number has to be in its quote: leave "value" empty if they named none, and ask for it. If a question has no answer so far, ask it.',
   ].join('\n\n');
 }
 

@@ -9,7 +9,7 @@ import type { Filled } from './translation.ts';
 
 const ALL = 'all';
 
-type Limit = Readonly<Record<'id' | 'box' | 'scope' | 'scopeQuote', string>>;
+type Limit = Readonly<Record<'id' | 'box' | 'scope' | 'basis', string>>;
 
 export function hasScope(id: MechanismId): boolean {
   return MECHANISMS[id].sparesUrgentWork === true;
@@ -17,12 +17,12 @@ export function hasScope(id: MechanismId): boolean {
 
 export function tellScopes({ paths }: ChallengeSetup): string {
   const operations = paths.map(({ operation }) => `"${operation}"`).join(', ');
-  return `Add "scope", which is what it counts: only ${operations}, "${ALL}" for everything there in total, or "each user". Add "scopeQuote" with the words that say so. If they haven't said it, leave both empty, and ask which requests it counts, without naming any.`;
+  return `Add "scope", which is what it counts: only ${operations}, "${ALL}" for everything there in total, or "each user". Add "basis" with the words that say so. If they haven't said it, leave both empty, and ask which requests it counts, without naming any.`;
 }
 
 /** Why a limit can't be filled in as it was said. Undefined if it can, or if the mechanism has no scope. */
 export function checkScope(
-  { id, box, scope, scopeQuote }: Limit,
+  { id, box, scope, basis }: Limit,
   { mechanisms, paths }: ChallengeSetup,
   approach: Approach,
   words: Words,
@@ -35,7 +35,7 @@ export function checkScope(
   // Only its number changes then.
   if (isEntered && scope === '') return undefined;
   const name = offer.label.toLowerCase();
-  const quote = scope === '' ? undefined : words.find(scopeQuote);
+  const quote = scope === '' ? undefined : words.find(basis);
   if (quote === undefined) return { question: `Which requests does your ${name} count?` };
   const passing = paths.flatMap(({ operation, path }) => (path.includes(box) ? operation : []));
   const limited = passing.filter((operation) => (offer.operation ?? operation) === operation);

@@ -41,7 +41,7 @@ export interface Filled {
 }
 
 /** What a candidate can do in words, besides describing their design. */
-const Intent = v.picklist(['asks', 'predicts that it holds', 'predicts that it breaks', 'moves on']);
+const Intent = v.picklist(['agrees', 'asks', 'predicts that it holds', 'predicts that it breaks', 'moves on']);
 export type Intent = v.InferOutput<typeof Intent>;
 
 export interface Translation extends Filled {
@@ -49,6 +49,9 @@ export interface Translation extends Filled {
   readonly question: string;
   readonly intent?: Intent | undefined;
 }
+
+const INTENTS =
+  'Only a description of their design is written down. If their last turn also does something else, set "intent", with the words of that turn that do it: "agrees" with what you wrote, "asks" the interviewer a question, "predicts that it holds", "predicts that it breaks", or "moves on" if they give up or want to go on. If it neither changes anything nor has an intent, ask what they would change.';
 
 export const LooseText = v.fallback(v.pipe(v.union([v.string(), v.number()]), v.transform(String)), '');
 
@@ -65,16 +68,21 @@ export function unquoted(entry: string): string {
 /**
  * @param transcript what was said, with the candidate's words quoted
  * @param earlier what the candidate is correcting
+ * @param isAnswer whether their last turn is about this challenge
  */
-export function translationPrompt({ task, example }: Form, transcript: string, earlier?: Proposal): string {
+export function translationPrompt(
+  { task, example }: Form,
+  transcript: string,
+  earlier?: Proposal,
+  isAnswer = false,
+): string {
   const shown = earlier?.code ?? earlier?.lines.map(({ text }) => text).join('\n');
   return `You write down what a candidate said in a system design interview, as the input of a checker that looks for their mistakes. You translate, and never improve.
 
-- Write what they say that their system does, in their order, even if it is wrong. Add no safeguard that they didn't describe, and drop none that they did. A claim such as "that's atomic", "it's idempotent" or "so it scales" describes nothing.
+- Write what they say that their system does, in their order, even if it is wrong. Add no safeguard that they didn't describe, and drop none that they did. A claim such as "that's atomic", "it's idempotent" or "so it scales" describes nothing, and neither does the bare name of a technique.
 - Where they correct themselves, their last word counts.
 - Give each entry a "quote": the words that it comes from, at least three, copied letter by letter from one place in their lines. We search for them, and drop an entry without them.
-- If you would have to guess how something works, leave it out, and put one short question about it into "question". Never ask about a weakness or hint at one. If their last turn changes nothing and has no intent, ask what they would change. Otherwise leave "question" empty.
-- Only a description of their design is written down. If their last turn does something else, set "intent", with a quote from that turn: "asks" for a question to the interviewer, "predicts that it holds", "predicts that it breaks", or "moves on" if they give up or want to go on. Then ask nothing.
+- If you would have to guess how something works, leave it out, and put one short question about it into "question". Never ask about a weakness or hint at one. Otherwise leave "question" empty.${isAnswer ? `\n- ${INTENTS}` : ''}
 
 ${ABOUT_QUOTES} Lines that begin with "|" are the interviewer's, and can't be quoted.
 
@@ -84,7 +92,7 @@ ${task}
 
 ${transcript}
 ${shown ? `\n# What you wrote before their last turn\n\n${shown}\n` : ''}
-Reply with one JSON object and nothing else: {${example}, "question": "", "intent": {"is": "", "quote": ""}}`;
+Reply with one JSON object and nothing else: {${example}, "question": ""${isAnswer ? ', "intent": {"is": "", "quote": ""}' : ''}}`;
 }
 
 /** @param last the candidate's last turn, unless the subject has changed since */
@@ -94,7 +102,8 @@ export function readTranslation(form: Form, reply: string, words: Words, last = 
   const filled = form.read(object, words);
   const question = v.parse(LooseText, object['question']).trim() || (filled.question ?? '');
   const [claimed] = parseEntries(v.object({ is: Intent, quote: v.string() }), object['intent']);
-  const isQuoted = claimed && new Words([last]).find(claimed.quote) !== undefined;
+  // An intent can be as short as "yes".
+  const isQuoted = claimed && new Words([last]).spansOf(claimed.quote, 1).length > 0;
   return { ...filled, question, intent: isQuoted ? claimed.is : undefined };
 }
 

@@ -56,6 +56,15 @@ describe('the question on operations', () => {
       const { points, markedBy } = addMark(spoken, round, reply).open.answer;
       assert.deepEqual([points.map(({ isMade }) => isMade), markedBy], [made, 'model']);
     });
+
+  it('answers a question about it, and keeps the marks and the strong answer for the review of a mock', () => {
+    const spoken = { ...agenda, isSpoken: true, isWithholding: true };
+    const asked = addMark(spoken, play(spoken, NEXT, SAY), '{"asks": true, "reply": "Any release."}');
+    assert.deepEqual([asked.open.phase, asked.open.answer.words], ['open', '']);
+    const reply = JSON.stringify({ points: [{ point: 1, quote: 'page on the lag' }], reply: 'I see.' });
+    const { lines, answer } = addMark(spoken, makeMove(spoken, asked, SAY, ''), reply).open;
+    assert.deepEqual([lines.at(-1).text, answer.points[0].isMade], ['I see.', true]);
+  });
 });
 
 describe('"Something else" in a race', () => {

@@ -111,6 +111,14 @@ describe('a deep dive that a language model marks', () => {
     assert.equal(play(approach('buffer'), { kind: 'number', text: '6000?' }).isUnread, false);
   });
 
+  it('skips a follow-up on which the candidate gives up, without another try', () =>
+    assert.partialDeepStrictEqual(play(approach('buffer'), SUM, mark('skips')).answers[1], { result: 'missed' }));
+
+  it('takes a hedged number, and asks for the result of a calculation without counting an attempt', () => {
+    assert.equal(play(approach('buffer'), { kind: 'number', text: 'about 6000' }).answers[0].result, 'unaided');
+    assert.throws(() => play(approach('buffer'), { kind: 'number', text: '300 × 20 = 6000' }), /only the result/u);
+  });
+
   it('misses a follow-up that is answered vaguely twice', () =>
     assert.equal(play(approach('buffer'), SUM, mark('vague'), mark('vague')).answers[1].result, 'missed'));
 

@@ -17,7 +17,9 @@ export function agendaWith(
   { history = [], ...changes }: Partial<Agenda> & { history?: History } = {},
 ): Agenda {
   const unused = { challenges: [], faced: [], isSpoken: false, seed: '', claimsIn: () => NO_CLAIMS };
-  return { ...unused, dives, room: roomIn(undefined), mistakes: { dives: [], history }, ...changes };
+  const agenda = { ...unused, dives, room: roomIn(undefined), mistakes: { dives: [], history }, ...changes };
+  // A test that is only skipped needs no more than an empty setup.
+  return { ...agenda, challenges: agenda.challenges.map((each) => ({ setUp: () => ({}), ...each })) };
 }
 
 /** Plays a mock interview, skipping all challenges but the deep dives. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
 import { Words } from '../../../../src/course/interview/quotes.ts';
 import { formOfRun } from '../../../../src/course/interview/talk/run-form.ts';
+import { readTranslation } from '../../../../src/course/interview/talk/translation.ts';
 
 const DESIGN = 'flowchart LR\n  users[Users] --> gw[Gateway] --> sale[Sale] & shop[Shop]';
 const boxes = ['gw', 'sale'].map((id) => ({ id, label: id }));
@@ -17,10 +18,14 @@ const SETUP = {
 };
 const WORDS = new Words(['We do rate limiting, 300 a second, for that traffic.']);
 
-function read(box, scope, { scopeQuote = 'for that traffic', approach = AS_DRAWN } = {}) {
-  const limit = { id: 'rate-limit', box, value: 300, quote: '300 a second', scope, scopeQuote };
-  const { proposal, question, remark } = formOfRun(SETUP, approach, DESIGN).read({ mechanisms: [limit] }, WORDS);
-  return proposal?.lines[0].text ?? question ?? remark;
+function read(box, scope, { basis = 'for that traffic', approach = AS_DRAWN } = {}) {
+  const limit = { id: 'rate-limit', box, value: 300, quote: '300 a second', scope, basis };
+  const { proposal, question, remark } = readTranslation(
+    formOfRun(SETUP, approach, DESIGN),
+    JSON.stringify({ mechanisms: [limit] }),
+    WORDS,
+  );
+  return proposal?.lines[0].text ?? remark ?? question;
 }
 
 describe('the scope of a limit', () => {
@@ -28,7 +33,7 @@ describe('the scope of a limit', () => {
     assert.equal(read('gw', 'console order'), 'Rate limit for “console order”, at gw: 300 req/s'));
 
   it("is asked for if it wasn't said", () => {
-    for (const asked of [read('gw', ''), read('gw', 'console order', { scopeQuote: 'only for consoles' })])
+    for (const asked of [read('gw', ''), read('gw', 'console order', { basis: 'only for consoles' })])
       assert.equal(asked, 'Which requests does your rate limit count?');
   });
 
