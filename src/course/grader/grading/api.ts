@@ -491,9 +491,10 @@ export interface SimulationOptions<Message> {
   readonly names?: readonly string[];
   /**
    * The process on each node: a class that the learner exports (see `Process` of "dsim"), or behavior that the test
-   * defines. A list such as `['Server', 'Client']` gives each node its own class, and needs `"engine": "^0.1.19"`.
+   * defines. A list such as `['Server', 'Client']` gives each node its own class, and needs `"engine": "^0.1.19"`. A
+   * list that has scripted nodes, such as `['Server', pinger]`, needs `"engine": "^0.1.20"`.
    */
-  readonly process: string | readonly string[] | ((node: SimulatedNode<Message>) => Behavior<Message>);
+  readonly process: string | CreateBehavior<Message> | readonly (string | CreateBehavior<Message>)[];
   /** Makes the last nodes clients of the learner's class. They aren't among its `peers`. */
   readonly clients?: SimulatedClients;
   readonly network?: {
@@ -675,6 +676,9 @@ export interface SimulatedNode<Message> {
   setTimer(milliseconds: number, tag: string): void;
   cancelTimer(tag: string): void;
 }
+
+/** Scripts a node. It is called for each of the node's lives. */
+export type CreateBehavior<Message> = (node: SimulatedNode<Message>) => Behavior<Message>;
 
 /** The behavior of a node during one life. A restart creates a new one. */
 export interface Behavior<Message> {

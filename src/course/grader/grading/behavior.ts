@@ -1,18 +1,33 @@
+import { withOverrides } from '../../../engine/sim/context.ts';
 import type { Context } from '../../../engine/sim/process.ts';
 import { Misuse } from '../realm/grading-error.ts';
 import type { Realm } from '../realm/realm.ts';
 import { decode, encode } from '../realm/wire.ts';
-import type { SimulatedNode, SimulationOptions } from './api.ts';
+import type { CreateBehavior, SimulatedNode, SimulationOptions } from './api.ts';
 import type { EndingProcess } from './ending-process.ts';
 import { createLearner } from './learner.ts';
 import { createNodeMachine } from './node-machine.ts';
 
-type CreateBehavior<Message> = Exclude<SimulationOptions<Message>['process'], string | readonly string[]>;
-
 /** Separates the test's timers from those of the learner's code on the same node. */
 export const TEST_TIMER = '#test ';
 
-/** A node whose behavior the test defines, using the learner's code. */
+/** A scripted node among the learner's classes, whose messages are wire text. */
+export function createPeerProcess<Message>(
+  realm: Realm,
+  context: Context<unknown, unknown>,
+  create: CreateBehavior<Message>,
+  called: (name: string) => void,
+  sync?: SimulationOptions<Message>['sync'],
+): EndingProcess {
+  const encoding = withOverrides(context, { send: (to, message) => context.send(to, encode(message)) });
+  const process = createBehaviorProcess(realm, encoding as Context<Message, unknown>, create, called, sync);
+  return { ...process, onMessage: (from, text) => process.onMessage(from, decode(String(text))) };
+}
+
+/**
+ * A node whose behavior the test defines, using the learner's code.
+ * @throws Misuse if the test's function returns no behavior
+ */
 export function createBehaviorProcess<Message>(
   realm: Realm,
   context: Context<Message, unknown>,
@@ -43,6 +58,13 @@ export function createBehaviorProcess<Message>(
     cancelTimer: (tag) => context.cancelTimer(TEST_TIMER + tag),
   };
   const behavior = create(node);
+  if (!isBehavior(behavior)) {
+    life.end();
+    throw new Misuse(
+      `The function in "process" returns no behavior for node ${context.node}.`,
+      'Return an object with its handlers. An arrow function needs parentheses for that: (node) => ({ onStart() {} }).',
+    );
+  }
   return {
     onStart: () => behavior.onStart?.(),
     onRestart: () => behavior.onRestart?.(),
@@ -55,4 +77,9 @@ export function createBehaviorProcess<Message>(
     unsynced: () => life.unsyncedWrites(),
     end: () => life.end(),
   };
+}
+
+/** Tests run without a type check, and an async function returns a promise. */
+function isBehavior(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && !('then' in value);
 }

@@ -7,14 +7,14 @@ import type { NodeSpec } from '../../../engine/sim/system.ts';
 import type { Realm } from '../realm/realm.ts';
 import { decode, encode } from '../realm/wire.ts';
 import type { Fault, SimulationOptions, SimulationView } from './api.ts';
-import { createBehaviorProcess } from './behavior.ts';
+import { createBehaviorProcess, createPeerProcess } from './behavior.ts';
 import { createClientProcess } from './client-process.ts';
 import type { CrashPointFinder } from './crash-points.ts';
 import type { EndingProcess } from './ending-process.ts';
 import { StepEvents, type Observer } from './events.ts';
 import { toScheduledAction } from './faults.ts';
 import { LearnerProcess } from './learner-process.ts';
-import { listNodeClasses } from './node-classes.ts';
+import { listNodeProcesses } from './node-classes.ts';
 import { StormWatch } from './storm.ts';
 import { nodeNames } from './words.ts';
 
@@ -217,13 +217,17 @@ function createProcess<Message>(
   { nodes, process, clients, sync }: SimulationOptions<Message>,
   called: (name: string) => void,
 ): EndingProcess {
-  if (typeof process === 'function')
-    return createBehaviorProcess(realm, context as Context<Message, unknown>, process, called, sync);
+  // One function scripts all nodes, and their messages stay plain values.
+  if (typeof process === 'function') {
+    const [create] = listNodeProcesses(process, 1) as [typeof process];
+    return createBehaviorProcess(realm, context as Context<Message, unknown>, create, called, sync);
+  }
   const servers = nodes - (clients?.count ?? 0);
   if (clients && context.node >= servers) return createClientProcess(context, clients);
-  const className = listNodeClasses(process, servers)[context.node]!;
-  called(className);
-  return new LearnerProcess(realm, context, className, sync, [], servers);
+  const own = listNodeProcesses(process, servers)[context.node]!;
+  if (typeof own === 'function') return createPeerProcess(realm, context, own, called, sync);
+  called(own);
+  return new LearnerProcess(realm, context, own, sync, [], servers);
 }
 
 function micros(milliseconds: number): number {

@@ -286,8 +286,8 @@ export class Tester implements Grading, Place, Disturbed {
   }
 
   search(options: SearchOptions): SearchReport {
-    const { process } = options;
-    this.called(typeof process === 'string' ? process : (process[0] ?? ''));
+    const [first] = [options.process].flat();
+    this.called(typeof first === 'string' ? first : '');
     const telling: Telling = {
       tell: (sentence) => this.note(sentence),
       simulate: (run) => {

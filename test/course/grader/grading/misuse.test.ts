@@ -11,6 +11,24 @@ describe('a test that misuses its API', () => {
     ['passes a function deep in a value', "\na.call('use', [[[[{ f() {} }]]]])", /t\.callback/],
     ['simulates with too few classes', "\nt.simulate({ nodes: 2, process: ['A'], until: 1 })", /for each node/],
     ['searches with too few classes', "\nt.search({ nodes: 2, process: ['A'] })", /for each node/],
+    [
+      'lists a behavior without its function',
+      "\nt.simulate({ nodes: 2, process: ['A', {}], until: 1 })",
+      /a name such as/,
+    ],
+    ['lists a class of its own', "\nt.simulate({ nodes: 2, process: ['A', class {}], until: 1 })", /a name such as/],
+    ['simulates without a process', '\nt.simulate({ nodes: 2, until: 1 })', /a name such as/],
+    [
+      'lists a function that returns nothing',
+      "\nt.simulate({ nodes: 2, process: ['A', () => {}], until: 1 })",
+      /an object/,
+    ],
+    [
+      'scripts all nodes with an async function',
+      '\nt.simulate({ nodes: 2, process: async () => ({}), until: 1 })',
+      /an object/,
+    ],
+    ['searches with a scripted node', "\nt.search({ nodes: 2, process: [() => ({}), 'A'] })", /t\.simulate/],
   ])
     it(`is told the line and the way out if it ${title}`, async () => {
       const { cases } = await gradeInProcess(

@@ -6,7 +6,7 @@ import { file, request, sourceGrader } from '../support.ts';
 import { needs } from './needs.ts';
 
 const page = readFileSync(inProject('docs/teaching/client-server.md'), 'utf8');
-const [TYPESCRIPT, TESTS] = [...page.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, text]) => text);
+const [TYPESCRIPT, TESTS, SCRIPTED] = [...page.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, text]) => text);
 
 const PYTHON = `from dataclasses import dataclass
 @dataclass
@@ -136,14 +136,14 @@ for (const [language, code] of [
     const grader = sourceGrader({ reuse: true });
     after(() => grader.dispose());
 
-    async function grade(text) {
+    async function grade(text, tests = TESTS, id = 'lost-reply') {
       const entry = language?.entry ?? 'index.ts';
       const { cases } = await grader.grade({
-        ...request('', '', { cases: ['lost-reply'], exports: ['Server', 'Client'] }),
+        ...request('', '', { cases: [id], exports: ['Server', 'Client'] }),
         ...(language && { language }),
         entry,
         sources: [file(entry, text)],
-        tests: [file('tests/index.ts', TESTS)],
+        tests: [file('tests/index.ts', tests)],
       });
       return cases[0];
     }
@@ -151,6 +151,14 @@ for (const [language, code] of [
     it('pass', async () => {
       const { state, message } = await grade(code);
       assert.equal(state, 'passed', message);
+    });
+
+    it('have a server that is tested alone, against a scripted client', async () => {
+      const { state, message } = await grade(code, SCRIPTED, 'repeated-add');
+      assert.equal(state, 'passed', message);
+      const { actual, account } = await grade(code.replace(/ > (?=[\w.]*last_?id)/i, ' >= '), SCRIPTED, 'repeated-add');
+      assert.match(actual, /\b10\b/);
+      assert.match(account.events.map(({ sentence }) => sentence).join(' '), /Node 1 gets “total, id 1, total 5”/i);
     });
 
     it('fail if the server takes a retry for a new request, with a lane for each and the lost reply', async () => {

@@ -14,7 +14,7 @@ const FRAME_SIZE = 500;
 
 /** Whether the test learns about a simulation only through its check. */
 export function isTapeable<Message>({ process, clients, found, crashPoints }: Simulated<Message>): boolean {
-  return typeof process !== 'function' && !clients && !found && !crashPoints;
+  return [process].flat().every((entry) => typeof entry === 'string') && !clients && !found && !crashPoints;
 }
 
 export class Tape {
