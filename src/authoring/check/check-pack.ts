@@ -346,7 +346,7 @@ async function scenariosOfQuestions(
       {
         file,
         text: question.scenario,
-        origin: { near: root },
+        origin: { near: path.join(root, file) },
         placeOf: placesInYaml(text, document, index),
         outcomes: question.outcomes.map(({ claim }, outcome) => ({
           claim,

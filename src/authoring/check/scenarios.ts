@@ -1,7 +1,9 @@
 /** Runs every scenario in a pack: in scenes, in lessons, and in questions about what happens next. */
+import path from 'node:path';
 import { nameViolation, reasonFor } from '../../engine/scene/describe.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Position } from '../../course/pack/document.ts';
+import { withProgramFrom } from '../../programs/own-code/worker-pool.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { findAbsentWords } from '../../simulation/scenario/absent-words.ts';
 import { mergeBatchResults, type BatchResult, type Tally } from '../../simulation/scenario/batch.ts';
@@ -94,7 +96,9 @@ function compileSubject(scenario: PackScenario, report: Report): Subject | undef
 /** Runs the scenarios, and reports those that fail. */
 export async function carryOutAll(subjects: readonly Subject[], carrying: Carrying, report: Report): Promise<void> {
   const { jobs, mostSeeds, signal, onDone } = carrying;
-  const scenes = subjects.map(({ scene }) => expandSweeps(scene).map((point) => point.scene));
+  const scenes = subjects.map(({ scene, scenario: { origin } }) =>
+    expandSweeps(withProgramFrom(path.dirname(origin.near ?? ''), scene)).map((point) => point.scene),
+  );
   const firsts = scenes.map((_, index) => scenes.slice(0, index).flat().length);
   const all = scenes.flat();
   const open = [...subjects.entries()];

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import path from 'node:path';
 import type { Report } from '../../../src/authoring/check/report.ts';
 import { carryOutAll, compileAll, type PackScenario } from '../../../src/authoring/check/scenarios.ts';
 import type { WorkerPool } from '../../../src/simulation/workers/worker-pool.ts';
@@ -37,6 +38,22 @@ describe('checking scenarios', () => {
       'start | 0: 2..4 by 1,1: 2..4 by 1 | a:11 Slow. Make the scenario shorter. | start | done | 2: 2..4 by 1 | done | stop',
     );
     assert.equal(await told({ outcomes }, {}, true), 'start | 0: 2..2 by 1 | stop | done | stop');
+  });
+
+  it("finds a scene's program from the scene's folder", async () => {
+    const origin = { near: path.resolve('/pack/scenarios/a.dsim') };
+    const subjects = compileAll(
+      [{ text: 'scenario "A"\nsystem "../lab"\nuntil 1s\n', origin, outcomes: [] }],
+      assert.fail,
+    );
+    const programs: string[] = [];
+    const pool = ([{ system }]) => (programs.push(system.program), { carryOut: async () => {}, stop() {} });
+    await carryOutAll(
+      subjects,
+      { pool, jobs: 1, mostSeeds: 1, signal: new AbortController().signal, onDone() {} },
+      assert.fail,
+    );
+    assert.deepEqual(programs, [path.resolve('/pack/lab')]);
   });
 
   const locate = () => ({ file: 'b', at: { line: 7, column: 1 } });
