@@ -1,6 +1,7 @@
 /** What the editor offers in code that runs on nodes: playing with it, and the types of "dsim". */
 import type * as vscode from 'vscode';
 import { commandOf } from '../commands.ts';
+import type { FoundExercise } from '../course/catalog.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { VsCode } from '../host.ts';
 import type { ExerciseCopies } from './copies.ts';
@@ -45,16 +46,37 @@ export function hasSeveralRoles(code: readonly string[], exports: readonly strin
   return exports.filter((name) => owners.includes(name)).length > 1;
 }
 
+/** Whether a learner's copy or its starter has several roles, each of which may be in a file of its own. */
+export async function isLabWithRoles(vscode: VsCode, folder: vscode.Uri, found: FoundExercise): Promise<boolean> {
+  const { exports } = found.exercise;
+  if (exports.length < 2) return false;
+  const [{ languageOf }, { readStarter }, { readSources }] = await Promise.all([
+    import('./languages.ts'),
+    import('./pack-content.ts'),
+    import('./sources.ts'),
+  ]);
+  // The folder may be gone, and a pack may lack the copy's language.
+  const reads = await Promise.allSettled([readSources(vscode, folder, languageOf(found.exercise)), readStarter(found)]);
+  const files = reads.flatMap((read) => (read.status === 'fulfilled' ? read.value : []));
+  return hasSeveralRoles(
+    files.map(({ text }) => text),
+    exports,
+  );
+}
+
 function lineOfPattern(text: string): number | undefined {
   const line = text.split(/\r\n|\r|\n/).findIndex((each) => CLASS.test(each) && PATTERN_CLASS.test(each));
   return line < 0 ? undefined : line;
 }
 
-export function nodeLenses(
-  { languages, CodeLens, Range, l10n }: VsCode,
-  copies: ExerciseCopies,
-  course: CourseService,
-): vscode.Disposable {
+export function nodeLenses(vscode: VsCode, copies: ExerciseCopies, course: CourseService): vscode.Disposable {
+  const { languages, CodeLens, Range, l10n } = vscode;
+  const hasRoles = async (found: FoundExercise | undefined, file: vscode.Uri): Promise<boolean> => {
+    const folder = await copies.folderAt(file);
+    if (!found || !folder) return false;
+    const { inLanguage } = await import('./languages.ts');
+    return isLabWithRoles(vscode, folder, inLanguage(found, await copies.languageIn(folder)));
+  };
   return languages.registerCodeLensProvider(
     LANGUAGES.map((language) => ({ language, scheme: 'file' })),
     {
@@ -64,10 +86,10 @@ export function nodeLenses(
         if (line === undefined) return [];
         // Other programs have such methods and classes, too.
         const ref = await copies.exerciseAt(uri);
-        const exercise = ref && (await course.catalog()).exercise(ref)?.exercise;
+        const found = ref && (await course.catalog()).exercise(ref);
         const canPlay = runsOnNodes(text)
-          ? (/\bdsim\b/i.test(text) || ref) && !hasSeveralRoles([text], exercise?.exports ?? [])
-          : exercise?.playsAs;
+          ? (/\bdsim\b/i.test(text) || ref) && !(await hasRoles(found, uri))
+          : found?.exercise.playsAs;
         if (!canPlay) return [];
         const lens = (at: number, command: vscode.Command) => new CodeLens(new Range(at, 0, at, 0), command);
         const play = lens(line, commandOf('playWithCode', l10n.t('Play with Your Code'), uri));

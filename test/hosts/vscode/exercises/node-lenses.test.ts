@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { findNodeLine, hasSeveralRoles } from '../../../../src/hosts/vscode/exercises/node-lenses.ts';
+import { findNodeLine, hasSeveralRoles, nodeLenses } from '../../../../src/hosts/vscode/exercises/node-lenses.ts';
+import { exerciseInTestingView } from '../testing/exercise.ts';
 
 describe('the action above the code that runs on nodes', () => {
   it('is above the class, in every language, and missing if no code runs on nodes', () => {
@@ -12,6 +13,24 @@ describe('the action above the code that runs on nodes', () => {
       [undefined, 'export class Client {\n  send() { this.server.onMessage(1, 2); }\n}'],
     ] as const)
       assert.equal(findNodeLine(code), line, code);
+  });
+
+  it('is left out if another role is in a file of its own', async () => {
+    const { vscode, files, folder, course } = await exerciseInTestingView({ files: [], exports: ['Server', 'Client'] });
+    const role = (name: string) => `export class ${name} {\n  onMessage() {}\n}`;
+    let provider;
+    vscode.languages.registerCodeLensProvider = (_, given) => void (provider = given);
+    nodeLenses(
+      vscode,
+      { exerciseAt: async () => ({}), folderAt: async () => folder, languageIn: async () => undefined },
+      course,
+    );
+    const lenses = () =>
+      provider.provideCodeLenses({ uri: vscode.Uri.file('/copy/server.ts'), getText: () => role('Server') });
+    files.set('/copy/server.ts', role('Server'));
+    assert.equal((await lenses()).length, 1);
+    files.set('/copy/client.ts', role('Client'));
+    assert.deepEqual(await lenses(), []);
   });
 
   it('is left out if two of an exercise’s classes handle messages, but not for a helper or a base class', () => {

@@ -7,7 +7,7 @@ import { isOnDisk } from '../../../../shared/os/platform.ts';
 import { commandOf } from '../../commands.ts';
 import type { VsCode } from '../../host.ts';
 import type { GradableCopy } from '../../testing/items.ts';
-import { hasSeveralRoles, runsOnNodes } from '../node-lenses.ts';
+import { isLabWithRoles, runsOnNodes } from '../node-lenses.ts';
 import { readStarter } from '../pack-content.ts';
 import type { ActionServices } from '../services.ts';
 import type { Offer } from './page.ts';
@@ -23,13 +23,11 @@ export async function offerNext({ course, progress, next }: ActionServices, exer
   return { title: nextLabel(command.title), run: () => next.go(command) };
 }
 
-export async function offerPlay(
-  { l10n, Uri }: VsCode,
-  { folder, found }: GradableCopy,
-): Promise<vscode.Command | undefined> {
-  const { playsAs, entry, exports } = found.exercise;
+export async function offerPlay(vscode: VsCode, { folder, found }: GradableCopy): Promise<vscode.Command | undefined> {
+  const { l10n, Uri } = vscode;
+  const { playsAs, entry } = found.exercise;
   if (!isOnDisk(folder)) return undefined;
   const starter = (await readStarter(found)).map(({ text }) => text);
-  const canPlay = playsAs ?? (starter.some(runsOnNodes) && !hasSeveralRoles(starter, exports));
+  const canPlay = playsAs ?? (starter.some(runsOnNodes) && !(await isLabWithRoles(vscode, folder, found)));
   return canPlay ? commandOf('playWithCode', l10n.t('Play with Your Code'), Uri.joinPath(folder, entry)) : undefined;
 }

@@ -144,6 +144,8 @@ export class WorkPage extends Page {
       warning: this.warning,
       ...(!failed && this.pendingFailure),
       ...(await this.standing(wording)),
+      // The results are from before the update, or gone.
+      ...(changesIn(this.services.globalState, this.copy) !== undefined && { count: null }),
       ...(latest.isLoadError && {
         count: vscode.l10n.t('No tests ran'),
         failureActions: [],
@@ -365,7 +367,9 @@ export class WorkPage extends Page {
     const { vscode } = this.services;
     const { l10n } = vscode;
     const { exercise } = this.found;
-    const { survives = null, files } = exercise;
+    const { survives = null } = exercise;
+    // A solution may have more files than its starter.
+    const folder = vscode.workspace.asRelativePath(this.folder);
     const hidden = await countHiddenCases(this.found);
     const questions = listFollowUps(await this.services.course.catalog(), this.found);
     const codeQuestions = exercise.debrief?.questions?.map(({ question, answer }) => ({
@@ -380,8 +384,8 @@ export class WorkPage extends Page {
         news: l10n.t('The visible tests pass.'),
         remark:
           hidden === 1
-            ? l10n.t('One more runs when you hand in {0}.', files.join(', '))
-            : l10n.t('{0} more run when you hand in {1}.', hidden, files.join(', ')),
+            ? l10n.t('One more runs when you hand in all your code from the folder {0}.', folder)
+            : l10n.t('{0} more run when you hand in all your code from the folder {1}.', hidden, folder),
       };
     return {
       ...common,

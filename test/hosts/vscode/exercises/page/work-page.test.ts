@@ -396,7 +396,10 @@ describe('the page beside the code', () => {
       const { after, inPack } = await assigned();
       writeFileSync(inPack('hand-in.json'), '{ "hiddenCases": 1 }');
       const { news, remark } = await after(passed('a'), passed('b'));
-      assert.equal(`${news} ${remark}`, 'The visible tests pass. One more runs when you hand in index.ts.');
+      assert.equal(
+        `${news} ${remark}`,
+        'The visible tests pass. One more runs when you hand in all your code from the folder /copy.',
+      );
     });
 
     it('says once that a README from before any known revision differs from the task', async () => {
@@ -454,7 +457,7 @@ describe('the page beside the code', () => {
       await applyUpdate(view, view);
       appendFileSync(view.inPack('tests/index.ts'), '// Stricter.');
       await applyUpdate(view, view);
-      assert.partialDeepStrictEqual(await view.page.state(), { news: null, step: { number: 1 } });
+      assert.partialDeepStrictEqual(await view.page.state(), { news: null, count: null, step: { number: 1 } });
       assert.equal((await view.after(passed('a'), passed('b'))).news, 'Solved. All tests pass.');
     });
 
