@@ -16,6 +16,11 @@ const ZIP = /\.zip$/i;
 const TAR = /\.(tar|tar\.gz|tgz)$/i;
 const OTHER = /\.(7z|rar|gz|bz2|tbz2?|xz|txz|zst)$/i;
 
+export interface DatedFiles extends PackFiles {
+  /** When a file was last changed, in milliseconds since 1970; undefined if that isn't known. */
+  modifiedAt(path: string): Promise<number | undefined>;
+}
+
 /** Whether a file's name is that of a supported kind of archive. */
 export function isArchive(name: string): boolean {
   return ZIP.test(name) || TAR.test(name);
@@ -35,7 +40,7 @@ export function withoutArchiveEnding(name: string): string {
  * @param most the bytes that it may unpack to
  * @throws UserError if it is damaged, unpacks to somewhere else, or is too large
  */
-export async function openArchive(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE): Promise<PackFiles> {
+export async function openArchive(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE): Promise<DatedFiles> {
   return TAR.test(name) ? indexMembers(name, await tarMembers(name, bytes, most), most) : zipFiles(name, bytes, most);
 }
 
@@ -44,20 +49,21 @@ export async function openArchive(name: string, bytes: Uint8Array, most = LARGES
  * unpacked only when they are read. A tar archive is unpacked at once, without the files that nobody will read.
  * @param isNeeded whether a file of this name and size may be read
  */
-export async function openClassArchive(name: string, bytes: Uint8Array, isNeeded: IsNeeded): Promise<PackFiles> {
+export async function openClassArchive(name: string, bytes: Uint8Array, isNeeded: IsNeeded): Promise<DatedFiles> {
   const members = TAR.test(name) ? await tarMembers(name, bytes, LARGEST_ARCHIVE, isNeeded) : undefined;
   return members ? indexMembers(name, members, Infinity) : zipFiles(name, bytes, Infinity);
 }
 
 type IsNeeded = (file: { readonly name: string; readonly size: number }) => boolean;
 
-export function zipFiles(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE): PackFiles {
+export function zipFiles(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE): DatedFiles {
   const members: Member[] = [];
-  extractZip(name, bytes, ({ name: storedAs, originalSize }) => {
+  extractZip(name, bytes, ({ name: storedAs, originalSize, mtime }) => {
     members.push({
       storedAs,
       kind: /[\\/]$/.test(storedAs) ? 'folder' : 'file',
       size: originalSize,
+      modifiedAt: mtime.getTime(),
       read: () => extractZip(name, bytes, (file) => file.name === storedAs)[storedAs] ?? new Uint8Array(),
     });
     return false;
@@ -71,10 +77,11 @@ interface Member {
   readonly kind: Entry['kind'];
   /** The entry's unpacked size in bytes. */
   readonly size: number;
+  readonly modifiedAt: number | undefined;
   read(): Uint8Array;
 }
 
-function indexMembers(name: string, members: readonly Member[], most: number): PackFiles {
+function indexMembers(name: string, members: readonly Member[], most: number): DatedFiles {
   const folders = new Map<string, Map<string, Entry>>([['', new Map()]]);
   const files = new Map<string, Member>();
   let size = 0;
@@ -98,6 +105,7 @@ function indexMembers(name: string, members: readonly Member[], most: number): P
   return {
     root: name,
     list: (folder) => Promise.resolve([...(folders.get(folder)?.values() ?? [])]),
+    modifiedAt: (path) => Promise.resolve(files.get(path)?.modifiedAt),
     async read(path, limit) {
       const file = files.get(path);
       if (!file) throw new UserError(`${name} holds no "${path}".`);
@@ -131,7 +139,7 @@ async function tarMembers(
   });
   const contents = new Map(entries.map(({ header, data }) => [header.name, data]));
   const sizes = new Map(headers.map((header) => [header.name, header.size]));
-  return headers.map(({ name: storedAs, type = 'file', linkname = '' }) => {
+  return headers.map(({ name: storedAs, type = 'file', linkname = '', mtime }) => {
     // A hard link has the content of an earlier entry.
     const source = type === 'link' ? linkname : storedAs;
     const read = (): Uint8Array => {
@@ -139,7 +147,13 @@ async function tarMembers(
         throw new UserError(`"${storedAs}" is too large.`, 'Hand in only the solution.');
       return contents.get(source) ?? new Uint8Array();
     };
-    return { storedAs, kind: TAR_KINDS[type] ?? 'other', size: sizes.get(source) ?? 0, read };
+    return {
+      storedAs,
+      kind: TAR_KINDS[type] ?? 'other',
+      size: sizes.get(source) ?? 0,
+      modifiedAt: mtime?.getTime(),
+      read,
+    };
   });
 }
 

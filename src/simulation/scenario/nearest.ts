@@ -37,7 +37,7 @@ export function suggestion(word: string, known: readonly string[]): string {
  * The number of letters to insert, delete, replace or swap with a neighbor (optimal string alignment). Stops counting
  * at `limit`.
  */
-function computeEditDistance(one: string, other: string, limit: number): number {
+export function computeEditDistance(one: string, other: string, limit: number): number {
   if (Math.abs(one.length - other.length) >= limit) return limit;
   let last: readonly number[] = [];
   let row: readonly number[] = Array.from({ length: other.length + 1 }, (_, column) => column);

@@ -144,18 +144,22 @@ describe('dsim grade', () => {
     const options = '--json json --csv csv --junit xml';
     const { exitCode, output, written } = await grade(COUNTER, 'class', options);
     assert.equal(exitCode, 1);
-    assert.match(output, /^Counter, 2 cases\n[^]*\n {2}Änne Müller +2\/2\n[^]*\n7 of 21 submissions pass\.$/);
+    assert.match(
+      output,
+      /^Counter, 2 cases\n[^]*\n {2}Änne Müller +2\/2\n[^]*\n7 of 21 submissions pass\.\nNo grade yet, .*: twice\..*$/,
+    );
 
     const { submissions } = JSON.parse(written['json']!) as { submissions: { learner: string; passed: number }[] };
-    const passing = (cases: number) =>
+    const passing = (cases: number | null) =>
       submissions.flatMap(({ learner, passed }) => (passed === cases ? [learner] : []));
     assert.deepEqual(
-      [2, 1, 0].map((cases) => passing(cases).sort().join(', ')),
+      [2, 1, 0, null].map((cases) => passing(cases).sort().join(', ')),
       [
         "=HYPERLINK(A1), Ben, Cem, Dora, Emil, O'Neil & Sons, Änne Müller",
         // Only the case that calls add() ends the process of those that hoard or loop.
         'adds two, begins at one, forges a message, forges from outside, hoards, loops, recurses',
-        'empty, exits, is cut off, late.ts, loops at once, packed, twice',
+        'empty, exits, is cut off, late.ts, loops at once, packed',
+        'twice',
       ],
     );
     assert.deepEqual(await grade(COUNTER, 'class', options, { cores: 2 }), { exitCode, output, written });

@@ -2,8 +2,9 @@
 import { listed } from '../../../shared/util/text.ts';
 import type { CommandContext } from '../command-context.ts';
 import { fillGradeColumn, type GradeColumn } from './grade-column.ts';
-import { briefGradebook, enterGrades, type Entered, type Gradebook } from './gradebook.ts';
+import { briefGradebook, enterGrades, type Gradebook } from './gradebook.ts';
 import { pointsOf, type Grades } from './grades.ts';
+import type { Merged } from './merge.ts';
 import { inLine } from './outputs.ts';
 import { formatGradesAsCsv } from './spreadsheet.ts';
 
@@ -26,20 +27,23 @@ export function writeCsv(
     return context.writeFile(file, enterGrades(empty, grades, false).text);
   }
   if (!earlier) return context.writeFile(file, formatGradesAsCsv(grades, semicolons));
-  const { changes, absent, kept } =
+  const { changes, withheld, added, absent, kept } =
     'column' in earlier
       ? writeColumn(file, grades, earlier, isUpdate, context)
       : writeGradebook(file, grades, semicolons ? { ...earlier, separator: ';' } : earlier, isUpdate, context);
   if (earlier.warning !== undefined) context.complain(earlier.warning);
   if (earlier.above)
     context.print(`The header of ${file} is in row ${earlier.above.length + 1}. The rows above it are unchanged.`);
-  if (absent > 0) context.print(`Students in ${file} without a submission: ${absent}.`);
+  if (added.length > 0) context.print(`New in ${file}: ${listed(added)}.`);
+  const reasons = withheld.map(
+    ({ name, score, reason }) => `${name}${score === undefined ? '' : `, score ${score}`}: ${reason}`,
+  );
+  if (reasons.length > 0) context.complain(formatList(`No score was entered in ${file} for:`, reasons));
+  if (absent.length > 0) context.print(`Students in ${file} without a submission: ${absent.length}.`);
   if (kept > 0) context.print(`Students in ${file} who keep an earlier grade: ${kept}.`);
   const changed = changes.map(({ name, from, to }) => `${name}: from ${from} to ${to}`);
   if (changed.length > 0) context.print(formatList(`Scores that have changed in ${file}:`, changed));
 }
-
-type Summary = Pick<Entered, 'changes' | 'absent' | 'kept'>;
 
 function writeGradebook(
   file: string,
@@ -47,12 +51,11 @@ function writeGradebook(
   sheet: Gradebook,
   isUpdate: boolean,
   context: CommandContext,
-): Summary {
-  const { text, added, ...summary } = enterGrades(sheet, grades, isUpdate);
+): Merged {
+  const { text, ...summary } = enterGrades(sheet, grades, isUpdate);
   context.writeFile(file, text, { isEdit: true });
   if (sheet.prefix !== '' && !sheet.isBrief)
     context.print(`${file} also has another exercise's grades, so these are in the columns "${sheet.prefix}…".`);
-  if (added.length > 0) context.print(`New in ${file}: ${listed(added)}.`);
   return summary;
 }
 
@@ -62,18 +65,12 @@ function writeColumn(
   sheet: GradeColumn,
   isUpdate: boolean,
   context: CommandContext,
-): Summary {
-  const { text, unlisted, marked, ...summary } = fillGradeColumn(sheet, grades, isUpdate);
+): Merged {
+  const { text, ...summary } = fillGradeColumn(sheet, grades, isUpdate);
   context.writeFile(file, text, { isEdit: true });
   const scale = describeScale(pointsOf(grades.exercise.cases), sheet.maximum);
   context.print(inLine(`The scores are in the column "${sheet.head[sheet.column]}" of ${file}, ${scale}`));
-  for (const [heading, students] of [
-    [`No row of ${file} fits these students, so enter their scores yourself:`, unlisted],
-    [`These cells of ${file} aren't numbers, so they stay. To get a score there, clear the cell:`, marked],
-  ] as const) {
-    const lines = students.map(([name, cell]) => `${name}: ${cell}`);
-    if (lines.length > 0) context.complain(formatList(heading, lines));
-  }
+  if (sheet.skipped !== undefined) context.complain(inLine(sheet.skipped));
   return summary;
 }
 

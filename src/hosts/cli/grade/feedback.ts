@@ -9,9 +9,9 @@ import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
-import { describeAttempts } from './attempts.ts';
 import type { Exercise } from './exercise.ts';
 import { descriptionOf, hasPoints, nameOf, pointsOf, reasonOf, worthOf, type Grade } from './grades.ts';
+import { notesOf } from './notes.ts';
 import { isShown, unreleased, type Release } from './release.ts';
 
 /**
@@ -111,7 +111,9 @@ function buildPage(
       parts: [
         {
           kind: 'text',
-          text: 'Your submission has no grade yet, because of a problem with the machine or the tests. That says nothing about your code.',
+          text: grade.isUndecided
+            ? `Your submission has no grade yet. ${grade.problem}`
+            : 'Your submission has no grade yet, because of a problem with the machine or the tests. That says nothing about your code.',
         },
       ],
     };
@@ -119,7 +121,7 @@ function buildPage(
     title,
     parts: [
       { kind: 'text', text: `${score(exercise.cases)}.` },
-      ...describeAttempts(grade).map((text): Part => ({ kind: 'text', text })),
+      ...notesOf(grade).map((text): Part => ({ kind: 'text', text })),
       ...(grade.problem === null
         ? []
         : ([

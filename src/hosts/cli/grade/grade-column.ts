@@ -3,13 +3,15 @@
  * Canvas would take them for new assignments and students.
  */
 import { UsageError } from '../usage-error.ts';
-import { formatCsv, type Cell, type Sheet } from './csv.ts';
-import { nameOf, pointsOf, type Grades } from './grades.ts';
+import { formatCsv, type Sheet } from './csv.ts';
+import { pointsOf, type Grades } from './grades.ts';
 import type { Learner } from './handed-in.ts';
+import { findMaximum, hasScale, whySkipsCell, whySkipsColumn } from './lms-export.ts';
+import { mergeGrades, type Merged, type Target } from './merge.ts';
 import { plainName } from './names.ts';
-import { findRows, namesStudents, studentsIn } from './roster.ts';
+import { namesStudents } from './roster.ts';
 import { parseRosterFile, readRosterText } from './roster-file.ts';
-import { findChange, isBlank, parseScore, type ScoreChange } from './scores.ts';
+import { isBlank, readingsOf } from './scores.ts';
 
 /** A file with the column to fill. */
 export interface GradeColumn extends Sheet {
@@ -18,19 +20,8 @@ export interface GradeColumn extends Sheet {
   readonly maximum: number | undefined;
   /** What to tell the instructor if the file's encoding was a guess. */
   readonly warning?: string | undefined;
-}
-
-export interface Filled {
-  readonly text: string;
-  readonly changes: readonly ScoreChange[];
-  /** The learners who have no row, each with the score that wasn't entered. */
-  readonly unlisted: readonly (readonly [name: string, score: number])[];
-  /** The learners whose cell stays, because it has a word such as Canvas's "EX" for an excused student. */
-  readonly marked: readonly (readonly [name: string, mark: Cell])[];
-  /** How many students have neither a submission nor an earlier grade. */
-  readonly absent: number;
-  /** How many students have no submission, and keep an earlier grade. */
-  readonly kept: number;
+  /** Why the platform's importer will skip the scores, if the file shows that. */
+  readonly skipped?: string | undefined;
 }
 
 /** @throws UsageError */
@@ -69,8 +60,17 @@ export function findGradeColumn(sheet: Sheet, file: string, title: string): Grad
     throw new UsageError(
       `The column "${head[column]}" of ${file} takes no scores: its maximum is "${stated}". Name an assignment's column.`,
     );
+  if (hasScale(sheet))
+    throw new UsageError(
+      `${file} is for an assignment that is graded on a scale, so Moodle would skip every score. Set the assignment's grade type to "Point", and export the worksheet again.`,
+    );
+  const [maximum, other] = readingsOf(stated);
+  if (other !== undefined)
+    throw new UsageError(
+      `The maximum of the column "${head[column]}" in ${file} is "${stated}", which may mean ${maximum} or ${other}. Write it without a thousands separator, and with at most two decimals.`,
+    );
   // An assignment on Canvas may be worth 0 points, and still takes scores.
-  return { ...sheet, column, maximum: parseScore(stated) || undefined };
+  return { ...sheet, column, maximum: maximum || undefined, skipped: whySkipsColumn(sheet, column) };
 }
 
 /** Rules out the columns that describe a student, such as Canvas's "SIS User ID" and Moodle's "ID number". */
@@ -81,43 +81,34 @@ function isForGrades(title: string): boolean {
 /** Canvas marks its totals with a maximum of "(read only)". */
 function takesScores(sheet: Sheet, column: number): boolean {
   const stated = findMaximum(sheet, column);
-  return isBlank(stated) || parseScore(stated) !== undefined;
-}
-
-/** Canvas has a row with each assignment's maximum, and Moodle's grading worksheet has a column with it. */
-function findMaximum({ head, rows }: Sheet, column: number): Cell {
-  const possible = rows.find((row) => row.some((cell) => plainName(String(cell)) === 'points possible'));
-  if (possible) return possible[column]!;
-  const inWorksheet = head.findIndex((title) => plainName(title) === 'maximum grade');
-  return rows.map((row) => row[inWorksheet] ?? '').find((cell) => !isBlank(cell)) ?? '';
+  return isBlank(stated) || readingsOf(stated).length > 0;
 }
 
 /** Enters each learner's points, scaled to the column's maximum. */
-export function fillGradeColumn(sheet: GradeColumn, { exercise, grades }: Grades, isUpdate: boolean): Filled {
+export function fillGradeColumn(
+  sheet: GradeColumn,
+  { exercise, grades }: Grades,
+  isUpdate: boolean,
+): Merged & { readonly text: string } {
   const { column, maximum } = sheet;
   const most = pointsOf(exercise.cases);
   const factor = maximum === undefined || most === 0 ? 1 : maximum / most;
   const rows = sheet.rows.map((row) => [...row]);
-  const rowIndexes = findRows(sheet, grades);
-  const changes: ScoreChange[] = [];
-  const unlisted: [string, number][] = [];
-  const marked: [string, Cell][] = [];
-  for (const grade of grades.filter(({ isPending }) => !isPending)) {
-    const score = Math.round(pointsOf(exercise.cases, grade) * factor * 100) / 100;
-    const row = rows[rowIndexes.get(grade) ?? -1];
-    const before = row?.[column] ?? '';
-    if (!row) unlisted.push([nameOf(grade), score]);
-    else if (!isBlank(before) && parseScore(before) === undefined) marked.push([nameOf(grade), before]);
-    else {
-      changes.push(...findChange(grade, before, score));
-      // As a text, the score keeps its decimal point. Moodle reads a decimal comma only in some languages.
-      row[column] = String(score);
-    }
-  }
-  const present = new Set(rowIndexes.values());
-  const others = isUpdate ? [] : studentsIn(sheet).filter(({ row }) => !present.has(row));
-  const absent = others.filter(({ row }) => isBlank(rows[row]![column]!)).length;
+  const target: Target = {
+    scoreOf: (grade) => Math.round(pointsOf(exercise.cases, grade) * factor * 100) / 100,
+    earlierScore: (row) => sheet.rows[row]![column]!,
+    hasScore: (row) => !isBlank(target.earlierScore(row)),
+    objection(row) {
+      const cell = target.earlierScore(row);
+      // Canvas has "EX" for an excused student.
+      const isWord = !isBlank(cell) && readingsOf(cell).length === 0;
+      const advice = `The cell has "${cell}", which isn't a number. To get a score there, clear the cell.`;
+      return whySkipsCell(sheet, row, column) ?? (isWord ? advice : undefined);
+    },
+    // As a text, the score keeps its decimal point. Moodle reads a decimal comma only in some languages.
+    enter: (row, grade) => void (rows[row]![column] = String(target.scoreOf(grade))),
+  };
+  const merged = mergeGrades(sheet, grades, target, isUpdate);
   // Canvas's parser expects no quote after the byte order mark.
-  const text = formatCsv({ ...sheet, rows }, 'as-needed');
-  return { text, changes, unlisted, marked, absent, kept: others.length - absent };
+  return { ...merged, text: formatCsv({ ...sheet, rows }, 'as-needed') };
 }

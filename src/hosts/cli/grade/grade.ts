@@ -26,15 +26,16 @@ import { folderForPages, removeEarlierRuns } from './feedback-folder.ts';
 import { openGradeColumn, type GradeColumn } from './grade-column.ts';
 import { openGradebook, type Gradebook } from './gradebook.ts';
 import { formatGradescopeResults } from './gradescope.ts';
-import { isPassed, type Grade, type Grades } from './grades.ts';
+import { isPassed, isUngraded, type Grade, type Grades } from './grades.ts';
 import type { Learner } from './handed-in.ts';
+import { findRosterNames } from './matching.ts';
+import { describeCode } from './notes.ts';
 import { describeFirstFailure, formatGradesAsJson, formatGradesAsJunit, formatTable } from './outputs.ts';
-import { lookLikeTeams } from './platforms.ts';
 import { selectSubmissions } from './regrade.ts';
 import { noticeOfUnreleased, parseRelease, type Release } from './release.ts';
-import { findRosterNames } from './roster.ts';
 import { findSimilarities } from './similar.ts';
 import { readSubmission, readSubmissions, type Code, type Submission } from './submissions.ts';
+import { markTeams } from './teams.ts';
 
 const GRADE_USAGE = `usage: dsim grade EXERCISE SUBMISSIONS [options]
 
@@ -42,7 +43,7 @@ const GRADE_USAGE = `usage: dsim grade EXERCISE SUBMISSIONS [options]
   SUBMISSIONS      what Canvas, Moodle, Gradescope or GitHub Classroom let you download, as a folder or a .zip,
                    .tar or .tar.gz archive; or a folder with one subfolder for each learner
   --single         SUBMISSIONS is what one learner has handed in
-  --teams          SUBMISSIONS comes from a Moodle assignment where students submit in groups
+  --teams          SUBMISSIONS comes from a Canvas or Moodle assignment where students submit in groups
   --feedback FOLDER
                    writes a page for each learner, as HTML and as Markdown, and their failing runs
   --release WHEN   after_due_date shows the cases with that visibility on those pages; after_published shows
@@ -117,15 +118,14 @@ export async function grade(args: readonly string[], context: CommandContext): P
       "This is the students' edition of the exercise, which lacks your hidden cases. Grade with the whole pack.",
     );
   const isUpdate = values.update === true || values.only !== undefined;
-  const all = values.single
-    ? [await readSubmission(folder, exercise)]
-    : withoutTeamNumbers(await readSubmissions(folder, exercise), values, context);
+  const handedIn = values.single ? [await readSubmission(folder, exercise)] : await readSubmissions(folder, exercise);
   const earlier =
     values.csv === undefined
       ? undefined
       : values.column === undefined
-        ? openGradebook(values.csv, exercise, isUpdate, values.brief, all)
-        : openGradeColumn(values.csv, values.column, all);
+        ? openGradebook(values.csv, exercise, isUpdate, values.brief, handedIn)
+        : openGradeColumn(values.csv, values.column, handedIn);
+  const all = markTeams(handedIn, earlier, values, context.complain);
   const submissions = values.only ? selectSubmissions(all, values.only) : all;
   const rosterNames = earlier && findRosterNames(earlier, submissions);
   const codes = submissions.flatMap(({ code, attempts = [] }) => [code, ...attempts.map((each) => each.code)]);
@@ -169,35 +169,12 @@ export async function grade(args: readonly string[], context: CommandContext): P
       if (release === 'after_published' && exercise.debrief.problem !== undefined)
         context.complain(`The pages lack the debrief. ${exercise.debrief.problem}`);
     }
-    if (grades.some(({ isPending }) => isPending)) return NOT_GRADED;
+    if (grades.some(isUngraded)) return NOT_GRADED;
     return grades.every(isPassed) ? 0 : 1;
   } finally {
     forget();
     grader.dispose();
   }
-}
-
-/**
- * Moodle takes grades and feedback back by the number of a participant. A group's number would name somebody else, so
- * teams get neither an id nor a folder to upload.
- */
-function withoutTeamNumbers(
-  submissions: readonly Submission[],
-  { teams = false, feedback }: { readonly teams?: boolean; readonly feedback?: string },
-  { complain }: CommandContext,
-): readonly Submission[] {
-  if (submissions.every(({ folder }) => folder === undefined)) return submissions;
-  if (!teams && !lookLikeTeams(submissions)) {
-    if (feedback !== undefined)
-      complain(
-        `The folders in ${feedback} are for individual students. If this Moodle assignment is for groups, don't upload them, because pages would reach the wrong students: delete them, and grade again with --teams.`,
-      );
-    return submissions;
-  }
-  complain(
-    "These are Moodle's group folders. Moodle takes grades and feedback back only by student, so the results have no ids, and the pages aren't in folders to upload. Attach each page to its team in Moodle's grader.",
-  );
-  return submissions.map((submission) => ({ ...submission, id: undefined, folder: undefined }));
 }
 
 interface Outputs extends Readonly<Partial<Record<'json' | 'csv' | 'junit' | 'gradescope', string>>>, CsvOptions {
@@ -221,8 +198,8 @@ function report(
   for (const [file, write] of [
     [outputs.json, formatGradesAsJson],
     [outputs.junit, formatGradesAsJunit],
-    // Any results would count as a grade.
-    [grades.grades[0]?.isPending ? undefined : outputs.gradescope, formatGradescopeResults],
+    // Any results would count as a grade. But a student with several solutions has to read that, and can submit again.
+    [grades.grades.some(isUngraded) ? undefined : outputs.gradescope, formatGradescopeResults],
   ] as const) {
     if (file !== undefined) context.writeFile(file, write(grades));
   }
@@ -268,8 +245,12 @@ async function forEach<Item>(
   });
 }
 
-async function gradeOne({ code, attempts, ...learner }: Submission, work: Work): Promise<Graded> {
-  if (typeof code === 'string') return { code, grade: { ...learner, problem: code, cases: [] } };
+async function gradeOne({ code, attempts, isUndecided, ...learner }: Submission, work: Work): Promise<Graded> {
+  if (typeof code === 'string')
+    return {
+      code,
+      grade: { ...learner, problem: code, cases: [], ...(isUndecided && { isUndecided, isPending: true }) },
+    };
   const grade = (each: Code, cases: readonly string[]): Promise<Grade> => gradeCode(learner, each, cases, work);
   return attempts
     ? gradeBestAttempt(attempts, work.exercise, grade)
@@ -282,7 +263,13 @@ async function gradeCode(learner: Learner, code: Code, cases: readonly string[],
   if (fault !== undefined) return { ...learner, problem: fault, cases: [], isPending: true };
   const problem = problemOf(verdict);
   const wording = instructionWording(code.language, work.exercise.request.entry, code.sources);
-  return { ...learner, problem, cases: problem === null ? verdict.cases : [], wording };
+  return {
+    ...learner,
+    problem,
+    cases: problem === null ? verdict.cases : [],
+    wording,
+    notes: describeCode(code, work.exercise),
+  };
 }
 
 function requestFor(code: Code, { exercise: { request }, timeLimitFactor }: Work): GradeRequest {

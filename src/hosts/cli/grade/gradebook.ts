@@ -4,11 +4,10 @@ import { UsageError } from '../usage-error.ts';
 import { withOurNames } from './column-names.ts';
 import { formatCsv, type Cell, type Sheet } from './csv.ts';
 import type { Exercise } from './exercise.ts';
-import { hasPoints, pointsOf, type Grades } from './grades.ts';
+import { hasPoints, pointsOf, type Grade, type Grades } from './grades.ts';
 import type { Learner } from './handed-in.ts';
-import { findRows, studentsIn } from './roster.ts';
+import { mergeGrades, type Merged, type Target } from './merge.ts';
 import { parseRosterFile, readRosterText } from './roster-file.ts';
-import { findChange, type ScoreChange } from './scores.ts';
 import { columnsOfCase, buildScoreSheet, buildDetailedSheet, SUMMARY_COLUMNS } from './spreadsheet.ts';
 
 /** A file with room for one exercise's grades. */
@@ -29,17 +28,6 @@ export interface Gradebook extends Sheet {
 const OF_LEARNER = ['learner', 'id'];
 /** The character that ends a column's prefix. No id contains it. */
 const SLASH = '/';
-
-export interface Entered {
-  readonly text: string;
-  readonly changes: readonly ScoreChange[];
-  /** The learners who had no row. */
-  readonly added: readonly string[];
-  /** How many students have neither a submission nor an earlier grade. */
-  readonly absent: number;
-  /** How many students have no submission, and keep an earlier grade. */
-  readonly kept: number;
-}
 
 /**
  * The file's content; undefined if it has none yet.
@@ -160,40 +148,36 @@ function casesIn(head: Sheet['head'], prefix: string, ids: readonly string[]): r
 }
 
 /** Replaces the results of these learners, and adds those who are new. Unless it is an update, marks the absent. */
-export function enterGrades(earlier: Gradebook, grades: Grades, isUpdate: boolean): Entered {
+export function enterGrades(earlier: Gradebook, grades: Grades, isUpdate: boolean): Merged & { readonly text: string } {
   const [now, score] = earlier.isBrief ? [buildScoreSheet(grades), 'score'] : [buildDetailedSheet(grades), 'passed'];
   const inFile = (name: string): string => (OF_LEARNER.includes(name) ? name : earlier.prefix + name);
   const head = [...earlier.head, ...now.head.map(inFile).filter((name) => !earlier.head.includes(name))];
   const columnOf = (name: string): number => head.indexOf(inFile(name));
   const rows = earlier.rows.map((row) => head.map((_, column) => row[column] ?? ''));
-  const rowIndexes = findRows(earlier, grades.grades);
-  for (const [index, grade] of grades.grades.entries()) {
-    if (!rowIndexes.has(grade)) rows.push(head.map(() => ''));
-    const row = rows.at(rowIndexes.get(grade) ?? -1)!;
-    if (grade.isPending && row[columnOf(score)] !== '') continue;
+  const hasScore = (row: number): boolean => rows[row]![columnOf(score)] !== '';
+  const enter = (index: number, grade: Grade): void => {
+    const row = rows[index]!;
     if (row[columnOf('late')] === 'late') row[columnOf('late')] = '';
-    for (const [column, cell] of now.rows[index]!.entries()) {
+    for (const [column, cell] of now.rows[grades.grades.indexOf(grade)]!.entries()) {
       const name = now.head[column]!;
       const before = String(row[columnOf(name)]);
       // An instructor may have columns of these names, too.
       const isTheirs = ['id', 'late'].includes(name) && before !== '' && before !== cell;
       if (!isTheirs) row[columnOf(name)] = cell;
     }
-  }
-  const present = new Set(rowIndexes.values());
-  const others = isUpdate ? [] : studentsIn(earlier).filter(({ row }) => !present.has(row));
-  const absent = others.filter(({ row }) => rows[row]![columnOf(score)] === '');
-  for (const { row } of absent) rows[row]![columnOf('remark')] ||= 'no submission';
-  return {
-    text: formatCsv({ ...earlier, head: head.map((name) => earlier.titles?.get(name) ?? name), rows }),
-    changes: grades.grades.flatMap((grade) => {
-      const before = earlier.scores?.[rowIndexes.get(grade) ?? -1] ?? '';
-      return grade.isPending ? [] : findChange(grade, before, pointsOf(grades.exercise.cases, grade));
-    }),
-    added: grades.grades.filter((grade) => !rowIndexes.has(grade)).map(({ learner }) => learner),
-    absent: absent.length,
-    kept: others.length - absent.length,
   };
+  const target: Target = {
+    scoreOf: (grade) => pointsOf(grades.exercise.cases, grade),
+    earlierScore: (row) => earlier.scores?.[row] ?? '',
+    hasScore,
+    enter,
+    enterPending: enter,
+    addRow: () => rows.push(head.map(() => '')) - 1,
+  };
+  const merged = mergeGrades(earlier, grades.grades, target, isUpdate);
+  for (const row of merged.absent) rows[row]![columnOf('remark')] ||= 'no submission';
+  const titles = head.map((name) => earlier.titles?.get(name) ?? name);
+  return { ...merged, text: formatCsv({ ...earlier, head: titles, rows }) };
 }
 
 function withoutColumns({ head, rows, ...others }: Sheet, names: readonly string[]): Sheet {

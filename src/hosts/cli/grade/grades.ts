@@ -13,12 +13,26 @@ export interface Grade extends Learner {
   readonly rosterName?: string | undefined;
   /** The reason why nothing could be graded; null if it could. */
   readonly problem: string | null;
-  /** Whether that reason is a busy machine. Then the submission has no grade yet, not even zero. */
+  /**
+   * Whether that reason says nothing about the code, such as a busy machine. Then the submission has no grade yet, not
+   * even zero.
+   */
   readonly isPending?: boolean;
+  /** Whether the grade is pending because the instructor has to choose among several solutions. */
+  readonly isUndecided?: boolean;
   /** Every case in the exercise's order; empty if there is a problem. */
   readonly cases: readonly CaseResult[];
   /** The entries of the attempts, as they were handed in, if there were several. */
-  readonly attempts?: { readonly counted: string; readonly others: readonly string[] };
+  readonly attempts?: {
+    readonly counted: string;
+    readonly others: readonly string[];
+    /** What settled a tie in the visible cases: the order of the attempts, or that the choice makes no difference. */
+    readonly tie?: 'latest' | 'same-score';
+    /** Those of the others that didn't run. */
+    readonly untried?: readonly string[];
+  };
+  /** Sentences about the code that was graded, such as which files came from the starter. */
+  readonly notes?: readonly string[];
   /** Writes the exercise's texts for the submission's language. Missing if there was no code to grade. */
   readonly wording?: Wording | undefined;
 }
@@ -35,6 +49,11 @@ export interface Grades {
 /** The name that people read. Files and programs keep `learner`, which doesn't depend on a roster. */
 export function nameOf({ rosterName, learner }: Grade): string {
   return rosterName ?? learner;
+}
+
+/** Whether the machine or the tests have kept a submission from being graded. */
+export function isUngraded({ isPending = false, isUndecided }: Grade): boolean {
+  return isPending && !isUndecided;
 }
 
 export function isPassed({ problem, cases }: Grade): boolean {

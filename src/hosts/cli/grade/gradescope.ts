@@ -1,8 +1,8 @@
 /** The results of one submission for Gradescope: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
 import { detailsOf } from '../../../course/grader/story.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
-import { describeAttempts } from './attempts.ts';
 import { descriptionOf, reasonOf, worthOf, type Grades } from './grades.ts';
+import { notesOf } from './notes.ts';
 
 /**
  * Writes a grade in Gradescope's format. There is only one submission, because Gradescope calls its autograder for
@@ -25,7 +25,7 @@ export function formatGradescopeResults({ exercise, grades: [grade] }: Grades): 
       visibility: each.visibility ?? 'visible',
     };
   });
-  const output = grade ? [...describeAttempts(grade), grade.problem ?? []].flat().join('\n') : '';
+  const output = grade ? [...notesOf(grade), grade.problem ?? []].flat().join('\n') : '';
   // Gradescope shows this as HTML unless the format says otherwise.
   return `${JSON.stringify({ output, output_format: 'text', extra_data: { dsim: PRODUCT_VERSION }, tests }, null, 2)}\n`;
 }

@@ -24,6 +24,7 @@ import {
   LARGEST_ARCHIVE,
   LARGEST_DOWNLOAD,
   withoutArchiveEnding,
+  type DatedFiles,
 } from '../archive.ts';
 import { GRADESCOPE_NAMES, parseGradescopeNames, parseOwner, withoutAssignment } from './platforms.ts';
 
@@ -32,6 +33,9 @@ export interface HandedFile {
   readonly path: string;
   /** @throws UserError with a message for users */
   read(limit: number): Promise<Uint8Array>;
+  modifiedAt(): Promise<number | undefined>;
+  /** The file's path in the starter, if it wasn't handed in and comes from there. */
+  readonly nameInStarter?: string | undefined;
 }
 
 export interface Learner {
@@ -42,6 +46,10 @@ export interface Learner {
   readonly isLate?: boolean | undefined;
   /** The folder in which the platform accepts feedback files for the learner, if it does. */
   readonly folder?: string | undefined;
+  /** Whether the name is that of a group of students. */
+  readonly isTeam?: boolean;
+  /** The students of a group, if the download names them. */
+  readonly members?: readonly Learner[] | undefined;
 }
 
 export interface HandedIn extends Learner {
@@ -94,7 +102,16 @@ export async function readClass(place: string): Promise<readonly HandedIn[]> {
     const parts = learners.get(key)?.parts ?? [];
     parts.push({ path: joinPath(root, storedAs), name: file ?? (kind === 'file' ? name : ''), kind });
     const { isLate = false, folder } = owner ?? {};
-    learners.set(key, { learner, id: id === learner ? undefined : id || undefined, isLate, folder, unique, parts });
+    const members = names.get(storedAs)?.members?.map((each) => ({ ...each, id: each.id || undefined }));
+    learners.set(key, {
+      learner,
+      id: id === learner ? undefined : id || undefined,
+      isLate,
+      folder,
+      members,
+      unique,
+      parts,
+    });
   }
   const all = [...learners.values()];
   return all.map(({ learner, unique, parts, ...others }) => ({
@@ -104,9 +121,9 @@ export async function readClass(place: string): Promise<readonly HandedIn[]> {
   }));
 }
 
-async function openFiles(place: string): Promise<PackFiles> {
+async function openFiles(place: string): Promise<DatedFiles> {
   const stats = await stat(place).catch(() => undefined);
-  if (!stats?.isFile()) return nodeFiles(place);
+  if (!stats?.isFile()) return { ...nodeFiles(place), modifiedAt: (file) => dateOf(path.join(place, file)) };
   const name = path.basename(place);
   if (isOtherArchive(name))
     throw new UserError(
@@ -121,6 +138,14 @@ async function openFiles(place: string): Promise<PackFiles> {
   if (stats.size > LARGEST_DOWNLOAD)
     throw new UserError(`${place} is too large: unpack it, and name the folder instead.`);
   return openClassArchive(place, await readFile(place), mayBeRead);
+}
+
+async function dateOf(file: string): Promise<number | undefined> {
+  return (await stat(file).catch(() => undefined))?.mtimeMs;
+}
+
+function handedFile(files: DatedFiles, place: string, name: string): HandedFile {
+  return { path: name, read: (limit) => files.read(place, limit), modifiedAt: () => files.modifiedAt(place) };
 }
 
 /** The largest archive of a single student within a tar archive of the class, which is in memory all at once. */
@@ -162,14 +187,14 @@ function isCodeOrArchive(name: string): boolean {
   return isCode(name) || isArchive(name) || isOtherArchive(name);
 }
 
-async function collectFiles(files: PackFiles, parts: readonly Part[]): Promise<readonly HandedFile[]> {
+async function collectFiles(files: DatedFiles, parts: readonly Part[]): Promise<readonly HandedFile[]> {
   const found: HandedFile[] = [];
   for (const { path: place, name, kind } of parts) {
     if (kind === 'outside') throw new UserError('This is a link that leads elsewhere: put the folder itself here.');
     if (name === plainPath(path.posix.basename(place)) && isCode(name))
       throw new UserError("This file isn't in a folder: put it in a folder with the learner's name.");
     if (kind === 'folder') found.push(...(await filesBelow(files, place)));
-    else found.push({ path: name, read: (limit) => files.read(place, limit) });
+    else found.push(handedFile(files, place, name));
   }
   return unpackArchives(found);
 }
@@ -202,7 +227,7 @@ function plainPath(name: string): string {
   return name.normalize('NFC').replace(/\.\w+$/, (ending) => ending.toLowerCase());
 }
 
-async function filesBelow(files: PackFiles, top: string): Promise<readonly HandedFile[]> {
+async function filesBelow(files: DatedFiles, top: string): Promise<readonly HandedFile[]> {
   const found: HandedFile[] = [];
   const open = [''];
   let sources = 0;
@@ -214,8 +239,7 @@ async function filesBelow(files: PackFiles, top: string): Promise<readonly Hande
     for (const { name, kind } of entries) {
       const inside = joinPath(folder, name);
       if (kind === 'folder') open.push(inside);
-      else if (kind === 'file')
-        found.push({ path: plainPath(inside), read: (limit) => files.read(joinPath(top, inside), limit) });
+      else if (kind === 'file') found.push(handedFile(files, joinPath(top, inside), plainPath(inside)));
     }
     if (sources > MAX_FILES || open.length > MAX_FOLDERS)
       throw new UserError(

@@ -9,8 +9,8 @@ import { detailsOf, failureText } from '../../../course/grader/story.ts';
 import { truncate } from '../../../course/grader/truncate.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
-import { describeAttempts } from './attempts.ts';
-import { hasPoints, isPassed, isPublished, nameOf, pointsOf, type Grade, type Grades } from './grades.ts';
+import { hasPoints, isPassed, isPublished, isUngraded, nameOf, pointsOf, type Grade, type Grades } from './grades.ts';
+import { notesOf } from './notes.ts';
 import { isShown } from './release.ts';
 import { groupSimilarLearners } from './similar.ts';
 
@@ -48,7 +48,7 @@ export function formatTable({ exercise, grades, similarities }: Grades): string 
       first !== '' && `${isCutOff ? shortened(inLine(first)) : inLine(truncate(first))}${more}`,
       isPublished(similarities, grade) && "the course's own solution",
     ];
-    const notes = describeAttempts(grade).map((note) => `    ${inLine(note)}`);
+    const notes = notesOf(grade).map((note) => `    ${inLine(note)}`);
     return [`  ${parts.filter(Boolean).join('  ')}`.trimEnd(), ...notes];
   });
   const graded = grades.filter(({ cases }) => cases.length > 0);
@@ -59,7 +59,9 @@ export function formatTable({ exercise, grades, similarities }: Grades): string 
     return count === 0 ? [] : [`  ${String(count).padStart(3)}  ${id}: ${title}`];
   });
   const summary = `${grades.filter(isPassed).length} of ${grades.length} submissions pass.`;
-  const pending = grades.filter(({ isPending }) => isPending).map((grade) => inLine(nameOf(grade)));
+  const namesOf = (some: readonly Grade[]): readonly string[] => some.map((grade) => inLine(nameOf(grade)));
+  const pending = namesOf(grades.filter(isUngraded));
+  const undecided = namesOf(grades.filter(({ isUndecided }) => isUndecided));
   return [
     `${exercise.title}, ${of} cases`,
     '',
@@ -70,6 +72,11 @@ export function formatTable({ exercise, grades, similarities }: Grades): string 
     summary,
     ...(pending.length > 0
       ? [`Not graded, through no fault of theirs: ${listNames(pending)}. Fix the cause, and grade them again.`]
+      : []),
+    ...(undecided.length > 0
+      ? [
+          `No grade yet, because of several solutions: ${listNames(undecided)}. Keep the one that counts, and grade again.`,
+        ]
       : []),
   ].join('\n');
 }
@@ -147,6 +154,7 @@ export function formatGradesAsJson({ exercise, grades, similarities }: Grades): 
     points: grade.isPending ? null : pointsOf(exercise.cases, grade),
     problem: grade.problem,
     attempts: grade.attempts,
+    notes: grade.notes?.length ? grade.notes : undefined,
     isPublishedSolution: isPublished(similarities, grade),
     cases: grade.cases.map(({ id, state, message, location, expected, actual, seed, account }) => ({
       id,

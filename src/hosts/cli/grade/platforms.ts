@@ -62,20 +62,27 @@ export const GRADESCOPE_NAMES = 'submission_metadata.yml';
  */
 const SUBMITTERS = /^(\S+):[^\S\n]*\n(?:[ ].*\n|\n)*?( *):submitters:[^\n]*\n((?:\2[ -].*\n|\n)*)/gm;
 
-/** The learners' names and ids by folder. Names of people who worked together are joined. */
-export function parseGradescopeNames(metadata: string): ReadonlyMap<string, Pick<Owner, 'learner' | 'id'>> {
-  const names = new Map<string, Pick<Owner, 'learner' | 'id'>>();
+type Submitter = Pick<Owner, 'learner' | 'id'>;
+type Submitters = Submitter & { readonly members?: readonly Submitter[] };
+
+/** The learners' names and ids by folder. Those of people who worked together are joined, and also listed. */
+export function parseGradescopeNames(metadata: string): ReadonlyMap<string, Submitters> {
+  const names = new Map<string, Submitters>();
   for (const [, folder = '', , list = ''] of `${metadata.replaceAll('\r\n', '\n')}\n`.matchAll(SUBMITTERS)) {
     const { value } = parseYaml(list);
-    const submitters = (Array.isArray(value) ? value : []).map(recordOf);
-    const joined = (key: string): string =>
-      submitters
-        .flatMap(({ [key]: text }) => (typeof text === 'string' || typeof text === 'number' ? [text] : []))
-        .join(', ');
-    const learner = joined(':name');
-    if (learner !== '') names.set(folder, { learner, id: joined(':sid') });
+    const members = (Array.isArray(value) ? value : [])
+      .map(recordOf)
+      .map((each) => ({ learner: textOf(each[':name']), id: textOf(each[':sid']) }))
+      .filter(({ learner }) => learner !== '');
+    const joined = (key: keyof Submitter): string => members.flatMap((each) => each[key] || []).join(', ');
+    if (members.length > 0)
+      names.set(folder, { learner: joined('learner'), id: joined('id'), ...(members.length > 1 && { members }) });
   }
   return names;
+}
+
+function textOf(value: unknown): string {
+  return typeof value === 'string' || typeof value === 'number' ? String(value) : '';
 }
 
 function recordOf(value: unknown): Readonly<Record<string, unknown>> {

@@ -1,26 +1,21 @@
-/** Reads the scores in a gradebook, and compares them with new ones. */
+/** Reads the scores in a gradebook. */
 import type { Cell } from './csv.ts';
-import { nameOf, type Grade } from './grades.ts';
 
-export interface ScoreChange {
-  readonly name: string;
-  readonly from: Cell;
-  readonly to: number;
-}
+const PLAIN = /^-?\d*[.,]?\d+$/;
+/** Digits in groups of three, and perhaps decimals after another mark: `1,000.50`, `1.000,50`, `1 000` or `1'000`. */
+const GROUPED = /^(-?[1-9]\d{0,2}([.,\s'’])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d+))?$/;
 
-/** The number in a cell, with a decimal point or comma; undefined if the cell has anything else. */
-export function parseScore(cell: Cell): number | undefined {
+/** The numbers that a cell may mean. A word has none, and `1,000` has two, because its comma may be a decimal one. */
+export function readingsOf(cell: Cell): readonly number[] {
   const text = String(cell).trim();
-  return /^-?\d*[.,]?\d+$/.test(text) ? Number(text.replace(',', '.')) : undefined;
+  const [, whole, , decimals = '0'] = GROUPED.exec(text) ?? [];
+  return [
+    ...(PLAIN.test(text) ? [Number(text.replace(',', '.'))] : []),
+    ...(whole === undefined ? [] : [Number(`${whole.replace(/[^\d-]/g, '')}.${decimals}`)]),
+  ];
 }
 
 /** Whether a cell has no grade. Moodle's gradebook writes a hyphen for that. */
 export function isBlank(cell: Cell): boolean {
   return ['', '-'].includes(String(cell).trim());
-}
-
-/** The change that a new score makes to a cell, as a list of at most one. A first score isn't a change. */
-export function findChange(grade: Grade, cell: Cell, score: number): readonly ScoreChange[] {
-  const from = parseScore(cell) ?? cell;
-  return isBlank(cell) || from === score ? [] : [{ name: nameOf(grade), from, to: score }];
 }

@@ -2,9 +2,9 @@
 import { LONGEST_VALUE, truncate } from '../../../course/grader/truncate.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
-import { describeAttempts } from './attempts.ts';
 import { formatCsv, type Cell, type Sheet } from './csv.ts';
 import { hasPoints, pointsOf, type Grade, type Grades } from './grades.ts';
+import { notesOf } from './notes.ts';
 import { passedOf, remarksOf } from './outputs.ts';
 import { isShown } from './release.ts';
 
@@ -100,7 +100,7 @@ export function buildScoreSheet({ exercise, grades, release = 'visible' }: Grade
 }
 
 function formatRemark(grade: Grade, remarks: readonly string[]): string {
-  return truncate([...describeAttempts(grade), remarks.join('; ')].filter(Boolean).join(' '), LONGEST_VALUE);
+  return truncate([...notesOf(grade), remarks.join('; ')].filter(Boolean).join(' '), LONGEST_VALUE);
 }
 
 /** A text that a spreadsheet would read as a formula gets an apostrophe in front. */

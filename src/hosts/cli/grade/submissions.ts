@@ -23,20 +23,24 @@ import {
 } from './entry.ts';
 import { givenInLanguage, type Exercise } from './exercise.ts';
 import { readClass, readOne, type HandedFile, type HandedIn, type Learner } from './handed-in.ts';
+import { findFormerNames } from './numbered-files.ts';
 import { detectOtherExercise } from './other-exercise.ts';
+import { findMissingFiles, type SubmittedFile } from './starter-files.ts';
 
 export interface Code {
   /** The file with the exports. It keeps its own name, so learners recognize it. */
   readonly entry: string;
   /** The language of the code, which is TypeScript by default. */
   readonly language?: Language;
-  readonly sources: readonly SourceFile[];
+  readonly sources: readonly SubmittedFile[];
 }
 
 export interface Attempt {
   readonly code: Code;
   /** The entry's path among the files that were handed in. */
   readonly origin: string;
+  /** When the attempt was last changed, in milliseconds since 1970, if that is known. */
+  readonly modifiedAt?: number | undefined;
 }
 
 export interface Submission extends Learner {
@@ -44,6 +48,8 @@ export interface Submission extends Learner {
   readonly code: Code | string;
   /** All attempts, if there are several. The first one fits best, and has `code`. */
   readonly attempts?: readonly Attempt[];
+  /** Whether the reason is that the instructor has to choose among several solutions. */
+  readonly isUndecided?: boolean;
 }
 
 /**
@@ -80,7 +86,7 @@ export function readSubmission(place: string, exercise: Exercise): Promise<Submi
 /** The code in a learner's own copy, which may still be the starter. @throws UsageError */
 export async function readCopy(place: string, exercise: Exercise): Promise<Code> {
   try {
-    return (await extractBest(await readFiles(readOne(place).files), exercise)).code;
+    return (await extractBest(await readFiles(readOne(place).files, exercise), exercise)).code;
   } catch (error) {
     throw new UsageError(messageOf(error));
   }
@@ -92,27 +98,64 @@ interface Files {
   readonly candidates: readonly Candidate[];
 }
 
-async function readFiles(handedIn: HandedIn['files']): Promise<Files> {
-  const all = (await handedIn()).toSorted(byPath);
+/**
+ * Reads the files under their former names, together with those that they lack from the starter.
+ * @throws SeveralSolutions
+ */
+async function readFiles(handedIn: HandedIn['files'], exercise: Exercise): Promise<Files> {
+  let all = (await handedIn()).toSorted(byPath);
   const candidates: Candidate[] = [];
   for (const language of [undefined, ...languages]) {
     const own = all.filter((file) => (language ? isCodeIn(language, file.path) : LEARNER_FILE.test(file.path)));
-    candidates.push({ language, sources: await readNeeded(own) });
+    const read = await readNeeded(own);
+    const starter = starterIn(language, exercise);
+    const expected = language ? [language.entry, ...starter.map((file) => file.path)] : exercise.files;
+    // An exercise with one file accepts it under any name, so that name stays.
+    const names = own.length > 1 || starter.length > 1 ? findFormerNames(read, expected, starter) : undefined;
+    const rename = <File extends { readonly path: string }>(files: readonly File[]): readonly File[] =>
+      files
+        .filter((file) => names?.get(file.path) !== null)
+        .map((file) => ({ ...file, path: names?.get(file.path) ?? file.path }));
+    const missing = findMissingFiles({ language, sources: rename(read) }, exercise);
+    candidates.push({ language, sources: [...rename(read), ...missing].toSorted(byPath) });
+    all = [...rename(all), ...missing.map(asHandedFile)].toSorted(byPath);
   }
   return { all, candidates };
 }
 
+function asHandedFile({ text, ...file }: SubmittedFile): HandedFile {
+  return { ...file, read: async () => Buffer.from(text), modifiedAt: async () => undefined };
+}
+
 async function loadSubmission({ files, ...learner }: HandedIn, exercise: Exercise): Promise<Submission> {
   try {
-    const attempts = await extractAttempts(await readFiles(files), exercise);
+    const found = await readFiles(files, exercise);
+    const attempts = await extractAttempts(found, exercise);
     const { code, origin } = attempts[0]!;
     const own = code.sources.filter((file) => isCode(file.path));
     if (isStarter(own, starterIn(code.language, exercise)))
       throw new UserError(`${origin} is the starter, as it was handed out.`, 'Hand in the file that you changed.');
-    return { ...learner, code, ...(attempts.length > 1 && { attempts }) };
+    return { ...learner, code, ...(attempts.length > 1 && { attempts: await withDates(attempts, found.all) }) };
   } catch (error) {
-    return { ...learner, code: messageOf(error) };
+    return { ...learner, code: messageOf(error), ...(error instanceof SeveralSolutions && { isUndecided: true }) };
   }
+}
+
+/** Dates each attempt by its newest file. In a folder that attempts share, only their entries tell them apart. */
+function withDates(attempts: readonly Attempt[], all: readonly HandedFile[]): Promise<readonly Attempt[]> {
+  const dated = attempts.map(async (attempt) => {
+    const folder = folderOf(attempt.origin);
+    const others = attempts.filter((other) => other !== attempt).map(({ origin }) => folderOf(origin));
+    const isOwn = (file: string): boolean =>
+      file === attempt.origin ||
+      (isCode(file) &&
+        file.startsWith(folder) &&
+        !others.some((other) => other.startsWith(folder) && file.startsWith(other)));
+    const dates = await Promise.all(all.filter((file) => isOwn(file.path)).map((file) => file.modifiedAt()));
+    const known = dates.filter((date) => date !== undefined);
+    return { ...attempt, modifiedAt: known.length > 0 ? Math.max(...known) : undefined };
+  });
+  return Promise.all(dated);
 }
 
 /**
@@ -142,7 +185,15 @@ function isSameAttempt(one: Attempt, other: Attempt): boolean {
     ({ code }: Attempt) =>
     (file: SourceFile) =>
       code.sources.some(({ text }) => text === file.text);
-  return one.origin === other.origin || (entryOf(one) === entryOf(other) && other.code.sources.every(isIn(one)));
+  // An attempt's sources include those of another one in a subfolder, so files of the same name are compared, too.
+  const [ours, theirs] = [folderOf(one.code.entry), folderOf(other.code.entry)];
+  const texts = new Map(one.code.sources.map((file) => [file.path, file.text]));
+  const agrees = (file: SourceFile): boolean =>
+    !file.path.startsWith(theirs) || (texts.get(ours + file.path.slice(theirs.length)) ?? file.text) === file.text;
+  const isCopy = other.code.sources.every(
+    (file) => isIn(one)(file) && (file.path === other.code.entry || agrees(file)),
+  );
+  return one.origin === other.origin || (entryOf(one) === entryOf(other) && isCopy);
 }
 
 /** @throws UserError that says why there is nothing to grade */
@@ -169,7 +220,7 @@ async function readProject(
   chosen?: string,
 ): Promise<Attempt> {
   const files = all.filter((file) => isProjectFile(language, file.path));
-  const sources = await readNeeded(chosen ? files : await withoutNumbers(files, exercise), language.entry);
+  const sources = await readNeeded(files, language.entry);
   const code = sources.filter((file) => isCodeIn(language, file.path));
   requireContent(code);
   const origin = chosen ?? chooseEntry({ language, sources }, exercise);
@@ -187,7 +238,7 @@ async function readProject(
 async function readTypeScript(all: readonly HandedFile[], exercise: Exercise, chosen?: string): Promise<Attempt> {
   const { entry } = exercise.request;
   const scripts = all.filter((file) => LEARNER_FILE.test(file.path));
-  const files = await readNeeded((chosen ? scripts : await withoutNumbers(scripts, exercise)).toSorted(byPath), entry);
+  const files = await readNeeded(scripts, entry);
   // If the exercise has one file and the learner handed in one, that is the answer, whatever its name.
   const only = exercise.files.length === 1 && files.length === 1 ? files[0] : undefined;
   const origin = chosen ?? only?.path ?? chooseEntry({ language: undefined, sources: files }, exercise);
@@ -228,7 +279,7 @@ function explainMissingEntry(all: readonly HandedFile[], code: readonly SourceFi
  * Reads files, and leaves out those that can't be read, such as a huge bundle.
  * @param entry if given, such a file is an error when it is this entry or the only file, or when an import names it
  */
-async function readNeeded(files: readonly HandedFile[], entry?: string): Promise<readonly SourceFile[]> {
+async function readNeeded(files: readonly HandedFile[], entry?: string): Promise<readonly SubmittedFile[]> {
   const results = await Promise.allSettled(files.map(readSource));
   const sources = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   for (const [index, result] of results.entries()) {
@@ -245,42 +296,12 @@ function inLanguage(exercise: Exercise, { id, entry }: Language): Exercise {
   return { ...exercise, ...givenInLanguage(exercise, id), files: [entry], request: { ...exercise.request, entry } };
 }
 
-/** Platforms and browsers append a number if a name is taken: `index-1.ts`, `index (1).ts`. */
-const NUMBER = /(?:-\d+| ?\(\d+\))(?=\.\w+$)/;
-
-/**
- * Restores the names of such files, if there are others beside them.
- * @throws UserError if there are several versions of one
- */
-async function withoutNumbers(
-  files: readonly HandedFile[],
-  { files: expected }: Exercise,
-): Promise<readonly HandedFile[]> {
-  const isExpected = (name: string): boolean =>
-    expected.some((each) => `/${name}`.toLowerCase().endsWith(`/${each.toLowerCase()}`));
-  if (files.length < 2 || !files.some((file) => NUMBER.test(file.path) && isExpected(file.path.replace(NUMBER, ''))))
-    return files;
-  const texts = new Map((await readNeeded(files)).map(({ path, text }) => [path, text]));
-  const versions = new Map<string, HandedFile[]>();
-  for (const file of files) {
-    const name = file.path.replace(NUMBER, '');
-    const isImported = [...texts.values()].some((text) => text.includes(`/${path.parse(file.path).name}`));
-    const key = isExpected(name) && !isImported ? name : file.path;
-    versions.set(key, [...(versions.get(key) ?? []), file]);
-  }
-  return [...versions].map(([name, [first, ...others]]) => {
-    if (others.some((other) => texts.get(other.path) !== texts.get(first!.path)))
-      throw new SeveralSolutions([first!, ...others].map((file) => file.path));
-    return { ...first!, path: name };
-  });
-}
-
-function byPath(one: HandedFile, other: HandedFile): number {
+function byPath(one: { readonly path: string }, other: { readonly path: string }): number {
   return one.path < other.path ? -1 : 1;
 }
 
-async function readSource({ path: file, read }: HandedFile): Promise<SourceFile> {
-  return { path: file, text: decodeLeniently(await read(LARGEST_FILE)) };
+async function readSource({ path: file, read, nameInStarter }: HandedFile): Promise<SubmittedFile> {
+  return { path: file, text: decodeLeniently(await read(LARGEST_FILE)), ...(nameInStarter && { nameInStarter }) };
 }
 
 const OTHERS = listed(

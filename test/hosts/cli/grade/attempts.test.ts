@@ -58,9 +58,9 @@ describe('the attempts in a submission', () => {
 
 describe('the choice among attempts', () => {
   /** @param passes the cases that each attempt passes */
-  async function choose(passes: readonly string[], exercise = EXERCISE) {
+  async function choose(passes: readonly string[], exercise = EXERCISE, nameOf = (index: number) => 'abcd'[index]) {
     const runs: string[] = [];
-    const attempts = passes.map((_, index) => ({ code: { entry: `${index}` }, origin: `${index}.ts` }));
+    const attempts = passes.map((_, index) => ({ code: { entry: `${index}` }, origin: `${nameOf(index)}.ts` }));
     const { grade } = await gradeBestAttempt(attempts, exercise, async ({ entry: code }, ids) => {
       runs.push(`${code}: ${ids.join(' ')}`);
       const cases = ids.map((id) => ({ id, state: passes[code].includes(id) ? 'passed' : 'failed' }));
@@ -71,7 +71,7 @@ describe('the choice among attempts', () => {
 
   it('goes by the points of the visible cases, and gives only the chosen attempt the others', async () => {
     const { attempts, runs } = await choose(['starts lasts secret', 'counts', '', 'counts starts']);
-    assert.deepEqual(attempts, { counted: '1.ts', others: ['0.ts', '2.ts', '3.ts'] });
+    assert.deepEqual(attempts, { counted: 'b.ts', others: ['a.ts', 'c.ts', 'd.ts'], untried: ['d.ts'] });
     assert.deepEqual(runs, [
       '0: counts starts',
       '1: counts starts',
@@ -80,21 +80,42 @@ describe('the choice among attempts', () => {
     ]);
   });
 
-  it('keeps the first among equals, and if no case is visible', async () => {
-    assert.equal((await choose(['counts', 'counts secret'])).attempts.counted, '0.ts');
-    assert.deepEqual((await choose(['', 'secret'], { cases: EXERCISE.cases.slice(2) })).runs, ['0: lasts secret']);
+  const numbered = (index: number) => `lab-${index}`;
+
+  it('takes the later one in a tie, even if the earlier one would earn more', async () => {
+    const { attempts, runs } = await choose(['counts secret', 'counts'], EXERCISE, numbered);
+    assert.deepEqual(attempts, { counted: 'lab-1.ts', others: ['lab-0.ts'], tie: 'latest' });
+    assert.deepEqual(runs.slice(2), ['1: counts starts lasts secret']);
+    const hidden = { cases: EXERCISE.cases.slice(2) };
+    assert.deepEqual((await choose(['secret', ''], hidden, numbered)).runs, ['1: lasts secret']);
+  });
+
+  it('tries the latest three', async () =>
+    assert.partialDeepStrictEqual((await choose(['', '', '', ''], EXERCISE, numbered)).attempts, {
+      counted: 'lab-3.ts',
+      untried: ['lab-0.ts'],
+    }));
+
+  it('gives a grade for a tie without an order only if the choice makes no difference', async () => {
+    assert.equal((await choose(['counts lasts', 'counts secret'])).attempts.tie, 'same-score');
+    const { isPending, isUndecided, problem } = await choose(['counts', 'counts secret', '']);
+    assert.deepEqual([isPending, isUndecided], [true, true]);
+    assert.match(problem, /^There are several solutions: a\.ts and b\.ts tie/);
   });
 
   it('gives no grade if an attempt could not be tried', async () =>
     assert.equal((await choose(['starts', 'busy'])).isPending, true));
 
   it('is told in every report', () => {
-    const attempts = { counted: 'solution.py', others: ['a.ts', 'b.ts'] };
+    const attempts = { counted: 'solution.py', others: ['a.ts', 'b.ts'], tie: 'latest', untried: ['b.ts'] };
     const grades = { exercise: EXERCISE, grades: [{ ...BROKEN, attempts }], similarities: UNLIKE };
     const pages = buildFeedback(EXERCISE, grades.grades, new Set());
     const texts = [formatTable, formatGradesAsCsv, formatGradescopeResults].map((format) => format(grades));
     for (const text of [...texts, buildScoreSheet(grades).rows.join(), ...pages.values()])
-      assert.match(text.replaceAll('\\', ''), /solution\.py was graded, and not a\.ts or b\.ts/);
+      assert.match(
+        text.replaceAll('\\', ''),
+        /solution\.py was graded, and not a\.ts or b\.ts\..*It was a tie.*b\.ts wasn.+t tried/s,
+      );
     assert.deepEqual(JSON.parse(formatGradesAsJson(grades)).submissions[0].attempts, attempts);
   });
 });

@@ -24,7 +24,7 @@ describe('one column of a gradebook', () => {
   it("is all that changes in Canvas's export, and is found with or without the assignment's id", () => {
     for (const title of ['Lab 2 (502)', ' lab 2']) {
       const { text, absent, changes } = fill(canvas('').slice(1), title);
-      assert.deepEqual([text, absent, changes], [canvas('3'), 1, []]);
+      assert.deepEqual([text, absent, changes], [canvas('3'), [3], []]);
     }
   });
 
@@ -53,14 +53,52 @@ describe('one column of a gradebook', () => {
   });
 
   it('keeps the mark of an excused student, and the score of one who has no grade yet', () => {
-    const { text, marked } = fill(canvas('EX').slice(1), 'Lab 2');
-    assert.deepEqual([text, marked], [canvas('EX'), [['lovelaceada', 'EX']]]);
+    const { text, withheld } = fill(canvas('EX').slice(1), 'Lab 2');
+    assert.deepEqual([text, withheld.length], [canvas('EX'), 1]);
+    assert.match(withheld[0].reason, /has "EX"/);
     assert.equal(fill(canvas('2.00').slice(1), 'Lab 2', [{ ...ADA, isPending: true }]).text, canvas('2.00'));
   });
 
   it('gets no row for a student who is missing, and reports their score', () => {
-    const { text, unlisted } = fill(canvas('').slice(1), 'Lab 2', [{ ...ADA, learner: 'newnia', id: '99' }]);
-    assert.deepEqual([text, unlisted], [canvas(''), [['newnia', 3]]]);
+    const { text, withheld } = fill(canvas('').slice(1), 'Lab 2', [{ ...ADA, learner: 'newnia', id: '99' }]);
+    assert.equal(text, canvas(''));
+    assert.partialDeepStrictEqual(withheld, [{ name: 'newnia', score: 3 }]);
+  });
+
+  it('reads thousands separators, and refuses a maximum that may mean two numbers', () => {
+    for (const maximum of ['"1,000.00"', '"1.000,00"', '1 000', '1\u202f000.0', "1'000"])
+      assert.equal(fill(canvas('', maximum).slice(1), 'Lab 2').text, canvas('750', maximum));
+    for (const maximum of ['"1,000"', '1.000'])
+      assert.throws(
+        () => fill(canvas('', maximum).slice(1), 'Lab 2'),
+        /"Lab 2 \(502\)" in a.csv is "1.000", which may mean 1 or 1000/,
+      );
+    const changesFrom = (cell: string) => fill(canvas(cell, '2000').slice(1), 'Lab 2').changes.map(({ from }) => from);
+    assert.deepEqual(['"1,500"', '"1,200"', '"1,200.50"'].map(changesFrom), [[], ['1,200'], [1200.5]]);
+  });
+
+  it("is refused in a worksheet with Moodle's scale", () =>
+    assert.throws(() => fill('Identifier,Grade,Scale\nParticipant 14,,"Not yet\nCompetent"', 'Grade'), /on a scale/));
+
+  it('keeps a cell that the importer would skip, and says why', () => {
+    for (const [text, title, why] of [
+      [fileOf('Identifier,Grade,Grade can be changed', 'Participant 14,,No'), 'Grade', /^Moodle would skip/],
+      [canvas('N/A'), 'Lab 2', /^Canvas would skip/],
+    ]) {
+      const filled = fill(text.slice(1), title);
+      assert.equal(filled.text, text);
+      assert.match(filled.withheld[0].reason, why);
+    }
+  });
+
+  it('comes with a warning if the importer will skip it', () => {
+    const warning = (text: string, title: string) => findGradeColumn(parseCsv(text), 'a.csv', title).skipped;
+    const worksheet = (cells: string) => `Identifier,Grade,Last modified (grade),Status\nParticipant 14,${cells},`;
+    assert.match(warning(canvas('').replace('Lab 2', 'Lab Final Score'), 'Lab Final Score'), /^Canvas will skip/);
+    assert.match(warning(worksheet(',-'), 'Status'), /--column Grade/);
+    assert.match(warning(worksheet('3,-'), 'Grade'), /export the worksheet again/);
+    for (const cells of [',-', '3,Monday']) assert.equal(warning(worksheet(cells), 'Grade'), undefined);
+    assert.equal(warning(canvas(''), 'Lab 2'), undefined);
   });
 
   it("is refused if it is missing, ambiguous, read-only or a student's id", () => {

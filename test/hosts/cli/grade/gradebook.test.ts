@@ -47,8 +47,8 @@ describe('grades in a roster', () => {
   const JOSE = { learner: 'mullerjose', id: '14' };
 
   for (const [kind, roster] of Object.entries({
-    'Canvas ids': 'Student,ID\nPepe,14\nAbe,15',
-    'Moodle ids': 'Identifier,Full name\nParticipant 14,Pepe\nParticipant 15,Abe',
+    'Canvas ids': 'Student,ID\nJosef Mueller,14\nAbe,15',
+    'Moodle ids': 'Identifier,Full name\nParticipant 14,J. Müller\nParticipant 15,Abe',
     'other ids and family names first': 'Name,Student ID\n"Müller, José",007\nAbe,008',
     'first and last names': 'sep=;\r\nFirst name;Last name\r\nJosé;Müller\r\nAbe;Absent\r\n;\r\n',
     addresses: 'Email\nmuller.jose@example.org\nabe@example.org',
@@ -118,7 +118,7 @@ describe('grades in a roster', () => {
   });
 
   it("don't take a total in the column of ids, or the end of a code fence, for a student", () =>
-    assert.equal(enter('```csv\nID,Name\n1,Ada\nTotal,\n```', [{ learner: 'Ada' }]).absent, 0));
+    assert.equal(enter('```csv\nID,Name\n1,Ada\nTotal,\n```', [{ learner: 'Ada' }]).absent.length, 0));
 
   it('refuse a large file by its size, without reading it', () => {
     const disk = new Disk();
@@ -198,9 +198,26 @@ describe('grades in a roster', () => {
     }
   });
 
+  it('go to each member of a group that Gradescope names, also in a regrade, and report a member without a row', () => {
+    const members = ['Ana', 'Ben', 'Cem'].map((learner, id) => ({ learner, id: `${id}` }));
+    const group = [{ learner: 'Ana, Ben, Cem', id: '0, 1, 2', members }];
+    for (const roster of ['Name,SID\nAna,0\nBen,1\nEve,5', 'Name\nAna\nBen\nEve']) {
+      const first = enter(roster, group);
+      const again = enter(first.written, group);
+      assert.deepEqual(first.column('remark'), ['graded', 'graded', 'no submission']);
+      assert.equal(again.written, first.written);
+      assert.deepEqual(
+        [first, again].flatMap(({ withheld }) => withheld.map(({ name }) => name)),
+        ['Cem', 'Cem'],
+      );
+    }
+    const { written } = enter('Name\nEve', group);
+    assert.equal(enter(written, group).written, written);
+  });
+
   it('get rows of their own if a name could mean somebody else', () => {
     assert.deepEqual(enter('Name\nAn Li', [{ learner: 'anli' }, { learner: 'lian' }]).added, ['anli', 'lian']);
-    assert.deepEqual(enter('Name,ID\nPepe,14\nAbe,15', [JOSE, { learner: 'Abe', id: '16' }]).added, ['Abe']);
+    assert.deepEqual(enter('Name,ID\nJ. Müller,14\nAbe,15', [JOSE, { learner: 'Abe', id: '16' }]).added, ['Abe']);
   });
 
   it('keep earlier grades of others, unless the cases have changed', () => {

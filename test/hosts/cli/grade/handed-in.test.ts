@@ -35,7 +35,14 @@ describe('the learners in a download', () => {
     const lists = { a: '- :name: Ana\r\n    :sid: 7\r\n  - null\r\n  - :name: Ben', b: '- :sid: 8', c: '- :name: Cem' };
     const text = Object.entries(lists).map(([folder, list]) => `${folder}:\r\n  :submitters:\r\n  ${list}`);
     assert.deepEqual(Object.fromEntries(parseGradescopeNames(text.join('\r\n'))), {
-      a: { learner: 'Ana, Ben', id: '7' },
+      a: {
+        learner: 'Ana, Ben',
+        id: '7',
+        members: [
+          { learner: 'Ana', id: '7' },
+          { learner: 'Ben', id: '' },
+        ],
+      },
       c: { learner: 'Cem', id: '' },
     });
   });

@@ -1,0 +1,78 @@
+/**
+ * Merges grades into a class list. A cell gets a score only if we know whose work it is, and which work counts. Every
+ * other cell stays as it was.
+ */
+import type { Cell, Sheet } from './csv.ts';
+import { nameOf, type Grade } from './grades.ts';
+import { matchRows } from './matching.ts';
+import { studentsIn } from './roster.ts';
+import { isBlank, readingsOf } from './scores.ts';
+
+/** The place of an exercise's grades in a list. Rows are given by their index. */
+export interface Target {
+  scoreOf(grade: Grade): number;
+  /** The score that a row had before. */
+  earlierScore(row: number): Cell;
+  /** Whether a row has a score that still counts. That of other cases than today's doesn't. */
+  hasScore(row: number): boolean;
+  /** Why a row can't take a score, as a sentence; undefined if it can. */
+  objection?(row: number): string | undefined;
+  enter(row: number, grade: Grade): void;
+  /** Notes why there is no grade, in a row that has no earlier one. */
+  enterPending?(row: number, grade: Grade): void;
+  /** Adds a row for a learner who has none, if the list may grow. @returns its index */
+  addRow?(): number;
+}
+
+export interface Merged {
+  /** The scores that have replaced another. */
+  readonly changes: readonly { readonly name: string; readonly from: Cell; readonly to: number }[];
+  /** The students whose score wasn't entered. It is missing if they have none yet. */
+  readonly withheld: readonly { readonly name: string; readonly score?: number; readonly reason: string }[];
+  /** The learners who got a new row. */
+  readonly added: readonly string[];
+  /** The rows of students who have neither a submission nor an earlier grade. */
+  readonly absent: readonly number[];
+  /** How many students have no submission, and keep an earlier grade. */
+  readonly kept: number;
+}
+
+const NO_ROW = 'No row clearly fits this submission, so enter the score yourself.';
+
+/** @param isUpdate whether only a part of the class is graded, so that nobody counts as absent */
+export function mergeGrades(sheet: Sheet, grades: readonly Grade[], target: Target, isUpdate: boolean): Merged {
+  const matches = matchRows(sheet, grades);
+  const changes: Merged['changes'][number][] = [];
+  const withheld: Merged['withheld'][number][] = [];
+  const added: string[] = [];
+  const enter = (grade: Grade, row: number, name: string): void => {
+    const [before, score] = [target.earlierScore(row), target.scoreOf(grade)];
+    const objection = target.objection?.(row);
+    if (grade.isPending) {
+      withheld.push({ name, reason: grade.problem ?? '' });
+      if (!target.hasScore(row)) target.enterPending?.(row, grade);
+    } else if (objection === undefined) {
+      const readings = readingsOf(before);
+      const from = readings.length === 1 ? readings[0]! : before;
+      if (!isBlank(before) && !readings.includes(score)) changes.push({ name, from, to: score });
+      target.enter(row, grade);
+    } else withheld.push({ name, score, reason: objection });
+  };
+  const withhold = (grade: Grade, name: string, reason = NO_ROW): void =>
+    void withheld.push({ name, reason, ...(!grade.isPending && { score: target.scoreOf(grade) }) });
+  for (const grade of grades) {
+    const [match, name] = [matches.get(grade), nameOf(grade)];
+    if (match && match.doubt === undefined) {
+      for (const student of match.students)
+        enter(grade, student.row, match.isGroup && student.name !== '' ? `${student.name} (${name})` : name);
+      for (const member of match.unmatched ?? []) withhold(grade, member.name, member.doubt);
+    } else if (!match && target.addRow) {
+      added.push(grade.learner);
+      enter(grade, target.addRow(), name);
+    } else withhold(grade, name, match?.doubt);
+  }
+  const present = new Set([...matches.values()].flatMap(({ students }) => students.map(({ row }) => row)));
+  const others = isUpdate ? [] : studentsIn(sheet).flatMap(({ row }) => (present.has(row) ? [] : [row]));
+  const absent = others.filter((row) => !target.hasScore(row));
+  return { changes, withheld, added, absent, kept: others.length - absent.length };
+}
