@@ -47,7 +47,7 @@ describe("a scenario's race", () => {
     ['ride-matching', REDIS, 'update driver with key\nreply', /^This question takes statements/],
     ['login-across-borders', REDIS, CLAIM, /both log in/],
     ['login-across-borders', DURABLE, CLAIM, /^Safe/],
-    ['leaderboard', DURABLE, 'redis zincrby score 1 p1', /more points than accepted results/],
+    ['leaderboard', DURABLE, 'redis zincrby score 1 p1', /more points than they earned/],
     ['leaderboard', DURABLE, ADD_ONCE, /^Safe/],
     ['leaderboard', PROFILES, ADD_ONCE, /^Safe/],
     ['leaderboard', REDIS, ADD_ONCE, /^An accepted result is missing/],

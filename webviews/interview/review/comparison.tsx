@@ -51,7 +51,9 @@ function Compared({ panel, report, part, own, strong, rows }: PanelProps & Compa
       <div>
         <h4>Yours</h4>
         {own === '' ? (
-          <p class="muted">You wrote no notes here, so compare what you said aloud.</p>
+          <p class="muted">
+            You wrote no notes here, so compare {part === 'design' && 'your drawing above and '}what you said aloud.
+          </p>
         ) : (
           <p class="comparison-own" data-part={part}>
             {own}

@@ -37,7 +37,7 @@ export function stateGap(gap: Gap): string {
     case 'weak approach':
       return `Your approach to “${gap.challenge.title}” doesn't work.`;
     case 'unusual box':
-      return `${gap.job.box} ${gap.job.isUnfit ? "can't be" : 'is an unusual choice for'} the box that ${gap.job.does}.`;
+      return `“${gap.job.box}” ${gap.job.isUnfit ? "can't be" : 'is an unusual choice for'} the box that ${gap.job.does}.`;
     case 'open job':
       return `You didn't say which box ${gap.job.does}.`;
     case 'wrong estimates':

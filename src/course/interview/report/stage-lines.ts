@@ -72,9 +72,9 @@ function describeTests({ challenges }: Interview): Line | undefined {
   if (unrun === tests.length) return { tone: 'unchecked', fact: 'none ran' };
   const passed = count('held') + fixed;
   const facts = [
-    `${passed} of ${tests.length} passed`,
+    `${passed} of ${tests.length - unrun} passed`,
     ...(fixed > 0 ? [`${fixed} after a fix`] : []),
-    ...(unrun > 0 ? [`${unrun} didn't run`] : []),
+    ...(unrun > 0 ? [`${unrun} more didn't run`] : []),
   ];
   const tone = count('held') === tests.length ? 'good' : count('still breaks') > 0 ? 'failed' : 'mixed';
   return { tone, fact: facts.join(', ') };

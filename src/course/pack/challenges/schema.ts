@@ -250,7 +250,7 @@ const Harm = v.strictObject({
 });
 
 const harms = optional(
-  v.record(v.string(), v.strictObject(v.entriesFromList(GOAL_KINDS, v.exactOptional(Harm)))),
+  v.record(v.string(), v.strictObject(v.entriesFromList(GOAL_KINDS, optional(Harm, "This goal's words.")))),
   'By operation and goal: its words in a verdict. Needs "engine": "^0.1.20".',
 );
 

@@ -31,7 +31,7 @@ const TAKEAWAYS = [
   ['Nobody can pay.', { challenges: [broken('outage', 'Nobody can pay.')] }],
   ['Nothing keeps the files.', { flaws: [FLAW] }],
   ['No box.', { challenges: [broken('outage', 'No box.', { isGap: true })] }],
-  ['MySQL is an unusual choice for the box that keeps the files.', { jobs: [{ ...JOB, standing: 'unusual' }] }],
+  ['“MySQL” is an unusual choice for the box that keeps the files.', { jobs: [{ ...JOB, standing: 'unusual' }] }],
   ['You skipped the estimates.', { stages: empty('estimates', 'api') }],
   ['You skipped the test “Noon”.', { challenges: [SKIPPED] }],
   ['You left the deep dive “Caches” unsolved.', { challenges: [DIVE] }],

@@ -41,7 +41,7 @@ describe("the lines for a mock's stages", () => {
     [['held', 'held'], 'good: 2 of 2 passed'],
     [['held', 'fixed when asked'], 'mixed: 2 of 2 passed, 1 after a fix'],
     [['held', 'unsolved'], 'failed: 1 of 2 passed'],
-    [['held', 'not checked'], "mixed: 1 of 2 passed, 1 didn't run"],
+    [['held', 'not checked'], "mixed: 1 of 1 passed, 1 more didn't run"],
     [['not checked'], 'unchecked: none ran'],
   ] as const)
     it(`sum up the tests [${standings.join()}] as "${line}"`, async () => {

@@ -27,7 +27,7 @@ describe('work that is refused', () => {
     assert.deepEqual([outcome, culprit], ['broke', 'api']);
     assert.match(
       fact,
-      /^\d\d% of the “mail” requests are refused at API, and nobody sends them again\. For “mail”, \d\d% of the work was lost/,
+      /^\d\d% of the “mail” requests are refused at API, and nobody sends them again\. Time for all “mail” requests: \d\d% lost/,
     );
   });
 

@@ -16,7 +16,7 @@ describe('a load on a hot key', () => {
     assert.equal(outcome, 'broke');
     assert.match(
       fact,
-      /^The hot key in PostgreSQL could take only 10 requests a second, .* For “order”, \d+% of requests failed/,
+      /^The hot key in PostgreSQL could take only 10 requests a second, .* “order” requests that succeed: \d+%/,
     );
   });
 
@@ -38,7 +38,7 @@ describe('a load on a hot key', () => {
         { ...hotRow({}), threads: 20, traffic: [traffic('order', 40, ['row'], { hot: 1, goals: { p99: 3 } })] },
         PLAIN,
       ).fact,
-      /^The hot key in PostgreSQL ran at the limit of 10 requests a second\./,
+      /^The hot key in PostgreSQL could take only 10 requests a second, so work piled up\./,
     ));
 
   it('blames the box where it fills up before its hot key', () => {
@@ -162,7 +162,7 @@ describe('the numbers of a challenge', () => {
   it('miss a distant deadline if the backlog keeps growing, unless the load ends', () => {
     const overload = (more) =>
       challengeOf([store], [traffic('order', 150, ['store'], { goals: { done: 25 }, ...more })]);
-    assert.match(play(overload({}), PLAIN, shards('10')).fact, /the backlog kept growing/);
+    assert.match(play(overload({}), PLAIN, shards('10')).fact, /is done: [\d.]+ s and growing/);
     assertOutcome('held', overload({ seconds: 15 }), PLAIN, shards('10'));
   });
 
@@ -228,7 +228,7 @@ describe('urgent work beside a backlog', () => {
   });
 
   it('counts what is completed, and not what a queue accepts', () => {
-    assert.match(play(challenge, separate, paced('5')).fact, /throughput averaged only 5(\.\d)? req\/s/);
+    assert.match(play(challenge, separate, paced('5')).fact, /requests completed: 5(\.\d+)?\/s/);
   });
 
   it('starts at the clients, although a job is nearer', () => {
@@ -367,7 +367,7 @@ describe('a slow provider', () => {
     };
     const withBulkhead = (size) => ({ ...waiting('24 s'), ...using(['bulkhead', 'p', size]) });
     assertOutcome('held', paying, inline, withBulkhead('30'));
-    assert.match(play(paying, inline, withBulkhead('20')).fact, /req\/s from 25 s to 85 s/);
+    assert.match(play(paying, inline, withBulkhead('20')).fact, /requests completed: 1(\.0\d)?\/s/);
     assertOutcome('broke', paying, inline, withBulkhead('20'));
   });
 
@@ -733,7 +733,7 @@ describe('a failover', () => {
   it('takes as long as in the product, whatever the drawing claims of a managed one', () => {
     assert.match(
       play(...on('RDS PostgreSQL, failover 2 s', { meanwhile: true })).fact,
-      /the failover took 60 s\. .* until the failover was over\. For “add”, \d+% of/,
+      /the failover took 60 s\. .* until the failover was over\. “add” requests that succeed: \d+%/,
     );
     assertOutcome('held', ...on('DynamoDB', { meanwhile: true }));
   });

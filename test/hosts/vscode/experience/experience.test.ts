@@ -81,7 +81,7 @@ describe("a candidate's own work", function () {
       const { principles, stories } = await ask('showBank');
       assert.deepEqual(
         stories.map(({ detail }) => detail),
-        ['draft · Ownership', 'under 0.5 min spoken · Ownership'],
+        ['draft · Ownership', 'Ownership'],
       );
       assert.deepEqual(
         principles.flatMap((each) => each.stories),
