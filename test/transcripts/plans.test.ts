@@ -1,4 +1,7 @@
-/** Learners follow a plan of the built-in course to its end. Each does just what Home offers, and reaches its goals. */
+/**
+ * Learners follow a plan of the built-in course to its end. Each does just what Home offers, and reaches its goals
+ * with the tasks that it lists as dropped.
+ */
 import assert from 'node:assert/strict';
 import { withDailyMinutes } from '../../src/course/progress/preparation.ts';
 import { DAY, noon } from '../course/practice/topics.ts';
@@ -47,7 +50,10 @@ transcripts('./plans', Object.keys(PLANS), async function* (name) {
     yield `  ${isMet ? '✓' : '✗'} ${[label, detail].filter(Boolean).join(': ')}`;
   if (first.leftOut.length > 0) yield `\nLeft out on the first day: ${first.leftOut.length}, first of all`;
   yield* first.leftOut.slice(0, 8).map(inWords);
-  assertGoalsReached(home);
+  if (home.dropped.length > 0) yield '\nDropped on the way';
+  yield* home.dropped.map(inWords);
+  for (const { action } of home.dropped) await learner.press(action);
+  assertGoalsReached(await learner.home());
 });
 
 function inWords({ subject, reason, label, minutes }) {

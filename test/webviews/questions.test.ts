@@ -49,7 +49,7 @@ describe('the question panel', () => {
       answer: (answer) => {
         received.push(answer);
         given.set(current, answer);
-        states[current] = feedbackOn(questions[current]!, answer).correct === true ? 'done' : 'in-progress';
+        states[current] = feedbackOn(questions[current]!, answer).correct === true ? 'done' : 'missed';
         return state();
       },
       judge: ({ marks }) => {
@@ -130,7 +130,7 @@ describe('the question panel', () => {
       await sees('0 of 3 covered');
       await page.getByRole('radiogroup', { name }).getByLabel('Covered').click();
       await button('Record my judgment').click();
-      await says('Recorded: this question stays in progress.');
+      await says('Recorded: this question counts as missed.');
       await button('Try again').click();
       await says('Answer again.');
     }
@@ -146,7 +146,7 @@ describe('the question panel', () => {
     // The viewport is half of a window of 1280 by 800 pixels that is zoomed to 200%.
     await page.setViewportSize({ width: 295, height: 300 });
     await useByKeyboard(button('Record my judgment'));
-    await says('Recorded: this question stays in progress.');
+    await says('Recorded: this question counts as missed.');
     const { y, height } = (await page.locator('.rubric').getByText('Recorded:').boundingBox())!;
     assert.ok(y >= 0 && y + height <= 300, `It is at ${y}.`);
   });

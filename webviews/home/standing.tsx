@@ -40,12 +40,12 @@ export function Standing({ pace, rows, folded, hasDropped, onShowPlan, act }: St
 function Tallies({ rows, act }: { readonly rows: readonly StandingRow[]; readonly act: Act }) {
   return (
     <ul>
-      {rows.map(({ title, done, of, count, note }) => (
+      {rows.map(({ title, done, of, count, isUngraded, note }) => (
         <li key={title.label}>
           <strong>
             <Link link={title} act={act} />
           </strong>
-          <span class="standing-bar" aria-hidden="true">
+          <span class={isUngraded ? 'standing-bar standing-ungraded' : 'standing-bar'} aria-hidden="true">
             <span style={{ width: `${(100 * done) / Math.max(1, of)}%` }} />
           </span>
           <span>{count}</span>

@@ -5,7 +5,7 @@ import { Toolbar } from '../kit/toolbar.tsx';
 interface NavigationProps {
   readonly questions: readonly QuestionView[];
   readonly current: number;
-  /** Whether every answer has a result, so that one that isn't done was missed. */
+  /** Whether the answers have their results, so that one that is done was right. */
   readonly isGraded?: boolean;
   readonly onShow: (index: number) => void;
 }
@@ -13,14 +13,15 @@ interface NavigationProps {
 const STATES = {
   new: { sign: '', text: 'new' },
   'in-progress': { sign: '◐', text: 'in progress' },
+  missed: { sign: '✗', text: 'missed' },
   done: { sign: '✓', text: 'done' },
 } as const satisfies Record<QuestionView['state'], { sign: string; text: string }>;
 
-const RESULTS = { ...STATES, 'in-progress': { sign: '✗', text: 'missed' }, done: { sign: '✓', text: 'right' } };
+const RESULTS = { ...STATES, done: { sign: '✓', text: 'right' } };
 
 export function Navigation({ questions, current, isGraded, onShow }: NavigationProps) {
   const states = isGraded ? RESULTS : STATES;
-  const answered = questions.filter(({ state }) => state !== 'new').length;
+  const answered = questions.filter(({ state }) => state === 'done' || state === 'missed').length;
   const done = questions.filter(({ state }) => state === 'done').length;
   return (
     <div class="navigation">

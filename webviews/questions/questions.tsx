@@ -86,7 +86,7 @@ export function Questions({ panel }: { readonly panel: Panel<QuestionsContract> 
           <Navigation
             questions={questions}
             current={current}
-            isGraded={isPractice || assessment?.isOver === true}
+            isGraded={assessment?.isOver ?? true}
             onShow={(index) => void show(index)}
           />
         )}

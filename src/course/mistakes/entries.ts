@@ -1,7 +1,9 @@
 /** What the page "Before the Interview" says, in plain text. */
 import { groupBy } from '../../shared/util/group-by.ts';
+import { capitalized } from '../../shared/util/text.ts';
 import { isComplete, starOf, titleOf, type Principle } from '../experience/stories.ts';
 import type { Story } from '../experience/work.ts';
+import { describeSkipped } from '../interview/report/headline.ts';
 import { isInterviewQuestion } from '../pack/interview-questions.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import type { Mistake } from './mistake.ts';
@@ -101,6 +103,10 @@ function entryOfMistake(mistake: Mistake): Entry | [] {
       return { title: mistake.ask, note: `You said ${mistake.given}.` };
     case 'question':
       return { title: mistake.practice.topic.title, paragraphs: proseIn(mistake.practice.question.prompt).slice(0, 1) };
+    case 'stage':
+      return { title: mistake.mock, paragraphs: [`${capitalized(describeSkipped([mistake.stage]))}.`] };
+    case 'drill':
+      return { title: mistake.drill.problem, note: mistake.drill.title };
     case 'puzzle':
       return { title: mistake.scene.title, note: mistake.topic.title };
     case 'exercise':

@@ -1,4 +1,4 @@
-/** The open mistakes in mock interviews: challenges, the comparison, estimates and clarifying questions. */
+/** What went wrong in mock interviews: challenges, the comparison, stages, estimates and clarifying questions. */
 import * as v from 'valibot';
 import { DiveOutcome } from '../../shared/contract/dives.ts';
 import type { CheckedEstimate } from '../../shared/contract/questions.ts';
@@ -6,28 +6,26 @@ import { UserError } from '../../shared/util/user-error.ts';
 import { Walked } from '../interview/challenges/walked.ts';
 import { challengeOfDive, ChallengeRecord, recordOfDive } from '../interview/challenges/record.ts';
 import type { WrittenQuestion } from '../interview/material.ts';
-import { scenarioOf, type PastInterview } from '../interview/past.ts';
-import { MarkedRow, rowOfFlaw } from '../interview/report/marks.ts';
-import { adviseOnDive, chooseRemedy, subjectOf as subjectOfChallenge } from '../interview/report/remedy.ts';
+import { gapsOfMock, missedPointsOf, scenarioOf, type PastInterview } from '../interview/past.ts';
+import { topicOfStage } from '../interview/report/gaps.ts';
+import { rowOfFlaw } from '../interview/report/marks.ts';
+import { adviseOnDive, chooseRemedy, findDrillOrFlowQuestion, subjectOf } from '../interview/report/remedy.ts';
 import { isRightAtFirst, wasMissed } from '../interview/report/standings.ts';
 import { forgottenFacts } from '../interview/stages/forgotten.ts';
-import { resolveTopic } from '../pack/built-in.ts';
+import { designDrillsIn } from '../pack/design-drills/offered.ts';
 import type { DistributedSystemsTopic, Fact, Pack } from '../pack/model.ts';
 import { daysUntil } from '../practice/days.ts';
 import { checkEstimates } from '../practice/estimates.ts';
-import { topicsOf } from '../practice/syllabus.ts';
+import { findTopic, topicsOf } from '../practice/syllabus.ts';
 import { questionsOf } from '../practice/topic-question.ts';
 import { MIN_DAYS_BETWEEN } from '../progress/readiness.ts';
 import { askAgainFor } from './missed-points.ts';
 import type { Mistake } from './mistake.ts';
 
-const ESTIMATION_TOPIC = 'estimation';
-
 /** What every version has stored alike. A part that is missing or can't be read costs only its own mistakes. */
 const Panel = v.object({
   challenges: v.fallback(v.array(ChallengeRecord), []),
   walked: v.fallback(v.optional(Walked), undefined),
-  compared: v.fallback(v.array(MarkedRow), []),
   /** The deep dives of a mock from before there were challenges. */
   probing: v.fallback(v.object({ done: v.array(v.object({ outcome: DiveOutcome })) }), { done: [] }),
   stages: v.fallback(
@@ -61,17 +59,7 @@ interface Mock extends v.InferOutput<typeof Panel> {
   readonly home: DistributedSystemsTopic | undefined;
 }
 
-/** A row of a mock's comparison that went wrong. */
-interface Missed {
-  readonly id: string;
-  readonly wrong: string;
-  readonly fix: string;
-  readonly topic: string | undefined;
-  /** The point that the candidate marked as missed. A flaw has none. */
-  readonly point?: MarkedRow;
-}
-
-/** @param past the finished interviews, the oldest first */
+/** Lists the mistakes that no later mock has closed. @param past the finished interviews, the oldest first */
 export function mistakesInMocks(past: readonly PastInterview[], packs: readonly Pack[]): Mistake[] {
   const all = questionsOf(topicsOf(packs));
   const mocks = past.flatMap((interview): Mock | [] => {
@@ -87,56 +75,93 @@ export function mistakesInMocks(past: readonly PastInterview[], packs: readonly 
       ...panel.output,
       interview,
       home,
-      key: ref ? Object.values(ref).join('/') : interview.title,
+      key: ref ? [ref.packId, ref.topicId, ref.questionId].join('/') : interview.title,
       scenario: question?.kind === 'design' ? question : undefined,
     };
   });
-  return [
-    ...inChallenges(mocks, packs),
-    ...inComparisons(mocks, packs),
-    ...inEstimates(mocks, packs),
-    ...inClarifying(mocks),
-  ];
+  return [inChallenges, inFlaws, inPoints, inStages, inEstimates, inClarifying].flatMap((find) => find(mocks, packs));
 }
 
-/** A challenge stays open until it goes right at the first try, and not from memory. Scenarios share their deep dives. */
-function inChallenges(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
-  const open = new Map<string, { readonly mock: Mock; readonly record: ChallengeRecord }>();
+/** Something that went wrong, with the latest mock in which it did, and the number of such mocks. */
+interface Open<Item> {
+  readonly mock: Mock;
+  readonly item: Item;
+  readonly times: number;
+}
+
+/**
+ * The one rule by which a mock closes an earlier mock's mistake: it gets the same thing right, without guidance, and
+ * late enough that the answer isn't just remembered.
+ * @param keyOf is the same for the same mistake in any mock
+ */
+function listOpen<Item>(
+  mocks: readonly Mock[],
+  listWrong: (mock: Mock) => readonly Item[],
+  keyOf: (item: Item, mock: Mock) => string,
+  isRightIn: (later: Mock, open: Open<Item>) => boolean,
+): Open<Item>[] {
+  const open = new Map<string, Open<Item>>();
   for (const mock of mocks) {
     const { at, isGuided } = mock.interview;
-    const dives = mock.probing.done.map(({ outcome }) =>
-      recordOfDive(challengeOfDive(outcome.dive, outcome.title), outcome, 0),
-    );
-    for (const record of [...mock.challenges, ...dives]) {
-      const key = record.dive?.dive ?? `${mock.key}/${record.id}`;
-      const before = open.get(key)?.mock.interview.at ?? at;
-      if (record.mistake !== undefined || wasMissed(record)) open.set(key, { mock, record });
-      else if (isRightAtFirst(record) && !isGuided && daysUntil(at, before) >= MIN_DAYS_BETWEEN) open.delete(key);
+    for (const [key, earlier] of isGuided ? [] : open)
+      if (daysUntil(at, earlier.mock.interview.at) >= MIN_DAYS_BETWEEN && isRightIn(mock, earlier)) open.delete(key);
+    for (const item of listWrong(mock)) {
+      const key = keyOf(item, mock);
+      open.set(key, { mock, item, times: (open.get(key)?.times ?? 0) + 1 });
     }
   }
-  return [...open.values()].map(({ mock, record }) => buildChallengeMistake(mock, record, packs));
+  return [...open.values()];
 }
 
-function buildChallengeMistake(
-  { interview, scenario }: Mock,
-  record: ChallengeRecord,
-  packs: readonly Pack[],
-): Mistake {
-  const questions = questionsOf(topicsOf(packs));
+/** The fields that all mistakes of a mock share. @param name the topic that teaches it, as the mock's pack writes it */
+function describeOrigin({ interview }: Mock, name: string | undefined, packs: readonly Pack[]) {
+  // A deep dive names the topic of its own pack, and a question of the learner's own has no pack.
+  const topic =
+    findTopic(packs, name, scenarioOf(interview)?.packId ?? '') ??
+    topicsOf(packs).find(({ topicId }) => topicId === name);
+  return { at: interview.at, mock: interview.title, topic, practice: undefined };
+}
+
+/** A challenge has to go right on the first try. Scenarios share their deep dives. */
+function inChallenges(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
+  const recordsOf = ({ challenges, probing }: Mock): ChallengeRecord[] => [
+    ...challenges,
+    ...probing.done.map(({ outcome }) => recordOfDive(challengeOfDive(outcome.dive, outcome.title), outcome, 0)),
+  ];
+  const keyOf = (record: ChallengeRecord, { key }: Mock): string => record.dive?.dive ?? `${key}/${record.id}`;
+  return listOpen(
+    mocks,
+    (mock) => recordsOf(mock).filter((record) => record.mistake !== undefined || wasMissed(record)),
+    keyOf,
+    (later, { mock, item }) =>
+      recordsOf(later).some((record) => keyOf(record, later) === keyOf(item, mock) && isRightAtFirst(record)),
+  ).map(({ mock, item }) => buildChallengeMistake(mock, item, packs));
+}
+
+function buildChallengeMistake(mock: Mock, record: ChallengeRecord, packs: readonly Pack[]): Mistake {
   const { id, title, mistake = `You needed a hint for “${title}”.`, laterMistakes = [], dive } = record;
-  const remedy = chooseRemedy(record, scenario, questions);
-  const fix = dive ? fixOfDive(dive, packs) : (remedy.fix ?? '');
-  const topicId = dive?.topic ?? interview.challenges?.find((each) => each.id === id)?.topic;
+  const { fix = '', practice } = chooseRemedy(record, mock.scenario, questionsOf(topicsOf(packs)));
+  const ref = scenarioOf(mock.interview);
+  const drills = ref ? designDrillsIn(packs, ref) : [];
+  const exercise = findDrillOrFlowQuestion(record, drills, practice);
+  const lesson = drills.find(({ challengeId }) => challengeId === id)?.lesson;
+  const named = lesson ?? dive?.topic ?? mock.interview.challenges?.find((each) => each.id === id)?.topic;
+  const origin = describeOrigin(mock, named, packs);
+  // A challenge that is practiced with a calculation isn't about estimation for that.
+  const estimation = findTopic(packs, topicOfStage('estimates'), '');
   return {
+    ...origin,
     kind: 'challenge',
-    at: interview.at,
-    mock: interview.title,
+    cause: record.isSkipped
+      ? 'skipped challenge'
+      : `${record.standing === 'unsolved' ? 'unsolved' : 'missed'} challenge`,
     title,
     wrong: [mistake, ...laterMistakes],
-    subject: dive?.title ?? subjectOfChallenge(record),
-    fix,
-    topic: remedy.practice?.topic ?? topicsOf(packs).find((topic) => topic.topicId === topicId),
-    practice: remedy.practice,
+    subject: dive?.title ?? subjectOf(record),
+    fix: dive ? fixOfDive(dive, packs) : fix,
+    topic: [origin.topic, practice?.topic].find((topic) => topic && topic !== estimation),
+    practice,
+    ...(exercise && 'drillId' in exercise && { drill: exercise }),
   };
 }
 
@@ -149,77 +174,69 @@ function fixOfDive(outcome: DiveOutcome, packs: readonly Pack[]): string {
   return `${question} ${fix}`.trim();
 }
 
-/**
- * The flaws of a walk-through, and the points that the candidate marked as missed. Each stays open until a later mock
- * about the scenario is without it, and not from memory.
- */
-function inComparisons(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
-  const open = new Map<string, { readonly mock: Mock; readonly row: Missed }>();
-  for (const mock of mocks) {
-    const { key, interview, walked, compared } = mock;
-    for (const [place, earlier] of open) {
-      const isFresh = !interview.isGuided && daysUntil(interview.at, earlier.mock.interview.at) >= MIN_DAYS_BETWEEN;
-      const isRevisited = earlier.row.point !== undefined || walked !== undefined;
-      if (earlier.mock.key === key && isFresh && isRevisited) open.delete(place);
-    }
-    for (const point of compared.filter(({ mark }) => mark === 'missed')) {
-      const { id, strong, topic } = point;
-      open.set(`${key}/${id}`, {
-        mock,
-        row: { id, wrong: `You missed a point: ${strong}`, fix: strong, topic, point },
-      });
-    }
-    for (const flaw of walked?.flaws ?? []) {
-      const { topic } = walked?.jobs.find(({ id }) => id === flaw.job) ?? {};
-      const row = { id: rowOfFlaw(flaw), wrong: flaw.headline, fix: flaw.remedy, topic };
-      open.set(`${key}/${row.id}`, { mock, row });
-    }
-  }
-  const pointsOn = (key: string): MarkedRow[] =>
-    [...open.values()].flatMap(({ mock, row }) => (mock.key === key && row.point) || []);
-  return [...open.values()].map(
-    ({ mock: { interview, key, scenario, home }, row: { wrong, fix, topic: name, point } }) => {
-      const ref = name === undefined ? undefined : resolveTopic(name, scenarioOf(interview)?.packId ?? '');
-      const topic = topicsOf(packs).find(({ packId, topicId }) => packId === ref?.packId && topicId === ref.topicId);
-      const { at, title } = interview;
-      return {
-        kind: 'challenge',
-        ...(point && { isPoint: true }),
-        at,
-        mock: title,
-        title,
-        subject: title,
-        wrong: [wrong],
-        fix,
-        topic,
-        practice: point && scenario && home && { topic: home, question: askAgainFor(point, pointsOn(key), scenario) },
-      };
-    },
-  );
+/** The flaws of a walk-through. One that a later walk-through of the scenario has again opens anew. */
+function inFlaws(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
+  return listOpen(
+    mocks,
+    ({ walked }) => walked?.flaws ?? [],
+    (flaw, { key }) => `${key}/${rowOfFlaw(flaw)}`,
+    (later, { mock }) => later.key === mock.key && later.walked !== undefined,
+  ).map(({ mock, item: { job, headline, remedy } }) => {
+    const origin = describeOrigin(mock, mock.walked?.jobs.find(({ id }) => id === job)?.topic, packs);
+    const title = origin.mock;
+    return { ...origin, kind: 'challenge', cause: 'flaw', title, subject: title, wrong: [headline], fix: remedy };
+  });
 }
 
-/** The latest number for each estimate of a scenario counts. Each mock gets the next calculation to practice. */
-function inEstimates(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
-  const latest = new Map(
-    mocks.flatMap((mock) =>
-      estimatesIn(mock)
-        .filter(({ right }) => right !== null)
-        .map((estimate) => [`${mock.key}/${estimate.ask}`, { mock, estimate }] as const),
-    ),
+/** The points that the candidate marked as missed. One that they mark again in a later mock opens anew. */
+function inPoints(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
+  const open = listOpen(
+    mocks,
+    ({ interview }) => missedPointsOf(interview),
+    ({ id }, { key }) => `${key}/${id}`,
+    (later, { mock }) => later.key === mock.key,
   );
-  const wrong = [...latest.values()].filter(({ estimate }) => !estimate.right);
-  const topic = topicsOf(packs).find(({ topicId }) => topicId === ESTIMATION_TOPIC);
-  const calculations = questionsOf(topic ? [topic] : []).filter(({ question }) => question.kind === 'number');
-  return wrong.map(({ mock, estimate: { ask, given, because } }, index) => ({
-    kind: 'estimate',
-    at: mock.interview.at,
-    mock: mock.interview.title,
-    ask,
-    given: given!,
-    because,
-    topic,
-    practice: wrong[index - 1]?.mock === mock ? undefined : calculations[mocks.indexOf(mock) % calculations.length],
-  }));
+  return open.map(({ mock, item: point }) => {
+    const { key, scenario, home, interview } = mock;
+    const all = open.flatMap((each) => (each.mock.key === key ? each.item : []));
+    return {
+      ...describeOrigin(mock, point.topic, packs),
+      kind: 'challenge',
+      cause: 'point',
+      title: interview.title,
+      subject: interview.title,
+      wrong: [`You missed a point: ${point.strong}`],
+      fix: point.strong,
+      practice: scenario && home && { topic: home, question: askAgainFor(point, all, scenario) },
+    };
+  });
+}
+
+/** A skipped stage is a habit, so a mock on any scenario can close it. */
+function inStages(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
+  return listOpen(
+    mocks,
+    ({ interview }) => gapsOfMock(interview).flatMap((gap) => (gap.kind === 'skipped stages' ? gap.stages : [])),
+    (stage) => stage,
+    ({ stages }, { item }) => stages.ended.some(({ stage }) => stage === item),
+  ).map(({ mock, item: stage }) => ({ ...describeOrigin(mock, topicOfStage(stage), packs), kind: 'stage', stage }));
+}
+
+/** Each mock with wrong estimates gets the next calculation to practice. */
+function inEstimates(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
+  const open = listOpen(
+    mocks,
+    (mock) => estimatesIn(mock).filter(({ right }) => right === false),
+    ({ ask }, { key }) => `${key}/${ask}`,
+    (later, { mock, item }) =>
+      later.key === mock.key && estimatesIn(later).some(({ ask, right }) => ask === item.ask && right),
+  );
+  return open.map(({ mock, item: { ask, given, because } }, index) => {
+    const origin = describeOrigin(mock, topicOfStage('estimates'), packs);
+    const sums = questionsOf(origin.topic ? [origin.topic] : []).filter(({ question }) => question.kind === 'number');
+    const practice = open[index - 1]?.mock === mock ? undefined : sums[mocks.indexOf(mock) % sums.length];
+    return { ...origin, kind: 'estimate', ask, given: given!, because, practice };
+  });
 }
 
 function estimatesIn({ scenario, stages, answers, review }: Mock): CheckedEstimate[] {
@@ -234,24 +251,27 @@ function estimatesIn({ scenario, stages, answers, review }: Mock): CheckedEstima
   }
 }
 
-/** Scenarios share questions, so a habit shows. Asking about a subject clears it, unless a review has just listed it. */
-function inClarifying(mocks: readonly Mock[]): Mistake[] {
-  const open = new Map<string, { readonly subject: string; readonly mistake: Mistake & { kind: 'unasked' } }>();
-  const subjectOf = ({ about, question }: Fact): string => about[0] ?? question;
-  for (const { interview, scenario, stages } of mocks) {
-    const requirements = stages.ended.find(({ stage }) => stage === 'requirements');
-    if (!requirements) continue;
-    const { at, title: mock } = interview;
-    const facts = scenario?.interview?.facts ?? [];
-    const asked = facts.filter(({ id }) => stages.asked.some((each) => each.facts.includes(id))).map(subjectOf);
-    for (const [key, { subject, mistake }] of open)
-      if (asked.includes(subject) && daysUntil(at, mistake.at) >= MIN_DAYS_BETWEEN) open.delete(key);
-    for (const fact of forgottenFacts(facts, stages.asked, requirements.text)) {
-      const { question } = fact;
-      const times = (open.get(question)?.mistake.times ?? 0) + 1;
-      const mistake = { kind: 'unasked', at, mock, question, times, topic: undefined, practice: undefined } as const;
-      open.set(question, { subject: subjectOf(fact), mistake });
-    }
-  }
-  return [...open.values()].map(({ mistake }) => mistake);
+/** Scenarios share questions, so a habit shows. Any question about the same subject gets it right. */
+function inClarifying(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
+  const factsOf = ({ scenario }: Mock): readonly Fact[] => scenario?.interview?.facts ?? [];
+  const subjectOfFact = ({ about, question }: Fact): string => about[0] ?? question;
+  return listOpen(
+    mocks,
+    (mock) => {
+      const requirements = mock.stages.ended.find(({ stage }) => stage === 'requirements');
+      return requirements ? forgottenFacts(factsOf(mock), mock.stages.asked, requirements.text) : [];
+    },
+    ({ question }) => question,
+    (later, { item }) =>
+      factsOf(later).some(
+        (fact) =>
+          subjectOfFact(fact) === subjectOfFact(item) &&
+          later.stages.asked.some(({ facts }) => facts.includes(fact.id)),
+      ),
+  ).map(({ mock, item: { question }, times }) => ({
+    ...describeOrigin(mock, undefined, packs),
+    kind: 'unasked',
+    question,
+    times,
+  }));
 }

@@ -1,25 +1,36 @@
 /** The open mistakes in a topic's questions, puzzles and exercises. */
 import { puzzlesOf } from '../pack/levels.ts';
-import type { DistributedSystemsTopic } from '../pack/model.ts';
+import type { DistributedSystemsTopic, Question } from '../pack/model.ts';
 import { isPracticed } from '../practice/choose.ts';
+import type { TopicQuestion } from '../practice/topic-question.ts';
 import { failedAt, levelKey } from '../progress/levels.ts';
 import { missedQuestions } from '../progress/mastery.ts';
 import { caseStates, hasFailed, itemProgress, questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
 import type { Mistake } from './mistake.ts';
 
-/** @param topic with the learner's wrong predictions among its questions */
-export function mistakesInTopic(progress: Progress, topic: DistributedSystemsTopic): Mistake[] {
-  return [...inQuestions(progress, topic), ...inPuzzles(progress, topic), ...inExercises(progress, topic)];
+/**
+ * @param topic with the learner's wrong predictions among its questions
+ * @param sampled the learner's misses in the Quick Check whose lessons are unread
+ */
+export function mistakesInTopic(
+  progress: Progress,
+  topic: DistributedSystemsTopic,
+  sampled: readonly TopicQuestion[],
+): Mistake[] {
+  return [...inQuestions(progress, topic, sampled), ...inPuzzles(progress, topic), ...inExercises(progress, topic)];
 }
 
-function inQuestions(progress: Progress, topic: DistributedSystemsTopic): Mistake[] {
+function inQuestions(progress: Progress, topic: DistributedSystemsTopic, sampled: readonly TopicQuestion[]): Mistake[] {
   const questions = topic.questions.filter(isPracticed);
   const failed = questions.filter((question) => hasFailed(progress, questionKey(topic, question)));
-  return [...new Set([...missedQuestions(progress, topic, questions), ...failed])].map((question) => ({
+  const missed = new Set([...missedQuestions(progress, topic, questions), ...failed]);
+  const isSampled = (question: Question): boolean => sampled.some((asked) => asked.question === question);
+  return [...new Set([...missed, ...questions.filter(isSampled)])].map((question) => ({
     kind: 'question',
     at: reviewsOf(progress, questionKey(topic, question)).findLast(({ right }) => !right)!.at,
     topic,
     practice: { topic, question },
+    awaitsLesson: !missed.has(question),
   }));
 }
 

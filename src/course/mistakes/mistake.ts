@@ -1,4 +1,6 @@
 /** Something that a learner got wrong, in any part of the course, and hasn't got right since. */
+import type { PracticedStage } from '../interview/report/gaps.ts';
+import type { DesignDrill } from '../pack/design-drills/drill.ts';
 import type { DistributedSystemsTopic, Exercise, ExerciseCase, SimulationScene } from '../pack/model.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
 
@@ -12,6 +14,8 @@ export type Mistake = {
 } & (
   | {
       readonly kind: 'challenge';
+      /** A flaw comes from the walk-through. The candidate has marked a point as missed, and its text is its answer. */
+      readonly cause: `${'unsolved' | 'missed' | 'skipped'} challenge` | 'flaw' | 'point';
       /** The title of its mock interview. */
       readonly mock: string;
       readonly title: string;
@@ -21,8 +25,8 @@ export type Mistake = {
       readonly wrong: readonly string[];
       /** The pack's fix, which is empty if the pack has none. */
       readonly fix: string;
-      /** Whether it's a point that the candidate marked as missed. Its text is the answer to its question. */
-      readonly isPoint?: boolean;
+      /** The design drill on the challenge. */
+      readonly drill?: DesignDrill;
     }
   | {
       readonly kind: 'estimate';
@@ -31,6 +35,8 @@ export type Mistake = {
       readonly given: string;
       readonly because: string;
     }
+  /** A stage that the candidate skipped. */
+  | { readonly kind: 'stage'; readonly mock: string; readonly stage: PracticedStage }
   /** An essential clarifying question, and in how many mock interviews the learner didn't get its answer. */
   | {
       readonly kind: 'unasked';
@@ -39,7 +45,13 @@ export type Mistake = {
       readonly times: number;
     }
   /** A missed quiz item, flow question, question of a technical round, or prediction in a scene. */
-  | { readonly kind: 'question'; readonly practice: TopicQuestion }
+  | {
+      readonly kind: 'question';
+      readonly practice: TopicQuestion;
+      /** Whether it's a miss in the Quick Check that has been answered right since, but whose lesson is still unread. */
+      readonly awaitsLesson?: boolean;
+    }
+  | { readonly kind: 'drill'; readonly drill: DesignDrill }
   | { readonly kind: 'puzzle'; readonly topic: DistributedSystemsTopic; readonly scene: SimulationScene }
   | { readonly kind: 'exercise'; readonly exercise: Exercise; readonly failed: ExerciseCase }
 );

@@ -5,12 +5,15 @@
 import type { PastInterview } from '../interview/past.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { daysUntil, FRESH_IN_MIND } from '../practice/days.ts';
-import { topicsOf } from '../practice/syllabus.ts';
+import { chooseCheckQuestions, topicsOf } from '../practice/syllabus.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
+import { isUnread } from '../progress/lessons.ts';
 import { idOf, questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
+import { mistakesInDrills } from './in-drills.ts';
 import { mistakesInMocks } from './in-mocks.ts';
 import { mistakesInTopic } from './in-topics.ts';
 import type { Mistake } from './mistake.ts';
+import { wasPracticed } from './practiced.ts';
 
 export interface History {
   readonly progress: Progress;
@@ -20,11 +23,29 @@ export interface History {
   readonly missed?: { among(topics: readonly DistributedSystemsTopic[]): readonly DistributedSystemsTopic[] };
 }
 
-/** The open mistakes, the latest first. */
-export function collectMistakes({ progress, past, missed }: History, packs: readonly Pack[]): Mistake[] {
+/**
+ * Lists the open mistakes, the latest first.
+ * @param until practice from this time on doesn't close a mock's mistake
+ */
+export function collectMistakes(
+  { progress, past, missed }: History,
+  packs: readonly Pack[],
+  until = Infinity,
+): Mistake[] {
   const topics = missed?.among(topicsOf(packs)) ?? topicsOf(packs);
-  return [...mistakesInMocks(past, packs), ...topics.flatMap((topic) => mistakesInTopic(progress, topic))].toSorted(
-    (one, other) => other.at - one.at,
+  const sampled = listCheckMisses(progress, packs);
+  return [
+    ...mistakesInMocks(past, packs).filter((mistake) => !wasPracticed(mistake, progress, packs, until)),
+    ...mistakesInDrills(progress, packs),
+    ...topics.flatMap((topic) => mistakesInTopic(progress, topic, sampled)),
+  ].toSorted((one, other) => other.at - one.at);
+}
+
+/** The Quick Check only samples a topic, so its miss lasts until the lesson is read, even if the review goes well. */
+export function listCheckMisses(progress: Progress, packs: readonly Pack[]): TopicQuestion[] {
+  return chooseCheckQuestions(progress, packs).filter(
+    ({ topic, question }) =>
+      isUnread(progress, topic) && reviewsOf(progress, questionKey(topic, question))[0]?.right === false,
   );
 }
 
@@ -51,7 +72,7 @@ export interface Returning extends TopicQuestion {
 export function returningQuestions(mistakes: readonly Mistake[], progress: Progress, now: number): Returning[] {
   const returning = new Map<string, Returning>();
   for (const mistake of mistakes) {
-    if (!mistake.practice) continue;
+    if (!mistake.practice || (mistake.kind === 'question' && mistake.awaitsLesson)) continue;
     const { topic, question } = mistake.practice;
     const key = questionKey(topic, question);
     const last = reviewsOf(progress, key).at(-1);

@@ -17,8 +17,8 @@ export interface Rule {
 }
 
 /**
- * Finds the rule to remember from a mistake. Returns undefined if the pack has none, and for a question that wasn't
- * asked.
+ * Finds the rule to remember from a mistake. Returns undefined if the pack has none, for a skipped stage, and for a
+ * question that wasn't asked.
  */
 export function ruleFor(mistake: Mistake, { explanations }: Sources): Rule | undefined {
   const rule = (subject: string | undefined, text: string | undefined) =>
@@ -41,6 +41,9 @@ export function ruleFor(mistake: Mistake, { explanations }: Sources): Rule | und
         mistake.exercise.title,
         proseIn(mistake.failed.hints?.at(-1) ?? mistake.failed.description).join(' '),
       );
+    case 'drill':
+      return rule(mistake.drill.problem, mistake.drill.fix);
+    case 'stage':
     case 'unasked':
       return undefined;
   }

@@ -5,10 +5,10 @@ import { recommendedMocks } from '../practice/planned-mocks.ts';
 import { recommended } from '../practice/syllabus.ts';
 import { isCompleted } from '../progress/path.ts';
 import { itemsOf, NO_PROGRESS, type Progress } from '../progress/progress.ts';
-import { rankWeaknesses, type Learner } from '../progress/weaknesses.ts';
+import { isGap, rankWeaknesses, type Learner } from '../progress/weaknesses.ts';
 import { buildAssessmentTask } from './assessments.ts';
 import { addDrills, listDrillTasks } from './drills.ts';
-import { listEarlierGapTasks, listGapTasks } from './gap.ts';
+import { listEarlierWork, listWorkOn } from './misses.ts';
 import { buildMockTask, listCountedMocks } from './mocks.ts';
 import type { Plan } from './model.ts';
 import { buildLaterReview, buildTodaysReview } from './review.ts';
@@ -49,8 +49,9 @@ export function buildCoursePlan(
   const current = weeks.find(isCurrent) ?? weeks.at(-1);
   const minutesPerDay = current?.minutesPerDay ?? MIN_MINUTES_PER_DAY;
   const review = buildTodaysReview(learner, packs, now, minutesPerDay);
-  const { gap } = rankWeaknesses(learner, packs, now);
-  const urgent = gap?.topic ? listGapTasks(gap.topic, progress, packs, now) : [];
+  const weaknesses = rankWeaknesses(learner, packs, now);
+  // This plan reaches every lesson in time, so a slip doesn't reorder it.
+  const urgent = weaknesses.filter(isGap).flatMap((gap) => listWorkOn(gap, progress, packs, now));
   const withUrgent = (week: (typeof weeks)[number] | undefined): Task[] =>
     deduplicate([...(week === current ? urgent : []), ...(week?.open ?? [])]);
   const today = todayIds
@@ -58,7 +59,7 @@ export function buildCoursePlan(
         ...review,
         ...path,
         ...listDrillTasks(progress, packs, now),
-        ...listEarlierGapTasks(todayIds, progress, packs, now),
+        ...listEarlierWork(todayIds, progress, packs, now),
       ])
     : [...review, ...(divideIntoDays(withUrgent(current), minutesPerDay)[0] ?? [])];
   const isToday = (task: Task): boolean => today.some(({ id }) => id === task.id);
@@ -87,7 +88,7 @@ export function buildCoursePlan(
     doneAhead,
     leftOut: weeks.flatMap(({ leftOut }) => leftOut),
     minutesPerDay,
-    gap,
+    weaknesses,
     daysBehind: 0,
     position: current
       ? locateWeek(course, weeks.indexOf(current), 1 + listDaysLeft(current).length)

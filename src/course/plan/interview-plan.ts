@@ -4,13 +4,13 @@ import { DAYS_IN_LEAP_YEAR, daysUntil, startOfDay } from '../practice/days.ts';
 import { withCompanyRounds } from '../practice/syllabus.ts';
 import { readPreparation } from '../progress/preparation.ts';
 import { countDaysBehind } from '../progress/time-spent.ts';
-import { rankWeaknesses, type Learner } from '../progress/weaknesses.ts';
+import { isGap, rankWeaknesses, type Learner } from '../progress/weaknesses.ts';
 import { Calendar, findRehearsalDay, plannedMinutes } from './calendar.ts';
 import { addDrills, listDrillTasks } from './drills.ts';
-import { listEarlierGapTasks, listGapTasks } from './gap.ts';
+import { listEarlierWork, listWorkOn } from './misses.ts';
 import { planMocks } from './mocks.ts';
 import type { Plan } from './model.ts';
-import { placeUnits } from './placement.ts';
+import { fillCalendar } from './placement.ts';
 import { rankTasks } from './priorities.ts';
 import { buildLaterReview, buildTodaysReview } from './review.ts';
 import { deduplicate, findTasks, isDone, wasDoneBeforeToday, type Task } from './task.ts';
@@ -40,12 +40,14 @@ export function buildInterviewPlan(
   const preparation = { ...stored, goal: withCompanyRounds(stored.goal, packs) };
   const { minutesPerDay = DEFAULT_MINUTES_PER_DAY, dateSetAt = now, pageReadAt = 0 } = preparation;
   const [elapsed, count] = [Math.max(0, daysUntil(now, dateSetAt)), daysUntil(interview, now)];
-  const { all: weak, gap } = rankWeaknesses(learner, packs, now);
+  const weaknesses = rankWeaknesses(learner, packs, now);
   const mocks = planMocks(learner, preparation, packs, now, interview);
-  const units = rankTasks(learner, preparation, packs, mocks, weak);
-  const stories = units.flat().filter((task) => task.kind === 'stories' && !isDone(task));
-  const urgent = gap?.topic ? listGapTasks(gap.topic, progress, packs, now) : stories.slice(0, gap ? 1 : 0);
-  const ranked = deduplicate([...urgent, ...units.flat()]);
+  const priorities = rankTasks(learner, preparation, packs, mocks);
+  const stories = priorities.basics.flat().filter((task) => task.kind === 'stories' && !isDone(task));
+  const misses = weaknesses.map((each) =>
+    each.topic ? listWorkOn(each, progress, packs, now) : stories.slice(0, isGap(each) ? 1 : 0),
+  );
+  const ranked = deduplicate([...misses, ...priorities.basics, ...priorities.further].flat());
   const drillPacks = preparation.goal.rounds.includes('design') ? packs : [];
   const drills = listDrillTasks(progress, drillPacks, now);
   const hasDrills = drills.length > 0;
@@ -56,12 +58,11 @@ export function buildInterviewPlan(
   const daysBehind = countDaysBehind(learner, packs, dateSetAt, now, plannedMinutes(minutesPerDay));
   const days = { count, elapsed, first: todayIds ? 1 : 0, spacing: mocks.spacing, minutesPerDay, daysBehind };
   const begun = new Calendar({ ...days, hasDrills }, [...ranked, mocks.rehearsal].filter(isDone), now);
-  const chosen = begun.takeFromTop(ranked.filter((task) => !wasDoneBeforeToday(task, now)));
-  const doneToday = chosen.filter(isDone);
+  const doneToday = begun.takeFromTop(ranked.filter((task) => !wasDoneBeforeToday(task, now))).filter(isDone);
   const listToday = (): Task[] => {
     if (!todayIds && count > 0) return doneToday.filter(({ doneAt }) => doneAt! >= dateSetAt);
     if (!todayIds) return [page, ...(ranked.some(isWrittenProject) ? [BRIEF] : [])];
-    const known = [...listEarlierGapTasks(todayIds, progress, packs, now), ...review, ...drills, ...ranked];
+    const known = [...listEarlierWork(todayIds, progress, packs, now), ...review, ...drills, ...ranked];
     return findTasks(todayIds, [...known, mocks.rehearsal, page, REST, BRIEF]);
   };
   begun.put(0, listToday());
@@ -69,8 +70,7 @@ export function buildInterviewPlan(
     if (!begun.has(mocks.rehearsal)) begun.put(findRehearsalDay(days), [mocks.rehearsal]);
     begun.put(count - 1, [page, REST]);
   }
-  for (const task of urgent) begun.add([task]);
-  const calendar = placeUnits(begun, units, chosen, new TopicTasks(progress, packs));
+  const calendar = fillCalendar(begun, misses, priorities, new TopicTasks(progress, packs), now);
 
   const finish = (tasks: readonly Task[]): Task[] =>
     tasks.map((task) => (task === mocks.rehearsal ? mocks.rehearsalAfter(calendar.tasks) : task));
@@ -84,14 +84,16 @@ export function buildInterviewPlan(
     return isDue && calendar.holds(day, [...filled[day]!, drill]);
   });
   const doneAhead = doneToday.filter((task) => !today.some(({ id }) => id === task.id));
-  const leftOut = ranked.filter((task) => !calendar.has(task) && !ROUTINE.includes(task.kind)).map(withoutScenario);
+  const leftOut = [...ranked, mocks.rehearsal]
+    .filter((task) => !calendar.has(task) && !ROUTINE.includes(task.kind))
+    .map(withoutScenario);
   return {
     path: finish(calendar.tasks).filter(({ kind }) => !ROUTINE.includes(kind)),
     days: [[...today, ...doneAhead], ...later].map(moveClosingLast),
     doneAhead,
     leftOut,
     minutesPerDay,
-    gap,
+    weaknesses,
     daysBehind: leftOut.length > 0 ? Math.round(daysBehind) : 0,
     position: { unit: 'day', current: elapsed + 1, total: elapsed + count },
   };

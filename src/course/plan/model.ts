@@ -13,8 +13,8 @@ export interface Plan {
   /** The tasks that the plan has no time for, the most useful first. */
   readonly leftOut: readonly Task[];
   readonly minutesPerDay: number;
-  /** The learner's biggest weakness, whose work comes first. */
-  readonly gap: Weakness | undefined;
+  /** The learner's weaknesses, the biggest first. */
+  readonly weaknesses: readonly Weakness[];
   /** Nobody is behind without a date, or while everything still fits. */
   readonly daysBehind: number;
   /** Where today is in the plan, as in "Day 3 of 21" or "Week 2 of 5". The count starts at 1. */

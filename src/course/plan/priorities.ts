@@ -3,9 +3,8 @@ import { memoized } from '../../shared/util/memoized.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { chooseCheckQuestions, fits, recommended, relevantTopics, topicsOf } from '../practice/syllabus.ts';
 import { latestResults } from '../progress/assessment.ts';
-import { isUnread } from '../progress/lessons.ts';
 import type { Preparation } from '../progress/preparation.ts';
-import { isMoreThanSlip, type Learner, type Weakness } from '../progress/weaknesses.ts';
+import type { Learner } from '../progress/weaknesses.ts';
 import { buildAssessmentTask } from './assessments.ts';
 import type { Mocks } from './mocks.ts';
 import { buildCheckTask } from './quick-check.ts';
@@ -21,16 +20,23 @@ const FIRST_LESSONS = 3;
 /** A module without an assessment result is ranked as if half of its answers were right. */
 const DEFAULT_MODULE_SCORE = 0.5;
 
+/** The ranking for a candidate without open mistakes. `placement.ts` adds the work on those. */
+export interface Priorities {
+  /** The lessons on how to interview. They are among the basics. */
+  readonly methods: readonly Unit[];
+  /** The first twenty hours, which have the rounds and the stories. */
+  readonly basics: readonly Unit[];
+  readonly further: readonly Unit[];
+}
+
 export function rankTasks(
   learner: Learner,
   preparation: Preparation,
   packs: readonly Pack[],
   mocks: Mocks,
-  weaknesses: readonly Weakness[],
-): Unit[] {
+): Priorities {
   const [{ progress }, { goal }] = [learner, preparation];
   const tasks = new TopicTasks(progress, packs);
-  const weak = weaknesses.flatMap(({ topic }) => topic ?? []);
   const { stories, rounds, project } = buildOwnWork(learner, preparation, packs);
   const coding = goal.rounds.includes('coding') ? listCodingRounds(progress, preparation, packs) : [];
   const [syllabus, relevant, all] = [recommended(packs), relevantTopics(packs, goal), topicsOf(packs)];
@@ -48,16 +54,11 @@ export function rankTasks(
   const lessonsFor = (index: number): Unit[] =>
     [...(mocks.regular[index]?.needs ?? []), ...mocks.syllabusFor(index)].map(study);
 
-  return [
-    // The first five hours teach the format, and give the candidate something to say in each round. A miss in the
-    // Quick Check brings its lesson here, one at a time.
+  const basics = [
+    // The first five hours teach the format, and give the candidate something to say in each round.
     ...methods.slice(0, 1),
     ...essential.slice(0, 1).map(visit),
     ...methods,
-    ...weak
-      .filter((topic) => checked.includes(topic) && isUnread(progress, topic))
-      .slice(0, 1)
-      .map(study),
     stories.slice(0, 1),
     ...(goal.rounds.includes('design') ? separately(packs.flatMap((pack) => tasks.warmUp(pack))) : []),
     [...lessonsFor(0).slice(0, FIRST_LESSONS).flat(), mocks.regular[0]!],
@@ -77,14 +78,13 @@ export function rankTasks(
     coding.slice(0, 2),
     ...essential.map(visit),
     ...separately([...stories, ...rounds]),
-
-    // By thirty hours, they have had the lessons for their weaknesses and their mocks, and answered the common questions.
-    ...weaknesses.filter(isMoreThanSlip).map(({ topic }) => (topic ? study(topic) : [])),
+  ];
+  const further = [
+    // By thirty hours, they have had the lessons for their mocks, and answered the common questions.
     ...lessonsFor(0),
     ...lessonsFor(1),
     ...separately([...essential, ...relevant, ...all].flatMap((topic) => tasks.learnFirst(topic))),
     ...lessonsFor(2),
-    ...weak.map(study),
     ...modules.filter(({ topics }) => topics.every(isCompanyTopic)).map((each) => buildAssessmentTask(progress, each)),
 
     // By sixty hours, they have covered every module, the weakest first, with its main exercises and its assessment.
@@ -103,7 +103,10 @@ export function rankTasks(
     // Any further time goes to the quizzes and the other exercises.
     ...relevant.map((topic) => [...study(topic), ...tasks.shortQuiz(topic)]),
     ...relevant.map((topic) => [...study(topic), ...tasks.exercises(topic)]),
-  ].map((unit) => unit.filter((task) => !isSkipped(progress, task)));
+  ];
+  const withoutSkips = (units: readonly Unit[]): Unit[] =>
+    units.map((unit) => unit.filter((task) => !isSkipped(progress, task)));
+  return { methods, basics: withoutSkips(basics), further: withoutSkips(further) };
 }
 
 function isRequired({ optional }: DistributedSystemsTopic): boolean {

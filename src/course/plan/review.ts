@@ -40,7 +40,7 @@ export function buildTodaysReview(
   const timesOf = ({ topic, question }: TopicQuestion): number[] =>
     isPracticed(question) ? reviewsOf(progress, questionKey(topic, question)).map(({ at }) => at) : [];
   // Today's mistakes come back tomorrow, so that the day's work has an end.
-  const mistakes = collectMistakes(learner, packs).filter(({ at }) => at < today);
+  const mistakes = collectMistakes(learner, packs, today).filter(({ at }) => at < today);
   const brought = new Set(mistakes.flatMap(({ practice }) => (practice ? idOfQuestion(practice) : [])));
   const done = questionsOf(practiced).filter((asked) => {
     const times = timesOf(asked);

@@ -61,7 +61,7 @@ export type Task =
         | { readonly kind: 'check' | 'review' | 'rest' }
         /** The learner reads the page "Before the Interview". */
         | { readonly kind: 'page' }
-        /** The learner answers a few questions on their gap. */
+        /** The learner answers a few questions on a gap. */
         | {
             readonly kind: 'revisit';
             readonly topic: DistributedSystemsTopic;

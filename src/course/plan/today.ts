@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { Pack } from '../pack/model.ts';
 import { startOfDay } from '../practice/days.ts';
+import { topicsOf } from '../practice/syllabus.ts';
 import { readPreparation } from '../progress/preparation.ts';
 import { interviewDate, itemsOf, type Progress } from '../progress/progress.ts';
 import type { Learner } from '../progress/weaknesses.ts';
@@ -9,6 +10,7 @@ import { Baseline, compareWithBaseline, extendBaseline, type Scope } from './bas
 import type { Plan } from './model.ts';
 import { buildPlan } from './plan.ts';
 import { wasDoneBeforeToday } from './task.ts';
+import { TopicTasks } from './topic-tasks.ts';
 
 const TodaysList = v.object({
   /** The goal and the packs for which the tasks were chosen. */
@@ -17,8 +19,6 @@ const TodaysList = v.object({
   ids: v.array(v.string()),
   /** The baseline outlasts the day and updates of the packs, until the goal changes. */
   baseline: Baseline,
-  /** The learner's gap when the tasks were chosen. */
-  gapId: v.optional(v.string()),
 });
 type TodaysList = v.InferOutput<typeof TodaysList>;
 
@@ -35,17 +35,18 @@ export function planAroundToday(
   const [goal, day] = [describeGoal(learner.progress), startOfDay(now)];
   const basis = goal + describeContents(packs);
   const earlier = v.is(TodaysList, stored) && stored.basis.startsWith(goal) ? stored : undefined;
-  const known = { ...learner, gapId: earlier?.gapId };
+  const tasks = new TopicTasks(learner.progress, packs);
+  const lessons = topicsOf(packs).flatMap((topic) => tasks.study(topic));
   if (earlier?.day === day && earlier.basis === basis) {
-    const plan = buildPlan(known, packs, now, earlier.ids);
+    const plan = buildPlan(learner, packs, now, earlier.ids);
     // A listed task was only done on an earlier day if progress has arrived since, by an import or by Settings Sync.
     if (!plan.days[0]!.some((task) => wasDoneBeforeToday(task, now)))
-      return { plan, scope: compareWithBaseline(plan, earlier.baseline) };
+      return { plan, scope: compareWithBaseline(plan, earlier.baseline, lessons) };
   }
-  const plan = buildPlan(known, packs, now);
+  const plan = buildPlan(learner, packs, now);
   const ids = plan.days[0]!.flatMap((task) => (plan.doneAhead.includes(task) ? [] : task.id));
   const baseline = extendBaseline(earlier?.baseline, plan);
-  return { plan, scope: compareWithBaseline(plan, baseline), list: { basis, day, ids, baseline, gapId: plan.gap?.id } };
+  return { plan, scope: compareWithBaseline(plan, baseline, lessons), list: { basis, day, ids, baseline } };
 }
 
 /** A basis is one JSON array. It begins with the goal, and ends with the contents. */

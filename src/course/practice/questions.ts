@@ -8,7 +8,7 @@ import { isWritten } from '../interview/material.ts';
 import { diagramAlternative } from '../pack/diagrams.ts';
 import { followUpsOf, isInterviewQuestion, type InterviewQuestion } from '../pack/interview-questions.ts';
 import { renderSnippet, renderSolution } from '../pack/markdown.ts';
-import type { InterviewGuide, ItemState, Question } from '../pack/model.ts';
+import type { InterviewGuide, Question } from '../pack/model.ts';
 import { GUIDE_SECTIONS } from '../pack/solution-sections.ts';
 import { judgeFlowQuestion, predictionsFor, startOf } from './flow-questions.ts';
 import { correctOrder } from './ordering.ts';
@@ -26,7 +26,7 @@ export interface Learner {
   readonly written: string;
 }
 
-export function questionView(question: Question, state: ItemState, learner: Learner): QuestionView {
+export function questionView(question: Question, state: QuestionView['state'], learner: Learner): QuestionView {
   const texts = optionsOf(question);
   return {
     id: question.questionId,

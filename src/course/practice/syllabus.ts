@@ -1,5 +1,6 @@
 /** What to learn before an interview, and in which order. Packs say what matters; a quick check, what is known. */
 import { principlesOf } from '../experience/stories.ts';
+import { resolveTopic } from '../pack/built-in.ts';
 import type { Difficulty, DistributedSystemsTopic, InterviewTopic, Pack } from '../pack/model.ts';
 import { questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
 import { interviewGoal, type Goal } from '../progress/preparation.ts';
@@ -39,6 +40,16 @@ export function chooseCheckQuestions(progress: Progress, packs: readonly Pack[])
       return both.find((asked) => wasRightAtFirst(progress, asked) !== undefined) ?? replacement ?? usual;
     });
   });
+}
+
+/** @param name as the pack with this ID writes it */
+export function findTopic(
+  packs: readonly Pack[],
+  name: string | undefined,
+  packId: string,
+): DistributedSystemsTopic | undefined {
+  const ref = name === undefined ? undefined : resolveTopic(name, packId);
+  return ref && topicsOf(packs).find((topic) => topic.packId === ref.packId && topic.topicId === ref.topicId);
 }
 
 /** @param names the questions' names, each as "topic/question" */

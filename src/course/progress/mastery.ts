@@ -1,4 +1,4 @@
-/** The one measure of progress: how many topics the learner has mastered. */
+/** Whether a learner has mastered a topic. */
 import { coreOf } from '../pack/core.ts';
 import type { DistributedSystemsTopic, ItemState, Question } from '../pack/model.ts';
 import { firstTries } from '../practice/days.ts';
@@ -30,19 +30,6 @@ export function masteryOf(progress: Progress, topic: DistributedSystemsTopic, pr
   const missed = missedQuestions(progress, topic, [...asked, ...(predictions?.(topic) ?? [])]).length;
   const isPassed = steps.every(isFinished) && asked.every((question) => isKnown(progress, topic, question));
   return { state: isPassed && missed === 0 ? 'done' : 'in-progress', missed };
-}
-
-/** How many of these topics are mastered. Optional ones don't count. */
-export function countMastered(
-  progress: Progress,
-  topics: readonly DistributedSystemsTopic[],
-  predictions?: Predictions,
-): Tally {
-  const required = topics.filter(({ optional }) => !optional);
-  return {
-    done: required.filter((topic) => masteryOf(progress, topic, predictions).state === 'done').length,
-    of: required.length,
-  };
 }
 
 export interface Tally {

@@ -6,7 +6,7 @@ import { questionKey, reviewsOf, type Progress } from './progress.ts';
 
 /** The shares to exceed. An assessment brings its own. */
 export const TARGETS = { module: 0.85, questions: 0.9, exercises: 0.8 } as const;
-export const RECENT_DAYS = 30;
+const RECENT_DAYS = 30;
 /** Fewer answers say little about accuracy. */
 export const MIN_ANSWERS = 10;
 
@@ -15,19 +15,11 @@ export function meetsTarget(share: number, target: number): boolean {
   return share > target || share === 1;
 }
 
-/**
- * How many recent first tries were right: those that code has checked, and apart from them those that the learner or a
- * language model has marked. Designs are in neither.
- */
-export function countRightAnswers(progress: Progress, topics: readonly DistributedSystemsTopic[], now: number) {
+/** How many recent first tries were right, among the answers that code has checked. */
+export function countRightAnswers(progress: Progress, topics: readonly DistributedSystemsTopic[], now: number): Tally {
   const since = now - RECENT_DAYS * 86_400_000;
-  const count = (isWanted: (question: Question) => boolean): Tally => {
-    const keys = topics.flatMap((topic) => topic.questions.filter(isWanted).map((each) => questionKey(topic, each)));
-    const tries = keys.flatMap((key) => firstTries(reviewsOf(progress, key))).filter(({ at }) => at > since);
-    return { done: tries.filter(({ right }) => right).length, of: tries.length };
-  };
-  return {
-    checked: count(({ kind }) => kind !== 'design' && kind !== 'short-answer'),
-    selfMarked: count(({ kind }) => kind === 'short-answer'),
-  };
+  const isChecked = ({ kind }: Question): boolean => kind !== 'design' && kind !== 'short-answer';
+  const keys = topics.flatMap((topic) => topic.questions.filter(isChecked).map((each) => questionKey(topic, each)));
+  const tries = keys.flatMap((key) => firstTries(reviewsOf(progress, key))).filter(({ at }) => at > since);
+  return { done: tries.filter(({ right }) => right).length, of: tries.length };
 }

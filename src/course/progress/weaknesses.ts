@@ -1,52 +1,47 @@
-/** Ranks what a learner is weak in. Home's gap, the plan's next work and every "Revisit" follow this one ranking. */
+/** Weighs a learner's open mistakes. Home's gap, the plan's next work and every "Revisit" follow this one ranking. */
 import { groupBy } from '../../shared/util/group-by.ts';
 import { isTellable, principlesOf } from '../experience/stories.ts';
 import { STORIES } from '../experience/work.ts';
-import type { History } from '../mistakes/record.ts';
+import type { Mistake } from '../mistakes/mistake.ts';
+import { collectMistakes, type History } from '../mistakes/record.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { interviewAhead } from '../practice/choose.ts';
 import { daysUntil } from '../practice/days.ts';
 import { withCompanyRounds } from '../practice/syllabus.ts';
-import { listEvidence, type Evidence } from './evidence.ts';
 import { readPreparation } from './preparation.ts';
 import { ENOUGH_STORIES } from './readiness.ts';
 
 export interface Learner extends History {
   /** All written answers by key, among which are the learner's stories and systems. */
   readonly written?: Readonly<Record<string, string>>;
-  /** The ID of the weakness that was the learner's gap when today's or the last day's list was chosen. */
-  readonly gapId?: string | undefined;
 }
 
 export interface Weakness {
-  readonly id: string;
   /** Undefined for the stories that a candidate still has to write. */
   readonly topic: DistributedSystemsTopic | undefined;
-  /** The strongest comes first. */
-  readonly evidence: readonly Evidence[];
-  /** The evidence against related topics that adds to it. */
-  readonly related: readonly Evidence[];
+  /** The heaviest comes first. */
+  readonly mistakes: readonly Mistake[];
+  /** The mistakes in related topics that add to it. */
+  readonly related: readonly Mistake[];
   readonly weight: number;
-  /** When the latest of its own evidence came. */
+  /** When the latest of its own mistakes was made. */
   readonly at: number;
 }
 
-export interface Ranking {
-  /** The biggest comes first. */
-  readonly all: readonly Weakness[];
-  /** The first one, if it's more than a slip. */
-  readonly gap: Weakness | undefined;
-}
-
-const WEIGHTS: Readonly<Record<Evidence['kind'], number>> = {
+/** What was skipped or is still being worked on doesn't show that a topic is weak. */
+const WEIGHTS = {
   'unsolved challenge': 4,
   flaw: 3,
-  'skipped stage': 3,
-  'missed drill': 2,
+  stage: 3,
+  drill: 2,
   'missed challenge': 2,
-  'wrong estimates': 2,
-  'missed point': 1,
-  'missed question': 1,
+  estimate: 2,
+  point: 1,
+  question: 1,
+  'skipped challenge': 0,
+  unasked: 0,
+  puzzle: 0,
+  exercise: 0,
 };
 const RELATED_SHARE = 0.5;
 /** One missed question alone may be a slip. */
@@ -56,31 +51,37 @@ const STORY_DAYS = 3;
 /** A short plan has time for one story in this many days. */
 const DAYS_PER_STORY = 2;
 
-/** Of equal weaknesses, the older one comes first. The last gap stays until it closes, or a newer one outweighs it. */
-export function rankWeaknesses(learner: Learner, packs: readonly Pack[], now: number): Ranking {
-  const ranked = [
-    ...weighTopics(listEvidence(learner.progress, learner.past, packs)),
-    ...weighStories(learner, packs, now),
-  ].toSorted((one, other) => other.weight - one.weight || one.at - other.at);
-  const gaps = ranked.filter(isMoreThanSlip);
-  const last = gaps.find(({ id }) => id === learner.gapId);
-  const gap = last ? (gaps.find(({ weight, at }) => weight > last.weight && at > last.at) ?? last) : gaps[0];
-  return { all: gap ? [gap, ...ranked.filter((each) => each !== gap)] : ranked, gap };
+/** Ranks the biggest weakness first, and of equal ones the older. */
+export function rankWeaknesses(learner: Learner, packs: readonly Pack[], now: number): Weakness[] {
+  // A scene is written to surprise, so wrong predictions are left out.
+  const mistakes = collectMistakes({ progress: learner.progress, past: learner.past }, packs);
+  // One wrong estimate often leads to the next, so those of a mock count once.
+  const isRepeat = (mistake: Mistake): boolean =>
+    mistake.kind === 'estimate' &&
+    mistake !== mistakes.find(({ kind, at }) => kind === 'estimate' && at === mistake.at);
+  const counted = mistakes.filter((each) => weigh([each]) > 0 && !isRepeat(each));
+  return [...weighTopics(counted), ...weighStories(learner, packs, now)].toSorted(
+    (one, other) => other.weight - one.weight || one.at - other.at,
+  );
 }
 
-export function isMoreThanSlip({ weight }: Weakness): boolean {
+/** Whether a weakness is more than a slip. */
+export function isGap({ weight }: Weakness): boolean {
   return weight >= MIN_GAP_WEIGHT;
 }
 
-function weighTopics(all: readonly Evidence[]): Weakness[] {
-  const weigh = (some: readonly Evidence[]): number => some.reduce((sum, { kind }) => sum + WEIGHTS[kind], 0);
-  return [...groupBy(all, ({ topic }) => topic)].map(([topic, own]) => {
+function weigh(mistakes: readonly Mistake[]): number {
+  return mistakes.reduce((sum, each) => sum + WEIGHTS[each.kind === 'challenge' ? each.cause : each.kind], 0);
+}
+
+function weighTopics(all: readonly Mistake[]): Weakness[] {
+  return [...groupBy(all, ({ topic }) => topic)].flatMap(([topic, own]) => {
+    if (!topic) return [];
     // A slip doesn't borrow the weight of a related topic's failed test.
-    const related = all.filter((each) => areRelated(topic, each.topic) && WEIGHTS[each.kind] <= weigh(own));
+    const related = all.filter((each) => each.topic && areRelated(topic, each.topic) && weigh([each]) <= weigh(own));
     return {
-      id: `${topic.packId}/${topic.topicId}`,
       topic,
-      evidence: own.toSorted((one, other) => WEIGHTS[other.kind] - WEIGHTS[one.kind]),
+      mistakes: own.toSorted((one, other) => weigh([other]) - weigh([one])),
       related,
       weight: weigh(own) + RELATED_SHARE * weigh(related),
       at: Math.max(...own.map(({ at }) => at)),
@@ -102,5 +103,5 @@ function weighStories({ progress, written = {} }: Learner, packs: readonly Pack[
   const wanted = Math.min(ENOUGH_STORIES, Math.floor(daysUntil(interview, dateSetAt) / DAYS_PER_STORY));
   const missing = wanted - STORIES.among(written).filter(isTellable).length;
   const weight = (missing * STORY_DAYS) / Math.max(1, daysUntil(interview, now));
-  return missing > 0 ? [{ id: 'stories', topic: undefined, evidence: [], related: [], weight, at: now }] : [];
+  return missing > 0 ? [{ topic: undefined, mistakes: [], related: [], weight, at: now }] : [];
 }

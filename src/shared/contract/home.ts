@@ -42,6 +42,8 @@ export const StandingRow = v.object({
   of: v.number(),
   /** The two numbers in words, such as "2 of 4 mocks". */
   count: v.string(),
+  /** Whether the numbers count attempts, however they went. */
+  isUngraded: v.exactOptional(v.boolean()),
   /** The parts of a sentence, some of which are links. */
   note: v.array(HomeLink),
 });
@@ -113,7 +115,7 @@ const PlanState = v.object({
   /** Null until there is something to say. */
   standing: v.nullable(
     v.object({
-      /** Whether the learner is keeping up. Empty without a date. */
+      /** Whether the learner is keeping up, and what the plan has dropped. Empty without a date. */
       pace: v.string(),
       /** The rounds of the interview, or the modules without a date. The others are folded away. */
       rows: v.array(StandingRow),

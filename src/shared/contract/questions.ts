@@ -84,7 +84,7 @@ export const QuestionView = v.object({
   brief: v.exactOptional(Brief),
   /** Whether more than one option of a choice may be right. */
   multiple: v.boolean(),
-  state: v.picklist(['new', 'in-progress', 'done']),
+  state: v.picklist(['new', 'in-progress', 'missed', 'done']),
 });
 export type QuestionView = v.InferOutput<typeof QuestionView>;
 

@@ -167,7 +167,7 @@ describe('the record of mistakes', () => {
   });
 
   it('keeps a missed question after a second try, and asks it on the next day', () => {
-    const { topic, question } = questionsOf(topics)[0];
+    const { topic, question } = questionsOf(topics)[1];
     const key = questionKey(topic, question);
     const retried = recordAnswer(recordAnswer(NO_PROGRESS, key, false, noon), key, true, noon + 1);
     assert.deepEqual(

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { buildCoursePlan } from '../../../src/course/plan/course-plan.ts';
 import { buildInterviewPlan } from '../../../src/course/plan/interview-plan.ts';
-import { isStudy, sumTaskMinutes } from '../../../src/course/plan/task.ts';
+import { isRound, isStudy, sumTaskMinutes } from '../../../src/course/plan/task.ts';
 import { withDailyMinutes, withGoal, withRoundEnded } from '../../../src/course/progress/preparation.ts';
 import { plannedMocks } from '../../../src/course/practice/planned-mocks.ts';
 import { openCheck, topicsOf } from '../../../src/course/practice/syllabus.ts';
@@ -15,7 +15,7 @@ import {
   setItemDone,
 } from '../../../src/course/progress/progress.ts';
 import { corePack } from '../pack/loaded.ts';
-import { DAY, noon } from '../practice/topics.ts';
+import { DAY, mockWith, noon } from '../practice/topics.ts';
 
 describe('the plan before an Amazon loop', () => {
   const goal = { level: 'senior', rounds: ['design', 'behavioral', 'project'], company: 'Amazon' };
@@ -82,7 +82,7 @@ describe('the plan before an Amazon loop', () => {
     }
   });
 
-  it('breaks CAP, Raft, the breaker, sagas and the four services in twenty hours, whatever the Quick Check shows', () => {
+  it('breaks CAP, Raft, the breaker, sagas and the four services in twenty hours, unless misses need the time', () => {
     const wanted = [
       'cap',
       'raft',
@@ -93,7 +93,7 @@ describe('the plan before an Amazon loop', () => {
       'lambda-inside',
       'kinesis-inside',
     ];
-    for (const progress of [start, checked(true), checked(false)])
+    for (const progress of [start, checked(true)])
       assert.deepEqual(missing(wanted, topicsIn(tasksOf(progress, [], 20), 'break')), []);
   });
 
@@ -224,6 +224,34 @@ describe('the plan before an Amazon loop', () => {
     assert.deepEqual(missing(weak, topicsIn(tasksOf(progress), 'learn')), []);
   });
 
+  it('keeps its rounds and stories, however much the Quick Check has missed', () => {
+    const roundsIn = (tasks) => tasks.flatMap((task) => (isRound(task) || task.kind === 'stories' ? task.id : []));
+    for (const days of [5, 7, 10, 14, 21]) {
+      const [right, wrong] = [true, false].map((isRight) => roundsIn(tasksOf(checked(isRight), [], days)));
+      assert.deepEqual(missing(right, wrong), [], `${days} days`);
+    }
+  });
+
+  it("drops the lessons that were answered right before those that weren't", () => {
+    const asked = openCheck(start, packs);
+    for (const parity of [0, 1]) {
+      const [wrong, right] = [parity, 1 - parity].map((rest) => asked.filter((_, index) => index % 2 === rest));
+      const progress = asked.reduce(
+        (before, each) =>
+          recordAnswer(before, questionKey(each.topic, each.question), right.includes(each), noon - DAY),
+        start,
+      );
+      const lessons = topicsIn(tasksOf(progress), 'learn');
+      const places = (some) => some.map(({ topic }) => [...lessons, topic.topicId].indexOf(topic.topicId));
+      assert.ok(Math.max(...places(wrong)) < Math.min(...places(right)), lessons.join(', '));
+    }
+  });
+
+  it("doesn't put off one weakness's lesson when a bigger one appears", () => {
+    const past = [mockWith([{ topic: 'retries' }, { id: 'a', topic: 'kafka' }, { id: 'b', topic: 'kafka' }])];
+    assert.deepEqual(topicsIn(tasksOf(start, past), 'learn').slice(0, 2), ['kafka', 'retries']);
+  });
+
   it('has no new topic in the last two days', () => {
     for (const progress of [start, checked(true), checked(false)])
       assert.deepEqual(planOf(progress).days.slice(-2).flat().filter(isStudy), []);
@@ -303,9 +331,7 @@ describe('the plan before an Amazon loop', () => {
   });
 
   it("has a bad mock's lesson first on the next day, and its questions once that is read", () => {
-    const challenges = [{ standing: 'unsolved', topic: 'kafka' }];
-    const questions = [{ packId: 'core', topicId: 'any', questionId: 'any' }];
-    const bad = { at: noon, kind: 'design', panel: { set: { questions } }, challenges };
+    const bad = mockWith([{ topic: 'kafka' }]);
     const read = setItemDone(start, lessonKey({ packId: 'core', topicId: 'kafka' }), true, noon);
     const first = (progress) => planOf(progress, [bad], 21, noon + DAY).days[0].find(({ topic }) => topic);
     assert.deepEqual(

@@ -66,6 +66,12 @@ describe('the scope of a plan', () => {
     assert.deepEqual([plan.daysBehind, titles(scope.counted)], [0, 'a b c d e f']);
   });
 
+  it('is read from a list that version 0.8.0 has stored', () => {
+    const stored = { ...list, gapId: 'core/a', baseline: { ...list.baseline, isAfterCheck: false, hasKeptUp: true } };
+    const on = (now) => planAroundToday({ progress: start, past: [] }, packs, now, stored);
+    assert.deepEqual([on(noon).list, titles(on(noon + 2 * DAY).scope.dropped)], [undefined, 'c d e f']);
+  });
+
   it('outlasts an update of a pack', () =>
     assert.deepEqual(twoDaysLater(start, [{ ...packs[0], version: '2' }]), twoDaysLater(start)));
 

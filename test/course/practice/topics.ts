@@ -69,3 +69,11 @@ export function assessed(assessment: Assessment, right: number, at: number, befo
 export function returning(progress: Progress, topics, now: number) {
   return returningQuestions(collectMistakes({ progress, past: [] }, [{ modules: [{ topics }] }]), progress, now);
 }
+
+/** A stored mock on the scenario with these IDs. Each challenge is an unsolved load, unless it says otherwise. */
+export function mockWith(given, { at = noon, isGuided = false, scenario = ['any', 'any'], ...panel } = {}) {
+  const usual = { id: 'peak', kind: 'load', title: 'Peak', subject: '', defining: true, variant: 0, fact: '' };
+  const challenges = given.map((each) => ({ ...usual, standing: 'unsolved', ...each }));
+  const set = { questions: [{ packId: 'core', topicId: scenario[0], questionId: scenario[1] }] };
+  return { at, kind: 'design', title: 'Shop', isGuided, challenges, panel: { set, challenges, ...panel } };
+}

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { countMastered, masteryOf } from '../../../src/course/progress/mastery.ts';
+import { masteryOf } from '../../../src/course/progress/mastery.ts';
 import { recordSkips } from '../../../src/course/progress/path.ts';
 import { recordAnswer, NO_PROGRESS, questionKey, recordEase } from '../../../src/course/progress/progress.ts';
 
@@ -79,11 +79,6 @@ describe('mastery of a topic', () => {
 
   it("isn't won by skipping", () =>
     assert.equal(masteryOf(recordSkips(NO_PROGRESS, [keyOf('q')], NOON), topic).state, 'skipped'));
-
-  it('is counted over the required topics', () => {
-    const others = [{ topicId: 'b' }, { topicId: 'c' }, { optional: true }].map((each) => ({ ...topic, ...each }));
-    assert.deepEqual(countMastered(after(right('q')), [topic, ...others]), { done: 1, of: 3 });
-  });
 
   it("doesn't take the rating “hard” for a wrong answer", () =>
     assert.equal(masteryOf(recordEase(after(right('q')), keyOf('q'), 'hard', NOON), topic).state, 'done'));

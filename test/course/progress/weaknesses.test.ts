@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { STORIES } from '../../../src/course/experience/work.ts';
 import { withGoal } from '../../../src/course/progress/preparation.ts';
 import { NO_PROGRESS, withInterview } from '../../../src/course/progress/progress.ts';
-import { rankWeaknesses } from '../../../src/course/progress/weaknesses.ts';
+import { isGap, rankWeaknesses } from '../../../src/course/progress/weaknesses.ts';
 import { STORY } from '../experience/invented.ts';
-import { answering, DAY, noon, topic } from '../practice/topics.ts';
+import { answering, DAY, mockWith, noon, topic } from '../practice/topics.ts';
 
 const [base, other] = [topic('base', 6), topic('other', 6)];
 const [left, right] = ['left', 'right'].map((id) => ({ ...topic(id, 6), prerequisites: ['base'] }));
@@ -14,13 +14,15 @@ const packs = [{ modules: [{ topics: [base, left, right, other] }], interview: {
 /** Each step is a topic with its marks, and takes a day. */
 const after = (...steps) =>
   steps.reduce((progress, [of, marks], day) => answering(of, marks, noon + day * DAY, progress), NO_PROGRESS);
-const gapOf = (progress, more = {}, now = noon) =>
-  rankWeaknesses({ progress, past: [], ...more }, packs, now).gap?.id.replace('core/', '');
+function gapOf(progress, more = {}, now = noon) {
+  const gap = rankWeaknesses({ progress, past: [], ...more }, packs, now).find(isGap);
+  return gap && (gap.topic?.topicId ?? 'stories');
+}
 
 describe("the ranking of a learner's weaknesses", () => {
   it('ranks a single miss, but needs two for a gap', () => {
     assert.deepEqual(
-      rankWeaknesses({ progress: after([base, '-']), past: [] }, packs, noon).all.map(({ topic }) => topic),
+      rankWeaknesses({ progress: after([base, '-']), past: [] }, packs, noon).map(({ topic }) => topic),
       [base],
     );
     assert.deepEqual([gapOf(after([base, '-'])), gapOf(after([base, '--']))], [undefined, 'base']);
@@ -32,14 +34,8 @@ describe("the ranking of a learner's weaknesses", () => {
   });
 
   it("doesn't lend a failed test's weight to a related slip", () => {
-    const challenges = [{ id: 'c', standing: 'unsolved', topic: 'base' }];
-    const mock = {
-      at: noon,
-      kind: 'design',
-      challenges,
-      panel: { set: { questions: [{ ...base, questionId: 'd' }] } },
-    };
-    const { all } = rankWeaknesses({ progress: after([left, '-']), past: [mock] }, packs, noon);
+    const mock = mockWith([{ topic: 'base' }]);
+    const all = rankWeaknesses({ progress: after([left, '-']), past: [mock] }, packs, noon);
     assert.deepEqual(
       all.map(({ weight }) => weight),
       [4.5, 1],
@@ -49,14 +45,6 @@ describe("the ranking of a learner's weaknesses", () => {
   it('puts the older of two equal ones first', () => {
     assert.equal(gapOf(after([other, '--'], [base, '--'])), 'other');
     assert.equal(gapOf(after([base, '--'], [other, '--'])), 'base');
-  });
-
-  it('keeps the last gap until it closes, or newer and stronger evidence comes', () => {
-    const held = { gapId: 'core/base' };
-    assert.equal(gapOf(after([other, '---'], [base, '--']), held), 'base', 'older');
-    assert.equal(gapOf(after([base, '--'], [other, '--']), held), 'base', 'no stronger');
-    assert.equal(gapOf(after([base, '--'], [other, '---']), held), 'other', 'newer and stronger');
-    assert.equal(gapOf(after([other, '--'], [base, '--'], [base, '+']), held), 'other', 'closed');
   });
 
   describe('with an interview in 21 days', () => {

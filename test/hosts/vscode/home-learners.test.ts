@@ -1,12 +1,19 @@
 /** Seeded candidates use the real Home for three weeks. They work, skip days and go their own way. */
 import assert from 'node:assert/strict';
+import { DESIGN_DRILL_MINUTES } from '../../../src/course/pack/design-drills/drill.ts';
 import { designDrillsOf } from '../../../src/course/pack/design-drills/offered.ts';
-import { isRound, sumTaskMinutes } from '../../../src/course/plan/task.ts';
+import { plannedMinutes } from '../../../src/course/plan/calendar.ts';
+import { reviewMinutes } from '../../../src/course/plan/review.ts';
+import { isDone, isRound, isSkipped, sumTaskMinutes } from '../../../src/course/plan/task.ts';
 import { designScenarios } from '../../../src/course/practice/interview.ts';
 import { topicsOf } from '../../../src/course/practice/syllabus.ts';
+import { isGap } from '../../../src/course/progress/weaknesses.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { shortTitle } from '../../../src/hosts/vscode/course/plan-lines.ts';
 import { drillListContent } from '../../../src/hosts/vscode/panels/drill-list/content.ts';
+import { summaryContent } from '../../../src/hosts/vscode/panels/summary/content.ts';
+import { treeItem } from '../../../src/hosts/vscode/tree/items.ts';
+import { rootNodes } from '../../../src/hosts/vscode/tree/nodes.ts';
 import { corePack } from '../../course/pack/loaded.ts';
 import { inOneSentence, Learner } from './learner.ts';
 
@@ -46,6 +53,63 @@ function assertSound({ days, minutesPerDay }, where: string) {
   }
 }
 
+/** A visit could have waited if the lesson would fit on its day, and no lesson on a bigger weakness is still ahead. */
+function assertMissesFirst({ days, leftOut, weaknesses, minutesPerDay }, where: string) {
+  const weak = weaknesses.flatMap(({ topic }) => topic ?? []);
+  const taught = days.flat().flatMap(({ kind, topic }) => (kind === 'learn' ? topic : []));
+  const isVisit = ({ kind, topic }) => topic && kind !== 'revisit' && !weak.includes(topic) && !taught.includes(topic);
+  const room = plannedMinutes(minutesPerDay) - reviewMinutes(minutesPerDay) - DESIGN_DRILL_MINUTES;
+  let earliest = 0;
+  for (const topic of weak) {
+    const isLesson = (task) => task.kind === 'learn' && task.topic === topic && !isDone(task);
+    const lesson = [...days.flat(), ...leftOut].find(isLesson);
+    if (!lesson) continue;
+    const day = days.findIndex((tasks) => tasks.some(isLesson));
+    for (const tasks of days.slice(earliest, day)) {
+      const visit = tasks.find((task) => isVisit(task) && task.kind !== 'say');
+      const others = tasks.filter((task) => !isVisit(task) && !['review', 'drill'].includes(task.kind));
+      assert.ok(!visit || sumTaskMinutes([...others, lesson]) > room, `${where}: ${visit?.id} precedes ${lesson.id}`);
+    }
+    earliest = Math.max(earliest, day);
+  }
+}
+
+/** Asserts that each task of the first plan is done, planned, or listed under a pace that says so. */
+async function assertNothingHidden(learner, first, where: string) {
+  const [{ plan, scope }, home] = [await learner.plan.agenda(), await learner.home()];
+  const known = [...scope.counted.filter(isDone), ...plan.days.flat(), ...scope.dropped].map(({ id }) => id);
+  // Finishing a lesson skips its scenes.
+  const open = first.filter((task) => !isSkipped(learner.progress.current, task));
+  assert.deepEqual(
+    open.flatMap(({ id }) => (known.includes(id) ? [] : id)),
+    [],
+    `${where}: tasks have vanished`,
+  );
+  const lessons = home.dropped.filter(({ label }) => label.includes(' the lesson')).length;
+  const pace = home.standing?.pace ?? '';
+  assert.equal(pace.includes(', without '), scope.dropped.length > 0, `${where}: ${pace}`);
+  assert.equal(Number(/without (\d+) lesson/.exec(pace)?.[1] ?? 0), lessons, `${where}: ${pace}`);
+}
+
+/** Asserts that the tree, Whole plan and a topic's summary agree with Home. */
+async function assertAgreement(learner, where: string) {
+  const { vscode, catalog, progress, services } = learner;
+  const [{ today, targets }, rows, next] = [await learner.home(), await rowsOf(learner), await learner.next.inTree()];
+  const tree = rootNodes(catalog).map((node) => treeItem(vscode, node, progress.current, next));
+  for (const module of catalog.packs[0].modules) {
+    const elsewhere = [tree.find(({ label }) => label === module.title).description, targets[0].detail];
+    assert.doesNotMatch(elsewhere.join(), /\d/, `${where}: ${module.title} has a second count`);
+    const row = rows.find(({ title }) => title.label === module.title);
+    if (!row) continue;
+    const { stops } = (await (await summaryContent(services, { ...module.topics[0] })).state()).path;
+    const done = stops.filter(({ state }) => state === 'done' || state === 'missed');
+    assert.deepEqual([done.length, stops.length], [row.done, row.of], `${where}: the summary of ${module.title}`);
+  }
+  const action = today.next ?? today.more;
+  if (action && !next.isOnHome)
+    assert.ok(action.includes(`${next.item.packId}/${next.item.topicId}`), `${where}: the tree doesn't mark ${action}`);
+}
+
 describe('candidates with three weeks', () => {
   for (const [seed, minutes] of [60, 60, 30, 120].entries())
     it(`keep a sound plan, a fixed list for the day, and credit for all work (seed ${seed}, ${minutes} minutes)`, async () => {
@@ -71,14 +135,23 @@ describe('candidates with three weeks', () => {
         () => learner.designDrills(pick(designDrillsOf(packs))),
         takeMock,
       ];
+      const { path: first } = await planOf(learner);
+      const totals = async () => (await rowsOf(learner)).map(({ title, of }) => `${title.label}: ${of}`);
+      let evening = [];
       for (let day = 1; day <= DAYS; day++) {
         const morning = await planOf(learner);
         assertSound(morning, `Day ${day}`);
+        assertMissesFirst(morning, `Day ${day}`);
+        await assertNothingHidden(learner, first, `Day ${day}`);
+        if (evening.length > 0)
+          assert.deepEqual(await totals(), evening, `Day ${day}: the totals have changed overnight`);
         const drill = morning.days.flat().find(({ kind }) => kind === 'drill');
         const { next } = await drillListContent(learner.services).state();
         if (drill) assert.equal(next.title, drill.drill.title, `Day ${day}: the list suggests the plan's drill`);
         await pick(habits)();
         assert.deepEqual(ownIdsOf(await planOf(learner)), ownIdsOf(morning), `Day ${day}: today's list stays`);
+        await assertAgreement(learner, `Day ${day}`);
+        evening = await totals();
         learner.sleep();
       }
     });
@@ -125,7 +198,7 @@ describe('candidates with three weeks', () => {
     await learner.mockInterview({ packId: 'core', topicId: 'design-scenarios', questionId: 'chat' });
     await learner.designDrills(designDrillsOf(learner.catalog.packs).at(-1));
     learner.sleep();
-    assert.equal((await learner.home()).standing.pace, 'On schedule');
+    assert.match((await learner.home()).standing.pace, /^On schedule/);
   });
 
   it('are told how many days they are behind, and what that has cost', async () => {
@@ -136,7 +209,7 @@ describe('candidates with three weeks', () => {
       learner.sleep();
     }
     const { standing, dropped, leftOut } = await learner.home();
-    assert.equal(standing.pace, 'About 3 days behind');
+    assert.match(standing.pace, /^About 3 days behind, without \d+ lessons/);
     assert.ok(!leftOut.some(({ action }) => action === dropped[0].action));
   });
 
@@ -177,16 +250,17 @@ describe('candidates with a weakness', () => {
       const firstMiss = random.integer(3);
       for (let day = 0; day < 8; day++) {
         const { rows } = (await learner.home()).today;
-        const named = rows.flatMap(({ subject, reason }) => (reason.startsWith('Your biggest gap') ? subject : []));
-        if (day > firstMiss) assert.deepEqual(named, [shortTitle(weak)], `Day ${day + 1}`);
+        const first = rows.find(({ reason }) => reason.includes('on this topic'));
+        if (day > firstMiss) assert.equal(first?.subject, shortTitle(weak), `Day ${day + 1}`);
         await pick(habits)();
         if (day === firstMiss) await learner.openQuestions(weak);
         const { today } = await learner.home();
+        const { weaknesses } = await planOf(learner);
         const said = [inOneSentence(today.gap), ...today.rows.map(({ reason }) => reason)].join().match(/biggest gap/g);
         if (day >= firstMiss)
           assert.deepEqual(
-            [(await planOf(learner)).gap?.topic.topicId, said?.length],
-            [weak.topicId, 1],
+            [weaknesses.find(isGap)?.topic.topicId, said?.length ?? 0],
+            [weak.topicId, weaknesses.filter((each) => each.topic || isGap(each)).length > 1 ? 1 : 0],
             `Day ${day + 1}`,
           );
         learner.sleep();

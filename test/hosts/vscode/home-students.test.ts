@@ -70,7 +70,7 @@ describe("a student's Home", () => {
   it('leads through the class, and no further', async () => {
     const learner = await enrolled();
     const packs = new Set();
-    for (let item, steps = 0; steps < 20 && (item = await learner.next.item()); steps++) {
+    for (let item, steps = 0; steps < 20 && ({ item } = await learner.next.inTree()).item; steps++) {
       packs.add(item.packId);
       await learner.press((await cardOf(learner)).next);
     }

@@ -7,10 +7,13 @@ import {
   recordStart,
   questionKey,
 } from '../../../src/course/progress/progress.ts';
+import { designDrillsOf } from '../../../src/course/pack/design-drills/offered.ts';
+import { drillKey } from '../../../src/course/progress/design-drills.ts';
 import { listSceneKeys } from '../../../src/course/progress/lessons.ts';
 import { recordSkips } from '../../../src/course/progress/path.ts';
 import { corePack } from '../../course/pack/loaded.ts';
 import { ASSESSMENT, load, SAMPLE } from '../../course/pack/packs.ts';
+import { answering } from '../../course/practice/topics.ts';
 import { inOneSentence, Learner, standingInWords } from './learner.ts';
 
 const CLOCKS = { packId: 'sample', topicId: 'clocks' };
@@ -130,12 +133,12 @@ describe('Home', () => {
     assert.deepEqual(await labels(), first);
   });
 
-  it('lists the targets of the path, with checked answers apart from marked ones', async () => {
+  it('lists the targets of the path, without the answers that the learner has marked', async () => {
     const { targets, solved } = await (await withOneMiss()).home();
     assert.deepEqual(lines(targets), [
-      'Master over 85% of each module: Basics: 1 of 2',
-      'Get over 90% of questions right: 2 of 2 checked first tries in the last 30 days; not counted: 0 of 1 by your own marks',
-      '✓ Solve over 80% of the exercises on your path: 1 of 1 solved',
+      'Master over 85% of each module: not yet in Basics',
+      'Get over 90% of questions right: 2 of 2 right on the first try',
+      '✓ Solve over 80% of the exercises on your path: ',
       '✓ Score over 85% on Basics: 100% right',
     ]);
     assert.deepEqual(lines(solved), ['Counter: Exercise · Clocks']);
@@ -176,15 +179,56 @@ describe('Home', () => {
     );
     assert.equal(
       inOneSentence(gap),
-      "Your biggest gap is Order. You left “Peak” unsolved in a mock. It's planned for tomorrow. Practice now",
+      "You have a gap in Order. You left “Peak” unsolved in a mock. It's planned for tomorrow. Practice now",
     );
     learner.sleep();
     const { today } = await learner.home();
     const { subject, reason, action } = today.rows.find((row) => row.reason !== '');
     assert.deepEqual(
       [subject, reason, action, today.gap],
-      ['Order', 'Your biggest gap. You left “Peak” unsolved in a mock.', gap[1].action, []],
+      ['Order', 'You left “Peak” unsolved in a mock.', gap[1].action, []],
     );
+  });
+
+  it('calls a gap the biggest once there is another weak topic, and says each kind of reason once', async () => {
+    const learner = new Learner({ kind: 'loaded', pack: await corePack(), problems: [] });
+    await learner.home();
+    const told = async () => inOneSentence((await learner.home()).today.gap).replace(/ It's planned.*/, '');
+    const { topic } = learner.catalog.topic({ packId: 'core', topicId: 'retries' });
+    const drill = designDrillsOf(learner.catalog.packs).find(({ problem }) => problem === 'Retry storm');
+    await learner.update((before, now) =>
+      recordAnswer(answering(topic, '-', now, before), drillKey(drill), false, now),
+    );
+    assert.equal(
+      await told(),
+      `You have a gap in ${topic.title}. You missed the drill “Retry storm” and a question on this topic.`,
+    );
+    learner.challenges = ['a', 'b'].map((id) => ({
+      ...learner.challenges[0],
+      id,
+      standing: 'unsolved',
+      topic: 'caching',
+    }));
+    await learner.mockInterview({ packId: 'core', topicId: 'any', questionId: 'any' });
+    assert.equal(
+      await told(),
+      'Your biggest gap is Caching. You left 2 challenges on this topic unsolved in the mock “Mock”.',
+    );
+  });
+
+  it("asks a question that was missed today in tomorrow's review, and not in today's", async () => {
+    const learner = new Learner({ kind: 'loaded', pack: await corePack(), problems: [] });
+    const { topic } = learner.catalog.topic({ packId: 'core', topicId: 'retries' });
+    await learner.update((before, now) => answering(topic, '-', now, before));
+    const isAsked = async () => {
+      const asked = [];
+      learner.knows = (_, question) => asked.push(question) > 0;
+      await learner.practice();
+      return asked.includes(topic.questions[0]);
+    };
+    assert.equal(await isAsked(), false);
+    learner.sleep();
+    assert.equal(await isAsked(), true);
   });
 
   it('runs nothing that it has not offered', async () =>

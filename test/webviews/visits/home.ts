@@ -66,8 +66,17 @@ export const home: Script<typeof homeContract> = {
         today: { ...today, gap: [text('Your biggest gap is Caching. '), link('Practice now')] },
         dropped: [row('Sagas', 'Read the lesson')],
         standing: {
-          pace: 'About a day behind',
-          rows: [{ title: link('System design'), done: 3, of: 4, count: '3 of 4 mocks', note: [link('Last review')] }],
+          pace: 'About a day behind, without 1 lesson',
+          rows: [
+            {
+              title: link('System design'),
+              done: 3,
+              of: 4,
+              count: '3 of 4 mocks',
+              isUngraded: true,
+              note: [link('Last review')],
+            },
+          ],
           folded: { title: 'Topics', rows: modules },
         },
       },

@@ -180,7 +180,7 @@ export const questions = script(
     'audit; click Skipped: question 1',
     ['then there is no model', { reader: { models: [], isReading: false, problem: null }, review: undefined }],
     ['click Try again', unanswered],
-    ['then none is left', { ...inStates('done', 'in-progress'), ...to(1) }],
+    ['then none is left', { ...inStates('done', 'missed'), ...to(1) }],
     'click Next: Paxos',
     ['then it is practice', { isPractice: true }],
     ['then all are right', inStates('done', 'done')],

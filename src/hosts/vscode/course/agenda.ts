@@ -66,7 +66,7 @@ export class Agenda {
   }
 
   /**
-   * The item that the topic tree marks as next. Reviews, experiments and mocks are passed over, since it has no rows
+   * The item to which the topic tree unfolds. Reviews, experiments and mocks are passed over, since it has no rows
    * for them.
    */
   get nextItem(): ItemKey | undefined {

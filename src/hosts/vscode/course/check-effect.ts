@@ -1,7 +1,7 @@
 /** Tells a learner what their answers in the Quick Check mean for the plan. */
+import { listCheckMisses } from '../../../course/mistakes/record.ts';
 import type { Pack } from '../../../course/pack/model.ts';
 import type { Plan } from '../../../course/plan/model.ts';
-import { listCheckMisses } from '../../../course/progress/evidence.ts';
 import type { Progress } from '../../../course/progress/progress.ts';
 import type { VsCode } from '../host.ts';
 import { shortTitle } from './plan-lines.ts';
@@ -21,7 +21,7 @@ export function describeCheckEffect(
   };
   const lines = [
     ...describe(true, (titles) => l10n.t('Lessons in your plan for what you missed: {0}.', titles)),
-    ...describe(false, (titles) => l10n.t('Lessons for what you missed that your plan has no time for: {0}.', titles)),
+    ...describe(false, (titles) => l10n.t('Not in your plan: {0}.', titles)),
   ];
   return lines.length > 0 ? lines : [l10n.t('The lessons in your plan stay the same.')];
 }

@@ -18,6 +18,13 @@ import type { PlanService } from './plan-service.ts';
 import type { ProgressService } from './progress-service.ts';
 import type { TopicRef } from './refs.ts';
 
+export interface NextInTree {
+  /** The plan's next open item that has a row in the tree, today or on a later day. */
+  readonly item: ItemKey | undefined;
+  /** Whether a step without such a row comes first, such as a review, an experiment or a mock. */
+  readonly isOnHome: boolean;
+}
+
 export class NextStep {
   private readonly vscode: VsCode;
   private readonly course: Pick<CourseService, 'current' | 'onDidChange'>;
@@ -42,10 +49,10 @@ export class NextStep {
     return disposables;
   }
 
-  /** Returns the plan's next open item that belongs to a topic, today or on a later day. */
-  async item(): Promise<ItemKey | undefined> {
+  async inTree(): Promise<NextInTree> {
     const agenda = await this.plan.agenda();
-    return agenda.nextItem ?? this.findItemBeyondPlan(agenda);
+    const [item, line] = [agenda.nextItem ?? this.findItemBeyondPlan(agenda), agenda.next() ?? agenda.ahead];
+    return { item, isOnHome: line !== undefined && line.item === undefined };
   }
 
   /** Returns the items to mark as skipped in order to skip the next task. The list is empty if it can't be skipped. */

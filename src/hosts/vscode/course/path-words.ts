@@ -1,5 +1,5 @@
 /** The words for steps and progress, which the tree, Home and the pickers share. */
-import type { Mastery, Tally } from '../../../course/progress/mastery.ts';
+import type { Mastery } from '../../../course/progress/mastery.ts';
 import type { TopicStep } from '../../../course/progress/steps.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import type { VsCode } from '../host.ts';
@@ -22,10 +22,6 @@ export function effortInWords({ l10n }: VsCode, { minutes, languages }: TopicSte
   // The tree has little room, and would cut "120 min" to "12…".
   const time = minutes % 60 === 0 ? l10n.t('{0} h', minutes / 60) : l10n.t('{0} min', minutes);
   return languages ? `${time} · ${['TypeScript', ...languages.map(capitalized)].join(', ')}` : time;
-}
-
-export function masteredInWords({ l10n }: VsCode, { done, of }: Tally): string {
-  return l10n.t('{0} of {1} mastered', done, of);
 }
 
 /** What to say beside a topic or a step. Empty if it's new or done, which its mark shows. */

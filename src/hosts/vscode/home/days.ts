@@ -24,12 +24,7 @@ export function buildHeading({ l10n, env }: VsCode, { plan }: Agenda, progress: 
   const { current, total, module } = plan.position;
   const interview = interviewAhead(progress, now);
   if (interview === undefined) {
-    const { length } = plan.leftOut;
-    const parts = [
-      total > 1 && module?.title,
-      l10n.t('About {0} minutes a day', plan.minutesPerDay),
-      length > 0 && (length === 1 ? l10n.t('Leaves out 1 exercise') : l10n.t('Leaves out {0} exercises', length)),
-    ];
+    const parts = [total > 1 && module?.title, l10n.t('About {0} minutes a day', plan.minutesPerDay)];
     return { title: l10n.t('Week {0} of {1}', current, total), about: parts.filter(Boolean).join(' · ') };
   }
   const { level, company } = interviewGoal(progress);
@@ -88,12 +83,10 @@ export function buildDaysAhead({ l10n, env }: VsCode, agenda: Agenda, now: numbe
 /** Lists the tasks that the plan has no time for: those that it has dropped, and those that it never had. */
 export function buildLeftOut(
   vscode: VsCode,
-  { plan, scope }: Agenda,
+  { plan, scope: { dropped } }: Agenda,
   progress: Progress,
   actions: HomeActions,
 ): Pick<PlanState, 'dropped' | 'leftOut'> {
-  // A plan that is on schedule still swaps its least important tasks, which is no loss.
-  const dropped = plan.daysBehind > 0 ? scope.dropped : [];
   const lines = plan.leftOut
     .filter((task) => !dropped.includes(task))
     .map((task) => describeTask(vscode, progress, task));

@@ -2,7 +2,7 @@
 import type { CourseModule, DistributedSystemsTopic } from '../../../course/pack/model.ts';
 import { standingOn, tasksOn, type Standing } from '../../../course/plan/standing.ts';
 import { isDone, topicOf } from '../../../course/plan/task.ts';
-import { missedQuestions } from '../../../course/progress/mastery.ts';
+import { missedQuestions, type Tally } from '../../../course/progress/mastery.ts';
 import { itemsInOrder } from '../../../course/progress/steps.ts';
 import type { PathRow, PathStop } from '../../../shared/contract/home.ts';
 import { commandOf } from '../commands.ts';
@@ -32,20 +32,23 @@ export class PathView {
     this.current = open.flatMap(({ task }) => topicOf(task) ?? [])[0];
   }
 
-  /**
-   * Without a date, a skipped topic keeps its place.
-   * @param tasks the tasks that put a topic on the path
-   */
-  topicsOf({ topics }: CourseModule, tasks = this.agenda.plan.path): Topic[] {
-    return topics.filter((topic) => tasksOn(tasks, topic).length > 0 || (!this.agenda.hasDate && !topic.optional));
+  /** A dropped topic keeps its place, and without a date so does a skipped one. */
+  topicsOf({ topics }: CourseModule): Topic[] {
+    const { scope, hasDate } = this.agenda;
+    return topics.filter((topic) => tasksOn(scope.counted, topic).length > 0 || (!hasDate && !topic.optional));
   }
 
   standingOf(topic: Topic): Standing {
-    const { plan, scope } = this.agenda;
-    const [planned, counted] = [tasksOn(plan.path, topic), tasksOn(scope.counted, topic)];
-    // A lesson that the plan finds time for later doesn't reopen a topic that was first planned as a short visit.
-    const tasks = counted.length > 0 && counted.every(isDone) ? counted : planned;
-    return standingOn(tasks, topic, this.progress.current, this.progress.missed.heldAgainst);
+    const { current, missed } = this.progress;
+    return standingOn(tasksOn(this.agenda.scope.counted, topic), topic, current, missed.heldAgainst);
+  }
+
+  /** Counts a module's completed topics. Every page that shows a module's progress shows this count. */
+  tally(module: CourseModule): Tally & { readonly count: string } {
+    const { l10n } = this.vscode;
+    const states = this.topicsOf(module).map((topic) => this.standingOf(topic).state);
+    const [done, of] = [states.filter((state) => state === 'completed' || state === 'mastered').length, states.length];
+    return { done, of, count: of === 1 ? l10n.t('{0} of 1 topic', done) : l10n.t('{0} of {1} topics', done, of) };
   }
 
   /** The module's dots, for the last page of a topic. */
@@ -88,7 +91,7 @@ export class PathView {
 
   private inWords(topic: Topic, { state, missed }: Standing): string {
     const { l10n } = this.vscode;
-    const tasks = tasksOn(this.agenda.plan.path, topic);
+    const tasks = tasksOn(this.agenda.scope.counted, topic);
     const isVisit = this.agenda.hasDate && topic.lesson !== null && tasks.every(({ kind }) => kind !== 'learn');
     const states = {
       new: '',

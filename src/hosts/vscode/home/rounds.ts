@@ -54,6 +54,7 @@ function design(vscode: VsCode, candidate: Candidate): Row | undefined {
     done,
     of,
     count: of === 1 ? l10n.t('{0} of 1 mock', done) : l10n.t('{0} of {1} mocks', done, of),
+    isUngraded: true,
     note: lastMock ? [lastMock] : noteOnNext(vscode, candidate, isMock),
   };
 }
@@ -102,6 +103,7 @@ function coding(vscode: VsCode, candidate: Candidate): Row | undefined {
     done,
     of,
     count: of === 1 ? l10n.t('{0} of 1 round', done) : l10n.t('{0} of {1} rounds', done, of),
+    isUngraded: true,
     note: noteOnNext(vscode, candidate, isCoding),
   };
 }

@@ -28,6 +28,8 @@ export interface Row extends Tally {
   readonly title: Line;
   /** The tally in words, such as "2 of 4 mocks". */
   readonly count: string;
+  /** Whether the tally counts attempts, however they went. */
+  readonly isUngraded?: boolean;
   readonly note: Note;
 }
 
@@ -40,7 +42,7 @@ export function noteOnNext(vscode: VsCode, { agenda, now }: Candidate, isWanted:
   const { day } = agenda.findOpen(isWanted) ?? {};
   if (day !== undefined)
     return [
-      [l10n.t('Today'), l10n.t('Tomorrow')][day] ?? l10n.t('Next on {0}', formatDay(vscode, daysLater(now, day))),
+      [l10n.t('Today'), l10n.t('Tomorrow')][day] ?? l10n.t('Planned for {0}', formatDay(vscode, daysLater(now, day))),
     ];
   const { counted, dropped } = agenda.scope;
   return dropped.some((task) => isWanted(task) && counted.includes(task)) ? [l10n.t('No time for the rest')] : [];

@@ -5,7 +5,7 @@ import { topicsOf } from '../../../course/practice/syllabus.ts';
 import { resultsOf } from '../../../course/progress/assessment.ts';
 import type { Tally } from '../../../course/progress/mastery.ts';
 import type { Progress } from '../../../course/progress/progress.ts';
-import { countRightAnswers, meetsTarget, MIN_ANSWERS, RECENT_DAYS, TARGETS } from '../../../course/progress/targets.ts';
+import { countRightAnswers, meetsTarget, MIN_ANSWERS, TARGETS } from '../../../course/progress/targets.ts';
 import { commandOf } from '../commands.ts';
 import type { Agenda } from '../course/agenda.ts';
 import { describeTask } from '../course/plan-lines.ts';
@@ -28,7 +28,10 @@ export function targetLines(vscode: VsCode, learner: Learner): TargetLine[] {
   return [moduleTarget, questionTarget, exerciseTarget, assessmentTargets].flatMap((target) => target(vscode, learner));
 }
 
-/** Names the first module that is below the target. A plan with a date has too few quizzes to ask for mastery. */
+/**
+ * Names the first module that is below the target, without a second count beside that of "Where you stand". A plan with
+ * a date has too few quizzes to ask for mastery.
+ */
 function moduleTarget({ l10n }: VsCode, { packs, agenda: { hasDate }, path }: Learner): TargetLine[] {
   const goal = toPercentage(TARGETS.module);
   const label = hasDate
@@ -41,24 +44,21 @@ function moduleTarget({ l10n }: VsCode, { packs, agenda: { hasDate }, path }: Le
       ({ state, missed }) => state === 'mastered' || (hasDate && state === 'completed' && missed === 0),
     );
     if (meetsTarget(reached.length / standings.length, TARGETS.module)) continue;
-    return [{ label, detail: l10n.t('{0}: {1} of {2}', module.title, reached.length, standings.length), isMet: false }];
+    return [{ label, detail: l10n.t('not yet in {0}', module.title), isMet: false }];
   }
   return modules.length > 0 ? [{ label, isMet: true }] : [];
 }
 
 function questionTarget({ l10n }: VsCode, { packs, progress, agenda, now }: Learner): TargetLine[] {
   if (!agenda.plan.path.some(({ kind }) => kind === 'quiz' || kind === 'check')) return [];
-  const { checked, selfMarked } = countRightAnswers(progress, topicsOf(packs), now);
-  const details = [
-    checked.of === 0
-      ? l10n.t('no recent checked answers')
-      : l10n.t('{0} of {1} checked first tries in the last {2} days', checked.done, checked.of, RECENT_DAYS),
-    selfMarked.of > 0 ? l10n.t('not counted: {0} of {1} by your own marks', selfMarked.done, selfMarked.of) : [],
-  ];
+  const checked = countRightAnswers(progress, topicsOf(packs), now);
   return [
     {
       label: l10n.t('Get over {0}% of questions right', toPercentage(TARGETS.questions)),
-      detail: details.flat().join('; '),
+      detail:
+        checked.of === 0
+          ? l10n.t('no recent answers')
+          : l10n.t('{0} of {1} right on the first try', checked.done, checked.of),
       command: commandOf('practice', ''),
       isMet: checked.of >= MIN_ANSWERS && meetsTarget(shareOf(checked), TARGETS.questions),
     },
@@ -74,7 +74,7 @@ function exerciseTarget(vscode: VsCode, { agenda, progress }: Learner): TargetLi
   return [
     {
       label: l10n.t('Solve over {0}% of the exercises on your path', toPercentage(TARGETS.exercises)),
-      detail: l10n.t('{0} of {1} solved', solved.done, solved.of),
+      detail: open ? l10n.t('{0} to go', solved.of - solved.done) : '',
       command: open && describeTask(vscode, progress, open).command,
       isMet: meetsTarget(shareOf(solved), TARGETS.exercises),
     },

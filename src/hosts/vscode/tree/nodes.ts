@@ -9,13 +9,11 @@ import type {
   PackResult,
 } from '../../../course/pack/model.ts';
 import {
-  countMastered,
   masteryOf,
   type Predictions,
   missedQuestions,
   questionsIn,
   type Mastery,
-  type Tally,
 } from '../../../course/progress/mastery.ts';
 import { stepState } from '../../../course/progress/path.ts';
 import {
@@ -123,12 +121,6 @@ export function standingOf(node: CourseNode, progress: Progress, predictions?: P
   if (node.kind === 'deeper') return { state: topicState(progress, partOf(node.topic, 'deeper')), missed: 0 };
   const states = requiredTopics(node)?.map((topic) => masteryOf(progress, topic, predictions).state);
   return states && { state: combinedState(states.map((state) => (state === 'skipped' ? 'new' : state))), missed: 0 };
-}
-
-/** How many topics of a pack or a module are mastered; undefined for other nodes. */
-export function tally(node: CourseNode, progress: Progress, predictions?: Predictions): Tally | undefined {
-  const topics = requiredTopics(node);
-  return topics && countMastered(progress, topics, predictions);
 }
 
 function requiredTopics(node: CourseNode): DistributedSystemsTopic[] | undefined {

@@ -1,9 +1,8 @@
 /** The topic tree's view in the activity bar. */
 import type * as vscode from 'vscode';
-import type { ItemKey } from '../../../course/progress/progress.ts';
 import { commandId } from '../commands.ts';
 import type { CourseService } from '../course/course-service.ts';
-import type { NextStep } from '../course/next-step.ts';
+import type { NextInTree, NextStep } from '../course/next-step.ts';
 import type { ProgressService } from '../course/progress-service.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
@@ -26,8 +25,8 @@ export class CourseTree implements vscode.TreeDataProvider<CourseNode>, Disposab
   private readonly disposables = new Disposables();
   private readonly next: NextStep;
   private readonly changed: vscode.EventEmitter<undefined>;
-  /** The learner's next item, as of the latest refresh, which begins at the roots. */
-  private nextItem: ItemKey | undefined;
+  /** The learner's next step, as of the latest refresh, which begins at the roots. */
+  private marked: NextInTree = { item: undefined, isOnHome: false };
 
   constructor(vscode: VsCode, course: CourseService, progress: ProgressService, next: NextStep) {
     this.vscode = vscode;
@@ -36,8 +35,7 @@ export class CourseTree implements vscode.TreeDataProvider<CourseNode>, Disposab
     this.next = next;
     this.changed = this.disposables.add(new vscode.EventEmitter<undefined>());
     this.onDidChangeTreeData = this.changed.event;
-    for (const source of [course, progress])
-      this.disposables.add(source.onDidChange(() => this.changed.fire(undefined)));
+    this.disposables.add(next.onDidChange(() => this.changed.fire(undefined)));
     const view = this.disposables.add(
       vscode.window.createTreeView(TOPICS_VIEW, { treeDataProvider: this, showCollapseAll: true }),
     );
@@ -45,7 +43,7 @@ export class CourseTree implements vscode.TreeDataProvider<CourseNode>, Disposab
   }
 
   getTreeItem(node: CourseNode): vscode.TreeItem {
-    return treeItem(this.vscode, node, this.progress.current, this.nextItem, this.progress.missed.heldAgainst);
+    return treeItem(this.vscode, node, this.progress.current, this.marked, this.progress.missed.heldAgainst);
   }
 
   async getChildren(node?: CourseNode): Promise<CourseNode[]> {
@@ -54,7 +52,7 @@ export class CourseTree implements vscode.TreeDataProvider<CourseNode>, Disposab
     try {
       const catalog = await this.course.catalog();
       roots = rootNodes(catalog);
-      this.nextItem = await this.next.item();
+      this.marked = await this.next.inTree();
       return roots;
     } finally {
       void this.vscode.commands.executeCommand('setContext', IS_EMPTY, roots.length === 0);

@@ -61,14 +61,14 @@ describe('the topic tree', () => {
   const twoPacks = [packOf('core'), packOf('mine', 'folder')];
 
   /** Every row, from top to bottom. */
-  function rows(progress = NO_PROGRESS, packs = [packOf('core')]) {
+  function rows(progress = NO_PROGRESS, packs = [packOf('core')], isOnHome = false) {
     const catalog = new Catalog(packs);
     const next = nextStep(
       progress,
       catalog.topics.map(({ topic }) => topic),
     );
     const walk = (node, parent?: string) => {
-      const item = Object.assign(treeItem(vscode, node, progress, next), { parent });
+      const item = Object.assign(treeItem(vscode, node, progress, { item: next, isOnHome }), { parent });
       return [item, ...childNodes(node).flatMap((child) => walk(child, item.label))];
     };
     return rootNodes(catalog).flatMap((node) => walk(node));
@@ -154,10 +154,7 @@ describe('the topic tree', () => {
       optional: topicId === 'extra',
     }));
     const node = { kind: 'module', module: { title: 'basics', topics: [first, extra] } };
-    assert.equal(
-      look(treeItem(vscode, node, answering(first, '+', 1), undefined)),
-      'pass-filled | basics | 1 of 1 mastered, 1 optional',
-    );
+    assert.equal(look(treeItem(vscode, node, answering(first, '+', 1), {})), 'pass-filled | basics');
   });
 
   it('expands only the way to the next step, under a new id so that VS Code follows', () => {
@@ -165,6 +162,11 @@ describe('the topic tree', () => {
     const expanded = rows(moved).filter((item) => item.collapsibleState === vscode.TreeItemCollapsibleState.Expanded);
     assert.deepEqual(labels(expanded), ['later', 'third']);
     assert.notEqual(row(moved, 'third').id, row(read, 'third').id);
+  });
+
+  it('marks Home, and no other row, while the next step has no row of its own', () => {
+    const marked = rows(read, undefined, true).filter((item) => /next step|arrow-circle/.test(look(item)));
+    assert.deepEqual(marked.map(look), ['home | Home | next step']);
   });
 
   it('shows the state of an exercise, and tells it to the menus', () => {
@@ -194,7 +196,7 @@ describe('the topic tree', () => {
     assert.deepEqual(
       ['basics', 'first', 'Last seat', 'Questions'].map((label) => look(row(missed, label))),
       [
-        'library | basics | 0 of 2 mastered, 1 optional',
+        'library | basics | in progress',
         'arrow-circle-right | first | 1 missed',
         'bug | Last seat | in progress, 10 min',
         'history | Questions | 1 missed',
@@ -202,16 +204,11 @@ describe('the topic tree', () => {
     );
   });
 
-  it('counts mastered topics without the optional ones, and says so to screen readers', () => {
+  it('tells screen readers where the learner stands', () => {
     const known = recordAnswer(watched, key('question'), true, 3);
     assert.deepEqual(
       ['basics', 'first', 'extra', 'puzzle'].map((label) => row(known, label).accessibilityInformation.label),
-      [
-        'basics, 1 of 2 mastered, 1 optional',
-        'first, mastered',
-        'extra, new, optional',
-        'puzzle, puzzle, new, next step',
-      ],
+      ['basics, in progress', 'first, mastered', 'extra, new, optional', 'puzzle, puzzle, new, next step'],
     );
   });
 });

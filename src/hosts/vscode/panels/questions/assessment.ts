@@ -4,9 +4,14 @@
  */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
-import { Answer, type QuestionsContract, type QuestionsState } from '../../../../shared/contract/questions.ts';
+import {
+  Answer,
+  type QuestionsContract,
+  type QuestionsState,
+  type QuestionView,
+} from '../../../../shared/contract/questions.ts';
 import { answeredInRound, answerIn, questionsIn, resultsOf, roundsOf } from '../../../../course/progress/assessment.ts';
-import type { Assessment, ItemState, Question } from '../../../../course/pack/model.ts';
+import type { Assessment, Question } from '../../../../course/pack/model.ts';
 import { idOf, questionKey, type Progress } from '../../../../course/progress/progress.ts';
 import { Disposables } from '../../disposables.ts';
 import type { PanelContent, ShownItem } from '../content.ts';
@@ -138,10 +143,10 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
   }
 
   /** Until the end, nothing reveals whether an answer is right. */
-  private stateOf(question: Question, isOver: boolean): ItemState {
+  private stateOf(question: Question, isOver: boolean): QuestionView['state'] {
     const answer = answerIn(this.services.progress.current, this.assessment, question, this.round);
     if (!answer) return 'new';
-    return isOver && !answer.right ? 'in-progress' : 'done';
+    return isOver && !answer.right ? 'missed' : 'done';
   }
 
   private begin(): Promise<QuestionsState> {

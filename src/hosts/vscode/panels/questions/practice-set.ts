@@ -13,7 +13,9 @@ import {
   idOfQuestion,
   interviewAhead,
   chooseAmong,
+  isPracticed,
 } from '../../../../course/practice/choose.ts';
+import { startOfDay } from '../../../../course/practice/days.ts';
 import { dailyMinutes } from '../../../../course/progress/preparation.ts';
 import { openCheck } from '../../../../course/practice/syllabus.ts';
 import { limitToOneDay } from '../../../../course/plan/review.ts';
@@ -37,7 +39,9 @@ export function practiceSet(
     progress,
     catalog.packs.flatMap(({ modules }) => modules),
   );
-  const returning = returningQuestions(collectMistakes({ progress, past, missed }, catalog.packs), progress, now);
+  const today = startOfDay(now);
+  const open = collectMistakes({ progress, past, missed }, catalog.packs, today);
+  const returning = returningQuestions(open, progress, now);
   const mistakes = new Map(returning.map((each) => [idOfQuestion(each), each.mistake]));
   const from = (topics: readonly DistributedSystemsTopic[], name: string | undefined) => ({
     title: name === undefined ? l10n.t('Practice') : l10n.t('Practice: {0}', name),
@@ -49,7 +53,15 @@ export function practiceSet(
     minutes: null,
   });
   if (scope === null) {
-    const set = from(all, undefined);
+    // A question that was missed today comes back tomorrow, unless there is nothing else to ask.
+    const fresh = open.flatMap((each) =>
+      each.kind === 'question' && each.at >= today ? idOfQuestion(each.practice) : [],
+    );
+    const rested = all.map((topic) => ({
+      ...topic,
+      questions: topic.questions.filter((question) => !fresh.includes(idOfQuestion({ topic, question }))),
+    }));
+    const set = from(rested.some(({ questions }) => questions.some(isPracticed)) ? rested : all, undefined);
     const limit = interviewAhead(progress, now) === undefined ? undefined : dailyMinutes(progress);
     return { ...set, chosen: limitToOneDay(set.chosen, limit) };
   }
@@ -78,7 +90,7 @@ export function practiceSet(
 function tell({ l10n, env }: VsCode, mistake: Mistake): string | undefined {
   switch (mistake.kind) {
     case 'challenge':
-      if (mistake.isPoint) return l10n.t('You missed a point on this in your mock “{0}”.', mistake.mock);
+      if (mistake.cause === 'point') return l10n.t('You missed a point on this in your mock “{0}”.', mistake.mock);
       return l10n.t('This went wrong in your mock “{0}”: {1}', mistake.mock, mistake.wrong[0]!);
     case 'estimate':
       return l10n.t('In your mock “{0}”, your estimate “{1}” was off.', mistake.mock, mistake.ask);
@@ -86,6 +98,8 @@ function tell({ l10n, env }: VsCode, mistake: Mistake): string | undefined {
       const day = new Date(mistake.at).toLocaleDateString(env.language, { month: 'long', day: 'numeric' });
       return l10n.t('You missed this question on {0}.', day);
     }
+    case 'stage':
+    case 'drill':
     case 'puzzle':
     case 'exercise':
     case 'unasked':

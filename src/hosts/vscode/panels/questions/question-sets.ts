@@ -3,9 +3,17 @@ import * as v from 'valibot';
 import { partOf } from '../../../../course/pack/core.ts';
 import { flowQuestionTitle, isFlowQuestion } from '../../../../course/pack/flow-questions.ts';
 import type { PastInterview } from '../../../../course/interview/past.ts';
-import type { Assessment, DistributedSystemsTopic, ItemState, Question } from '../../../../course/pack/model.ts';
+import type { QuestionView } from '../../../../shared/contract/questions.ts';
+import type { Assessment, DistributedSystemsTopic, Question } from '../../../../course/pack/model.ts';
 import { nameOf, questionsNamed } from '../../../../course/practice/topic-question.ts';
-import { idOf, itemState, questionKey, reviewsOf, type Progress } from '../../../../course/progress/progress.ts';
+import {
+  hasFailed,
+  idOf,
+  itemState,
+  questionKey,
+  reviewsOf,
+  type Progress,
+} from '../../../../course/progress/progress.ts';
 import { PosedQuestion } from '../../../../shared/contract/any-question.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import type { Catalog } from '../../course/catalog.ts';
@@ -219,11 +227,15 @@ async function interview(
 /**
  * A question's state for the learner. In a mixed set only the first answer counts, because trying again proves nothing.
  */
-export function stateIn({ since }: QuestionSet, { topic, question }: AskedQuestion, progress: Progress): ItemState {
+export function stateIn(
+  { since }: QuestionSet,
+  { topic, question }: AskedQuestion,
+  progress: Progress,
+): QuestionView['state'] {
   const key = questionKey(topic, question);
-  if (since === null) return itemState(progress, key);
+  if (since === null) return hasFailed(progress, key) ? 'missed' : itemState(progress, key);
   const first = reviewsOf(progress, key).find(({ at }) => at >= since);
-  if (first) return first.right ? 'done' : 'in-progress';
+  if (first) return first.right ? 'done' : 'missed';
   return 'new';
 }
 

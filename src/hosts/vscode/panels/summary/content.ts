@@ -1,15 +1,12 @@
 /** A finished topic: what the learner can now explain, what they did and left out, and what comes next. */
 import { readText } from '../../../../course/pack/files.ts';
 import { renderSection } from '../../../../course/pack/markdown.ts';
-import type { CourseModule } from '../../../../course/pack/model.ts';
 import { tasksOn, type Standing } from '../../../../course/plan/standing.ts';
 import { isDone, isTopicTask } from '../../../../course/plan/task.ts';
-import { countMastered } from '../../../../course/progress/mastery.ts';
 import type { SummaryContract } from '../../../../shared/contract/summary.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import type { FoundTopic } from '../../course/catalog.ts';
 import { packFiles } from '../../course/pack-reader.ts';
-import { masteredInWords } from '../../course/path-words.ts';
 import type { TopicRef } from '../../course/refs.ts';
 import { Disposables } from '../../disposables.ts';
 import { HomeActions } from '../../home/actions.ts';
@@ -50,7 +47,7 @@ export async function summaryContent(services: SummaryServices, ref: TopicRef): 
       return {
         title: topic.title,
         isMastered: standing.state === 'mastered',
-        standing: standingIn(services, module, standing),
+        standing: describeNeed(services, standing) ?? `${module.title}: ${path.tally(module).count}`,
         path: path.row(module),
         broken: broken.at(-1) ?? null,
         html,
@@ -68,15 +65,10 @@ export async function summaryContent(services: SummaryServices, ref: TopicRef): 
   };
 }
 
-function standingIn(
-  { vscode, progress }: SummaryServices,
-  { title, topics }: CourseModule,
-  { state, missed }: Standing,
-) {
-  const { l10n } = vscode;
+/** Says what mastery still takes. Returns undefined for a mastered topic. */
+function describeNeed({ vscode: { l10n } }: SummaryServices, { state, missed }: Standing): string | undefined {
   if (missed > 0) return l10n.t('To master it, get what you missed right on a later day. Your review brings it back.');
-  if (state !== 'mastered') return l10n.t('To master it, finish the steps that are still open.');
-  return `${title}: ${masteredInWords(vscode, countMastered(progress.current, topics, progress.missed.heldAgainst))}`;
+  return state === 'mastered' ? undefined : l10n.t('To master it, finish the steps that are still open.');
 }
 
 /**

@@ -10,7 +10,7 @@ import { isAtEnd, newlyMissed } from '../../../../../src/hosts/vscode/panels/sim
 import { learnerWith, signal } from '../kinds.ts';
 
 describe('a prediction that was wrong', () => {
-  it('is the first question of the next practice set, until it is answered correctly', async () => {
+  it("is the first question of its module's practice until it is answered correctly, but not of that day's review", async () => {
     const learner = await learnerWith();
     const simulation = await simulationPanel(learner as unknown as SimulationPanelServices).open(
       { packId: 'sample', topicId: 'clocks', itemId: 'tick' },
@@ -29,7 +29,9 @@ describe('a prediction that was wrong', () => {
     const correct = { ...notebook, predictions: { ...notebook.predictions, '1.1': true } };
     assert.deepEqual(newlyMissed(notebook, correct, null, prediction), [], 'only a new wrong answer counts');
 
-    const practice = await learner.open({ practice: null });
+    const review = await (await learner.open({ practice: null })).state();
+    assert.ok(review.questions.every(({ moment }) => moment === ''));
+    const practice = await learner.open({ practice: { packId: 'sample', moduleId: 'basics' } });
     const { questions, current, hasFigure } = await practice.state();
     assert.equal(current, 0);
     assert.equal(questions[0]?.moment, 'Tick');
@@ -53,7 +55,7 @@ describe('a prediction that was wrong', () => {
     assert.equal(session.cursor.step, step);
     const { feedback } = await practice.methods.answer({ kind: 'choice', chosen: [prediction.right] }, signal);
     assert.equal(feedback?.correct, true);
-    const next = await learner.open({ practice: null });
+    const next = await learner.open({ practice: { packId: 'sample', moduleId: 'basics' } });
     assert.ok((await next.state()).questions.every(({ moment }) => moment === ''));
     await learner.progress.missed.clear();
     assert.deepEqual(learner.progress.missed.all, []);

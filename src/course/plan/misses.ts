@@ -1,29 +1,27 @@
-/** The work on a learner's gap, which comes before everything else. */
+/** The work on a learner's open mistakes. */
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
+import { ANSWERS_TO_CLOSE } from '../mistakes/practiced.ts';
 import { chooseAmong, isPracticed } from '../practice/choose.ts';
 import { startOfDay } from '../practice/days.ts';
 import { MINUTES } from '../practice/minutes.ts';
 import { topicsOf } from '../practice/syllabus.ts';
 import { questionsOf } from '../practice/topic-question.ts';
-import { ANSWERS_TO_CLOSE } from '../progress/evidence.ts';
 import { isUnread } from '../progress/lessons.ts';
 import { questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
+import { isGap, type Weakness } from '../progress/weaknesses.ts';
 import { isDone, type Task } from './task.ts';
 import { TopicTasks } from './topic-tasks.ts';
 
-/** A weak topic gets its lesson, and after that a few questions a day. */
-export function listGapTasks(
-  topic: DistributedSystemsTopic,
-  progress: Progress,
-  packs: readonly Pack[],
-  now: number,
-): Task[] {
+/** A weak topic gets its lesson. After that, a gap gets a few questions a day, and a slip only the review. */
+export function listWorkOn(weakness: Weakness, progress: Progress, packs: readonly Pack[], now: number): Task[] {
+  const { topic } = weakness;
+  if (!topic) return [];
   if (isUnread(progress, topic)) return new TopicTasks(progress, packs).study(topic).filter((task) => !isDone(task));
-  return buildRevisit(topic, progress, now).map((task) => ({ ...task, doneAt: undefined }));
+  return isGap(weakness) ? buildRevisit(topic, progress, now).map((task) => ({ ...task, doneAt: undefined })) : [];
 }
 
-/** Lists what a stored list may have for a gap, even if that has closed since. */
-export function listEarlierGapTasks(
+/** Lists what a stored list may have for a mistake, even if that has closed since. */
+export function listEarlierWork(
   ids: readonly string[],
   progress: Progress,
   packs: readonly Pack[],

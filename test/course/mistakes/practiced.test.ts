@@ -1,25 +1,19 @@
 import assert from 'node:assert/strict';
-import { listFlawsToPractice } from '../../../src/course/drills/flaws.ts';
+import { collectMistakes } from '../../../src/course/mistakes/record.ts';
 import { designDrillsOf } from '../../../src/course/pack/design-drills/offered.ts';
 import { drillKey } from '../../../src/course/progress/design-drills.ts';
 import { recordAnswer, NO_PROGRESS, questionKey } from '../../../src/course/progress/progress.ts';
 import { corePack } from '../pack/loaded.ts';
-import { DAY, noon } from '../practice/topics.ts';
+import { answering, DAY, mockWith, noon } from '../practice/topics.ts';
 
-describe('the flaws to drill', () => {
+describe("a mock's open mistakes", () => {
   let packs;
   before(async () => void (packs = [await corePack()]));
-  const flawsAfter = (id, kind, progress = NO_PROGRESS) => {
-    const record = { id, kind, title: '', subject: '', defining: false, variant: 0, standing: 'unsolved', fact: '' };
-    const questions = [{ packId: 'core', topicId: 'design-scenarios', questionId: 'ticket-booking' }];
-    const mock = {
-      at: noon,
-      kind: 'design',
-      challenges: [record],
-      panel: { set: { questions }, challenges: [record] },
-    };
-    return listFlawsToPractice([mock], progress, packs);
-  };
+  const scenario = ['design-scenarios', 'ticket-booking'];
+  const openAfter = (mock, progress, until) =>
+    collectMistakes({ progress, past: [mock] }, packs, until).filter(({ kind }) => kind === 'challenge');
+  const flawsAfter = (id, kind, progress = NO_PROGRESS, until = Infinity) =>
+    openAfter(mockWith([{ id, kind }], { scenario }), progress, until);
   const keyOf = (id) => drillKey(designDrillsOf(packs).find(({ drillId }) => drillId === id));
 
   for (const [name, drillId, isSolved, at, open] of [
@@ -33,6 +27,21 @@ describe('the flaws to drill', () => {
       const progress = recordAnswer(NO_PROGRESS, keyOf(drillId), isSolved, at);
       assert.equal(flawsAfter('slow-provider', 'incident', progress).length, open);
     });
+
+  it("keep one for the day's review, if its drill is only solved on that day", () => {
+    const progress = recordAnswer(NO_PROGRESS, keyOf('slow-payments'), true, noon + DAY);
+    assert.equal(flawsAfter('slow-provider', 'incident', progress, noon + DAY - 1).length, 1);
+  });
+
+  it("lose a missed point through its own question, and not through its topic's", () => {
+    const mock = mockWith([], { scenario, compared: [{ id: 'a', mark: 'missed', strong: 'Locks', topic: 'cap' }] });
+    const [{ topic, practice }] = openAfter(mock, NO_PROGRESS);
+    const own = recordAnswer(NO_PROGRESS, questionKey(practice.topic, practice.question), true, noon + 1);
+    assert.deepEqual(
+      [answering(topic, '++++', noon + 1), own].map((progress) => openAfter(mock, progress).length),
+      [1, 0],
+    );
+  });
 
   it('lose a race once its flow question is solved', () => {
     const { challenges } = packs[0].modules
