@@ -21,9 +21,6 @@ const ReviewedPanel = v.object({ review: v.object({}) });
 const ScenarioRef = v.object({ packId: v.string(), topicId: v.string(), questionId: v.string() });
 export type ScenarioRef = v.InferOutput<typeof ScenarioRef>;
 const ScenarioPanel = v.object({ set: v.object({ questions: v.tuple([ScenarioRef]), own: v.optional(v.never()) }) });
-const ProbedPanel = v.object({
-  probing: v.object({ done: v.array(v.object({ outcome: v.object({ dive: v.string() }) })) }),
-});
 
 const PastChallenge = v.object({
   id: v.string(),
@@ -106,11 +103,6 @@ export function missedPointsOf({ panel }: PastInterview): MarkedRow[] {
 /** Whether the candidate skipped so much of a mock that it doesn't count toward their plan. */
 export function isIncomplete(mock: PastInterview): boolean {
   return hasTooManySkips(challengesOfMock(mock) ?? []);
-}
-
-/** The ids of the deep dives in an interview from before there were challenges. */
-export function earlierDivesOf({ panel }: PastInterview): string[] {
-  return v.is(ProbedPanel, panel) ? panel.probing.done.map(({ outcome }) => outcome.dive) : [];
 }
 
 /** Parses a stored interview. Returns undefined if it's damaged or comes from a newer version. */
