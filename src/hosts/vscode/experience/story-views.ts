@@ -34,7 +34,7 @@ export function viewOfBank(
   const detailOf = (story: Story): string => {
     const tags = principles.filter(({ id }) => story.principles.includes(id)).map(({ title }) => title);
     const state = isTellable(story) ? lengthOf(starOf(story)) : l10n.t('draft');
-    return [state, ...tags].join(' · ');
+    return [state, ...tags].filter(Boolean).join(' · ');
   };
   return {
     page: 'bank',
