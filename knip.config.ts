@@ -12,6 +12,7 @@ export default {
     ...bundled,
     'src/**/*.browser.ts',
     'scripts/*.ts',
+    'test/webviews/contact-sheet.ts',
     // Other scripts start these in processes of their own.
     'scripts/{measure-servers/service,mutants/browser-coverage,mutants/record}.ts',
     'test/**/*.{test,bench}.ts',

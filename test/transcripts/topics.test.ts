@@ -1,6 +1,7 @@
 /** Every scene of the course: what its text says, and below that what the player shows at that moment. */
 import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync } from 'node:fs';
+import { inputWith } from '../../src/shared/contract/playground.ts';
 import type { Told } from '../../src/shared/contract/simulation.ts';
 import type { Scene } from '../../src/engine/scene/scene.ts';
 import { describeView } from '../../webviews/simulation/views/text.ts';
@@ -70,6 +71,16 @@ async function* playScene(topic: string, { id, title, description, puzzle, cards
   yield* player.show(end);
   for (const { text, held } of claims) yield `Claim ${held === null ? 'undecided' : held ? 'held' : 'BROKEN'}: ${text}`;
   yield* solvePuzzle(scene);
+  yield* showAnswer(scene, moments.at(-1)?.told.at(-1)?.shown);
+}
+
+/** The caption and the pictures of a last page that plays its answer. No claim is about that run. */
+async function* showAnswer(scene: Scene, shown): AsyncIterable<string> {
+  if (!shown) return;
+  const { playThrough, view } = await openInPlayground(scene);
+  const { main, twin } = await playThrough(inputWith(view.play, shown.options));
+  yield `\n### The answer, with ${shown.options.join(' and ')}\nSays: ${shown.caption}`;
+  for (const picture of twin ? [main, twin.main] : [main]) yield* describeView(picture).map((line) => `  ${line}`);
 }
 
 /** A scene has a goal and explains what happens. Unless it's a puzzle, it also makes claims and asks a question. */
@@ -118,7 +129,7 @@ function tell(told: Told): readonly string[] {
       return [`Says: ${told.text}`];
     case 'ask':
       return [
-        `Asks: ${told.question}`,
+        `Asks${told.isHypothetical ? ', hypothetically' : ''}: ${told.question}`,
         ...told.answers.map(({ text, isRight }) => `${isRight ? 'Right' : 'Wrong'}: ${text}`),
         `Because: ${told.explanation}`,
       ];

@@ -20,7 +20,7 @@ import type { SceneFailure } from './failure.ts';
 import { ask, nameOf, type Answer as Asked, type Moment } from './moment.ts';
 import {
   storySwitchOf,
-  type Answer,
+  type Question,
   type Claim,
   type Condition,
   type NodeSet,
@@ -40,13 +40,7 @@ import type { Command, Stage } from './vocabulary.ts';
 /** Something the scene told the reader, and when. */
 export type Remark = { readonly step: number; readonly time: Micros } & (
   | { readonly kind: 'say'; readonly text: string; readonly hidesStory?: true }
-  | {
-      readonly kind: 'ask';
-      readonly hidesStory?: true;
-      readonly question: string;
-      readonly answers: readonly Answer[];
-      readonly explanation: string;
-    }
+  | Question
 );
 
 /**
@@ -240,8 +234,7 @@ export class SceneRun<Message> implements Director {
     const filled = (text: string): string => this.filled(text, scope);
     this.remarks.push({
       ...this.here(),
-      kind: 'ask',
-      ...storySwitchOf(asked),
+      ...asked,
       question: filled(question),
       answers: answers.map((answer) => ({ ...answer, text: filled(answer.text) })),
       explanation: filled(explanation),

@@ -254,13 +254,19 @@ export type Statement =
   /** Gives a name to the nodes that are in the set now. */
   | ({ readonly kind: 'name' } & Naming)
   | { readonly kind: 'say'; readonly text: string; readonly hidesStory?: true }
-  | {
-      readonly kind: 'ask';
-      readonly hidesStory?: true;
-      readonly question: string;
-      readonly answers: readonly Answer[];
-      readonly explanation: string;
-    };
+  | Question;
+
+export interface Question {
+  readonly kind: 'ask';
+  readonly hidesStory?: true;
+  /** Set if the answer is about a run that the picture doesn't show. */
+  readonly isHypothetical?: true;
+  readonly question: string;
+  readonly answers: readonly Answer[];
+  readonly explanation: string;
+  /** The run that plays the answer, by the labels of the controls' options, and what the page says about it. */
+  readonly shown?: { readonly options: readonly string[]; readonly caption: string };
+}
 
 export interface Answer {
   readonly text: string;

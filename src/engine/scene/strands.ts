@@ -4,10 +4,8 @@ import type { NodeId } from '../sim/process.ts';
 import type { Micros } from '../sim/time.ts';
 import type { Answer as Asked } from './moment.ts';
 import { RisingEdge } from './rising-edge.ts';
-import type { Condition, NodeSet, SceneAction, Statement, Strand } from './scene.ts';
+import type { Condition, NodeSet, SceneAction, Question, Statement, Strand } from './scene.ts';
 import type { Scope } from './state.ts';
-
-type Question = Extract<Statement, { readonly kind: 'ask' }>;
 
 /** The operations that statements can use. */
 export interface Director {

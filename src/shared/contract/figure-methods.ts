@@ -11,6 +11,7 @@ export const PLAYER_METHODS = [
   'actTogether',
   'undo',
   'choose',
+  'playThrough',
   'consult',
   'restart',
   'setDown',

@@ -122,8 +122,24 @@ export const PlayView = v.object({
   /** What a simulator's preset says where it opens. */
   tip: v.nullable(v.string()),
   puzzle: v.nullable(PuzzleView),
+  /** The time of a story's last page in the run of this input. */
+  storyEnd: v.exactOptional(v.number()),
 });
 export type PlayView = v.InferOutput<typeof PlayView>;
+
+/** The label of the option that shows the two sides of a comparison next to each other. */
+export const BOTH = 'Both';
+
+/** The scene's own input, with the options that have these labels. */
+export function inputWith({ initial, controls, sides }: PlayView, labels: readonly string[]): PlayInput {
+  const choices = controls.map(({ options }, control) => {
+    const option = options.findIndex(({ label }) => labels.includes(label));
+    return option < 0 ? initial.choices[control]! : option;
+  });
+  const side = sides.findIndex((label) => labels.includes(label));
+  const isPaired = sides.length > 0 && labels.includes(BOTH);
+  return { ...initial, choices, side: side < 0 ? (initial.side ?? (isPaired ? 0 : null)) : side, isPaired };
+}
 
 /** Whether two inputs lead to the same run. What is shown next to it doesn't matter. */
 export function isSameRun(one: PlayInput, other: PlayInput): boolean {

@@ -326,6 +326,10 @@ export const Told = v.variant('kind', [
     question: v.string(),
     answers: v.array(v.object({ text: v.string(), isRight: v.boolean() })),
     explanation: v.string(),
+    /** Set if the answer is about a run that the picture doesn't show. */
+    isHypothetical: v.exactOptional(v.literal(true)),
+    /** The run that plays the answer, by the labels of the controls' options, and what the page says about it. */
+    shown: v.exactOptional(v.object({ options: v.array(v.string()), caption: v.string() })),
   }),
   /** Something that didn't go as the scenario says. `what` is empty if a statement couldn't be executed. */
   v.object({ kind: v.literal('failure'), what: v.string(), why: v.string() }),

@@ -272,6 +272,8 @@ export const simulationContract = {
     undo: { params: v.null(), result: SimulationView },
     /** Runs the scene again with these settings or moves. */
     choose: { params: PlayInput, result: SimulationView },
+    /** Runs a story with these settings, without the learner's actions, and goes to the time of its last page. */
+    playThrough: { params: PlayInput, result: SimulationView },
     /** Asks a level's referee about the position after these choices. */
     consult: { params: v.pick(PlayInput, ['choices']), result: Ruling, isConcurrent: true },
     /** Starts a simulator over with the settings of an experiment's solution, and returns its clicks. */

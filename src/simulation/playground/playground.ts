@@ -155,6 +155,7 @@ export class Playground {
         viewAfter(this.actTogether(actions, isOnTwin)),
       undo: () => viewAfter(this.undo()),
       choose: (input: PlayInput) => viewAfter(this.choose(input)),
+      playThrough: (input: PlayInput) => viewAfter(this.playThrough(input)),
       consult: ({ choices }: Pick<PlayInput, 'choices'>) => this.consult(choices),
       demonstrate: ({ id }: { readonly id: string }) => this.demonstrate(id),
       restart: () => viewAfter(this.restart()),
@@ -188,6 +189,11 @@ export class Playground {
     return keepsTime
       ? this.load(variant, this.acted, this.session.save().cursor.time)
       : this.load(variant, [], variant.to);
+  }
+
+  private async playThrough(input: PlayInput): Promise<void> {
+    const variant = await playVariant(this.script, this.setup, input);
+    await this.load(variant, [], variant.to);
   }
 
   /**

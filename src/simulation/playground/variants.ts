@@ -104,6 +104,7 @@ async function playControls(scene: Scene, { isLive, remarks }: Script, setup: Se
       controls: controlsOf(scene, own.values).map((each, control) => ({ ...each, chosen: input.choices[control]! })),
       sides: comparison?.options.map(({ label }) => label) ?? [],
       tip: isLive && tip?.kind === 'say' ? tip.text : null,
+      ...(!isLive && { storyEnd: to }),
     },
     own,
     twin,

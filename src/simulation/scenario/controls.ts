@@ -50,6 +50,6 @@ export function withParameters(scene: Scene, changes: Values): Scene {
   return { ...scene, system: { ...scene.system, parameters: { ...scene.system.parameters, ...changes } } };
 }
 
-function branchingsOf({ strands }: Scene): readonly Branching[] {
+export function branchingsOf({ strands }: Scene): readonly Branching[] {
   return strands.flatMap(({ then }) => then.filter((statement) => statement.kind === 'branching'));
 }

@@ -62,12 +62,14 @@ function tell(each: Remark | SceneFailure): Told {
     case 'say':
       return { kind: 'say', text: each.text, ...storySwitchOf(each) };
     case 'ask': {
-      const { question, answers, explanation } = each;
+      const { question, answers, explanation, isHypothetical, shown } = each;
       return {
         kind: 'ask',
         question,
         answers: answers.map(({ text, isRight }) => ({ text, isRight })),
         explanation,
+        ...(isHypothetical && { isHypothetical }),
+        ...(shown && { shown: { ...shown, options: [...shown.options] } }),
         ...storySwitchOf(each),
       };
     }

@@ -20,6 +20,7 @@ export function createSessionHandlers(
     actOnTwin: rejectWithoutControls,
     actTogether: ({ actions }) => completeView(actInOrder(actions, (action) => session.act(action))),
     choose: rejectWithoutControls,
+    playThrough: rejectWithoutControls,
     consult: rejectWithoutControls,
     demonstrate: rejectWithoutControls,
     restart: rejectWithoutControls,

@@ -11,7 +11,7 @@ describe('the methods of a panel that its session answers', () => {
     const request = Object.fromEntries(
       ['from', 'count', 'branch', 'until', 'event', 'node', 'label', 'property', 'name'].map((key) => [key, key]),
     );
-    const { playToProof, actOnTwin, actTogether, choose, consult, demonstrate, restart, ...methods } =
+    const { playToProof, actOnTwin, actTogether, choose, playThrough, consult, demonstrate, restart, ...methods } =
       createSessionHandlers(new Proxy({} as Session, { get: (_, name: string) => call(name) }), call('named'));
     const told = Object.entries(methods).map(([name, method]) => `${name}: ${method(request) as unknown as string}`);
     const expected = `seek: named(seek(request)); playOn: named(seek(request)); act: named(act(request));
@@ -23,7 +23,7 @@ describe('the methods of a panel that its session answers', () => {
     assert.deepEqual(told, expected.split(/;\s+/));
     assert.equal(await actInOrder(['first', 'last'], call('act')), 'act(last)');
     assert.match(actTogether({ actions: ['only'] }), /^named/);
-    for (const ofPlayground of [playToProof, actOnTwin, choose, consult, demonstrate, restart])
+    for (const ofPlayground of [playToProof, actOnTwin, choose, playThrough, consult, demonstrate, restart])
       await assert.rejects(ofPlayground(), /has no controls/);
   });
 });

@@ -54,6 +54,19 @@ function findMisfits(): string[] {
     if (hidden > SLACK) problems.add(`The picture’s last ${Math.round(hidden)} pixels are clipped`);
   }
 
+  // A card's text is no wider than the card, so the search for overlaps sees neither of these.
+  for (const card of list('.architecture-view [data-card]')) {
+    const { top, bottom } = card.getBoundingClientRect();
+    const group = card.parentElement!.closest('[data-card]:not([data-shape=label])');
+    const frame = group?.getBoundingClientRect();
+    if (frame && Math.max(frame.top - top, bottom - frame.bottom) > SLACK)
+      problems.add(`${nameOf(card)} hangs out of ${nameOf(group!)}`);
+    // What scrolls inside the picture has no visible scroll bar, and looks cut off.
+    for (let around = card.parentElement!; !around.matches('.picture-area'); around = around.parentElement!)
+      if (getComputedStyle(around).overflowY !== 'visible' && bottom - around.getBoundingClientRect().bottom > SLACK)
+        problems.add(`${nameOf(card)} is clipped`);
+  }
+
   // A frame or a group is the ground on which other nodes stand.
   const nodes = list('.node-box:not([data-frame], [data-shape=label], :has(.node-box))').filter((each) =>
     each.textContent.trim(),

@@ -28,10 +28,15 @@ export const EXPERIMENTS = SIMULATORS.flatMap(({ id: simulator }) =>
   ),
 );
 
-/** Opens a scene as a lesson's figure, and yields at each of its pages. Every question gets its first answer. */
+/** Opens a scene of the course as a lesson's figure, and yields at each of its pages. */
 export async function* turnPages(open, { topic, id }, view = {}): AsyncGenerator<{ page: Page; number: number }> {
   const lesson = await lessonOf(scenarioOf(topic, id), `${TOPICS}/${topic}/scenarios`);
   const { page } = await open({ ...lesson, ...FULL, reducedMotion: true, ...view });
+  yield* pagesOfFigure(page);
+}
+
+/** Yields at each page of an open lesson's figure. Every question gets its first answer. */
+export async function* pagesOfFigure(page: Page): AsyncGenerator<{ page: Page; number: number }> {
   await page.locator('.figure .panes, .figure .picture-area > :not(.pictures), .figure .design-run').first().waitFor();
   for (let number = 1; number === 1 || (await page.evaluate(turnPage)); number++) yield { page, number };
 }

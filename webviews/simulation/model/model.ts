@@ -218,6 +218,7 @@ export class SimulationModel implements ModelCore {
       view: this.view,
       playback: this.playback,
       goToMoment: (moment) => this.goToSceneMoment(moment),
+      playThrough: (input) => this.rerun(() => this.panel.attempt('playThrough', input)),
       updateNotebook: (change) => this.updateNotebook(change),
     });
     this.finder = new Finder({

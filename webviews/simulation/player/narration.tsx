@@ -70,7 +70,8 @@ export function Narration({ model, tell, ending }: NarrationProps) {
 
 /** Whether the learner has stepped away from the page's moment. The story has no words for the steps in between. */
 function isBetweenPages({ narrator, view, playback, offersPlayback, look }: SimulationModel): boolean {
-  if (!offersPlayback.value || playback.traveling.value || !look.isPaused.value) return false;
+  if (!offersPlayback.value || playback.traveling.value || !look.isPaused.value || narrator.showsAnswer.value)
+    return false;
   const moment = listMoments(view.value)[narrator.page.value.moment];
   return view.value.cursor.step > (moment?.step ?? 0);
 }
@@ -90,7 +91,7 @@ function Told({ model, tell, ending }: NarrationProps) {
   const view = model.view.value;
   const page = narrator.page.value;
   const moment = listMoments(view)[page.moment];
-  const text = captionOf(narrator.pages.value, narrator.at.value, listMoments(view));
+  const text = captionOf(narrator.pages.value, narrator.at.value, listMoments(view), narrator.showsAnswer.value);
   // A question and its answer wait until the picture has shown what they are about.
   const hasArrived = !model.playback.traveling.value;
   const goal = view.scene?.goal;

@@ -1,5 +1,6 @@
 /** Leads through a scene's pages. If the run moves in another way, such as by its slider, the page follows. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import { inputWith, isSameRun, type PlayInput } from '../../../src/shared/contract/playground.ts';
 import { withAnswer } from '../../../src/shared/contract/scene-questions.ts';
 import type { Notebook, SimulationView } from '../../../src/shared/contract/simulation.ts';
 import { derived, type Parts } from '../../kit/parts.ts';
@@ -15,6 +16,8 @@ interface NarratorOptions {
   readonly playback: Playback;
   /** Goes to a moment in the scene's own run, whichever run is shown. */
   readonly goToMoment: (moment: number) => void;
+  /** Runs the scene with other settings, up to its last page. */
+  readonly playThrough: (input: PlayInput) => void;
   readonly updateNotebook: (change: (view: SimulationView) => Notebook) => Promise<boolean>;
 }
 
@@ -23,7 +26,23 @@ export class Narrator {
   private readonly turnedTo = signal(0);
   private isAnswering = false;
   readonly pages = derived(() => buildPages(listMoments(this.options.view.value)));
-  readonly place = derived(() => placeIn(this.options.view.value));
+  /** The settings that play the answer on the last page, if its question names any and is no longer open. */
+  private readonly answerInput = computed(() => {
+    const { play } = this.options.view.value;
+    const page = this.pages.value.at(-1)!;
+    const shown = page.kind === 'explanation' && this.answerOn(page) && page.question.shown;
+    return play && shown ? inputWith(play, shown.options) : undefined;
+  });
+  /** Whether the picture shows that answer. Its run then belongs to the story, although its settings differ. */
+  readonly showsAnswer = computed(() => {
+    const { play, cursor, undoes } = this.options.view.value;
+    const input = this.answerInput.value;
+    if (!play || !input || undoes !== undefined || cursor.time !== play.storyEnd) return false;
+    return isSameRun(play.input, input) && play.input.isPaired === input.isPaired;
+  });
+  readonly place = derived(() =>
+    this.showsAnswer.value ? { at: this.pages.value.at(-1)!.moment, hasLeft: false } : placeIn(this.options.view.value),
+  );
   readonly at = computed(() => Math.min(this.turnedTo.value, this.pages.value.length - 1));
   readonly page = computed(() => this.pages.value[this.at.value]!);
   /** What the learner has chosen, but not yet submitted. */
@@ -52,6 +71,9 @@ export class Narrator {
     effect(() => {
       const { at, hasLeft } = this.place.value;
       if (!hasLeft && !options.playback.traveling.value) untracked(() => this.follow(Math.max(0, at)));
+    });
+    effect(() => {
+      if (this.showsAnswer.value) untracked(() => this.turnTo(this.pages.value.length - 1));
     });
     effect(() => {
       if (this.at.value === this.pages.value.length - 1 && !options.playback.traveling.value)
@@ -89,7 +111,13 @@ export class Narrator {
   }
 
   returnTo(page: number): void {
-    this.options.goToMoment(this.pages.value[page]!.moment);
+    const { view, playThrough, goToMoment } = this.options;
+    const answer = page === this.pages.value.length - 1 && this.answerInput.value;
+    if (answer) playThrough(answer);
+    else {
+      if (this.showsAnswer.value) playThrough(view.value.play!.initial);
+      goToMoment(this.pages.value[page]!.moment);
+    }
     this.turnTo(page);
   }
 
@@ -98,7 +126,8 @@ export class Narrator {
     const next = this.at.value + 1;
     const { moment } = this.pages.value[next]!;
     const destination = listMoments(view.value)[moment]!;
-    if (moment === this.page.value.moment) this.turnTo(next);
+    if (next === this.pages.value.length - 1 && this.answerInput.value) this.returnTo(next);
+    else if (moment === this.page.value.moment) this.turnTo(next);
     else if (view.value.branch !== (destination.branch ?? 0)) this.returnTo(next);
     else {
       // The caption comes first, so that the learner knows what to watch for.

@@ -32,9 +32,21 @@ export function buildPages(moments: readonly Moment[]): readonly Page[] {
   return pages;
 }
 
-/** What the scene says on a page. An explanation doesn't repeat what stood above its question. */
-export function captionOf(pages: readonly Page[], index: number, moments: readonly Moment[]): string {
-  const { kind, moment } = pages[index]!;
-  const isRepeated = kind === 'explanation' && pages[index - 1]?.moment === moment;
-  return isRepeated ? '' : narrationOf(moments.slice(moment, moment + 1));
+/**
+ * What the scene says on a page. An explanation doesn't repeat what stood above its question, unless the answer is about
+ * another run than the picture.
+ * @param showsAnswer whether the picture has the run that the question's `show` names
+ */
+export function captionOf(
+  pages: readonly Page[],
+  index: number,
+  moments: readonly Moment[],
+  showsAnswer: boolean,
+): string {
+  const page = pages[index]!;
+  const narration = narrationOf(moments.slice(page.moment, page.moment + 1));
+  if (page.kind !== 'explanation') return narration;
+  const { shown, isHypothetical } = page.question;
+  if (shown) return showsAnswer ? shown.caption : narration;
+  return !isHypothetical && pages[index - 1]?.moment === page.moment ? '' : narration;
 }

@@ -32,10 +32,11 @@ export function Panes({ model }: { readonly model: SimulationModel }) {
   const replay = replayIn(model, main);
   const scaled = shareScale([...runs.map((run) => run.main), ...(replay?.earlier ? [replay.earlier.main] : [])]);
   const finding = play?.simulator?.experiments.find(({ id }) => id === model.look.experiment.value)?.finding;
-  const subject = main.kind === 'architecture' ? subjectOf(model) : [];
+  const subject = main.kind === 'architecture' && model.experiment.value ? subjectOf(model) : undefined;
   const { playback } = model;
   const isLive = model.isLive.value;
-  const isTold = view.scene !== null && !play?.puzzle && !model.narrator.place.value.hasLeft;
+  const isTold =
+    view.scene !== null && !play?.puzzle && !model.narrator.place.value.hasLeft && !model.narrator.showsAnswer.value;
   return (
     <div class="panes">
       {replay?.earlier && (

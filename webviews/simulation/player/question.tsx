@@ -21,6 +21,7 @@ interface ChoicesProps extends QuestionProps {
 }
 
 export const SELECT_ALL = ' Select all that apply.';
+export const HYPOTHETICAL = 'Not in the picture:';
 
 export function isMultiple({ answers }: SceneQuestion): boolean {
   return answers.filter(({ isRight }) => isRight).length !== 1;
@@ -68,8 +69,15 @@ export function Explanation({ question, chosen, tell }: QuestionProps) {
       chosen,
     );
   return (
-    <div class="explanation" data-outcome={isRight ? 'right' : chosen.length > 0 ? 'missed' : undefined}>
-      <p class="muted">{tell(question.question)}</p>
+    <div
+      class="explanation"
+      data-hypothetical={question.isHypothetical}
+      data-outcome={isRight ? 'right' : chosen.length > 0 ? 'missed' : undefined}
+    >
+      <p class="muted">
+        {question.isHypothetical && <strong>{HYPOTHETICAL} </strong>}
+        {tell(question.question)}
+      </p>
       {mistaken !== '' && <p class="missed">✗ You chose: {mistaken}</p>}
       {missing && <p class="missed">Partly right: {missing}</p>}
       <p>

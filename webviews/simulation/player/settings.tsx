@@ -5,6 +5,7 @@
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Dial } from '../../../src/shared/contract/offers.ts';
+import { BOTH } from '../../../src/shared/contract/playground.ts';
 import type { ExperimentView } from '../../../src/shared/contract/simulator.ts';
 import { derived } from '../../kit/parts.ts';
 import { findDueCue } from '../experiments/next-action.ts';
@@ -41,7 +42,7 @@ export function Settings({ model }: { readonly model: SimulationModel }) {
       {sides.length > 0 && (only?.changesSide ?? true) && (
         <Switch
           title="Show"
-          options={[...sides, 'Both']}
+          options={[...sides, BOTH]}
           chosen={input.isPaired ? sides.length : (input.side ?? -1)}
           onChoose={(side) => model.choices.showSide(side < sides.length ? side : 'both')}
         />

@@ -6,12 +6,12 @@ import { memo } from '../../kit/memo.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { listMoments } from '../scene/moments.ts';
 import { captionOf, type Page } from './pages.ts';
-import { isMultiple, SELECT_ALL } from './question.tsx';
+import { HYPOTHETICAL, isMultiple, SELECT_ALL } from './question.tsx';
 
 export function StoryRoom({ model }: { readonly model: SimulationModel }) {
   const pages = model.narrator.pages.value;
   const moments = listMoments(model.view.value);
-  return <StandIns pages={pages} captions={pages.map((_, index) => captionOf(pages, index, moments))} />;
+  return <StandIns pages={pages} captions={pages.map((_, index) => captionOf(pages, index, moments, true))} />;
 }
 
 /** The texts are attributes, which keeps the answers away from searches and screen readers. */
@@ -36,10 +36,14 @@ const StandIns = memo(
 /** Lists a page's texts at their longest. For an explanation, that is after the longest wrong answer. */
 function linesOf(page: Page): string[] {
   if (page.kind === 'text') return [];
-  const { question, answers, explanation } = page.question;
+  const { question, answers, explanation, isHypothetical } = page.question;
   const note = isMultiple(page.question) ? SELECT_ALL : '';
   if (page.kind === 'question') return [question + note, ...answers.map(({ text }) => text)];
   const textsOf = (isRight: boolean) => answers.flatMap((answer) => (answer.isRight === isRight ? answer.text : []));
   const [longest = ''] = textsOf(false).sort((one, other) => other.length - one.length);
-  return [question, `✗ You chose: ${longest}`, `The answer: ${textsOf(true).join(' ')} ${explanation}`];
+  return [
+    isHypothetical ? `${HYPOTHETICAL} ${question}` : question,
+    `✗ You chose: ${longest}`,
+    `The answer: ${textsOf(true).join(' ')} ${explanation}`,
+  ];
 }

@@ -13,5 +13,5 @@ export interface PictureProps<View> extends ViewProps<View> {
   /** Handles clicks. It is left out for a thumbnail and for the earlier side of a comparison, which take no clicks. */
   readonly touch?: Touch | undefined;
   /** The nodes that the current experiment is about. */
-  readonly subject?: readonly number[];
+  readonly subject?: readonly number[] | undefined;
 }

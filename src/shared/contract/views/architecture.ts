@@ -94,6 +94,8 @@ const SupportingPart = v.object({
   nodes: v.array(v.number()),
   /** The IDs of its cards. */
   cards: v.array(v.string()),
+  /** Set if no event brings it back, so that its room needn't stay free. */
+  staysAway: v.exactOptional(v.boolean()),
   /** What else differs while it is left out. A card replaces the one with its ID. */
   without: v.exactOptional(
     v.object({
@@ -113,10 +115,9 @@ const Sketch = v.object({
   isNumbered: v.exactOptional(v.boolean()),
   /** Set if its arrows only have the numbers of their steps, so that the list of steps always stands beside it. */
   needsSteps: v.exactOptional(v.boolean()),
-  /**
-   * The supporting parts that have had no fault, that no arrow reaches, and that no sentence of the latest request
-   * names.
-   */
+  /** The nodes that a scene is about, if it names any. */
+  subject: v.exactOptional(v.array(v.number())),
+  /** The supporting parts that have had no fault, that no arrow reaches, and that the present step doesn't involve. */
   supporting: v.array(SupportingPart),
   /** The arrows of each of the view's requests. */
   paths: v.array(v.array(BoardArrow)),
@@ -128,7 +129,10 @@ export const ArchitectureView = v.object({
   zones: v.array(Zone),
   tiers: v.array(Tier),
   abouts: v.array(About),
-  /** The latest requests, oldest first. The last one is drawn, unless the learner picks another. */
+  /**
+   * The latest requests, oldest first. In a scene with a subject, a retry makes its request the latest again. The last
+   * one is drawn, unless the learner picks another.
+   */
   requests: v.array(TracedRequest),
   /** The latest events, oldest first. */
   events: v.array(ServiceEvent),

@@ -124,6 +124,8 @@ export const BoardArrow = v.object({
   isDashed: v.boolean(),
   /** Whether the arrow tells the picture's story. An arrow that goes back along a bold one runs beside it. */
   isBold: v.exactOptional(v.boolean()),
+  /** Set if the arrow is history, because one of its ends has crashed since. */
+  isFaded: v.exactOptional(v.boolean()),
 });
 export type BoardArrow = v.InferOutput<typeof BoardArrow>;
 

@@ -1,8 +1,11 @@
 /** What the sequence diagrams and timelines of commit protocols say about a transaction's outcome. */
 import type { Remark } from '../../../shared/contract/views/tone.ts';
+import { buildLedger, isInDoubt, readRecords } from '../../../engine/protocols/atomic-commitment/ledger.ts';
 import type { Decision, TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
+import type { Node } from '../../../engine/sim/node.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
+import { DOWN } from '../kit/views/sequence-faults.ts';
 import type { Caption, Occasion } from '../kit/views/sequence.ts';
 
 interface Decided {
@@ -12,7 +15,24 @@ interface Decided {
 }
 
 /** The caption of a participant that has voted yes. */
-export const IN_DOUBT: Caption = { text: 'in doubt', tone: 'warning', state: 'waiting' };
+export const IN_DOUBT: Caption = { text: 'logs yes, in doubt', tone: 'warning', state: 'waiting' };
+
+/** What a participant's log says of its open or latest transaction, for the foot of its lifeline. */
+export function describeParticipant<Message>(
+  { disk, status }: Node<Message>,
+  isBlocked: (transaction: TransactionId) => boolean = () => false,
+): Caption | undefined {
+  if (status === 'crashed') return DOWN;
+  const ledger = [...buildLedger(readRecords(disk.log))];
+  const latest = ledger.find(([, each]) => isInDoubt(each)) ?? ledger.at(-1);
+  if (!latest) return undefined;
+  const [transaction, { hasCommitted, hasAborted }] = latest;
+  if (hasCommitted) return { text: 'committed', tone: 'good' };
+  if (hasAborted) return { text: 'aborted', tone: 'bad' };
+  return isBlocked(transaction)
+    ? { text: 'blocked, holds locks', tone: 'bad' }
+    : { text: 'in doubt, holds locks', tone: 'warning' };
+}
 
 /** The captions of `decided` notes. The first decision that contradicts an earlier one is marked as the damage. */
 export function decisionCaptions(moment: TracedMoment<unknown>): (note: Decided, occasion: Occasion) => Caption {

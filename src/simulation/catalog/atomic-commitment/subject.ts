@@ -39,8 +39,12 @@ export function findSubject(history: History, transaction?: TransactionId): Subj
 
 /** Finds the transaction of the latest note. The sentence tells that note, so the picture follows it. */
 export function findNarratedSubject(history: History): Subject | undefined {
-  const latest = notesUntil<CommitNote>(history).findLast(({ note }) => note.transaction !== undefined);
-  return findSubject(history, latest?.note.transaction) ?? findSubject(history);
+  return findSubject(history, findNarratedTransaction(history)) ?? findSubject(history);
+}
+
+/** The transaction of the latest note. A participant may abort one that its coordinator hasn't begun. */
+export function findNarratedTransaction(history: History): TransactionId | undefined {
+  return notesUntil<CommitNote>(history).findLast(({ note }) => note.transaction !== undefined)?.note.transaction;
 }
 
 /** Lists notes about the transaction. @param node restricts them to one node's notes */

@@ -117,10 +117,7 @@ export const BALANCING_WORDS = wordsFrom<BalancingMessage, BalancingNote>({
     },
     recovered: {
       meaning: 'Within a second, nearly all requests were answered in time again.',
-      happens: () => [
-        'Requests are answered again',
-        'At least 90% of requests were answered in time in the last second.',
-      ],
+      happens: () => ['Requests are answered again', 'Most of them get their answer in time again.'],
     },
     removed: {
       meaning: 'A load balancer stops sending requests to a server.',

@@ -6,11 +6,12 @@ import type { CachingMessage } from '../../../engine/models/caching/messages.ts'
 import { CACHE, DATABASE } from '../../../engine/models/caching/system.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
-import { EVENT_CODES } from '../../../engine/sim/trace.ts';
+import { EVENT_CODES, type Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
 import { scanner } from '../kit/scan.ts';
 import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard } from '../kit/views/board.ts';
+import { faultOf } from '../kit/views/log.ts';
 import { remark } from '../kit/views/network.ts';
 import { drawCachingTraffic } from './traffic.ts';
 
@@ -22,17 +23,23 @@ interface Reload {
   readonly missed: Set<string>;
   readonly waited: Set<string>;
   queries: number;
+  /** The queries that have reached the database. */
+  arrived: number;
 }
 
 const scanReloads = scanner(
   (): { latest?: Reload } => ({}),
-  (state, { code, node, target, time, detail }) => {
+  (state, { code, node, target, time, detail }, event, trace) => {
+    if (code === EVENT_CODES.deliver && node === DATABASE && state.latest) {
+      const { message, sentAt } = trace.at(event).payload as Envelope<CachingMessage>;
+      if (message.type === 'query' && sentAt >= state.latest.from) state.latest.arrived += message.reads.length;
+    }
     if (code !== EVENT_CODES.send) return;
     const message = detail as CachingMessage;
     const reload = (): Reload =>
       state.latest?.isOver === false
         ? state.latest
-        : (state.latest = { from: time, isOver: false, missed: new Set(), waited: new Set(), queries: 0 });
+        : (state.latest = { from: time, isOver: false, missed: new Set(), waited: new Set(), queries: 0, arrived: 0 });
     const nameOf = (server: NodeId, id: number | null): string => `${server}/${id}`;
     if (message.type === 'found')
       for (const lookup of message.lookups) {
@@ -71,11 +78,10 @@ export function drawMisses(moment: PicturedMoment<CachingMessage>): BoardView {
       nodeCard(moment, DATABASE, {
         icon: 'database',
         ...(isTrouble && { tone: database!.tone }),
-        value: remark(
-          `got ${whole(queries)} ${queries === 1 ? 'query' : 'queries'}`,
-          isTrouble ? database!.tone : 'plain',
-        ),
-        lines: isUp(DATABASE) ? [isTrouble ? database! : remark('keeps up', 'good')] : [],
+        value: remark(`got ${counted(latest?.arrived ?? 0, 'query', 'queries')}`, isTrouble ? database!.tone : 'plain'),
+        lines: faultOf(moment, moment.simulator.nodes[DATABASE]!)
+          ? []
+          : [isTrouble ? database! : remark('keeps up', 'good')],
       }),
     ],
     grid: filledGrid([1], [[2, idOf(CACHE)], [2.6], [2, 'web'], [8, 'fan'], [2.6, idOf(DATABASE)]]),

@@ -7,7 +7,7 @@ import { CACHE, DATABASE } from '../../../engine/models/caching/system.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Narration, PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
-import { describeOutage } from '../kit/outages.ts';
+import { describeFullOutage, describeOutage } from '../kit/outages.ts';
 import { toNarration } from '../kit/situation.ts';
 import { USERS, WEB_SERVERS } from './elements.ts';
 import { ratesAt } from './rates.ts';
@@ -25,7 +25,7 @@ export function situationOfCaching(moment: Moment): Narration | undefined {
 }
 
 function explainOutage(moment: Moment): Narration | undefined {
-  const [cache, database] = [CACHE, DATABASE].map((node) => describeOutage(moment, node, WEB_SERVERS));
+  const [cache, database] = [CACHE, DATABASE].map((node) => describeFullOutage(moment, node, WEB_SERVERS));
   const servers = WEB_SERVERS.flatMap((node, index) => describeOutage(moment, node, [USERS[index]!]) ?? []);
   if (servers.length === WEB_SERVERS.length) return toNarration('Users reach no web server', 'Every page fails.');
   if (cache && database) return toNarration(`${cache}, and ${database}`, 'A read that reaches neither of them fails.');
@@ -48,7 +48,9 @@ function explainOutage(moment: Moment): Narration | undefined {
         : 'The cache is empty, and can’t refill without the database. A read that arrives now would fail.',
     );
   }
-  if (!servers[0]) return undefined;
+  const [link] = [DATABASE, CACHE].flatMap((node) => describeOutage(moment, node, WEB_SERVERS) ?? []);
+  if (!servers[0])
+    return link ? toNarration(link, 'A request across that link gets no answer, and times out.') : undefined;
   return toNarration(
     servers[0],
     'Its users get no pages. In production, a load balancer would send them to the other web server.',

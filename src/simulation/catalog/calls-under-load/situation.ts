@@ -41,10 +41,11 @@ function explainDependency(moment: Moment, service: QueueingService, rates: Rate
   const node = simulator.nodes[DEPENDENCY];
   if (!node) return undefined;
   const name = nameOf(SERVICE);
+  const fallback = rates.fallbacks > 0 && rates.answered > 0 ? ' Pages that go without it get a fallback.' : '';
   if (isTripped(service))
     return toNarration(
       `The breaker at ${name} is ${service.breaker.state.condition.kind}`,
-      `Apart from a few probes, a page that needs ${nameOf(DEPENDENCY)} gets a fallback instead of a call.`,
+      `Apart from a few probes, it doesn’t call ${nameOf(DEPENDENCY)}.${fallback}`,
       STABILITY,
     );
   const { serviceTime, bulkhead, workers } = service.state.options;
@@ -56,7 +57,7 @@ function explainDependency(moment: Moment, service: QueueingService, rates: Rate
   if (bulkhead < workers)
     return toNarration(
       trouble,
-      `The bulkhead lets only ${counted(bulkhead, 'worker')} wait for it. Other pages get a fallback.`,
+      `The bulkhead lets only ${counted(bulkhead, 'worker')} wait for it.${fallback}`,
       STABILITY,
     );
   const effect = hasBacklog(service)

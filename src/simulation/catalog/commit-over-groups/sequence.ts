@@ -28,7 +28,7 @@ export function drawGroupsSequence(moment: PicturedMoment<GroupMessage>): Sequen
       vote({ yes }, { to, event }) {
         // Followers get a copy, and ignore it.
         if (!hasLed(to, event)) return undefined;
-        return yes ? 'yes' : 'no';
+        return yes ? 'vote yes' : 'vote no';
       },
       decision: ({ decision }) => decision,
       AppendEntries({ entries }, { to }) {

@@ -2,7 +2,7 @@
 import type { NodeIcon } from '../../../shared/contract/node-icon.ts';
 import type { About } from '../../../shared/contract/views/architecture.ts';
 import type { Remark } from '../../../shared/contract/views/tone.ts';
-import { counted, percent } from '../../../shared/util/numbers.ts';
+import { percent } from '../../../shared/util/numbers.ts';
 import {
   APPLICATIONS,
   AUTOADMIN,
@@ -21,7 +21,6 @@ import { StorageNode } from '../../../engine/protocols/dynamodb-inside/storage-n
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
-import { notesUntil } from '../kit/notes.ts';
 import {
   architectureView,
   THREE_ZONES,
@@ -106,15 +105,12 @@ function stateOfStorage({ life, disk }: Node<InsideMessage>, nameOf: NameOf): Bo
 }
 
 function healthOfGroup(moment: Moment): Remark[] {
-  const notes = notesUntil<InsideNote>(moment);
   const logs = countReachableLogs(moment);
-  const elections = notes.filter(({ note }) => note.note === 'elected').length;
   return [
     {
       text: `${logs} of 3 logs reachable${logs < 2 ? ': no quorum' : ''}`,
       tone: (['bad', 'bad', 'warning', 'good'] as const)[logs]!,
     },
-    { text: counted(elections, 'election'), tone: elections > 1 ? 'warning' : 'plain' },
   ];
 }
 

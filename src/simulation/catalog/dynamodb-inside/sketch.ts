@@ -50,21 +50,22 @@ const [ROUTER_ROW, REPLICA_ROW, SPARE_ROW] = [ROUTERS, FIRST_ROUTE.members, SPAR
   lanes(nodes.map(idOf)),
 );
 
-/** The parts outside the lanes stand beside the applications. */
-const WIDE_GRID = filledGrid(
-  [1.6, 0.6, 0.9, 1.6, 0.6, 0.9, 1.6, 0.6],
-  [
-    [3, ...spanning(ANA, 5), ...spanning('others', 3)],
-    [4.2],
-    [2.6, ...wideLanes(ROUTERS)],
-    [4.2],
-    [7, ...wideLanes(FIRST_ROUTE.members)],
-    [2.2],
-    [1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
-    [1],
-    [8.6, ...spanning('phases', 8)],
-  ],
-);
+/** The parts outside the lanes stand beside the applications. A spare that is a scene's subject shows its log. */
+const wideGrid = (hasSpareLog: boolean): Grid =>
+  filledGrid(
+    [1.6, 0.6, 0.9, 1.6, 0.6, 0.9, 1.6, 0.6],
+    [
+      [3, ...spanning(ANA, 5), ...spanning('others', 3)],
+      [4.2],
+      [2.6, ...wideLanes(ROUTERS)],
+      [4.2],
+      [7, ...wideLanes(FIRST_ROUTE.members)],
+      [hasSpareLog ? 3.4 : 2.2],
+      [hasSpareLog ? 6 : 1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
+      [1],
+      [8.6, ...spanning('phases', 8)],
+    ],
+  );
 
 /** When the routers' metadata is the subject, its parts get a column of their own. */
 const METADATA_GRID = filledGrid(
@@ -84,7 +85,7 @@ const METADATA_GRID = filledGrid(
 );
 
 /** The lanes need the whole width, so the parts beside them move to the top. */
-const narrowGrid = (isAboutMetadata: boolean): Grid =>
+const narrowGrid = (isAboutMetadata: boolean, hasSpareLog: boolean): Grid =>
   filledGrid(
     [2, 0.3, 1, 1, 0.3, 2],
     [
@@ -94,7 +95,7 @@ const narrowGrid = (isAboutMetadata: boolean): Grid =>
       [3],
       [6.2, ...REPLICA_ROW!],
       [2.4],
-      [2, ...SPARE_ROW!],
+      [hasSpareLog ? 6.2 : 2, ...SPARE_ROW!],
       [1.5, ...lanes(ZONE_IDS)],
       [9, ...spanning('phases', 6)],
       isAboutMetadata ? [0] : [1.4, ...spanning(idOf(METADATA), 3), ...spanning(idOf(AUTOADMIN), 3)],
@@ -107,6 +108,7 @@ export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
     if (status !== 'up') return {};
     return { lines: [state!], ...((state!.tone === 'bad' || state!.tone === 'warning') && { tone: state!.tone }) };
   };
+  const showsLog = (spare: NodeId): boolean => moment.shown?.includes(spare) ?? false;
   const aside = [METADATA, FLEET].filter((node) => findBox(view, node));
   const { hasMemDs } = insideParameters(moment.values);
   const coldRouters = ROUTERS.filter((node) => stated(node).tone === 'warning');
@@ -127,7 +129,7 @@ export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
         // With MemDS, a router's cache is only news while it's cold.
         ...ROUTERS.map((node) => nodeCard(moment, node, hasMemDs && !coldRouters.includes(node) ? {} : stated(node))),
         ...FIRST_ROUTE.members.map((node) => replicaCard(moment, findBox(view, node)!)),
-        ...SPARES.map((node) => spareCard(moment, findBox(view, node)!)),
+        ...SPARES.map((node) => (showsLog(node) ? replicaCard : spareCard)(moment, findBox(view, node)!)),
         ...aside.map((node) =>
           chipOf(moment, node, isAboutMetadata ? stated(node) : { lines: [remark('routing map')] }),
         ),
@@ -136,10 +138,12 @@ export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
         rowCard('top', [...APPLICATIONS, ...aside, AUTOADMIN].map(idOf), [1.1, 1, ...aside.map(() => 1.35), 0.85]),
         phasesCard(view.phases!),
       ],
-      supporting: isAboutMetadata ? [] : [supportingPart([METADATA]), ...repairParts(view)],
+      supporting: isAboutMetadata
+        ? []
+        : [supportingPart([METADATA]), ...repairParts(view), ...(moment.shown ? idleParts(view) : [])],
       leastHeight: 390,
-      grid: isAboutMetadata ? METADATA_GRID : WIDE_GRID,
-      narrowGrid: narrowGrid(isAboutMetadata),
+      grid: isAboutMetadata ? METADATA_GRID : wideGrid(SPARES.some(showsLog)),
+      narrowGrid: narrowGrid(isAboutMetadata, SPARES.some(showsLog)),
       arrows,
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
@@ -148,6 +152,12 @@ export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
         ? []
         : drawAttemptPath(request, view.requests, notesUntil<InsideNote>(moment)),
   );
+}
+
+/** What a scene can do without, whereas a learner needs it to act: Ben, and the timeline until it has an outage. */
+function idleParts({ phases = [] }: Service): SupportingPart[] {
+  const timeline = phases.every(({ tone }) => tone === 'good') ? [{ nodes: [], cards: ['phases'] }] : [];
+  return [supportingPart(APPLICATIONS.slice(1)), ...timeline];
 }
 
 /** The spares matter once one of them has a log, and so does the count of the group's logs. */

@@ -373,7 +373,7 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
       meaning: 'A follower has stopped getting heartbeats.',
       happens: (_, node) => [
         `${node} hears no leader`,
-        'From here, a dead leader and a broken link look the same.',
+        'From here, a dead leader, a broken link and its own removal from the group look the same.',
         paper('6.2'),
       ],
     },

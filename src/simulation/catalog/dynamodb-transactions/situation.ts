@@ -51,7 +51,7 @@ export function situationOfTable(moment: RunMoment<TransactionMessage>): Narrati
   if (held.length > 0) return toNarration('A transaction is prepared, and hasn’t ended yet', hold.trim());
   const { length } = leaders.flatMap(({ disk }) => Object.keys(itemsOn(disk)));
   return toNarration(
-    `The table has ${length > 0 ? counted(length, 'item') : 'no items yet'}`,
+    length > 0 ? `The table has ${counted(length, 'item')}` : 'No write has been stored yet',
     'A transaction writes all of its items or none, even across partitions.',
   );
 }

@@ -59,6 +59,9 @@ export function drawDynamoTraffic(moment: Moment): TrafficView {
     return partition(name, demand, limit, each.state.splitMinutes > 0 ? 'splitting' : '');
   };
   const isShareSpent = admission === 'per-partition' && cause === 'provisioned-throughput';
+  const areAllFull = partitions.length > 1 && partitions.every((each) => each.demandAt(now, budget) / units > limit);
+  const describeCause = (why: Reason): string =>
+    why === 'key-range' && areAllFull ? 'partitions at their limit' : CAUSES[why];
   const showsBurst = startsAt > 0 || sent > provisioned;
   return {
     kind: 'traffic',
@@ -69,7 +72,7 @@ export function drawDynamoTraffic(moment: Moment): TrafficView {
       {
         name: `Table, provisioned for ${formatRate(provisioned)}`,
         icon: 'database',
-        status: cause ? status('warning', CAUSES[isShareSpent ? 'key-range' : cause]) : status('plain', ''),
+        status: cause ? status('warning', describeCause(isShareSpent ? 'key-range' : cause)) : status('plain', ''),
         wire: wire(['active', sent, `${budget}s`], ['success', served, 'served'], ['rejected', throttled, 'throttled']),
         parts: [
           ...(showsBurst ? burstOf(moment, budget, throughput[budget]) : []),

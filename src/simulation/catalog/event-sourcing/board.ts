@@ -78,6 +78,7 @@ export function drawBankBoard(moment: BankMoment, tables: readonly LogRow[]): Bo
       ...handlers,
       nodeCard(moment, STORE, {
         value: remark(balance.text, balance.tone),
+        outlastsCrash: true,
         lines: [remark(balance.detail!, balance.tone)],
         content: onShelves(projection.log),
       }),

@@ -5,7 +5,7 @@ import { accountAt } from '../../../engine/protocols/event-sourcing/properties.t
 import { ReadModel } from '../../../engine/protocols/event-sourcing/read-model.ts';
 import { FIRST_CLIENT, HANDLERS, READ_MODEL, STORE } from '../../../engine/protocols/event-sourcing/system.ts';
 import type { Narration } from '../kit/definition.ts';
-import { findOutage } from '../kit/outages.ts';
+import { describeFullOutage, findOutage } from '../kit/outages.ts';
 import { toNarration } from '../kit/situation.ts';
 import { followedAccount, storedEvents, type BankMoment } from './log-parts.ts';
 
@@ -15,21 +15,18 @@ export function situationOfBank(moment: BankMoment): Narration {
 
 function describeOutage(moment: BankMoment): Narration | undefined {
   const clients = [...moment.simulator.nodes.keys()].slice(FIRST_CLIENT);
-  const store = findOutage(moment, [STORE]);
-  const model = findOutage(moment, [READ_MODEL]);
+  const store = describeFullOutage(moment, STORE, HANDLERS);
+  const model = describeFullOutage(moment, READ_MODEL, clients);
   if (store && model)
-    return toNarration(
-      `${store.clause}, and ${model.clause}`,
-      'A command or a read that arrives now would get no answer.',
-    );
+    return toNarration(`${store}, and ${model}`, 'A command or a read that arrives now would get no answer.');
   if (store)
     return toNarration(
-      `${store.clause}, so no command can be stored`,
+      `${store}, so no command can be stored`,
       'Reads don’t need it, because the read model has a table of its own.',
     );
   if (model)
     return toNarration(
-      `${model.clause}, so it can’t answer a read`,
+      `${model}, so it can’t answer a read`,
       'Commands don’t need it. The log keeps their events, so the read model can catch up later.',
     );
   const feed = findOutage(moment, [READ_MODEL], [STORE]);

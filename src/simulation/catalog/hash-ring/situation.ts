@@ -21,16 +21,16 @@ function describeChange(moment: Moment, members: readonly NodeId[]): Narration {
   const obstacle = findObstacle(moment);
   if (!obstacle)
     return toNarration(
-      'The servers are preparing the new ring',
-      'Clients use the old ring until every server has reported that it’s ready.',
+      'The servers are preparing the new placement',
+      'Clients use the old placement until every server has reported that it’s ready.',
     );
   const { id, kind, label } = moment.simulator.nodes[obstacle.node]!;
-  const title = `The new ring has to wait, because ${obstacle.clause}`;
-  if (kind === 'client') return toNarration(title, 'Only the operator puts a new ring into effect.');
+  const title = `The new placement has to wait, because ${obstacle.clause}`;
+  if (kind === 'client') return toNarration(title, 'Only the operator puts a new placement into effect.');
   return toNarration(
     title,
     members.includes(id)
-      ? `A change needs every member. Bring ${label} back, or remove it from the ring.`
+      ? `A change needs every member. Bring ${label} back, or remove it from the cluster.`
       : `Some of its keys have no other copy within reach. If ${label} stays silent, it leaves without handing them over.`,
   );
 }
@@ -44,7 +44,7 @@ function describeOutage(moment: Moment, { current: { ring, members } }: Rings): 
   const unreadable = affected.filter((key) => ownersOf(ring, key).every((owner) => silent.includes(owner)));
   const cause =
     outages.length === 1 ? outages[0]!.clause : `${inWords(silent.map(moment.nameOf), 'and')} are unreachable`;
-  const rule = 'A silent server keeps its place in the ring until an operator removes it.';
+  const rule = 'A silent server keeps its place in the cluster until an operator removes it.';
   return unreadable.length > 0
     ? toNarration(
         `${cause}, so ${counted(unreadable.length, 'key')} can’t be read`,
@@ -60,7 +60,7 @@ function describePlacement({ previous, current: { ring, members, lost = [] } }: 
   const servers = counted(members.length, 'server');
   if (lost.length > 0)
     return toNarration(
-      `The ring has ${servers}, and has lost ${counted(lost.length, 'key')}`,
+      `The cluster has ${servers}, and has lost ${counted(lost.length, 'key')}`,
       'They had no copy outside a dead server, and a removed server only rejoins empty. A cache would reload them, and a database needs replicas.',
     );
   const moved = placeKeys(previous, ring).filter(({ from, to }) => from !== to).length;

@@ -85,7 +85,7 @@ function summaryOf({ life }: Node<RingMessage>): string {
   if (life instanceof RingServer) return copies(life.keys.length);
   if (life instanceof RingOperator) {
     const { current, next } = life.stored;
-    return next ? `preparing ring ${next.version}` : `ring ${current.version}`;
+    return next ? `preparing placement ${next.version}` : `placement ${current.version}`;
   }
   if (!(life instanceof RingClient)) return 'down';
   const { answered, failed } = life.state;

@@ -19,22 +19,22 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
   fields: RING_FIELDS,
   messages: {
     prepare: {
-      title: 'next ring',
+      title: 'next placement',
       meaning: 'The operator tells a server what the ring will look like.',
-      label: ({ next }) => `next ring: ${next.version}`,
+      label: ({ next }) => `next placement: ${next.version}`,
       fields: ({ current, next }) => [
-        { label: 'now', value: `ring ${current.version}` },
-        { label: 'next', value: `ring ${next.version}` },
+        { label: 'now', value: `placement ${current.version}` },
+        { label: 'next', value: `placement ${next.version}` },
       ],
-      headline: ({ receiver }) => `The operator sends ${receiver} the next ring`,
+      headline: ({ receiver }) => `The operator sends ${receiver} the next placement`,
       arrives: ({ receiver }) => [
-        `${receiver} works out which keys it will own and copies those that it doesn't have. Until all servers are ready, the old ring stays in effect.`,
+        `${receiver} works out which keys it will own and copies those that it doesn't have. Until all servers are ready, the old placement stays in effect.`,
         dynamo('4.9'),
       ],
       observed: ({ receiver }, step) =>
         step.findSent('fetch')
           ? undefined
-          : `${receiver} starts no new copy. Until all servers are ready, the old ring stays in effect.`,
+          : `${receiver} starts no new copy. Until all servers are ready, the old placement stays in effect.`,
     },
     ready: {
       title: 'ready',
@@ -48,25 +48,25 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
         message.abandoned
           ? `${sender} has given up on ${keys(message.abandoned.length)} that only dead servers had.`
           : message.fetched === 0
-            ? `For ring ${message.version}, ${sender} had everything already.`
-            : `For ring ${message.version}, ${sender} had to fetch ${copies(message.fetched)}.`,
+            ? `For placement ${message.version}, ${sender} had everything already.`
+            : `For placement ${message.version}, ${sender} had to fetch ${copies(message.fetched)}.`,
       ],
     },
     ring: {
-      title: 'ring',
+      title: 'placement',
       meaning: 'The operator says which ring is in effect.',
-      label: ({ version }) => `ring ${version} is in effect`,
-      headline: ({ message, receiver }) => `${receiver} hears that ring ${message.version} is in effect`,
+      label: ({ version }) => `placement ${version} is in effect`,
+      headline: ({ message, receiver }) => `${receiver} hears that placement ${message.version} is in effect`,
       isRoutine: (_, answersRoutine) => answersRoutine,
       fields: ({ version }) => [{ label: 'version', value: String(version) }],
       arrives: ({ receiver }) => [
-        `${receiver} goes by the newest ring that it has heard of. Each server deletes the copies that it no longer owns.`,
+        `${receiver} goes by the newest placement that it has heard of. Each server deletes the copies that it no longer owns.`,
       ],
     },
     'which-ring': {
-      title: 'which ring?',
+      title: 'which placement?',
       meaning: 'A node asks the operator which ring is in effect.',
-      headline: ({ sender }) => `${sender} asks the operator which ring is in effect`,
+      headline: ({ sender }) => `${sender} asks the operator which placement is in effect`,
       arrives: ({ sender }) => [`${sender} may have missed a change.`],
     },
     fetch: {
@@ -87,7 +87,7 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
       fields: (message) => [{ label: 'keys', value: formatCount(message.keys.length) }],
       answers: 'fetch',
       headline: ({ message, sender, receiver }) => `${receiver} gets ${keys(message.keys.length)} from ${sender}`,
-      arrives: () => ['A new ring only takes effect once every member has its keys.'],
+      arrives: () => ['A new placement only takes effect once every member has its keys.'],
     },
     read: {
       title: 'read',
@@ -117,12 +117,12 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
       happens: ({ joins, leaves }, _, nameOf) =>
         joins.length > 0
           ? [
-              `${listed(joins, nameOf)} is joining the ring`,
+              `${listed(joins, nameOf)} is joining the cluster`,
               'It will take over a part of the keys. Nothing changes for clients until it has them.',
               dynamo('4.9'),
             ]
           : [
-              `${listed(leaves, nameOf)} is leaving the ring`,
+              `${listed(leaves, nameOf)} is leaving the cluster`,
               'Its keys get new owners, which have to copy them from a running server that still has them.',
               dynamo('4.9'),
             ],
@@ -132,7 +132,7 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
       fields: [number('moved', 'How many copies were moved.')],
       happens: ({ moved, of }) => [
         `The change has moved ${formatCount(moved)} of ${copies(of)}, or ${Math.round((100 * moved) / of)}%`,
-        'The copying has finished, so the new ring takes effect.',
+        'The copying has finished, so the new placement takes effect.',
       ],
     },
     'keys-lost': {
@@ -155,7 +155,7 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
   },
   milestones: {
     change: ({ joins }) => ({ text: joins.length > 0 ? 'server joins' : 'server leaves', tone: 'active' }),
-    changed: ({ moved }) => ({ text: moved > 0 ? 'keys moved' : 'new ring', tone: 'good' }),
+    changed: ({ moved }) => ({ text: moved > 0 ? 'keys moved' : 'new placement', tone: 'good' }),
     'keys-lost': () => ({ text: 'keys lost', tone: 'bad' }),
     unreadable: () => ({ text: 'read fails', tone: 'bad' }),
   },
@@ -180,7 +180,10 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
       observed: (node, _, step) =>
         step.findSent('fetch')
           ? undefined
-          : [`${node} has no more keys to fetch`, 'During a change, it reports that until the new ring is in effect.'],
+          : [
+              `${node} has no more keys to fetch`,
+              'During a change, it reports that until the new placement is in effect.',
+            ],
     },
     patience: {
       meaning: 'A server has waited too long for copies.',
@@ -192,7 +195,7 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
         return (
           abandoned && [
             `${node} gives up on ${keys(abandoned.length)}`,
-            'Every server that has them is leaving the ring, and stays silent.',
+            'Every server that has them is leaving the cluster, and stays silent.',
           ]
         );
       },
@@ -200,18 +203,18 @@ export const RING_WORDS = wordsFrom<RingMessage, RingNote>({
     ask: {
       meaning: 'A server that was down asks which ring is in effect.',
       fires: (node) => [
-        `${node} asks again which ring is in effect`,
-        'It has been down, and the ring may have changed.',
+        `${node} asks again which placement is in effect`,
+        'It has been down, and the placement may have changed.',
       ],
     },
     remind: {
       meaning: 'The operator reminds servers of the next ring.',
-      fires: () => ['The operator reminds the servers that aren’t ready', 'The new ring has to wait for them.'],
+      fires: () => ['The operator reminds the servers that aren’t ready', 'The new placement has to wait for them.'],
     },
   },
   commanded: (command, _, nameOf) => [
     `The operator decides to ${nameOf.command(command)}`,
-    'Only the operator changes the ring. A server that is silent may be back in a minute, and moving its keys would be wasted.',
+    'Only the operator changes the placement. A server that is silent may be back in a minute, and moving its keys would be wasted.',
     dynamo('4.8.1'),
   ],
 });

@@ -59,7 +59,9 @@ function describeReading(moment: Moment): string {
 function explainFaults(moment: Moment): string {
   const count = (...nodes: NodeId[]): number => countFaulty(moment, nodes);
   const leader = findActingLeader(moment);
-  if (count(PRODUCER) > 0) return 'Records that are only in a producer’s buffer don’t survive its crash.';
+  if (moment.simulator.nodes[PRODUCER]!.status === 'crashed')
+    return 'Records that are only in a producer’s buffer don’t survive its crash.';
+  if (count(PRODUCER) > 0) return 'A record counts as stored only once its put has been acknowledged.';
   if (count(...STORAGE_NODES) > 1) return 'A put needs two of the three storage nodes. Committed records stay on disk.';
   if (count(...FRONT_ENDS) === FRONT_ENDS.length) return 'Every put and every read needs a front end.';
   if (count(SHARD_MAP) > 0)

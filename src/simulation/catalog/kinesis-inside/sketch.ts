@@ -37,6 +37,9 @@ const LABELS: Partial<Record<StreamMessage['type'], string>> = {
 /** The lease table stands between the consumers, so that each has a straight arrow to it. */
 const READERS = [idOf(CONSUMERS[0]!), '.', idOf(LEASES), '.', idOf(CONSUMERS[1]!)];
 
+/** A scene about puts needs neither the consumers nor their figures. */
+const READING: SupportingPart = { ...supportingPart([...CONSUMERS, LEASES]), without: { gauges: [] } };
+
 /** A row across the zones, whose lanes have two columns each, with a gap for the copies between two lanes. */
 const acrossZones = (areasOf: (zone: number) => string[]): string[] =>
   ZONE_IDS.flatMap((_, zone) => ['.', ...areasOf(zone)]).slice(1);
@@ -77,6 +80,7 @@ export function drawKinesisSketch(moment: Moment, view: Service): Sketch {
     notes,
     leader === undefined || countFaulty(moment, [leader]) > 0 ? undefined : leader,
   );
+  const hasReaders = moment.shown?.some((node) => READING.nodes.includes(node)) ?? true;
   return buildSketch(
     moment,
     view,
@@ -95,15 +99,16 @@ export function drawKinesisSketch(moment: Moment, view: Service): Sketch {
         ...readers.cards,
         chipOf(moment, SHARD_MAP),
         nodeCard(moment, LEASES, { lines: describeCheckpoints(moment, stream) }),
-        rowCard('readers', READERS, [2.55, 1.35, 2.1, 1.35, 2.55]),
+        // After a split, the consumers' records have longer words.
+        rowCard('readers', READERS, stream.shards.length > 1 ? [3.2, 1, 1.8, 1, 3.2] : [2.55, 1.35, 2.1, 1.35, 2.55]),
         rowCard('narrowReaders', READERS, [2.4, 0.55, 2.4, 0.55, 2.4]),
       ],
-      supporting: listSupportingParts(view, stream),
+      supporting: hasReaders ? listSupportingParts(view, stream, moment.shown) : [supportingPart([SHARD_MAP]), READING],
       leastHeight: 380,
       isNumbered: true,
       grid: layOutGrid(false),
       narrowGrid: layOutGrid(true),
-      arrows: [...takeovers, ...readers.arrows],
+      arrows: [...takeovers, ...(hasReaders ? readers.arrows : [])],
       messages: { words: STREAM_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
     (request) =>
@@ -111,12 +116,12 @@ export function drawKinesisSketch(moment: Moment, view: Service): Sketch {
   );
 }
 
-/** With one shard, the second consumer is beside the point. */
-function listSupportingParts({ gauges }: Service, { shards }: Stream): SupportingPart[] {
+/** With one shard, the second consumer is beside the point, unless an experiment is about consumers or a scene names it. */
+function listSupportingParts({ gauges }: Service, { shards }: Stream, subject: Moment['shown']): SupportingPart[] {
   const routing = supportingPart([SHARD_MAP]);
   if (shards.length > 1) return [routing];
   const without = { gauges: gauges.filter(({ tone }) => tone === 'bad') };
-  return [routing, { nodes: [...CONSUMERS], cards: CONSUMERS.slice(1).map(idOf), without }];
+  return [routing, { nodes: CONSUMERS.slice(subject ? 1 : 0), cards: CONSUMERS.slice(1).map(idOf), without }];
 }
 
 function storageCard(moment: Moment, node: NodeId, { leader, predecessor }: Leaders, stream: Stream): Card {

@@ -79,7 +79,7 @@ export function drawLambdaSketch(moment: Moment, view: Service): Sketch {
   const hops = view.requests.slice(-1).flatMap(hopsOf);
   const hasCharged = (worker: NodeId): boolean =>
     hops.some(({ sender, receiver, isLost }) => sender === worker && receiver === PAYMENTS && !isLost);
-  return buildSketch(
+  const sketch = buildSketch(
     moment,
     view,
     {
@@ -102,6 +102,8 @@ export function drawLambdaSketch(moment: Moment, view: Service): Sketch {
     },
     (request) => drawOrderPath(request, notes, charges),
   );
+  // The times are what the shop measures, so they are drawn where the shop is the subject.
+  return { ...sketch, supporting: [...sketch.supporting, { nodes: [CALLER], cards: [LATENCIES], staysAway: true }] };
 }
 
 function describeOrder(moment: Moment): Remark[] {
@@ -151,6 +153,7 @@ function paymentCards(moment: Moment, charges: readonly number[]): Card[] {
     nodeCard(moment, PAYMENTS, {
       covers: [idOf(PAYMENTS), CHARGE_CELLS.at(-1)!],
       value: total,
+      outlastsCrash: true,
     }),
     ...cellsOf(CHARGE_CELLS, entries),
   ];

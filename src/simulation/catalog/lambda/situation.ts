@@ -36,7 +36,7 @@ export function describeSituation(moment: PicturedMoment<LambdaMessage>): Narrat
   if (succeeded > 0) return toNarration(`Lambda serves ${calls(succeeded)}`, explanation);
   return concurrency > 0
     ? toNarration('No call has finished in the last second', explanation)
-    : toNarration('The function is idle', 'An idle environment stays warm for a while.');
+    : toNarration('The function is idle', 'Lambda runs a function only while it has requests.');
 }
 
 function explainThrottling({ past, reserved }: LambdaFunction['state']): string {

@@ -59,7 +59,7 @@ function lookOf(state: State, nameOf: Moment['nameOf']): Pick<Timeline['bars'][n
   switch (state.is) {
     case 'lease': {
       const [name, token] = [nameOf(state.client), `token ${state.token}`];
-      return { tone: 'good', texts: [`${name}’s lease, ${token}`, `${name}, ${token}`, name] };
+      return { tone: 'good', texts: [`${name}’s lease, ${token}`, `${name}, ${token}`, token, name] };
     }
     case 'waiting':
       return { tone: 'plain', texts: ['waits for the lock', 'waits'] };
@@ -110,6 +110,9 @@ function clientCard(moment: Moment, { id, life, status }: Node<LeaseMessage>, { 
     });
   if (!('token' in phase))
     return nodeCard(moment, id, { lines: [remark(phase.kind === 'asking' ? 'waits for the lock' : 'idle')] });
+  // A crashed lock service knows no holder, but the lease that it has granted runs on.
+  if (moment.simulator.nodes[LOCK_SERVICE]!.status === 'crashed')
+    return nodeCard(moment, id, { value: remark(`token ${phase.token}`) });
   const holder = holderOf(moment);
   const holds = holder?.kind === 'client' && holder.token === phase.token;
   const isUnaware = status === 'paused' || life.holdsLock;
@@ -127,6 +130,7 @@ function storeCard(moment: Moment, { hasLostUpdate, increments }: History): Card
   const fence = tokenOn(disk, 'fence');
   return nodeCard(moment, STORE, {
     value: remark(`count = ${lastWrite(disk)?.value ?? 0}`),
+    outlastsCrash: true,
     ...(hasLostUpdate && { tone: 'bad' }),
     lines: [
       ...(fence === undefined ? [] : [remark(`highest token: ${fence}`)]),

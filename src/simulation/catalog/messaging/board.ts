@@ -153,7 +153,7 @@ function consumerCard(moment: Moment, { id, life, status }: Part, retry: Retry |
   const lines = current ? [remark(`handling ${current}`, 'active')] : [];
   if (retry?.failed.consumer !== id)
     return nodeCard(moment, id, current ? { tone: 'active', lines } : life ? { lines: [remark('idle')] } : {});
-  const card = nodeCard(moment, id, { value: remark(`2. ${CAUSES[retry.cause]}`, 'bad'), lines });
+  const card = nodeCard(moment, id, { value: remark(`2. ${CAUSES[retry.cause]}`, 'bad'), outlastsCrash: true, lines });
   // The step already names the fault.
   return status === retry.cause
     ? { ...card, lines: [remark(`${MOMENTS[retry.progress]} ${retry.failed.order}`)] }

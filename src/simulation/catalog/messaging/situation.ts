@@ -34,7 +34,9 @@ function explainBlockage(moment: Moment, { brokers, consumers, database }: Place
       'The orders that it has stay on its disk. A new one would have to wait at the producer.',
     );
   const outages = consumers.flatMap(({ node }) => describeOutage(moment, database, [node]) ?? []);
-  if (outages.length < consumers.length) return undefined;
+  const getsOrders = consumers.some(({ node, broker: own }) => !describeOutage(moment, node, [own.node]));
+  // If the consumers reach nobody, the fault is on their side.
+  if (outages.length < consumers.length || !(getsOrders || describeOutage(moment, database))) return undefined;
   return toNarration(
     describeOutage(moment, database) ?? `${moment.nameOf(database)} is cut off from the consumers`,
     'A consumer that gets an order now can’t finish it.',

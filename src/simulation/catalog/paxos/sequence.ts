@@ -6,6 +6,7 @@ import { ensembleOf, rolesByName } from '../../../engine/protocols/paxos/ensembl
 import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
+import { DOWN } from '../kit/views/sequence-faults.ts';
 import { numberedCaption } from '../kit/views/sequence-folding.ts';
 import { buildSequenceView, type Occasion, type Wording } from '../kit/views/sequence.ts';
 import { findHighestPromise } from './ballots.ts';
@@ -34,20 +35,23 @@ export function drawPaxosSequence(moment: PicturedMoment<PaxosMessage>): Sequenc
       inquiry: () => 'what was accepted?',
     },
     notes: {
-      proposes: ({ value, adopted }) => (adopted ? { text: `adopts ${value}`, tone: 'active' } : undefined),
+      proposes: ({ value, adopted, promises }) => {
+        const counted = `${promises.length} of ${acceptors.length} promised`;
+        return adopted ? { text: `${counted}: adopts ${value}`, tone: 'active' } : counted;
+      },
       accepted: ({ ballot, value }, occasion) => ({
         ...(breaksPromise(ballot, occasion)
           ? { text: 'breaks promise', tone: 'bad' }
-          : { text: value, tone: 'active' }),
+          : { text: `stores #${ballot} ${value}`, tone: 'active' }),
         remark: remarkOnChoice(choices, occasion),
       }),
-      chosen: ({ value, isMajority }) =>
+      chosen: ({ value, isMajority, acceptors: counted }) =>
         isMajority
-          ? { text: `learns ${value}`, tone: 'good', isMinor: true }
+          ? { text: `${counted.length} of ${acceptors.length} accepted: learns ${value}`, tone: 'good', isMinor: true }
           : { text: `assumes ${value}`, tone: 'bad' },
       learned: ({ value }) => ({ text: `learns ${value}`, tone: 'good' }),
     },
-    status: (node) => describeStatus(stateOf(node), choices),
+    status: (node) => (node.status === 'crashed' ? DOWN : describeStatus(stateOf(node), choices)),
   });
 }
 
@@ -62,7 +66,11 @@ function remarkOnChoice(choices: readonly Choice[], { event }: Occasion): Remark
 
 function describeStatus({ acceptor, proposer, learner, used }: NodeState, choices: readonly Choice[]): Wording {
   if (acceptor === 'damaged') return { text: 'damaged', tone: 'bad' };
-  if (acceptor?.accepted) return { text: `#${acceptor.accepted.ballot} ${acceptor.accepted.value}`, tone: 'active' };
+  if (acceptor?.accepted) {
+    const { ballot, value } = acceptor.accepted;
+    const promise = acceptor.promised > ballot ? `, promised #${acceptor.promised}` : '';
+    return { text: `has #${ballot} ${value}${promise}`, tone: 'active' };
+  }
   if (acceptor) return acceptor.promised > 0 ? `promised #${acceptor.promised}` : 'no value';
   if (learner?.learned) return { text: `knows ${learner.learned.value}`, tone: 'good' };
   if (typeof used !== 'object') return undefined;

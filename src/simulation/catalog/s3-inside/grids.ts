@@ -29,7 +29,7 @@ export function wideGrid(hasWitness: boolean, hasMinor: boolean): Grid {
 export function narrowGrid(hasWitness: boolean): Grid {
   const metadata = hasWitness ? ['journal', '.', 'witnesses', '.', 'index'] : spanning('index', 5);
   return filledGrid(
-    [1, 0.12, 1.35, 0, 1.1, 0, 3.4],
+    [1.3, 0.12, 1.25, 0, 1.3, 0, 3.2],
     [
       [2.6, ...spanning('clients', 7)],
       [3.6],

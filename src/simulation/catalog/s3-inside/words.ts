@@ -74,9 +74,9 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
     records: {
       title: 'journal records',
       meaning: 'A journal node passes writes on to its successor.',
-      headline: ({ message: { records } }) =>
+      headline: ({ message: { records }, receiver }) =>
         records.length > 0
-          ? `Write #${records.length} moves down the journal’s chain`
+          ? `${receiver} gets the journal through write #${records.length}`
           : 'The journal’s nodes compare their records',
       fields: ({ records }) => [{ label: 'through write', value: String(records.length) }],
       arrives: () => ['Every node of the chain stores the writes in the same order.'],

@@ -232,6 +232,7 @@ function serviceCard(moment: Moment, id: NodeId, order: OrderId, notes: Notes): 
     .sort((one, other) => one.event - other.event)
     .flatMap(({ box }) => box);
   return nodeCard(moment, id, {
+    outlastsCrash: true,
     ...totalsOf(moment, id, order),
     content: onShelves(shelfOf(Math.min(3, Math.max(2, boxes.length)), { records: inOrder(boxes) })),
   });

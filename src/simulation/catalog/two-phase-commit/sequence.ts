@@ -2,43 +2,68 @@
 import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
 import type { Remark } from '../../../shared/contract/views/tone.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
-import { isInDoubt, buildLedger, readRecords } from '../../../engine/protocols/atomic-commitment/ledger.ts';
-import type { TwoPhaseMessage, TwoPhaseNote } from '../../../engine/protocols/two-phase-commit/messages.ts';
+import type {
+  DecisionReason,
+  TwoPhaseMessage,
+  TwoPhaseNote,
+} from '../../../engine/protocols/two-phase-commit/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { EventId } from '../../../engine/sim/trace.ts';
+import { describeParticipant } from '../atomic-commitment/decision-captions.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { buildSequenceView, type Caption, type Wording } from '../kit/views/sequence.ts';
 import { twoPhaseParameters } from './parameters.ts';
 
-const PREPARED: Caption = { text: 'prepared, holds locks', tone: 'warning', state: 'waiting' };
+const PREPARED: Caption = { text: 'logs yes, holds locks', tone: 'warning', state: 'waiting' };
+const RECOVERED: Caption = { ...PREPARED, text: 'finds yes in its log' };
 const COMMITS: Caption = { text: '✓ commit', tone: 'good' };
 const ABORTS: Caption = { text: '✗ abort', tone: 'bad' };
+
+/** The decisions that a node makes by itself, each with its reason. */
+const REASONS: Partial<Record<DecisionReason, string>> = {
+  'all-voted-yes': 'all yes: logs commit',
+  'a-vote-was-no': 'one no: aborts',
+  'a-vote-is-missing': 'vote timed out: aborts',
+  'asked-by-a-user': '✗ aborts on its own',
+  'gave-up': '✗ times out, aborts',
+};
 
 export function drawTwoPhaseSequence(moment: PicturedMoment<TwoPhaseMessage>): SequenceView {
   const notes = notesUntil<TwoPhaseNote>(moment);
   const splits = findSplits(notes, moment.nameOf);
+  const presumptions = new Set(
+    notes.flatMap(({ note, event }) => (note.note === 'presumed-abort' ? moment.trace.stepOf(event) : [])),
+  );
   const hasSeveral = notes.filter(({ note }) => note.note === 'began').length > 1;
+  const hasCommitted = (transaction: string): boolean =>
+    notes.some(({ note }) => note.note === 'decided' && note.transaction === transaction && note.decision === 'commit');
   const about = (transaction: string, text: string): string => (hasSeveral ? `${transaction}: ${text}` : text);
   const { coordinators } = twoPhaseParameters(moment.values);
   return buildSequenceView<TwoPhaseMessage, TwoPhaseNote>(moment, {
     messages: {
       prepare: ({ transaction }) => about(transaction, 'prepare'),
       vote: ({ yes }) => (yes ? 'vote yes' : { text: 'vote no', tone: 'bad' }),
-      decision: ({ transaction, decision }) => about(transaction, decision),
+      decision: ({ transaction, decision }, { event }) =>
+        about(transaction, presumptions.has(moment.trace.stepOf(event)) ? `no record, so ${decision}` : decision),
       acknowledgement: () => ({ text: 'ack', isMinor: true }),
       inquiry: ({ transaction }) => about(transaction, 'decision?'),
     },
     notes: {
       voted: ({ yes }) => (yes ? PREPARED : undefined),
-      decided: ({ decision, why }, { event, node }) => ({
+      decided: ({ decision, why }, { event }) => ({
         ...(decision === 'commit' ? COMMITS : ABORTS),
-        ...(node < coordinators && { text: `decides ${decision}` }),
-        ...(why === 'gave-up' && { text: '✗ times out, aborts' }),
+        ...(REASONS[why] && { text: REASONS[why] }),
         remark: splits.get(event),
       }),
-      recovered: ({ transactions }, { node }) =>
-        node >= coordinators && transactions.length > 0 ? PREPARED : undefined,
+      recovered({ transactions }, { node }) {
+        if (node >= coordinators) return transactions.length > 0 ? RECOVERED : undefined;
+        return transactions.length > 0 ? { text: 'finds commit in its log', tone: 'good' } : undefined;
+      },
+      forgotten: ({ transaction, missing }) =>
+        missing.length === 0 && hasCommitted(transaction)
+          ? { text: 'all acks: deletes record', isMinor: true }
+          : undefined,
     },
     status: (node) => (node.id < coordinators ? undefined : describeStatus(node, notes)),
   });
@@ -58,18 +83,11 @@ function findSplits(notes: readonly Noted<TwoPhaseNote>[], nameOf: NameOf): Read
   return splits;
 }
 
-function describeStatus({ id, disk, status }: Node<TwoPhaseMessage>, notes: readonly Noted<TwoPhaseNote>[]): Wording {
-  if (status === 'crashed') return { text: 'down', tone: 'bad' };
-  const ledger = [...buildLedger(readRecords(disk.log))];
-  const [transaction, standing] = ledger.find(([, each]) => isInDoubt(each)) ?? ledger.at(-1) ?? [];
-  if (!standing) return undefined;
-  if (standing.hasCommitted) return { text: 'committed', tone: 'good' };
-  if (standing.hasAborted) return { text: 'aborted', tone: 'bad' };
-  const inquiries = notes.filter(
-    ({ node, note }) => node === id && note.note === 'in-doubt' && note.transaction === transaction,
-  );
+function describeStatus(node: Node<TwoPhaseMessage>, notes: readonly Noted<TwoPhaseNote>[]): Wording {
+  const countInquiries = (transaction: string): number =>
+    notes.filter(
+      (each) => each.node === node.id && each.note.note === 'in-doubt' && each.note.transaction === transaction,
+    ).length;
   // A second inquiry means that the first got no answer.
-  return inquiries.length > 1
-    ? { text: 'blocked, holds locks', tone: 'bad' }
-    : { text: 'in doubt, holds locks', tone: 'warning' };
+  return describeParticipant(node, (transaction) => countInquiries(transaction) > 1);
 }

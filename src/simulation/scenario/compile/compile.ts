@@ -18,6 +18,7 @@ import { compileFigure } from './figure.ts';
 import { compileCount, compileDuration, giveName, Names, type NamesInText, type Place } from './place.ts';
 import { onlyOne, Problems } from './problems.ts';
 import { withClient } from './service.ts';
+import { checkShownAnswers } from './shown-answer.ts';
 import { compileStrand } from './statements.ts';
 import { compilePlot, compileSweeps, settingsOfPoints } from './sweeps.ts';
 import { compileSystem, type CompiledSystem } from './system.ts';
@@ -123,7 +124,7 @@ function compileWith(
   const schedule = onlyOne(parts.filter(ast.isSchedule), '"schedule"', problems);
   const until = end ? compileDuration(end, 'time', end.time, place) : setting.definition.horizon;
   const byName = new Map(groups.map(({ name, nodes }) => [name, nodes]));
-  return {
+  const scene: Scene = {
     version: SCENE_VERSION,
     title,
     goal: goal ? problems.text(goal, 'text', goal.text) : null,
@@ -139,6 +140,8 @@ function compileWith(
     plots: parts.filter(ast.isPlot).map((plot) => compilePlot(plot, place)),
     ...compileFigure(parts, place),
   };
+  checkShownAnswers(parts, scene, problems);
+  return scene;
 }
 
 /** Names that unreadable parts of the text probably define. */

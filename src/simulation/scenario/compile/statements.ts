@@ -133,6 +133,7 @@ function compileRepeat(repeat: ast.Repeat, place: Place): Statement {
 }
 
 function compileQuestion(ask: ast.Ask, { problems }: Place): Statement {
+  const { isHypothetical, shown } = ask;
   if (problems.isWhole(ask) && !ask.answers.some(({ kind }) => kind === 'right'))
     problems.add(ask, 'A question needs a right answer, as in: right "Nobody".', 'question');
   return {
@@ -144,5 +145,12 @@ function compileQuestion(ask: ast.Ask, { problems }: Place): Statement {
     })),
     explanation: ask.explanation === undefined ? '' : problems.text(ask, 'explanation', ask.explanation),
     ...storySwitchOf(ask),
+    ...(isHypothetical && { isHypothetical }),
+    ...(shown && {
+      shown: {
+        options: shown.options.map((option) => problems.text(shown, 'options', option)),
+        caption: problems.text(shown, 'caption', shown.caption),
+      },
+    }),
   };
 }

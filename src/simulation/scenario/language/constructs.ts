@@ -186,7 +186,11 @@ const CONSTRUCTS: Readonly<Record<string, readonly [form: string, meaning: strin
   ],
   Ask: [
     'ask "QUESTION" { right "ANSWER" wrong "ANSWER" because "EXPLANATION" }',
-    'Asks the reader something; some answers are right.',
+    'Asks the reader something; some answers are right. After the question, "hypothetical" says that the answer is about a run that isn’t drawn, so its page keeps the caption and sets the answer apart.',
+  ],
+  Show: [
+    'show "OPTION", "OPTION" say "CAPTION"',
+    'Ends the last question of a scene, and plays its answer: the last page chooses these options of the controls, or "Both" sides of a comparison, and has this caption.',
   ],
   'Answer right': ['right "ANSWER"', 'A right answer.'],
   'Answer wrong': ['wrong "ANSWER"', 'A wrong answer.'],

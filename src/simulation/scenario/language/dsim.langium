@@ -206,7 +206,11 @@ Say:
     'say' text=TEXT (hidesStory?='without' 'story')?;
 
 Ask:
-    'ask' question=TEXT (hidesStory?='without' 'story')? '{' answers+=Answer* ('because' explanation=TEXT)? '}';
+    'ask' question=TEXT isHypothetical?='hypothetical'? (hidesStory?='without' 'story')? '{' answers+=Answer* ('because' explanation=TEXT)? shown=Show? '}';
+
+/** Plays the answer of a scene's last question, with these options of its controls. */
+Show:
+    'show' options+=TEXT (',' options+=TEXT)* 'say' caption=TEXT;
 
 Answer:
     kind=('right' | 'wrong') text=TEXT;
@@ -421,7 +425,7 @@ Quantity:
 Name returns string:
     WORD | QUOTED | 'for' | 'each' | 'only' | 'slow-disk' |
     'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore' | 'moves' |
-    'button' | 'experiment' | 'unless' | 'without' | 'story';
+    'button' | 'experiment' | 'unless' | 'without' | 'story' | 'hypothetical' | 'show';
 
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
 Word returns string:
@@ -431,7 +435,7 @@ Word returns string:
     'bandwidth' | 'ordered' | 'unordered' | 'offset' | 'drift' | 'role' |
     'history' | 'consistent' | 'delivered' | 'lost' | 'bytes' | 'time' | 'last' | 'completed' | 'operations' | 'operation' | 'shortest' | 'median' | 'longest' | 'sweep' | 'plot' | 'for' | 'each' | 'only' |
     'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix' | 'par' | 'allow' | 'ignore' | 'moves' |
-    'button' | 'experiment' | 'unless' | 'without' | 'story';
+    'button' | 'experiment' | 'unless' | 'without' | 'story' | 'hypothetical' | 'show';
 
 /** Where no keyword is possible, such as before a value or after "is", even more words are allowed. */
 Field returns string:

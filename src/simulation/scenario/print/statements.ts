@@ -1,5 +1,5 @@
 /** Writes statements and strands as text. */
-import type { Option, Statement, StorySwitch, Strand } from '../../../engine/scene/scene.ts';
+import type { Option, Question, Statement, StorySwitch, Strand } from '../../../engine/scene/scene.ts';
 import { writeDuration, writeText } from '../quantities.ts';
 import type { Setting } from '../setting.ts';
 import { writeName } from '../spelling.ts';
@@ -76,11 +76,19 @@ function writeStatement(statement: Statement, setting: Setting): readonly string
     case 'say':
       return [`say ${writeText(statement.text)}${writeStorySwitch(statement)}`];
     case 'ask':
-      return block(`ask ${writeText(statement.question)}${writeStorySwitch(statement)}`, [
-        ...statement.answers.map(({ text, isRight }) => `${isRight ? 'right' : 'wrong'} ${writeText(text)}`),
-        ...(statement.explanation === '' ? [] : [`because ${writeText(statement.explanation)}`]),
-      ]);
+      return writeQuestion(statement);
   }
+}
+
+function writeQuestion(asked: Question): readonly string[] {
+  const { question, isHypothetical, answers, explanation, shown } = asked;
+  return block(`ask ${writeText(question)}${isHypothetical ? ' hypothetical' : ''}${writeStorySwitch(asked)}`, [
+    ...answers.map(({ text, isRight }) => `${isRight ? 'right' : 'wrong'} ${writeText(text)}`),
+    ...(explanation === '' ? [] : [`because ${writeText(explanation)}`]),
+    ...(shown
+      ? [`show ${shown.options.map((option) => writeText(option)).join(', ')} say ${writeText(shown.caption)}`]
+      : []),
+  ]);
 }
 
 const writeStorySwitch = ({ hidesStory }: StorySwitch): string => (hidesStory ? ' without story' : '');

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { buildPages } from '../../../../webviews/simulation/player/pages.ts';
+import { buildPages, captionOf } from '../../../../webviews/simulation/player/pages.ts';
 
 /** @param moments the kinds of remarks at each moment, as in `say ask` */
 const pages = (...moments: string[]) =>
@@ -21,4 +21,27 @@ describe("a story's pages", () => {
     assert.equal(pages('ask'), 'question 0, explanation 0'));
 
   it('are one for a scene without moments', () => assert.equal(pages(), 'text 0'));
+});
+
+describe('the caption of a closing answer', () => {
+  const captionWith = (marks: object, showsAnswer = false) => {
+    const moments = [
+      {
+        told: [
+          { kind: 'say', text: 'It aborted.' },
+          { kind: 'ask', ...marks },
+        ],
+      },
+    ];
+    return captionOf(buildPages(moments), 2, moments, showsAnswer);
+  };
+
+  it('is left out, because it stood above the question', () => assert.equal(captionWith({}), ''));
+
+  it('stays if the answer is hypothetical', () => assert.equal(captionWith({ isHypothetical: true }), 'It aborted.'));
+
+  it('is that of whichever run the picture has', () => {
+    const shown = { options: [], caption: 'It committed.' };
+    assert.deepEqual([captionWith({ shown }, true), captionWith({ shown })], ['It committed.', 'It aborted.']);
+  });
 });

@@ -56,11 +56,44 @@ describe('the layout of a sequence diagram', () => {
       }
     });
 
-  it('leads a broadcast under its nearer receivers, and a single message straight', () => {
-    const { rows } = layoutOf([{ arrows: [arrow(0, 1), arrow(0, 2)] }, { arrows: [arrow(0, 2)] }], 500, 300);
+  it('gives each message of a broadcast and each reply a line of its own, the shortest on top', () => {
+    const fans = [[arrow(0, 2), arrow(0, 1)], [arrow(1, 0), arrow(2, 0), arrow(3, 0)], [arrow(0, 2)]];
+    const { rows } = layoutOf(
+      fans.map((arrows) => ({ arrows })),
+      500,
+      300,
+    );
     assert.deepEqual(
-      rows.map(({ dips }) => dips),
-      [[0, 6], [0]],
+      rows.map(({ drops }) => drops),
+      [[8, 0], [0, 8, 16], [0]],
+    );
+  });
+
+  it('puts a cause at the first message of its broadcast, and an effect at the last message that leads to it', () => {
+    const marks = [0, 1, 2].map((lane) => ({ lane, ...phrase('logs') }));
+    const fans = [
+      { arrows: [arrow(0, 1), arrow(0, 2)], marks },
+      { arrows: [arrow(1, 0), arrow(2, 0)], marks: [marks[0]] },
+    ];
+    const [broadcast, replies] = layoutOf(fans, 760, 300).rows;
+    assert.deepEqual(
+      [...broadcast.marks.values()].map(({ y }) => y),
+      [0, ...broadcast.drops],
+    );
+    assert.ok(broadcast.drops[1] > broadcast.marks.get(1).height / 2, 'the longer arrow passes below the nearer mark');
+    assert.equal(replies.marks.get(0).y, replies.drops[1]);
+  });
+
+  it('says that messages are in flight, or unread at a paused node', () => {
+    const arrows = [{ ...arrow(0, 1), fate: 'in-flight' }];
+    const { rows } = layoutOf(
+      [{ arrows }, { arrows, states: ['up', 'paused'] }, { arrows: [...arrows, arrow(0, 2)] }],
+      760,
+      300,
+    );
+    assert.deepEqual(
+      rows.map(({ labels }) => labels[0].lines.join()),
+      ['m0 (in flight)', 'm1 (unread)', 'm2'],
     );
   });
 

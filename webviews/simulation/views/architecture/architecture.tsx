@@ -14,7 +14,13 @@ import { buildSketchBoard, numberArrows, SKETCH_HEIGHT } from './sketch.ts';
 import { listUnneededParts, withoutParts } from './supporting.ts';
 
 /** A picture that takes no clicks lists no steps. */
-export function Architecture({ view, time, label, subject = [], touch }: PictureProps<ArchitectureView>) {
+export function Architecture({
+  view,
+  time,
+  label,
+  subject = view.sketch.subject ?? [],
+  touch,
+}: PictureProps<ArchitectureView>) {
   const [about, setAbout] = useState<About | null>(null);
   const [lit, setLit] = useState<number | null>(null);
   // A pick lasts until another request begins.
@@ -36,7 +42,11 @@ export function Architecture({ view, time, label, subject = [], touch }: Picture
   const board = useRef<BoardView>(undefined);
   board.current = shareUnchanged(
     board.current,
-    withoutParts(buildSketchBoard(wantsSteps ? sketch : numberArrows(sketch), requests, drawn, step), leftOut),
+    withoutParts(
+      buildSketchBoard(wantsSteps ? sketch : numberArrows(sketch), requests, drawn, step),
+      leftOut,
+      sketch.subject !== undefined,
+    ),
   );
   const picture = <Board view={board.current} time={time} label={label} touch={menus} />;
   const figures = gauges.map((gauge, index) => <Toned key={index} remark={gauge} />);

@@ -1,14 +1,15 @@
-/** Leaves out the parts of a service that an experiment isn't about, and keeps their places free for when they appear. */
+/** Leaves out the parts of a service that an experiment or a scene isn't about. */
 import type { SupportingPart } from '../../../../src/shared/contract/views/architecture.ts';
 import type { BoardView, Card, Grid } from '../../../../src/shared/contract/views/board.ts';
 import { findCard } from '../board/lines.ts';
 
-/** @param subject the nodes that the experiment is about. Without any, every part may matter */
+/** @param subject the nodes that the experiment or the scene is about. Without any, every part may matter */
 export function listUnneededParts(parts: readonly SupportingPart[], subject: readonly number[]): SupportingPart[] {
   return subject.length === 0 ? [] : parts.filter(({ nodes }) => !nodes.some((node) => subject.includes(node)));
 }
 
-export function withoutParts(board: BoardView, parts: readonly SupportingPart[]): BoardView {
+/** @param closesUp whether the other parts take the room. Otherwise it stays free for when a part appears */
+export function withoutParts(board: BoardView, parts: readonly SupportingPart[], closesUp = false): BoardView {
   if (parts.length === 0) return board;
   const standIns = parts.flatMap(({ without }) => without?.cards ?? []);
   const cards = board.cards.map((card) => standIns.find(({ id }) => id === card.id) ?? card);
@@ -17,6 +18,8 @@ export function withoutParts(board: BoardView, parts: readonly SupportingPart[])
   // A card without a title only arranges others, and goes with the last of them.
   for (const { id, title, content } of cards)
     if (title === '' && content?.kind === 'grid' && isEmptied(content.grid)) gone.add(id);
+  const closed = closesUp ? gone : new Set(parts.flatMap((part) => (part.staysAway ? part.cards : [])));
+  const inCard = closesUp ? closeUpColumns : vacate;
   const nodesIn = ({ rows }: Grid): number[] =>
     cards.flatMap(({ id, node }) => (rows.flat().includes(id) ? (node ?? []) : []));
   const kept = cards
@@ -25,13 +28,13 @@ export function withoutParts(board: BoardView, parts: readonly SupportingPart[])
       const { content, ...bare } = card;
       if (content?.kind !== 'grid') return card;
       if (isEmptied(content.grid)) return { ...bare, standsFor: nodesIn(content.grid) };
-      return { ...bare, content: { ...content, grid: vacate(content.grid, gone) } };
+      return { ...bare, content: { ...content, grid: inCard(content.grid, gone) } };
     });
   return {
     ...board,
     cards: kept,
-    grid: vacate(board.grid, gone),
-    ...(board.narrowGrid && { narrowGrid: vacate(board.narrowGrid, gone) }),
+    grid: vacate(closeUpRows(board.grid, closed), gone),
+    ...(board.narrowGrid && { narrowGrid: vacate(closeUpRows(board.narrowGrid, closed), gone) }),
     flights: board.flights.filter(({ from, to }) => {
       const [start, end] = [findCard(kept, from), findCard(kept, to)];
       return start && end && start !== end;
@@ -41,4 +44,18 @@ export function withoutParts(board: BoardView, parts: readonly SupportingPart[])
 
 function vacate(grid: Grid, gone: ReadonlySet<string>): Grid {
   return { ...grid, rows: grid.rows.map((row) => row.map((id) => (gone.has(id) ? '.' : id))) };
+}
+
+/** Takes the height from each row that had only parts that are gone. */
+function closeUpRows(grid: Grid, gone: ReadonlySet<string>): Grid {
+  const heights = grid.heights?.map((height, row) => (grid.rows[row]!.every((id) => gone.has(id)) ? 0 : height));
+  return { ...grid, ...(heights && { heights }) };
+}
+
+/** Cards that stand side by side without gaps share the room of those that are gone. */
+function closeUpColumns(grid: Grid, gone: ReadonlySet<string>): Grid {
+  const [row = [], ...others] = grid.rows;
+  if (others.length > 0 || row.includes('.')) return vacate(grid, gone);
+  const stays = (_: unknown, column: number): boolean => !gone.has(row[column]!);
+  return { ...grid, rows: [row.filter(stays)], ...(grid.columns && { columns: grid.columns.filter(stays) }) };
 }

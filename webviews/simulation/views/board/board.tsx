@@ -49,7 +49,7 @@ export function Board({ view, time, label, touch }: PictureProps<BoardView>) {
           <CardGrid grid={grid} cards={view.cards} time={time} />
           {timeline && <TimelineLanes layout={timeline} time={time} />}
           <svg class="arrow-layer">
-            {arrows.map(({ arrow: { tone, isDashed, isBold, isHeadless }, isCovered, ...line }, index) => (
+            {arrows.map(({ arrow: { tone, isDashed, isBold, isFaded, isHeadless }, isCovered, ...line }, index) => (
               <Arrow
                 key={index}
                 class="board-arrow"
@@ -57,6 +57,7 @@ export function Board({ view, time, label, touch }: PictureProps<BoardView>) {
                 tip={isHeadless ? 'none' : 'head'}
                 data-tone={tone}
                 data-bold={isBold}
+                data-faded={isFaded}
                 data-dashed={isDashed || undefined}
                 data-covered={isCovered || undefined}
               />
@@ -64,13 +65,14 @@ export function Board({ view, time, label, touch }: PictureProps<BoardView>) {
             <Wires routes={routes} time={time} />
           </svg>
           {arrows.map(
-            ({ arrow: { text, tone, isBold }, label: box, isCovered }, index) =>
+            ({ arrow: { text, tone, isBold, isFaded }, label: box, isCovered }, index) =>
               box && (
                 <span
                   key={index}
                   class="arrow-label board-arrow"
                   data-tone={tone}
                   data-bold={isBold}
+                  data-faded={isFaded}
                   data-covered={
                     isCovered || routes.some(({ capsule }) => capsule && overlaps(capsule, box)) || undefined
                   }

@@ -10,10 +10,12 @@ export function withoutStory({ story: _, ...view }: NetworkView): NetworkView {
   return view;
 }
 
-/** For a page that isn't about the story. It keeps the messages of its own step, and a few that are held up. */
+/** For a page that isn't about the story. It keeps the messages of its own step, and a few that are held up. Heartbeats stay if the step has just sent them. */
 export function focusOnStep(view: NetworkView): NetworkView {
   const keepsDelayed = !areCrowded(view.flights);
-  const flights = view.flights.filter(({ weight, isDelayed }) => weight === 'current' || (isDelayed && keepsDelayed));
+  const flights = view.flights.filter(
+    ({ weight, sentAt, isDelayed }) => weight === 'current' || sentAt === view.time || (isDelayed && keepsDelayed),
+  );
   return { ...withoutStory(view), flights, cuts: thinCuts(view) };
 }
 
@@ -42,12 +44,13 @@ export function focusOnStory(view: NetworkView): NetworkView {
   });
 }
 
-/** A majority is told by a quorum's frame, or else by the key, and not again by a node or by a partition's sides. */
+/** A majority is told once: by a quorum's frame, by a partition's sides, or else by the key. */
 function countOnce(view: NetworkView & Required<Pick<NetworkView, 'story'>>): NetworkView {
   const { majority, ...story } = view.story;
   if (!majority) return view;
   const nodes = view.nodes.map(({ tally: _, ...node }) => node);
   if (view.quorums) return { ...view, nodes, ...(view.quorums.some(Boolean) && { story }) };
+  if (view.voters && listSides(view).length > 1) return { ...view, nodes, story };
   const { voters: _, ...withoutSides } = view;
   return { ...withoutSides, nodes };
 }

@@ -3,6 +3,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { SequenceArrow } from '../../../../src/shared/contract/views/sequence.ts';
 import { Arrow, HeldSign } from '../../../kit/pictures/arrow.tsx';
 import { progress } from '../../../kit/pictures/clock.ts';
+import type { Point } from '../../../kit/pictures/geometry.ts';
 import type { Layout, PlacedRow } from './layout.ts';
 
 interface MessageArrowProps {
@@ -16,8 +17,8 @@ interface MessageArrowProps {
 const SHORTFALL = 12;
 /** How far from its sender's lifeline an overtaken message runs down. */
 const DETOUR = 14;
-/** The share of a lane's width in which an arrow dips, or comes back up. */
-const RAMP = 0.14;
+/** A packet keeps this share of its way from both ends, so that it is seen to travel even in a still picture. */
+const INSET = 0.2;
 const HEAD = 7;
 /** How far from its sender a delayed message waits. */
 const HELD_AT = 16;
@@ -25,45 +26,45 @@ const HELD_AT = 16;
 export function MessageArrow({ arrow, row, layout, time }: MessageArrowProps) {
   const { from, to, fate, leftIn } = arrow;
   const direction = Math.sign(to - from);
+  const drop = row.drops[row.row.arrows.indexOf(arrow)]!;
   const edgeOf = (lane: number, side: number): number => {
     const mark = row.marks.get(lane);
-    return mark ? mark.x + (side * mark.width) / 2 : layout.lanes[lane]!.x;
+    return mark && Math.abs(mark.y - drop) < mark.height / 2 ? mark.x + (side * mark.width) / 2 : layout.lanes[lane]!.x;
   };
   const start = edgeOf(from, direction);
   const end = edgeOf(to, -direction) - direction * (fate === 'arrived' ? 1 : SHORTFALL);
-  const departure = leftIn === undefined ? 0 : heightOfRow(leftIn, layout) - row.y;
-  const dip = row.dips[row.row.arrows.indexOf(arrow)]!;
-  const ramp = (direction * RAMP * layout.sheet.width) / layout.sheet.lanes;
-  const slope = (drop: number): string => `c${ramp / 2} 0 ${ramp / 2} ${drop} ${ramp} ${drop}`;
-  const underpass = dip > 0 ? `${slope(dip)}H${end - ramp - direction * HEAD}${slope(-dip)}` : '';
-  const detour = departure < 0 ? traceDetour({ arrow, row, layout }, start, departure) : '';
-  const way = `M${start} ${departure}${detour}${underpass}H${end}`;
+  const departure = leftIn === undefined ? 0 : heightOfRow(leftIn, layout) - row.y - drop;
+  const detour = departure < 0 ? traceDetour(arrow, layout, { x: start, y: row.y + drop }, departure) : '';
   const isOnItsWay = fate === 'in-flight' || fate === 'delayed';
   // Only messages in flight read the time, so the others aren't drawn again in each frame.
-  const share = fate === 'in-flight' ? progress(arrow, time.value) : 0;
+  const packet =
+    fate === 'in-flight' && start + (INSET + (1 - 2 * INSET) * progress(arrow, time.value)) * (end - start);
   return (
-    <Arrow
-      class="seq-arrow"
-      line={{ start: { x: start, y: 0 }, end: { x: end, y: 0 } }}
-      path={way}
-      tip={fate === 'lost' ? 'cross' : 'head'}
-      headSize={HEAD}
-      isTarget={isOnItsWay}
-      data-fate={fate === 'in-flight' ? 'in flight' : fate}
-      data-dashed={isOnItsWay || undefined}
-      data-message={isOnItsWay ? arrow.message : undefined}
-    >
-      <circle cx={start} cy={departure} r={2.5} />
-      {fate === 'delayed' && <HeldSign x={start + direction * HELD_AT} y={0} />}
-      {share > 0 && <circle class="seq-packet" cx={start + share * (end - start)} cy={dip} r={3.5} />}
-    </Arrow>
+    <g transform={`translate(0 ${drop})`}>
+      <Arrow
+        class="seq-arrow"
+        line={{ start: { x: start, y: 0 }, end: { x: end, y: 0 } }}
+        path={`M${start} ${departure}${detour}H${end}`}
+        tip={fate === 'lost' ? 'cross' : 'head'}
+        headSize={HEAD}
+        isTarget={isOnItsWay}
+        data-fate={fate === 'in-flight' ? 'in flight' : fate}
+        data-message={isOnItsWay ? arrow.message : undefined}
+      >
+        <circle cx={start} cy={departure} r={2.5} />
+        {fate === 'delayed' && <HeldSign x={start + direction * HELD_AT} y={0} />}
+        {packet !== false && <path class="message-trail" d={`M${start} 0H${packet}`} />}
+        {packet !== false && <circle class="seq-packet" cx={packet} r={3.5} />}
+      </Arrow>
+    </g>
   );
 }
 
 /** The way of an overtaken message down to its row, around what its sender has done since. */
 function traceDetour(
-  { arrow: { from, to }, row, layout }: Omit<MessageArrowProps, 'time'>,
-  start: number,
+  { from, to }: SequenceArrow,
+  layout: Layout,
+  { x: start, y: line }: Point,
   departure: number,
 ): string {
   const direction = Math.sign(to - from);
@@ -71,7 +72,7 @@ function traceDetour(
   const landing = `${start + 2 * bend} 0`;
   const passed = layout.rows.flatMap(({ y, marks }) => {
     const mark = marks.get(from);
-    return mark && y > row.y + departure && y < row.y ? { ...mark, y: y - row.y } : [];
+    return mark && y > line + departure && y + mark.y + mark.height / 2 < line ? { ...mark, y: y + mark.y - line } : [];
   });
   const last = passed.at(-1);
   if (!last) return `C${start + bend} ${departure} ${start + bend / 2} 0 ${landing}`;

@@ -131,9 +131,9 @@ function stack(rows: readonly RowLayout[], top: number, space: number): PlacedRo
 
 function spansOf(lane: number, rows: readonly PlacedRow[], top: number, bottom: number): Span[] {
   const changes: Omit<Span, 'bottom'>[] = [{ state: 'up', top }];
-  for (const { row, y } of rows) {
+  for (const { row, y, marks } of rows) {
     const state = row.states[lane] ?? 'up';
-    if (state !== changes.at(-1)!.state) changes.push({ state, top: y });
+    if (state !== changes.at(-1)!.state) changes.push({ state, top: y + (marks.get(lane)?.y ?? 0) });
   }
   return changes.map((change, index) => ({ ...change, bottom: changes[index + 1]?.top ?? bottom }));
 }

@@ -31,8 +31,8 @@ export interface RowLayout {
   /** The boxes of the row's marks, by lane. */
   readonly marks: ReadonlyMap<number, Box>;
   readonly remark: Box | null;
-  /** How far each arrow dips below the line. */
-  readonly dips: readonly number[];
+  /** How far below the row's line each arrow runs. */
+  readonly drops: readonly number[];
   readonly above: number;
   readonly below: number;
 }
@@ -40,6 +40,9 @@ export interface RowLayout {
 const PADDING = 4;
 /** Half the height of an arrowhead. */
 const ARROW = 3;
+/** The distance between two arrows of a row. The crosses of lost messages need more. */
+const ARROW_GAP = 8;
+const CROSS_GAP = 11;
 /** Room for an arrowhead beside a text. */
 const CLEARANCE = 10;
 const MIN_LANE_FOR_STAMPS = 200;
@@ -69,11 +72,9 @@ function moveWithinSheet(box: Box, x: number, { width }: Sheet): Box {
 }
 
 export function layOutRow(row: SequenceRow, sheet: Sheet): RowLayout {
-  const marks = new Map(row.marks.map((mark) => [mark.lane, placeMark(mark, row, sheet)]));
+  const { marks, drops } = stagger(row, new Map(row.marks.map((mark) => [mark.lane, placeMark(mark, row, sheet)])));
   const boxes = [...marks.values()];
-  const half = Math.max(row.arrows.length > 0 ? ARROW : 0, ...boxes.map(({ height }) => height / 2));
-  const dips = row.arrows.map((arrow) => dipOf(arrow, row, marks));
-  const depth = Math.max(half, ...dips);
+  const depth = Math.max(0, ...drops.map((drop) => drop + ARROW), ...boxes.map(({ y, height }) => y + height / 2));
   const notes = row.marks.flatMap((mark) =>
     marks.get(mark.lane)!.isStamp ? placeNote(mark, marks.get(mark.lane)!, row, sheet) : [],
   );
@@ -84,18 +85,37 @@ export function layOutRow(row: SequenceRow, sheet: Sheet): RowLayout {
     labels,
     marks,
     remark: remark && { ...remark, y: depth + 1 + remark.height / 2 },
-    dips,
-    above: Math.max(half, ...labels.map(({ y, height }) => height / 2 - y)),
+    drops,
+    above: Math.max(drops.length > 0 ? ARROW : 0, ...[...boxes, ...labels].map(({ y, height }) => height / 2 - y)),
     below: depth + (remark ? remark.height + 2 : 0),
   };
 }
 
-/** An arrow passes under the marks and the ends of other arrows on its way, or a broadcast would look like a relay. */
-function dipOf({ from, to }: SequenceArrow, { arrows }: SequenceRow, marks: RowLayout['marks']): number {
-  const busy = [...marks.keys(), ...arrows.flatMap((other) => [other.from, other.to])];
-  const passed = busy.filter((lane) => lane > Math.min(from, to) && lane < Math.max(from, to));
-  const halves = passed.map((lane) => (marks.has(lane) ? marks.get(lane)!.height / 2 : ARROW));
-  return passed.length === 0 ? 0 : Math.round(Math.max(...halves)) + ARROW;
+/**
+ * Gives each arrow a line of its own, the shortest on top, so that votes can be counted and a broadcast doesn't look like
+ * a relay. An arrow runs below the marks that it passes, and takes the marks at its ends to its line.
+ */
+function stagger({ arrows }: SequenceRow, level: RowLayout['marks']): Pick<RowLayout, 'marks' | 'drops'> {
+  const marks = new Map(level);
+  const drops = new Map<SequenceArrow, number>();
+  const lengthOf = ({ from, to }: SequenceArrow): number => Math.abs(to - from);
+  for (const side of groupBy(arrows, ({ from, to }) => from < to).values()) {
+    const gap = side[0]!.fate === 'lost' ? CROSS_GAP : ARROW_GAP;
+    let drop = -gap;
+    for (const [index, arrow] of side.toSorted((one, other) => lengthOf(one) - lengthOf(other)).entries()) {
+      const { from, to } = arrow;
+      const passed = [...marks].filter(([lane]) => lane > Math.min(from, to) && lane < Math.max(from, to));
+      drop = Math.max(drop + gap, ...passed.map(([, { y, height }]) => Math.round(y + height / 2) + ARROW));
+      drops.set(arrow, drop);
+      // A broadcast's cause stays at its first message, whereas the effect of replies comes with the last.
+      const isFirstFromSender = index === 0 || side.some((other) => other.from !== from);
+      for (const lane of isFirstFromSender ? [from, to] : [to]) {
+        const mark = marks.get(lane);
+        if (mark) marks.set(lane, { ...mark, y: Math.max(mark.y, drop) });
+      }
+    }
+  }
+  return { marks, drops: arrows.map((arrow) => drops.get(arrow)!) };
 }
 
 /** A mark may reach into the neighboring lanes, unless they have marks of their own. */
@@ -127,10 +147,13 @@ function placeNote(mark: Mark, stamp: Box, { arrows: [arrow] }: SequenceRow, she
   );
 }
 
-function placeArrowLabels({ label, arrows }: SequenceRow, marks: readonly Box[], sheet: Sheet): readonly Box[] {
+function placeArrowLabels({ label, arrows, states }: SequenceRow, marks: readonly Box[], sheet: Sheet): readonly Box[] {
   if (!label) return [];
   const sides = [...groupBy(arrows, ({ from, to }) => from < to).values()];
-  const labels = sides.map((side) => placeArrowLabel(label, side, marks, sheet));
+  const isInFlight = arrows.every(({ fate }) => fate === 'in-flight');
+  const whereabouts = arrows.every(({ to }) => states[to] === 'paused') ? 'unread' : 'in flight';
+  const shown: Remark = isInFlight ? { text: `${label.text} (${whereabouts})`, tone: 'active' } : label;
+  const labels = sides.map((side) => placeArrowLabel(shown, side, marks, sheet));
   return labels.filter((each, index) => index === 0 || !overlaps(spanOf(each), spanOf(labels[0]!), PADDING));
 }
 
@@ -161,6 +184,6 @@ function placeArrowLabel(label: Remark, arrows: readonly SequenceArrow[], marks:
   const besideMarks = centersBesideMarks.filter(isAlongArrow).map((x) => moveWithinSheet(box, x, sheet));
   const candidates = [best, ...besideMarks].map((spot, cost) => ({ spot, boxes: [spanOf(spot)], cost }));
   const free = placeLabel(candidates, { taken: marks.map(spanOf), gap: PADDING })?.spot;
-  const lift = free ? 1 : Math.max(...marks.map(({ height }) => height / 2)) + 1;
+  const lift = free ? 1 : Math.max(0, ...marks.map(({ y, height }) => height / 2 - y)) + 1;
   return { ...(free ?? best), y: -lift - box.height / 2 };
 }

@@ -9,7 +9,7 @@ import type { Remark, Tone } from '../../../../shared/contract/views/tone.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Micros } from '../../../../engine/sim/time.ts';
 import { emptyRow, EVENT_CODES, type EventId, type EventRow, type TraceView } from '../../../../engine/sim/trace.ts';
-import type { NameOf, TracedMoment, Values } from '../definition.ts';
+import type { NameOf, PicturedMoment, Values } from '../definition.ts';
 import type { Noted } from '../notes.ts';
 import { isDelayed } from './delays.ts';
 
@@ -156,10 +156,10 @@ const isSent = ({ code }: EventRow): boolean => code === EVENT_CODES.send || cod
 /** Returns a function that finds a moment's latest requests and happenings, and the messages in flight. */
 export function requestTracer<Message, Note>(
   look: RequestLook<Message, Note>,
-): (moment: TracedMoment<Message>) => { requests: TracedRequest[]; happenings: Happening[]; flights: Flight[] } {
+): (moment: PicturedMoment<Message>) => { requests: TracedRequest[]; happenings: Happening[]; flights: Flight[] } {
   // Every frame asks, and a trace only grows.
   const scans = new WeakMap<TraceView, Scan<Note>>();
-  return ({ trace, step, simulator, nameOf, values }) => {
+  return ({ trace, step, simulator, nameOf, values, shown }) => {
     const scan = scans.get(trace) ?? new Scan<Note>();
     scans.set(trace, scan);
     const end = trace.eventsUntil(step);
@@ -173,10 +173,11 @@ export function requestTracer<Message, Note>(
       return code === EVENT_CODES.duplicate ? mark && {} : mark;
     });
     const count = scan.requests.findLastIndex(({ id }) => id < end) + 1;
+    const latest = scan.requests.slice(Math.max(0, count - MAX_REQUESTS), count);
+    // A scene's caption tells a retry, whereas a learner follows the request that they made last.
+    if (shown) latest.sort((one, other) => latestAttemptBefore(end, one) - latestAttemptBefore(end, other));
     return {
-      requests: scan.requests
-        .slice(Math.max(0, count - MAX_REQUESTS), count)
-        .map((each) => buildRequestBefore(end, each)),
+      requests: latest.map((each) => buildRequestBefore(end, each)),
       happenings: listHappeningsBefore(end, scan.happenings),
       flights: simulator
         .messagesInFlight()
@@ -191,6 +192,10 @@ export function requestTracer<Message, Note>(
         })),
     };
   };
+}
+
+function latestAttemptBefore(end: EventId, { id, marks }: Followed): EventId {
+  return marks.findLast((mark) => mark.isRetry && mark.id < end)?.id ?? id;
 }
 
 function listHappeningsBefore(end: EventId, all: Scan<unknown>['happenings']): Happening[] {

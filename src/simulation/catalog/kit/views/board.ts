@@ -45,12 +45,27 @@ export function boardView<Message>(moment: PicturedMoment<Message>, sketch: Boar
 /** The ID of a node's card. */
 export const idOf = (node: NodeId): string => `node${node}`;
 
-/** A node's card. A fault comes before its other lines, and colors it. */
-export function nodeCard(moment: PicturedMoment<unknown>, id: NodeId, parts: Partial<Card> = {}): Card {
+interface NodeParts extends Partial<Card> {
+  /** Whether the value is still true after a crash, as what is on disk is. */
+  readonly outlastsCrash?: boolean;
+}
+
+/** A node's card. A fault comes before its other lines, and colors it. A crashed node shows no activity. */
+export function nodeCard(
+  moment: PicturedMoment<unknown>,
+  id: NodeId,
+  { outlastsCrash, ...parts }: NodeParts = {},
+): Card {
   const node = moment.simulator.nodes[id]!;
-  const card = { id: idOf(id), node: id, title: moment.nameOf(id), lines: [], ...parts };
+  const described = { id: idOf(id), node: id, title: moment.nameOf(id), lines: [], ...parts };
   const fault = faultOf(moment, node);
-  return fault ? { ...card, tone: fault.tone, isIdle: true, lines: [remarkOf(fault), ...card.lines] } : card;
+  if (!fault) return described;
+  const card = node.status === 'crashed' ? withoutActivity(described, outlastsCrash) : described;
+  return { ...card, tone: fault.tone, isIdle: true, lines: [remarkOf(fault), ...card.lines] };
+}
+
+function withoutActivity({ timer: _, value, lines, ...card }: Card, keepsValue = false): Card {
+  return { ...card, ...(keepsValue && value && { value }), lines: lines.filter(({ tone }) => tone !== 'active') };
 }
 
 export function arrow(from: string, to: string, tone: Tone = 'plain', text = '', isDashed = false): BoardArrow {

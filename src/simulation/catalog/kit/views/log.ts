@@ -40,7 +40,9 @@ export function nodeRow(moment: RunMoment<unknown>, node: Node<unknown>, parts: 
   const fault = faultOf(moment, node);
   if (!fault) return row;
   if (node.status === 'crashed') return { ...row, status: fault, isDown: true };
-  return { ...row, status: parts.status ? logLabel(`${fault.text}, ${parts.status.text}`, fault.tone) : fault };
+  // What a node is busy with, such as serving reads, ends with the fault, whereas its role stays.
+  const role = parts.status?.tone === 'active' ? undefined : parts.status;
+  return { ...row, status: role ? logLabel(`${fault.text}, ${role.text}`, fault.tone) : fault };
 }
 
 export interface LogSketch extends Partial<Pick<LogView, 'clients' | 'axis' | 'arrows' | 'legend'>> {

@@ -10,6 +10,9 @@ const CRASH: Caption = { text: '✗ crashes', tone: 'bad', state: 'down' };
 const DISK_LOSS: Caption = { text: '✗ disk lost', tone: 'bad', state: 'down' };
 const RESTART: Caption = { text: 'restarts' };
 
+/** The status of a crashed node. */
+export const DOWN: Caption = { text: 'down', tone: 'bad' };
+
 /** What a fault writes on its node's lifeline. */
 export const NODE_FAULTS: Readonly<Partial<Record<EventKind, Caption>>> = {
   crash: CRASH,

@@ -31,7 +31,7 @@ export function buildSketch<Message>(
     supporting,
     ...parts
   }: BoardSketch<Message> &
-    Omit<Sketch, 'board' | 'paths'> & { readonly messages?: { readonly words: Narrator<Message> } },
+    Omit<Sketch, 'board' | 'paths' | 'subject'> & { readonly messages?: { readonly words: Narrator<Message> } },
   pathOf: (request: TracedRequest) => readonly BoardArrow[],
 ): Sketch {
   const icons = new Map(tiers.flatMap(({ boxes }) => boxes.map(({ node, icon }) => [node, icon] as const)));
@@ -42,21 +42,29 @@ export function buildSketch<Message>(
   const board = boardView(moment, { ...parts, cards });
   const isCut = ({ from, to }: BoardArrow): boolean =>
     board.arrows.some((each) => each.isDashed && [from, to].includes(each.from) && [from, to].includes(each.to));
+  const isDown = (id: string): boolean =>
+    moment.simulator.nodes.some((node) => idOf(node.id) === id && node.status === 'crashed');
+  // A message that was lost, or an answer that never came, is about the crash itself.
+  const fadeIfPast = (each: BoardArrow): BoardArrow =>
+    !each.isDashed && [each.from, each.to].some(isDown) ? { ...each, isFaded: true } : each;
   const paths = requests.map((request) =>
-    pathOf(request).filter(
-      (one, index, all) =>
-        (one.from === one.to || !isCut(one)) &&
-        all.findLastIndex(({ from, to }) => from === one.from && to === one.to) === index,
-    ),
+    pathOf(request)
+      .filter(
+        (one, index, all) =>
+          (one.from === one.to || !isCut(one)) &&
+          all.findLastIndex(({ from, to }) => from === one.from && to === one.to) === index,
+      )
+      .map(fadeIfPast),
   );
-  // A part that a sentence has named stays until its request ends. The picture then shows only the request's path.
+  // A scene's author has named the parts that its captions need.
   const latest = requests.at(-1);
   const since = latest?.result ? Infinity : (latest?.id ?? moment.trace.inputsUntil(moment.step)[0]?.id ?? Infinity);
-  const named = parts.messages ? listMentioned(moment, parts.messages.words, since) : [];
+  const named = parts.messages && !moment.shown ? listMentioned(moment, parts.messages.words, since) : [];
   return {
     ...(leastHeight && { leastHeight }),
     ...(isNumbered && { isNumbered }),
     ...(needsSteps && { needsSteps }),
+    ...(moment.shown && { subject: [...moment.shown] }),
     // Heartbeats would hide the request. What has landed is part of its path.
     board: { ...board, flights: board.flights.filter(({ id }) => flights.some(({ message }) => message === id)) },
     paths,

@@ -92,6 +92,7 @@ export type DsimKeywordNames =
     | "heal"
     | "hint"
     | "history"
+    | "hypothetical"
     | "ignore"
     | "is"
     | "label"
@@ -154,6 +155,7 @@ export type DsimKeywordNames =
     | "servers"
     | "set"
     | "shortest"
+    | "show"
     | "slider"
     | "slow"
     | "slow-disk"
@@ -377,7 +379,9 @@ export interface Ask extends langium.AstNode {
     answers: Array<Answer>;
     explanation?: string;
     hidesStory: boolean;
+    isHypothetical: boolean;
     question: string;
+    shown?: Show;
 }
 
 export const Ask = {
@@ -385,7 +389,9 @@ export const Ask = {
     answers: 'answers',
     explanation: 'explanation',
     hidesStory: 'hidesStory',
-    question: 'question'
+    isHypothetical: 'isHypothetical',
+    question: 'question',
+    shown: 'shown'
 } as const;
 
 export function isAsk(item: unknown): item is Ask {
@@ -1512,10 +1518,10 @@ export function isMove(item: unknown): item is Move {
 }
 
 /** The name of a node, a group, or a set that a statement has named. In quotes it may contain anything. */
-export type Name = 'allow' | 'button' | 'compare' | 'default' | 'each' | 'experiment' | 'fix' | 'for' | 'hint' | 'ignore' | 'label' | 'move' | 'moves' | 'only' | 'option' | 'par' | 'puzzle' | 'set' | 'slider' | 'slow-disk' | 'solution' | 'story' | 'switch' | 'unless' | 'view' | 'win' | 'without' | string;
+export type Name = 'allow' | 'button' | 'compare' | 'default' | 'each' | 'experiment' | 'fix' | 'for' | 'hint' | 'hypothetical' | 'ignore' | 'label' | 'move' | 'moves' | 'only' | 'option' | 'par' | 'puzzle' | 'set' | 'show' | 'slider' | 'slow-disk' | 'solution' | 'story' | 'switch' | 'unless' | 'view' | 'win' | 'without' | string;
 
 export function isName(item: unknown): item is Name {
-    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || item === 'button' || item === 'experiment' || item === 'unless' || item === 'without' || item === 'story' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || item === 'button' || item === 'experiment' || item === 'unless' || item === 'without' || item === 'story' || item === 'hypothetical' || item === 'show' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export interface Named extends langium.AstNode {
@@ -2106,6 +2112,24 @@ export function isSetClock(item: unknown): item is SetClock {
     return reflection.isInstance(item, SetClock.$type);
 }
 
+/** Plays the answer of a scene's last question, with these options of its controls. */
+export interface Show extends langium.AstNode {
+    readonly $container: Ask;
+    readonly $type: 'Show';
+    caption: string;
+    options: Array<string>;
+}
+
+export const Show = {
+    $type: 'Show',
+    caption: 'caption',
+    options: 'options'
+} as const;
+
+export function isShow(item: unknown): item is Show {
+    return reflection.isInstance(item, Show.$type);
+}
+
 export interface Slow extends langium.AstNode {
     readonly $container: At | Demonstration | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'Slow';
@@ -2446,10 +2470,10 @@ export function isWin(item: unknown): item is Win {
 }
 
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
-export type Word = 'allow' | 'bandwidth' | 'button' | 'bytes' | 'clients' | 'clock' | 'compare' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'default' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'experiment' | 'faults' | 'fire' | 'fix' | 'for' | 'heal' | 'hint' | 'history' | 'ignore' | 'label' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'move' | 'moves' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'option' | 'ordered' | 'par' | 'partition' | 'pause' | 'plot' | 'puzzle' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'set' | 'shortest' | 'slider' | 'slow' | 'slow-disk' | 'solution' | 'story' | 'sweep' | 'switch' | 'time' | 'unless' | 'unordered' | 'view' | 'wait' | 'win' | 'without' | string;
+export type Word = 'allow' | 'bandwidth' | 'button' | 'bytes' | 'clients' | 'clock' | 'compare' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'default' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'experiment' | 'faults' | 'fire' | 'fix' | 'for' | 'heal' | 'hint' | 'history' | 'hypothetical' | 'ignore' | 'label' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'move' | 'moves' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'option' | 'ordered' | 'par' | 'partition' | 'pause' | 'plot' | 'puzzle' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'set' | 'shortest' | 'show' | 'slider' | 'slow' | 'slow-disk' | 'solution' | 'story' | 'sweep' | 'switch' | 'time' | 'unless' | 'unordered' | 'view' | 'wait' | 'win' | 'without' | string;
 
 export function isWord(item: unknown): item is Word {
-    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || item === 'button' || item === 'experiment' || item === 'unless' || item === 'without' || item === 'story' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || item === 'par' || item === 'allow' || item === 'ignore' || item === 'moves' || item === 'button' || item === 'experiment' || item === 'unless' || item === 'without' || item === 'story' || item === 'hypothetical' || item === 'show' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export type DsimAstType = {
@@ -2565,6 +2589,7 @@ export type DsimAstType = {
     Seeds: Seeds
     Sent: Sent
     SetClock: SetClock
+    Show: Show
     Slow: Slow
     Solution: Solution
     Statement: Statement
@@ -2744,8 +2769,17 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                     defaultValue: false,
                     optional: true
                 },
+                isHypothetical: {
+                    name: Ask.isHypothetical,
+                    defaultValue: false,
+                    optional: true
+                },
                 question: {
                     name: Ask.question
+                },
+                shown: {
+                    name: Ask.shown,
+                    optional: true
                 }
             },
             superTypes: [Statement.$type]
@@ -4089,6 +4123,19 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                 }
             },
             superTypes: [Action.$type]
+        },
+        Show: {
+            name: Show.$type,
+            properties: {
+                caption: {
+                    name: Show.caption
+                },
+                options: {
+                    name: Show.options,
+                    defaultValue: []
+                }
+            },
+            superTypes: []
         },
         Slow: {
             name: Slow.$type,

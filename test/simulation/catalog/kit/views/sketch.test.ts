@@ -112,6 +112,28 @@ describe('DynamoDB’s sketch', () => {
   });
 });
 
+describe('a sketch’s request', () => {
+  it('fades the arrows through a node that has crashed since, but not the one that tells of the crash', async () => {
+    const run = play(
+      'system lambda-inside { invocations 0 } until 1s at 100ms { app does "invoke" wait until charged happens crash worker-a }',
+    );
+    const [{ sketch }] = await run.views();
+    assert.deepEqual(
+      sketch.paths.at(-1).flatMap(({ text, isFaded }) => (isFaded ? text : [])),
+      ['cold start', 'charge'],
+    );
+  });
+
+  it('is, in a scene, the one that was last begun or retried', async () => {
+    const run = play(
+      'system s3-inside view architecture of a1 until 3s at 10ms { app1 does "put photo v1" wait 100ms crash front1 app2 does "get photo" }',
+    );
+    const [before, after] = await run.views(500_000, 3_000_000);
+    assert.match(before.requests.at(-1).title, /GET/);
+    assert.match(after.requests.at(-1).title, /PUT/);
+  });
+});
+
 describe('a sketch’s supporting parts', () => {
   const canGo = async (card, steps, until = '1500ms') => {
     const run = play(`system lambda-inside { invocations 0 } until ${until} at 100ms { ${steps} }`);
@@ -131,6 +153,15 @@ describe('a sketch’s supporting parts', () => {
     const hasDisks = ({ sketch }) => !sketch.supporting.some(({ cards }) => cards.includes('zone0'));
     // The shards arrive at 180 ms.
     assert.deepEqual((await run.views(170_000, 180_000)).map(hasDisks), [false, true]);
+  });
+
+  it('stay out of a scene that names its subject, whatever a step’s sentence names', async () => {
+    const run = play(
+      'system lambda-inside { invocations 0 } view architecture of worker-a until 250ms at 100ms { app does "invoke" }',
+    );
+    const [{ sketch }] = await run.views();
+    assert.equal(sketch.subject.length, 1);
+    assert.ok(sketch.supporting.some(({ cards }) => cards.includes('caches')));
   });
 
   it('stay after a crash, even once it is over', async () =>

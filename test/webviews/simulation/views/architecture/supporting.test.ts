@@ -23,6 +23,14 @@ describe('a sketch without its supporting parts', () => {
     assert.equal(rowsWithout('x', 'ax bx'), 'a. b.');
   });
 
+  it('gives the room of a row to the others in a scene, or if its part never comes back by itself', () => {
+    const board = { cards: [], flights: [], arrows: [], grid: { ...grid('xx x. ab'), heights: [1, 2, 3] } };
+    const heightsOf = (part, closesUp) => withoutParts(board, [{ cards: ['x'], ...part }], closesUp).grid.heights;
+    assert.deepEqual(heightsOf({}, false), [1, 2, 3]);
+    assert.deepEqual(heightsOf({}, true), [0, 2, 3]);
+    assert.deepEqual(heightsOf({ staysAway: true }, false), [0, 2, 3]);
+  });
+
   it('leads messages to the service of a hidden replica, and drops those within it or to a hidden part', () => {
     const { cards, flights } = without('xyz', {
       grid: grid('asz'),

@@ -27,9 +27,14 @@ describe('a still of the network view', () => {
 
   it('keeps the step’s own messages on a page without a story, and those that are held up unless they are many', () => {
     const [current, held] = [{ weight: 'current' }, { weight: 'normal', isDelayed: true }];
-    const keep = (...flights) => focusOnStep({ ...view, flights }).flights;
+    const keep = (...flights) => focusOnStep({ ...view, time: 9, flights }).flights;
     assert.deepEqual(keep(current, held, { weight: 'normal' }, { weight: 'routine' }), [current, held]);
     assert.deepEqual(keep(current, ...Array(5).fill(held)), [current]);
+  });
+
+  it('keeps heartbeats on such a page only if its step has sent them', () => {
+    const flights = [4, 9].map((sentAt) => ({ weight: 'routine', sentAt }));
+    assert.deepEqual(focusOnStep({ ...view, time: 9, flights }).flights, [flights[1]]);
   });
 
   it('thins a web of cuts to those between running servers, but leaves a partition whole', () => {
