@@ -16,13 +16,6 @@ const QUESTION_WORDS = new Set(
   which who would your`.split(/\s+/),
 );
 
-/** Whether a text asks as an interviewer does. "Why does my job run twice?" describes a problem instead. */
-export function isGeneralQuestion(text: string): boolean {
-  return (
-    /\?|^\W*(?:what|why|how|which|explain|describe|compare|design|walk)\b/i.test(text) && !/\b(?:my|our)\b/i.test(text)
-  );
-}
-
 export function splitWords(text: string): string[] {
   return text.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 }

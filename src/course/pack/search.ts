@@ -1,9 +1,10 @@
 /** Finds parts of the course by words in their titles and texts, and topics by the symptoms that they explain. */
 import MiniSearch from 'minisearch';
+import { groupBy } from '../../shared/util/group-by.ts';
 import { memoized } from '../../shared/util/memoized.ts';
 import { shortened, type Entry } from './search-entries.ts';
 import { PassageIndex, type Match, type Passage } from './search-ranking.ts';
-import { isGeneralQuestion, meaningsIn, splitWords, termsIn } from './search-words.ts';
+import { meaningsIn, splitWords, termsIn } from './search-words.ts';
 
 export interface Hit {
   readonly entry: Entry;
@@ -17,14 +18,22 @@ export interface Hit {
 }
 
 const MAX_HITS = 50;
-/** How many topics a symptom leads to, and how many of its words a topic needs to have. */
-const MAX_TOPICS = 3;
+/** An interview question's text counts this many times, because it answers a question more directly than a lesson does. */
+const QUESTION_WEIGHT = 2;
+/** A topic is listed with a symptom if its symptoms have this many of the query's words. */
 const MIN_SHARED = 2;
-/** A query that repeats this many words of a question in a row was pasted from it. */
+/** A query that repeats this many words of a question or a symptom in a row was pasted from it. */
 const MIN_QUOTED = 4;
-/** How many results may come before the best interview question. */
-const QUESTION_RANK = 3;
 const LONGEST_EXCERPT = 200;
+
+/** How well a topic as a whole fits a query. */
+interface TopicMatch {
+  /** The entry that stands for the topic, which has its symptoms. */
+  readonly item: Entry;
+  readonly score: number;
+  /** The symptom that has most of the words, if the symptoms together have enough of them. */
+  readonly symptom: string | undefined;
+}
 
 export class SearchIndex {
   readonly passages: PassageIndex<Entry>;
@@ -46,36 +55,34 @@ export class SearchIndex {
   static async of(entries: readonly Entry[]): Promise<SearchIndex> {
     const search = new SearchIndex(entries, await PassageIndex.of(entries, passagesOf));
     await search.topics.addAllAsync(
-      entries.flatMap((entry, id) => (entry.symptoms ? [{ id, ...textsOfTopic(entry, entries) }] : [])),
+      [...groupBy(entries, topicKey).values()].map((own) => {
+        const first = own.find(({ symptoms }) => symptoms) ?? own[0]!;
+        return { id: entries.indexOf(first), ...textsOfTopic(own) };
+      }),
     );
     return search;
   }
 
   /**
-   * The best results first: those of the kind that the query asks for, those with all words in their title, the best
-   * match, topics with such a symptom, then the rest. The interview question that a list would show first comes before
-   * the best match if the query is a question. Otherwise it moves up, but past no better title.
+   * The entries of the kind that the query asks for come first, then those that it names by their title or by quoting
+   * a question or a symptom, and then the rest by their score.
    */
   find(query: string): readonly Hit[] {
     const terms = termsIn(query);
     if (terms.length === 0) return [];
-    const matches = this.passages.search(query, boostOf).slice(0, MAX_HITS);
-    const quoted = terms.length < MIN_QUOTED ? [] : this.passages.findPhrase(query);
-    const named = matches.filter(({ item, isNamed }) => isNamed || (item.isAskedInInterviews && quoted.includes(item)));
-    // A text with all of the words is a better answer than a symptom with only one of them.
-    const guessed = this.bySymptom(query, matches.some(({ coverage }) => coverage === 1) ? MIN_SHARED : 1);
-    const hitsOf = (some: readonly Match<Entry>[]): Hit[] => some.map((match) => hitOf(match, terms));
-    const tagged = this.byTag(query);
-    const question = matches.find(({ item }) => item.isAskedInInterviews);
-    const best = matches.slice(0, 1);
-    // Many texts have some of the words that describe a problem, so only a text with all of them beats a symptom.
-    const answers = isGeneralQuestion(query) ? [question ?? [], best].flat() : best.filter(({ isAbout }) => isAbout);
-    const hits = distinct([...tagged, ...hitsOf([...named, ...answers]), ...guessed, ...hitsOf(matches)]);
-    if (question) {
-      const rank = Math.max(QUESTION_RANK, tagged.length, question.isNamed ? 0 : named.length);
-      hits.splice(rank, 0, hitOf(question, terms));
-    }
-    return distinct(hits).slice(0, MAX_HITS);
+    const matches = this.passages.search(query, boostOf);
+    const topics = this.matchTopics(query);
+    const quoted = (terms.length < MIN_QUOTED ? [] : this.passages.findPhrase(query)).filter(
+      ({ isAskedInInterviews, symptoms }) => isAskedInInterviews || symptoms,
+    );
+    const named = matches.filter(({ item, isNamed }) => isNamed || quoted.includes(item)).map(({ item }) => item);
+    const matchOf = new Map(matches.map((match) => [match.item, match]));
+    const symptomOf = new Map(topics.map(({ item, symptom }) => [item, symptom]));
+    const hits = [...new Set([...named, ...rank(matches, topics)])].slice(0, MAX_HITS).map((entry) => {
+      const [match, symptom] = [matchOf.get(entry), symptomOf.get(entry)];
+      return symptom !== undefined && !match?.isNamed ? { entry, excerpt: symptom } : hitOf(match!, terms);
+    });
+    return distinct([...this.byTag(query), ...hits]).slice(0, MAX_HITS);
   }
 
   /** The entries of a kind, as in "java", narrowed down by any other words, as in "CAP simulator". */
@@ -103,36 +110,50 @@ export class SearchIndex {
     });
   }
 
-  /**
-   * The topics that fit best, each with the symptom that has most of the words.
-   * @param inSymptoms how many of the words have to be in a topic's symptoms
-   */
-  private bySymptom(query: string, inSymptoms: number): readonly Hit[] {
+  private matchTopics(query: string): readonly TopicMatch[] {
     const words = new Set(meaningsIn(query));
     const shared = (meanings: readonly string[]): number => new Set(meanings.filter((word) => words.has(word))).size;
-    return this.topics
-      .search(query)
-      .filter(({ queryTerms }) => queryTerms.length >= Math.min(words.size, MIN_SHARED))
-      .flatMap(({ id, score }) => {
-        const entry = this.entries[id as number]!;
-        const symptoms = meaningsOfSymptoms(entry);
-        if (shared(symptoms.flat()) < Math.min(words.size, inSymptoms)) return [];
-        const counts = symptoms.map(shared);
-        const most = Math.max(...counts);
-        const excerpt = entry.symptoms![counts.indexOf(most)]!;
-        // Words count for more if they are in the same symptom.
-        return { hit: { entry, excerpt }, score: score * (1 + (2 * most) / words.size) };
-      })
-      .sort((one, other) => other.score - one.score)
-      .slice(0, MAX_TOPICS)
-      .map(({ hit }) => hit);
+    return this.topics.search(query).map(({ id, score }) => {
+      const item = this.entries[id as number]!;
+      const symptoms = meaningsOfSymptoms(item);
+      const counts = symptoms.map(shared);
+      const most = Math.max(0, ...counts);
+      const fits = shared(symptoms.flat()) >= Math.min(words.size, MIN_SHARED);
+      const symptom = fits ? item.symptoms![counts.indexOf(most)] : undefined;
+      // Words count for more if they are in the same symptom.
+      return { item, symptom, score: score * (1 + (2 * most) / words.size) };
+    });
   }
+}
+
+/**
+ * Sorts entries by the sum of their text's score and their topic's, each as a share of the best. The text finds the
+ * answer to a question, and the topic finds the subject of a problem that somebody describes in their own words.
+ */
+function rank(matches: readonly Match<Entry>[], topics: readonly TopicMatch[]): Entry[] {
+  const ofText = sharesOfBest(
+    matches.map(({ item, score }) => [item, item.isAskedInInterviews ? QUESTION_WEIGHT * score : score]),
+  );
+  const ofTopic = sharesOfBest(topics.map(({ item, score }) => [topicKey(item), score]));
+  const scoreOf = (entry: Entry): number => (ofText.get(entry) ?? 0) + (ofTopic.get(topicKey(entry)) ?? 0);
+  const found = [...matches, ...topics.filter(({ symptom }) => symptom !== undefined)];
+  return found.map(({ item }) => item).sort((one, other) => scoreOf(other) - scoreOf(one));
+}
+
+function sharesOfBest<Key>(scores: readonly (readonly [Key, number])[]): Map<Key, number> {
+  const best = scores.reduce((highest, [, score]) => Math.max(highest, score), 0);
+  return new Map(scores.map(([key, score]) => [key, score / best]));
+}
+
+function topicKey({ packId, topicId }: Entry): string {
+  return `${packId}/${topicId}`;
 }
 
 const meaningsOfSymptoms = memoized(({ symptoms = [] }: Entry): string[][] => symptoms.map(meaningsIn));
 
-function passagesOf({ title, keywords = title, text, hidden = [] }: Entry): Passage[] {
-  return [{ kind: 'title', text: keywords }, { kind: 'text', text }, ...hidden];
+function passagesOf({ title, keywords = title, text, hidden = [], symptoms = [] }: Entry): Passage[] {
+  const texts = [text, ...symptoms].map((each): Passage => ({ kind: 'text', text: each }));
+  return [{ kind: 'title', text: keywords }, ...texts, ...hidden];
 }
 
 /** A lesson's beginning stands for its whole topic. */
@@ -156,8 +177,8 @@ interface TopicTexts {
   readonly others: string;
 }
 
-function textsOfTopic({ packId, topicId, symptoms = [] }: Entry, entries: readonly Entry[]): TopicTexts {
-  const own = entries.filter((entry) => entry.packId === packId && entry.topicId === topicId);
+function textsOfTopic(own: readonly Entry[]): TopicTexts {
+  const symptoms = own.flatMap((entry) => entry.symptoms ?? []);
   const textOf = (isLesson: boolean): string =>
     own
       .filter(({ kind }) => (kind === 'lesson') === isLesson)

@@ -29,3 +29,20 @@
 - { query: 'What is a CRDT and when would you use it over last write wins?', topics: [crdts] }
 - { query: 'What is backpressure and how would you apply it?', topics: [overload] }
 - { query: 'Why would you separate the read model from the write model with CQRS?', topics: [cqrs] }
+- { query: 'Your relational database''s writes have grown tenfold. How do you scale it?', topics: [sharded-sql, partitioning] }
+- { query: 'How do you run a transaction that spans several microservices?', topics: [saga, atomic-commitment] }
+- { query: 'Compare orchestration with choreography in a saga.', topics: [saga] }
+- { query: 'Why do microservices need idempotent operations?', topics: [idempotency] }
+- { query: 'What do RPO and RTO mean, and why do they matter?', topics: [region-loss] }
+- { query: 'How does a layer 4 load balancer differ from a layer 7 one?', topics: [load-balancing] }
+- { query: 'Describe the three states of a circuit breaker.', topics: [circuit-breaker] }
+- { query: 'Tell me how linearizability differs from serializability.', topics: [consistency-models, isolation] }
+- { query: 'We write to a database and publish an event. How do we make sure both happen?', topics: [messaging, cqrs, idempotency, saga, event-sourcing] }
+- { query: 'Walk me through consistent hashing and why you''d use it.', topics: [partitioning] }
+- { query: 'What does an API gateway do, and why put one in front of microservices?', topics: [api-design, load-balancing] }
+- { query: 'Tell me about synchronous versus asynchronous communication between services.', topics: [messaging, api-design] }
+- { query: 'What is the bulkhead pattern for?', topics: [circuit-breaker, overload, aws-resilience] }
+- { query: 'What does a leader-follower architecture look like?', topics: [replication] }
+- { query: 'Why would you scale out if you can scale up?', topics: [autoscaling] }
+- { query: 'When is eventual consistency good enough?', topics: [consistency-models, cap, dynamodb-consistency] }
+- { query: 'How does a push CDN differ from a pull CDN?', topics: [files-and-edge] }

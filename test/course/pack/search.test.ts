@@ -55,6 +55,7 @@ describe('the search through the course', () => {
       entry('lesson', 'Queues', 'A job ran twice, because its worker crashed.'),
       {
         ...entry('lesson', 'Leases', 'A lock ends.'),
+        topicId: 'leases',
         symptoms: ['A lock is stuck', 'Two workers are processing a job'],
       },
       entry('simulation', 'A job and its worker', 'Watch.'),
@@ -71,28 +72,38 @@ describe('the search through the course', () => {
     assert.deepEqual(found('crashed job'), [
       'Queues: A job ran twice, because its worker crashed.',
       'A job and its worker: Watch.',
+      'Leases: A lock ends.',
     ]);
   });
 
-  describe('with a symptom, a lesson and an interview question that share words', () => {
-    let index: SearchIndex;
-    before(async () => {
-      index = await SearchIndex.of([
-        entry('lesson', 'Trees', 'A tree splits pages.'),
-        { ...entry('question', 'Question', 'A tree splits.'), isAskedInInterviews: true },
-        { ...entry('lesson', 'Regions', 'A region fails.'), topicId: 'regions', symptoms: ['A tree splits daily'] },
-      ]);
-    });
+  it('gives the same results however a query is punctuated, and whoever has the problem', async () => {
+    const index = await SearchIndex.of([
+      entry('lesson', 'Trees', 'A tree splits pages.'),
+      { ...entry('question', 'Question', 'A tree splits.'), isAskedInInterviews: true },
+      { ...entry('lesson', 'Regions', 'A region fails.'), topicId: 'regions', symptoms: ['A tree splits daily'] },
+    ]);
+    const expected = titlesIn(index, 'tree splits pages daily');
+    assert.equal(expected.length, 3);
+    for (const query of ['Why does a tree split pages daily?', 'Why do our trees split pages daily?'])
+      assert.deepEqual(titlesIn(index, query), expected, query);
+  });
 
-    for (const query of ['Trees split pages daily?', 'Explain how a tree splits pages daily'])
-      it(`answers "${query}" with the question, then the best match, then the guess`, () =>
-        assert.deepEqual(titlesIn(index, query), ['Question', 'Trees', 'Regions']));
+  it('starts with an interview question that the query quotes', async () => {
+    const index = await SearchIndex.of([
+      { ...entry('lesson', 'Leases', 'A paused worker and its lease expire.'), symptoms: ['A worker loses its lease'] },
+      { ...entry('question', 'Q', 'Can a paused worker lose its lease?'), topicId: 'other', isAskedInInterviews: true },
+    ]);
+    assert.equal(titlesIn(index, 'paused worker lose its lease')[0], 'Q');
+    assert.equal(titlesIn(index, 'lease lose worker paused')[0], 'Leases');
+  });
 
-    for (const query of ['a tree splits pages daily', 'Why does my tree split pages daily?'])
-      it(`takes "${query}" for a symptom`, () => assert.equal(titlesIn(index, query)[0], 'Regions'));
-
-    it('puts a text with all of the words before the guess', () =>
-      assert.deepEqual(titlesIn(index, 'a tree splits pages').slice(0, 2), ['Trees', 'Regions']));
+  it('prefers the text whose topic fits, too', async () => {
+    const index = await SearchIndex.of([
+      entry('lesson', 'Elsewhere', 'A lock is stuck.'),
+      { ...entry('lesson', 'Section', 'A lock is stuck, sometimes for hours.'), topicId: 'leases' },
+      { ...entry('lesson', 'Leases', 'They end.'), topicId: 'leases', symptoms: ['It is stuck'] },
+    ]);
+    assert.equal(titlesIn(index, 'stuck lock')[0], 'Section');
   });
 
   it('leads from a symptom to the first item of a topic without a lesson', async () => {
@@ -121,15 +132,14 @@ describe('the search through the course', () => {
     assert.equal(quiz.find('sundial')[0]?.excerpt, 'Which one?');
   });
 
-  it('moves the best interview question up, but not past a title with the words', async () => {
-    const lessons = ['a', 'b', 'c', 'd', 'e'].map((name) => entry('lesson', `Lock ${name}`, 'A lease.'));
-    const hidden = [{ kind: 'answer', text: 'A lease is a lock.' }] as const;
+  it('ranks an interview question before a lesson with the same text, but after a title with the words', async () => {
     const index = await SearchIndex.of([
-      ...lessons,
-      { ...entry('question', 'Q', ''), hidden, isAskedInInterviews: true },
+      entry('lesson', 'Lesson', 'A lease is a lock.'),
+      { ...entry('question', 'Question', 'A lease is a lock.'), isAskedInInterviews: true },
+      entry('lesson', 'Locks, and many other ways in which processes take turns', ''),
     ]);
-    assert.equal(titlesIn(index, 'lease').indexOf('Q'), 3);
-    assert.equal(titlesIn(index, 'lock').indexOf('Q'), 5);
+    assert.deepEqual(titlesIn(index, 'lease'), ['Question', 'Lesson']);
+    assert.match(titlesIn(index, 'lock')[0], /^Locks/);
   });
 
   it('ranks titles before texts, and results with all words before those with some', async () => {
@@ -212,15 +222,6 @@ describe('the search through the course', () => {
   it('lists at most 50 results', async () => {
     const index = await SearchIndex.of(Array.from({ length: 60 }, (_, id) => entry('lesson', `${id}`, 'A lock.')));
     assert.equal(index.find('lock').length, 50);
-  });
-
-  it('leads from a symptom to at most three topics', async () => {
-    const topics = ['a', 'b', 'c', 'd'].map((topicId) => ({
-      ...entry('lesson', topicId, 'Text.'),
-      topicId,
-      symptoms: ['A lock is stuck'],
-    }));
-    assert.equal((await SearchIndex.of(topics)).find('stuck lock').length, 3);
   });
 
   it('indexes the titles and texts of a pack', async () => {

@@ -15,7 +15,7 @@ interface Asked {
 
 const askedIn = (file: string) => parse(readFileSync(path.join(import.meta.dirname, file), 'utf8')) as readonly Asked[];
 
-describe('the search for a symptom in the built-in course', () => {
+describe('the search in the built-in course', () => {
   let index: SearchIndex;
   let ofSymptoms: SearchIndex;
   let topics: readonly DistributedSystemsTopic[];
@@ -38,14 +38,22 @@ describe('the search for a symptom in the built-in course', () => {
     assert.equal(index.find('eBay')[0]?.entry.itemId, 'online-auction');
   });
 
-  it('puts no unrelated topic that a symptom suggests above the answer to a pasted question', () => {
-    const symptoms = new Set(topics.flatMap(({ symptoms }) => symptoms));
-    const misled = askedIn('pasted-questions.yaml').flatMap(({ query, topics: answering }) => {
-      const [{ entry, excerpt }] = index.find(query);
-      return symptoms.has(excerpt) && !answering.includes(entry.topicId) ? `${query} → ${entry.title}` : [];
+  const unseen = askedIn('symptoms-unseen.yaml');
+  // Any lesson's new words can change a close ranking, so each floor is a little below what the search finds.
+  for (const [kind, fewest, asked] of [
+    ['questions', 41, askedIn('pasted-questions.yaml')],
+    ['typed symptoms', 13, askedIn('typed-symptoms.yaml')],
+    ['unseen symptoms', 43, unseen],
+    ['unseen symptoms that ask why', 43, unseen.map((each) => ({ ...each, query: `Why ${each.query}?` }))],
+    ['short keywords', 44, askedIn('keywords.yaml')],
+  ])
+    it(`starts with a fitting topic for most ${kind}`, () => {
+      const missed = asked.flatMap(({ query, topic, topics: fitting = [topic] }) => {
+        const first = index.find(query)[0]?.entry.topicId;
+        return fitting.includes(first) ? [] : `${query} → ${first}`;
+      });
+      assert.ok(asked.length - missed.length >= fewest, `These start with another topic:\n${missed.join('\n')}`);
     });
-    assert.deepEqual(misled, []);
-  });
 
   it('finds every topic by each of its own symptoms, among the first three', () => {
     for (const { topicId, symptoms } of topics) {
@@ -69,5 +77,5 @@ describe('the search for a symptom in the built-in course', () => {
 
   // Any lesson's new words can change a close ranking, so the floor is well below what the search finds.
   it('finds the topic of most unseen questions among the first three, in the whole course', () =>
-    expectFound(51, askedIn('symptoms-unseen.yaml'), index));
+    expectFound(51, unseen, index));
 });

@@ -1,0 +1,51 @@
+# Short queries, each with the topics that explain its subject. They were written before any result. Model-labelled.
+- { query: backpressure, topics: [overload, messaging, stream-processing] }
+- { query: split brain, topics: [leases-and-fencing, replication, cap, failure-detection, raft] }
+- { query: tombstone, topics: [storage-engines, crdts, quorums, kafka] }
+- { query: compacted topic, topics: [kafka] }
+- { query: bloom filter, topics: [counting-at-scale, storage-engines] }
+- { query: hot partition, topics: [partitioning, dynamodb-partitions, kafka, kinesis] }
+- { query: thundering herd, topics: [caching, retries] }
+- { query: outbox, topics: [messaging, cqrs, saga, idempotency] }
+- { query: 2PC, topics: [atomic-commitment] }
+- { query: vector clock, topics: [time-and-order] }
+- { query: read repair, topics: [quorums, dynamo-to-dynamodb] }
+- { query: hinted handoff, topics: [quorums, dynamo-to-dynamodb] }
+- { query: write skew, topics: [isolation] }
+- { query: MVCC, topics: [isolation, storage-engines] }
+- { query: WAL, topics: [storage-engines] }
+- { query: jitter, topics: [retries] }
+- { query: token bucket, topics: [overload, api-design, retries] }
+- { query: dead letter queue, topics: [messaging, lambda-events] }
+- { query: cold start, topics: [lambda-execution, lambda-inside] }
+- { query: watermark, topics: [stream-processing, kafka] }
+- { query: geohash, topics: [search-and-location] }
+- { query: inverted index, topics: [search-and-location] }
+- { query: p99, topics: [what-users-suffer] }
+- { query: error budget, topics: [what-users-suffer] }
+- { query: shuffle sharding, topics: [aws-resilience] }
+- { query: static stability, topics: [aws-resilience, region-loss] }
+- { query: pagination, topics: [api-design] }
+- { query: websocket, topics: [real-time-delivery] }
+- { query: presigned url, topics: [files-and-edge, s3-scale] }
+- { query: gossip, topics: [failure-detection] }
+- { query: phi accrual, topics: [failure-detection] }
+- { query: hyperloglog, topics: [counting-at-scale] }
+- { query: protobuf, topics: [schema-evolution, api-design] }
+- { query: exactly once, topics: [messaging, kafka, idempotency, stream-processing] }
+- { query: consumer lag, topics: [kafka, messaging, kinesis] }
+- { query: replication lag, topics: [replication] }
+- { query: cache invalidation, topics: [caching] }
+- { query: leader election, topics: [raft, leases-and-fencing] }
+- { query: erasure coding, topics: [s3-inside] }
+- { query: GSI, topics: [dynamodb-partitions, dynamodb-consistency, data-modeling] }
+- { query: little's law, topics: [estimation, overload, autoscaling] }
+- { query: blue green, topics: [migrations, aws-resilience] }
+- { query: connection pool, topics: [autoscaling] }
+- { query: sticky sessions, topics: [load-balancing, real-time-delivery] }
+- { query: clock skew, topics: [time-and-order, leases-and-fencing] }
+- { query: merkle tree, topics: [quorums, dynamo-to-dynamodb] }
+- { query: CDC, topics: [messaging, cqrs, search-and-location, migrations] }
+- { query: poison message, topics: [messaging, lambda-events, kafka] }
+- { query: health check, topics: [load-balancing, failure-detection] }
+- { query: PACELC, topics: [cap] }

@@ -1,0 +1,17 @@
+# Problems as people type them, some as questions, each with the topics that explain it. Model-labelled.
+- { query: 'customer got charged twice after a timeout', topics: [idempotency, retries] }
+- { query: 'database falls over whenever redis restarts', topics: [caching] }
+- { query: 'Why is one Kafka partition lagging while the others are fine?', topics: [kafka, partitioning] }
+- { query: 'ProvisionedThroughputExceededException but the table is way under capacity', topics: [dynamodb-partitions] }
+- { query: 'Why did both nodes think they were primary?', topics: [leases-and-fencing, replication, cap, failure-detection, raft] }
+- { query: 'Why are events processed out of order?', topics: [messaging, kafka, time-and-order, kinesis, stream-processing] }
+- { query: 'inventory went negative during the sale', topics: [isolation] }
+- { query: 'one slow dependency makes every endpoint time out', topics: [circuit-breaker, overload] }
+- { query: 'Why is the first request to a Lambda so slow?', topics: [lambda-execution, lambda-inside] }
+- { query: 'old consumers crash since we added a field to the event', topics: [schema-evolution] }
+- { query: 'consumer group keeps rebalancing', topics: [kafka, messaging] }
+- { query: 'Why do two users see different balances?', topics: [replication, consistency-models, caching, cap] }
+- { query: 'Why does S3 return 503 Slow Down?', topics: [s3-scale] }
+- { query: 'order saved but the event never reached the queue', topics: [messaging] }
+- { query: 'websocket clients all reconnect at once after a deploy', topics: [real-time-delivery, retries] }
+- { query: 'Why did we lose writes after the failover?', topics: [replication, cap, region-loss, kafka] }
