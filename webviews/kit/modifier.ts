@@ -21,3 +21,13 @@ export function isChord({ key, altKey, ctrlKey, metaKey }: KeyPress): boolean {
   // Windows reports AltGr as Ctrl with Alt.
   return isMac() ? ctrlKey : ctrlKey !== altKey;
 }
+
+/**
+ * The key as shortcuts name it. A layout without Latin letters, such as the Russian one, gives the letter that an
+ * American keyboard has in that place. Other layouts keep their own letters, so Z is the key that is labeled Z.
+ */
+export function shortcutKey({ key, code, shiftKey }: Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey'>): string {
+  const letter = /^Key([A-Z])$/.exec(code)?.[1];
+  if (letter === undefined || !/^(?!\p{Script=Latin})[\p{L}\p{M}]/u.test(key)) return key;
+  return shiftKey ? letter : letter.toLowerCase();
+}

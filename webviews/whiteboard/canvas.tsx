@@ -17,6 +17,7 @@ import { connect, drag, drop } from './commands.ts';
 import { Dots } from './dots.tsx';
 import { edgeTypes, createElements, nodeTypes, type ArrowEdge, type FigureNode } from './elements.tsx';
 import type { Point } from '../kit/pictures/geometry.ts';
+import { watchCanvasGesture } from './gestures.ts';
 import { InlineEditor } from './inline-editor.tsx';
 import { findKeyAction } from './keys.ts';
 import { openContextMenu } from './menus.ts';
@@ -86,8 +87,10 @@ export function Canvas({ model, beginTyping }: CanvasProps) {
       tabIndex={0}
       // Hides the editor's own menu.
       data-vscode-context='{"preventDefaultContextMenuItems": true}'
-      onPointerDownCapture={({ target, currentTarget }) => {
-        if (!(target instanceof HTMLTextAreaElement)) currentTarget.focus({ preventScroll: true });
+      onPointerDownCapture={(event) => {
+        if (event.target instanceof HTMLTextAreaElement) return;
+        event.currentTarget.focus({ preventScroll: true });
+        watchCanvasGesture(model, event);
       }}
       onPointerMove={(event) => (pointer.current = event)}
       onPointerLeave={() => (pointer.current = null)}
@@ -249,9 +252,12 @@ function createHandlers(model: Model, element: FlowProps['element']): ReactFlowP
     onNodeContextMenu: showMenu,
     onEdgeContextMenu: showMenu,
     onPaneContextMenu: showMenu,
-    // An arrow may end anywhere on a box, not only on a handle. In the open, it asks for a new box.
+    // An arrow may end anywhere on a box, not only on a handle. In the open, it asks for a new box, and outside
+    // the canvas it is dropped.
     onConnectEnd(event, { fromNode }) {
-      const at = view.pointAt('changedTouches' in event ? event.changedTouches[0]! : event);
+      const end = 'changedTouches' in event ? event.changedTouches[0]! : event;
+      if (!element.current!.contains(document.elementFromPoint(end.clientX, end.clientY))) return;
+      const at = view.pointAt(end);
       const [from, to] = [fromNode?.id, scene.boxAt(at)];
       if (from === undefined || from === to) return;
       if (to === undefined) model.prompt.value = { at, from };

@@ -1,7 +1,7 @@
 /** The keyboard on the canvas. */
 import { duplicate } from './clipboard.ts';
 import { drag, drop, removeSelection, resize, travel } from './commands.ts';
-import { ALT, isChord, MODIFIER } from '../kit/modifier.ts';
+import { ALT, isChord, MODIFIER, shortcutKey } from '../kit/modifier.ts';
 import { centerOf, findCheapest, type Point } from '../kit/pictures/geometry.ts';
 import { openContextMenu } from './menus.ts';
 import type { Model } from './model.ts';
@@ -16,6 +16,7 @@ export const SHORTCUTS: readonly (readonly [keys: string, effect: string])[] = [
   ['Enter or double-click', 'Rename a box, or label an arrow'],
   ['Tab', 'Go to the settings of the selection'],
   ['Delete', 'Delete the selection'],
+  ['Escape', 'Cancel a drag, or clear the selection'],
   [`${MODIFIER}+A, C, X, V, D`, 'Select all, copy, cut, paste, duplicate'],
   [`${MODIFIER}+Z, ${MODIFIER}+Shift+Z`, 'Undo, redo'],
   ['+, −, 0', 'Zoom in, zoom out, fit'],
@@ -45,7 +46,7 @@ export function findKeyAction(model: Model, event: KeyboardEvent, beginTyping: (
   const direction = DIRECTIONS[key];
   if (direction && shiftKey) return canEdit ? () => (altKey ? stretch : nudge)(model, direction) : undefined;
   if (direction) return altKey ? undefined : () => selectToward(model, direction, isCommand);
-  if (isCommand) return canEdit ? commandOf(model, key.toLowerCase(), shiftKey) : undefined;
+  if (isCommand) return canEdit ? commandOf(model, shortcutKey(event).toLowerCase(), shiftKey) : undefined;
   if (key === '+' || key === '=') return () => view.zoomBy(ZOOM.step);
   if (key === '-') return () => view.zoomBy(1 / ZOOM.step);
   if (key === '0') return view.fit;

@@ -6,6 +6,7 @@ import { FRAME_ICONS } from './art.tsx';
 import { add, freePoint, sourceIn } from './commands.ts';
 import { kindTitle } from '../drawing/names.ts';
 import { containsPoint, type Point } from '../kit/pictures/geometry.ts';
+import { watchGesture } from './gestures.ts';
 import { appearanceOf, type Look } from './looks.ts';
 import type { Model } from './model.ts';
 import type { Addition } from './suggestions.ts';
@@ -56,6 +57,11 @@ function Tool({ model, icon: Icon, family, addition }: Entry & { readonly model:
       onPointerDown={({ currentTarget, pointerId }) => {
         wasDragged.current = false;
         currentTarget.setPointerCapture(pointerId);
+        watchGesture(() => {
+          currentTarget.releasePointerCapture(pointerId);
+          // The browser reports the lost capture only with the pointer's next event.
+          ghost.value = null;
+        });
       }}
       onPointerMove={({ currentTarget, pointerId, clientX: x, clientY: y }) => {
         if (!currentTarget.hasPointerCapture(pointerId)) return;

@@ -6,6 +6,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { FRAME_ICONS } from './art.tsx';
 import { add, sourceIn } from './commands.ts';
 import { kindTitle } from '../drawing/names.ts';
+import { shortcutKey } from '../kit/modifier.ts';
 import { commandOf } from './keys.ts';
 import { appearanceOf } from './looks.ts';
 import type { Model, Prompt } from './model.ts';
@@ -47,7 +48,7 @@ export function QuickAdd({ model, words, field, prompt }: QuickAddProps) {
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key } = event;
     const step = key === 'ArrowDown' ? 1 : key === 'ArrowUp' ? -1 : 0;
-    const isUndo = (event.ctrlKey || event.metaKey) && key.toLowerCase() === 'z' && words.value === '';
+    const isUndo = (event.ctrlKey || event.metaKey) && shortcutKey(event).toLowerCase() === 'z' && words.value === '';
     if (event.isComposing) return;
     if (step !== 0 && isOpen) active.value = (active.value + step + options.length) % options.length;
     else if (step !== 0) showsAll.value = true;

@@ -11,6 +11,20 @@ async function on(system, use) {
   }
 }
 
+describe('the key of a shortcut', () => {
+  for (const [layout, event, expected] of [
+    ['Russian', { key: 'я', code: 'KeyZ' }, 'z'],
+    ['Greek', { key: 'Ε', code: 'KeyE', shiftKey: true }, 'E'],
+    ['Thai', { key: '\u0e31', code: 'KeyY' }, 'y'],
+    ['German', { key: 'z', code: 'KeyY' }, 'z'],
+    ['Turkish', { key: 'ğ', code: 'KeyE' }, 'ğ'],
+    ['Dvorak', { key: ';', code: 'KeyZ' }, ';'],
+    ['Russian', { key: 'ж', code: 'Semicolon' }, 'ж'],
+  ])
+    it(`is ${expected} for ${event.code} on a ${layout} keyboard`, async () =>
+      assert.equal(await on('Windows', ({ shortcutKey }) => shortcutKey(event)), expected));
+});
+
 describe('modifier keys', () => {
   it('are named as on the keyboard', async () => {
     const names = ({ MODIFIER, ALT }) => [MODIFIER, ALT];

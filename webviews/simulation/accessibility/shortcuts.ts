@@ -1,6 +1,6 @@
 /** Keyboard shortcuts that work anywhere in the panel, unless the focused element needs the key itself. */
 import { afterRender } from '../../kit/after-render.ts';
-import { isChord } from '../../kit/modifier.ts';
+import { isChord, shortcutKey } from '../../kit/modifier.ts';
 import { addBookmark } from '../branches/bookmarks.ts';
 import type { SimulationModel } from '../model/model.ts';
 
@@ -27,7 +27,7 @@ export function listenForShortcuts(model: SimulationModel, openHelp: () => void)
     const within = (selector: string): boolean =>
       event.composedPath().some((element) => element instanceof Element && element.matches(selector));
     if (!(target instanceof Element) || within(TYPES_TEXT)) return;
-    const run = commandOf(event.key, model, openHelp);
+    const run = commandOf(shortcutKey(event), model, openHelp);
     if (run === null) return;
     if (event.key === ' ' && within(USES_SPACE)) return;
     if (MOVES_SLIDER.test(event.key) && within('.setting input')) return;

@@ -1,5 +1,5 @@
 /** The keys of the focused diagram. */
-import { isChord } from '../../kit/modifier.ts';
+import { isChord, shortcutKey } from '../../kit/modifier.ts';
 import type { Diagram } from './diagram.ts';
 import { plotOf } from './viewport.ts';
 
@@ -24,8 +24,8 @@ export const DIAGRAM_KEYS: readonly (readonly [keys: readonly string[], meaning:
  */
 export function pressKey(event: KeyboardEvent, diagram: Diagram): boolean {
   if (isChord(event)) return false;
-  const { key, shiftKey } = event;
-  const run = (shiftKey ? commandWithShift(key, diagram) : undefined) ?? commandOf(key, diagram);
+  const key = shortcutKey(event);
+  const run = (event.shiftKey ? commandWithShift(key, diagram) : undefined) ?? commandOf(key, diagram);
   run?.();
   return run !== undefined;
 }
