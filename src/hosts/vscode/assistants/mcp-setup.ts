@@ -17,15 +17,33 @@ export async function copyMcpConfiguration(
   await workspace.fs.writeFile(launcher, new TextEncoder().encode(buildLauncher(extensionUri.fsPath, extension.id)));
   // In a browser, the URI scheme is that of the server, and no desktop application opens it.
   const editor = env.uiKind === UIKind.Web || env.uriScheme === 'vscode' ? [] : ['--editor', env.uriScheme];
-  const dsim = inEditorsRuntime([launcher.fsPath, 'mcp', ...editor]);
+  const dsim = chooseCommand([launcher.fsPath, 'mcp', ...editor]);
   await env.clipboard.writeText(JSON.stringify({ mcpServers: { dsim } }, null, 2));
-  void window.showInformationMessage(l10n.t("Copied. Paste it into your assistant's MCP configuration."));
+  void window.showInformationMessage(
+    dsim.command === 'node'
+      ? l10n.t("Copied. Paste it into your assistant's MCP configuration. It needs Node 20 or newer.")
+      : l10n.t("Copied. Paste it into your assistant's MCP configuration."),
+  );
 }
 
-/** A command that runs a script in the editor's own runtime, because Node may not be installed. */
-export function inEditorsRuntime(args: readonly string[], runtime = process.execPath) {
+/**
+ * Where installers put a desktop editor: on a drive of Windows, among a Mac's applications, or in a Linux package's
+ * folder. Other paths may not last, such as those of an AppImage, a disk image or the Nix store, and a Flatpak's path
+ * exists only inside its sandbox.
+ */
+const INSTALLED = /^(?:[a-z]:\\|(?:\/Users\/[^/]+)?\/Applications\/|\/(?:usr\/share|opt|snap)\/)/i;
+
+interface Runtime {
+  readonly execPath: string;
+  readonly versions: Readonly<Record<string, string | undefined>>;
+}
+
+/** A command that runs a script. It prefers the editor's own runtime, because Node may not be installed. */
+export function chooseCommand(args: readonly string[], { execPath, versions }: Runtime = process) {
+  // A remote window's server is plain Node, in a folder that each update of the editor replaces.
+  if (versions['electron'] === undefined || !INSTALLED.test(execPath)) return { command: 'node', args };
   // A snap gets a new folder with each update, and `current` links to it.
-  const command = runtime.replace(/^(\/snap\/[^/]+)\/x?\d+\//, '$1/current/');
+  const command = execPath.replace(/^(\/snap\/[^/]+)\/x?\d+\//, '$1/current/');
   return { command, args, env: { ELECTRON_RUN_AS_NODE: '1' } };
 }
 
