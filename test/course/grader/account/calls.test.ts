@@ -153,6 +153,13 @@ describe('the account of a test’s calls', () => {
     ]);
   });
 
+  it('names no line of code without evidence', () => {
+    lines = [7];
+    journal.request('f', []);
+    assert.equal(account().events[0].place.line, 7);
+    assert.equal(formatAccount(account()), '1. Your code calls f().');
+  });
+
   it('keeps evidence that a long run has forgotten, or that repeats', () => {
     const early = journal.request('f', []);
     const all = numbers(7_000).map(() => journal.request('f', []));
