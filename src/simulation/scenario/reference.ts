@@ -17,14 +17,22 @@ import {
   type KnownWord,
 } from './words.ts';
 
-/** A system's own words, as blocks of Markdown. @throws UserError for an unknown system */
-export function writeSystemReference(type: string, design?: string): readonly string[] {
+/**
+ * A system's own words, as blocks of Markdown.
+ * @param omitted parameters that the caller describes elsewhere
+ * @throws UserError for an unknown system
+ */
+export function writeSystemReference(
+  type: string,
+  design?: string,
+  omitted: readonly ParameterDefinition[] = [],
+): readonly string[] {
   const setting = buildSetting({ ...simulationName({ type, design }), parameters: {} });
   const { definition, vocabulary } = setting;
   return [
     `## ${definition.title} (${type})`,
     `### Parameters of ${type}`,
-    ...parameters(definition.parameters),
+    ...parameters(definition.parameters.filter((each) => !omitted.includes(each))),
     ...(definition.search ? [`### Bounds of a search of ${type}`, ...parameters(definition.search.bounds)] : []),
     `### Nodes and commands of ${type}`,
     table(['nodes', 'commands', 'for example'], nodes(setting)),
@@ -102,7 +110,7 @@ function objectionTo(check: () => void): string | undefined {
 }
 
 /** A table of the parameters, and then a list for each one that has choices. */
-function parameters(definitions: readonly ParameterDefinition[]): readonly string[] {
+export function parameters(definitions: readonly ParameterDefinition[]): readonly string[] {
   const all = parametersOf(definitions);
   const rows = all.map((definition) => [code(parameterName(definition)), rangeOf(definition), definition.description]);
   const lists = all.flatMap((definition) => {

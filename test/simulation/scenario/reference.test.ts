@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { referencePages, SIMULATION_PAGES } from '../../../scripts/lib/reference.ts';
+import { referencePages } from '../../../scripts/lib/reference.ts';
+import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { compile, compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { DISTRIBUTIONS } from '../../../src/simulation/scenario/compile/quality.ts';
 import { dsim, keywords } from '../../../src/simulation/scenario/language/services.ts';
+import { writeSystemReference } from '../../../src/simulation/scenario/reference.ts';
 import { runAndListFailures } from './playing.ts';
 
 const page = ['docs/testing/dsim.md', 'docs/reference/dsim-language.md']
@@ -36,9 +38,9 @@ describe('the reference of the scenario language', () => {
     );
   });
 
-  for (const [, section] of [...pages].filter(([file]) => file.startsWith(SIMULATION_PAGES))) {
-    const type = /\(([\w-]+)\)$/m.exec(section)![1]!;
-    const [parameters = ''] = section.split('## ').slice(1);
+  for (const type of simulations.keys()) {
+    const section = writeSystemReference(type).join('\n\n');
+    const [, parameters = ''] = section.split('### ');
     const settings = [...parameters.matchAll(/^\| `([\w-]+)` \| ([^|]+); default ([^|]+) \|/gm)].flatMap(
       ([, name, values, first]) => [...values!.split(/, | to /), first].map((value) => `${name} ${value}`),
     );
