@@ -72,7 +72,7 @@ export function probingsOf(round: Round, question: number): Probing[] {
   });
 }
 
-/** Whether every point came out, and no follow-up was left without an answer. It says nothing about their quality. */
+/** Whether the learner made every point, and no follow-up was left without an answer. It says nothing about their quality. */
 export function isFullyAnswered(round: Round, question: number): boolean {
   const heard = round.heard?.[question];
   if (heard) {

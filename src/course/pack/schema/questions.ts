@@ -116,7 +116,12 @@ const written = v.pipe(
       15,
     ),
     essential: v.exactOptional(
-      list(wholeNumber(1, 15, 'A point of the rubric, counted from 1.'), 'The points that an offer takes.', 1, 15),
+      list(
+        wholeNumber(1, 15, 'A point of the rubric, counted from 1.'),
+        "The points that matter most, which a mock's review always shows.",
+        1,
+        15,
+      ),
     ),
     areas,
     levels: v.exactOptional(

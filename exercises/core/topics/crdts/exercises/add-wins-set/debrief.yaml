@@ -21,7 +21,7 @@ questions:
       they merge?
     answer: >-
       The milk. A removal cancels only the additions that its device has seen, and the phone had never seen the
-      laptop's. The times don't matter, because the two operations are concurrent. For a cart that is the better
+      laptop's. The times don't matter, because the two operations are concurrent. For a cart, that is the better
       mistake, since an extra item is easy to notice and remove. For a list of permissions, I'd want the removal to win.
   - question: >-
       Every browser session becomes a new device. What happens to your state?

@@ -164,5 +164,5 @@ interview:
   rubric:
     - { area: api-and-data, stage: api, point: "Defines an interface for orders that hides which database holds them." }
     - { area: trade-offs, point: "Takes away direct access to the old table, so that no forgotten writer remains." }
-    - { area: api-and-data, stage: api, point: "Gives each write a request ID and a retryable error, so that callers can wait out a few read-only seconds without creating a second order." }
+    - { area: api-and-data, stage: api, point: "Gives each write a request ID, and answers a refused write with a retryable error, so that callers can wait out a few read-only seconds without creating a second order." }
     - { area: api-and-data, stage: data-model, point: "Generates new order numbers without the old database's sequence, for example as Snowflake IDs, so that they stay unique across 16 shards after that database is gone." }
