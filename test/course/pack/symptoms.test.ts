@@ -46,7 +46,7 @@ describe('the search in the built-in course', () => {
     ['unseen symptoms', 43, unseen],
     ['unseen symptoms that ask why', 43, unseen.map((each) => ({ ...each, query: `Why ${each.query}?` }))],
     ['short keywords', 44, askedIn('keywords.yaml')],
-  ])
+  ] as const)
     it(`starts with a fitting topic for most ${kind}`, () => {
       const missed = asked.flatMap(({ query, topic, topics: fitting = [topic] }) => {
         const first = index.find(query)[0]?.entry.topicId;

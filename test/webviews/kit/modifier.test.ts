@@ -20,7 +20,7 @@ describe('the key of a shortcut', () => {
     ['Turkish', { key: 'ğ', code: 'KeyE' }, 'ğ'],
     ['Dvorak', { key: ';', code: 'KeyZ' }, ';'],
     ['Russian', { key: 'ж', code: 'Semicolon' }, 'ж'],
-  ])
+  ] as const)
     it(`is ${expected} for ${event.code} on a ${layout} keyboard`, async () =>
       assert.equal(await on('Windows', ({ shortcutKey }) => shortcutKey(event)), expected));
 });
