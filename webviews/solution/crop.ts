@@ -14,7 +14,8 @@ export function cropAround(marked: readonly Rect[], whole: Rect, room: Size): Re
   const height = Math.min(whole.height, room.height / LEGIBLE_ZOOM);
   if (marked.length === 0 || (width === whole.width && height === whole.height)) return undefined;
   const all = boundsOf(marked);
-  const fits = all.width + MARGINS <= width && all.height + MARGINS <= height;
+  const fits =
+    Math.min(all.width + MARGINS, whole.width) <= width && Math.min(all.height + MARGINS, whole.height) <= height;
   const { x, y } = centerOf(fits ? all : marked[0]!);
   return {
     x: Math.max(whole.x, Math.min(x - width / 2, whole.x + whole.width - width)),

@@ -10,7 +10,7 @@ import { areDecisive } from './report/standings.ts';
 import { Stages } from './stages/stages.ts';
 import type { Context, InterviewSet, State } from './state.ts';
 import type { InterviewStep } from './steps.ts';
-import { answerOf, designOf } from './talk/conversation.ts';
+import { answerOf, designOf, type Conversation } from './talk/conversation.ts';
 
 export class Interview {
   readonly state: State;
@@ -34,6 +34,15 @@ export class Interview {
 
   with(changes: Partial<State>): Interview {
     return new Interview({ ...this.state, ...changes }, this.context);
+  }
+
+  withConversation(changes: Partial<Conversation>): Interview {
+    return this.with({ conversation: { ...this.state.conversation!, ...changes } });
+  }
+
+  /** Whether the candidate has covered a stage or a deep dive in a conversation before it was asked. */
+  hasCovered(id: string): boolean {
+    return this.state.conversation?.covered.includes(id) === true;
   }
 
   /** Whether such a step is the current one, or still to come. */

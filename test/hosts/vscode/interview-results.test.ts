@@ -14,7 +14,7 @@ describe('the result of a past interview', () => {
 
   it('is the headline of its review, whatever the points', () => {
     assert.equal(after('held', 'fixed with a hint', 'not checked'), 'Your design survived two load tests');
-    assert.equal(after('unsolved'), 'Your design failed the test “Noon”');
+    assert.equal(after('unsolved'), 'Your design broke in “Noon”');
     assert.equal(after('not checked'), 'Nothing was tested');
   });
 

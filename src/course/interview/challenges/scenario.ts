@@ -11,7 +11,7 @@ import type { Interview } from '../interview.ts';
 import { withProposal } from './earlier-proposals.ts';
 import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
-import { idOfDive, isCovered } from '../talk/conversation.ts';
+import { idOfDive } from '../talk/conversation.ts';
 import type { Agenda, Planned } from './agenda.ts';
 import { challengeOfDive } from './record.ts';
 import { trialOfRace, trialOfRun } from './trials.ts';
@@ -36,7 +36,7 @@ export function buildInterviewAgenda(interview: Interview): Agenda {
     faced: set.faced,
     isSpoken: isSpoken && context.hasModel,
     isWithholding: isSpoken && !interview.isGuided,
-    touched: set.dives.map(({ id }) => id).filter((id) => isSpoken && isCovered(interview, idOfDive(id))),
+    touched: set.dives.map(({ id }) => id).filter((id) => isSpoken && interview.hasCovered(idOfDive(id))),
     seed: String(set.since),
     claimsIn: (design) => ({ roles: rolesIn(design), estimates: stages ? estimatedIn(stages) : new Map() }),
   };

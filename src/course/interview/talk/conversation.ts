@@ -2,7 +2,6 @@
 import * as v from 'valibot';
 import { Level, Said } from '../../../shared/contract/questions.ts';
 import { Usage } from '../../../shared/contract/talk.ts';
-import type { Interview } from '../interview.ts';
 import { quoted } from '../material.ts';
 import { Proposal } from './translation.ts';
 
@@ -41,15 +40,7 @@ export const Conversation = v.object({
 });
 export type Conversation = v.InferOutput<typeof Conversation>;
 
-export function updateConversation(interview: Interview, changes: Partial<Conversation>): Interview {
-  return interview.with({ conversation: { ...interview.state.conversation!, ...changes } });
-}
-
 export const idOfDive = (dive: string): string => `dive/${dive}`;
-
-export function isCovered({ state }: Interview, id: string): boolean {
-  return state.conversation?.covered.includes(id) === true;
-}
 
 export function withLine(conversation: Conversation, from: Said['from'], text: string, sketch = ''): Conversation {
   return { ...conversation, said: [...conversation.said, { from, text, sketch }] };

@@ -3,7 +3,7 @@ import type { Stage } from '../../../shared/contract/stages.ts';
 import { challengesAfter } from '../challenges/agenda.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import type { Interview } from '../interview.ts';
-import { idOfDive, isCovered } from './conversation.ts';
+import { idOfDive } from './conversation.ts';
 
 export interface Part {
   /** The id of a stage, or that of a deep dive after `dive/`. */
@@ -14,7 +14,7 @@ export interface Part {
 /** Whether the estimates were given among the requirements, so that their own stage has nothing to ask. */
 export function isGivenEarly(interview: Interview, stage: Stage): boolean {
   const { isSpoken, state } = interview;
-  return stage === 'estimates' && isSpoken && isCovered(interview, stage) && state.conversation!.subject.id !== stage;
+  return stage === 'estimates' && isSpoken && interview.hasCovered(stage) && state.conversation!.subject.id !== stage;
 }
 
 /**
@@ -38,7 +38,7 @@ export function listOpenParts(interview: Interview): Part[] {
     { id: 'data-model', text: 'The data model, with its tables and keys' },
   ] as const;
   const isDue = (stage: Stage): boolean => stages.isNote(stage) || stages.pace.some((slot) => slot.stage === stage);
-  return parts.filter(({ id }) => isDue(id) && !stages.workOf(id) && !isCovered(interview, id));
+  return parts.filter(({ id }) => isDue(id) && !stages.workOf(id) && !interview.hasCovered(id));
 }
 
 /** The open questions of the deep dives that will follow the design. */

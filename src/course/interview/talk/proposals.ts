@@ -8,7 +8,7 @@ import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import { viewOfChallenge } from '../challenges/view.ts';
 import type { Interview } from '../interview.ts';
 import { Words } from '../quotes.ts';
-import { latestIn, turnsOf, updateConversation, withLine } from './conversation.ts';
+import { latestIn, turnsOf, withLine } from './conversation.ts';
 import { buildOpenForm, buildOpenSetup } from './forms.ts';
 import { readTranslation, type Intent, type Proposal } from './translation.ts';
 
@@ -28,7 +28,7 @@ export function afterTranslation(interview: Interview, reply: string, isFirst: b
   const { question, remark, problems, intent } = translation;
   if (intent === 'moves on') return withMove(interview, { kind: 'next' });
   if (problems.length > 0 && isFirst)
-    return updateConversation(interview, {
+    return interview.withConversation({
       awaited: { kind: 'translation', refused: { reply, problems: [...problems] } },
     });
   const predicted = intent && PREDICTIONS[intent];
@@ -40,7 +40,7 @@ export function afterTranslation(interview: Interview, reply: string, isFirst: b
   const words = [remark, intent === 'asks' ? '' : question || unless].filter(Boolean).join(' ');
   // A correction may leave nothing, but a question, a failure or a move takes nothing back.
   const proposal = translation.proposal ?? (question || unless || intent ? conversation.proposal : undefined);
-  const heard = updateConversation(interview, {
+  const heard = interview.withConversation({
     said: words === '' ? conversation.said : withLine(conversation, 'interviewer', words).said,
     proposal: proposal && { ...proposal, predicted: predicted ?? conversation.proposal?.predicted },
   });
@@ -48,7 +48,7 @@ export function afterTranslation(interview: Interview, reply: string, isFirst: b
   // The interviewer answers whatever has led to nothing else. The translator can't, because it knows no result.
   const isUnanswered = turn !== undefined && words === '' && !proposal && !conversation.proposal;
   return (
-    running ?? (intent === 'asks' || isUnanswered ? updateConversation(heard, { awaited: { kind: 'reply' } }) : heard)
+    running ?? (intent === 'asks' || isUnanswered ? heard.withConversation({ awaited: { kind: 'reply' } }) : heard)
   );
 }
 
@@ -72,7 +72,7 @@ export function afterConfirming(interview: Interview, proposal: Proposal | undef
   const isWhole = proposal?.leftOut.length === 0 && !proposal.problem && !hasMore;
   const next =
     isWhole && interview.said.at(-1)?.from === 'candidate' ? startRun(filled, proposal.predicted) : undefined;
-  return updateConversation(next ?? filled, {
+  return (next ?? filled).withConversation({
     proposal: undefined,
     awaited: hasMore ? { kind: 'translation' } : undefined,
   });

@@ -63,7 +63,8 @@ export function formOfRun(shown: ChallengeSetup, approach: Approach, design: str
       const leftOut = entries.filter((entry) => !isSaid(entry)).map(({ text }) => text);
       const lines = said.map(({ text, quote }) => ({ text, quote }));
       return {
-        ...Object.assign({}, ...scoped.map(({ gap }) => gap)),
+        question: scoped.find(({ gap }) => gap?.question)?.gap?.question,
+        remark: scoped.find(({ gap }) => gap?.remark)?.gap?.remark,
         proposal: said.length > 0 ? { lines, leftOut, isCode: false, moves: movesOf(said, approach) } : undefined,
         problems: [...read.filter((each) => typeof each === 'string'), ...leftOut.map(unquoted)],
       };

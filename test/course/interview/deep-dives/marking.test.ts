@@ -145,7 +145,7 @@ describe('a deep dive that a language model marks', () => {
       ['words that were never said', { ...approach('buffer'), quote: 'I use a queue' }],
       ['a flawed version of a sound approach', approach('buffer', 'wrong')],
       ['nothing that we can read', 'Sorry.'],
-    ])
+    ] as const)
       it(`asks it if the model finds ${name}`, () =>
         assert.deepEqual(recall(reply).lines, [{ by: 'interviewer', text: dive.opening }]));
   });

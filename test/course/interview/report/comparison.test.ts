@@ -115,7 +115,7 @@ describe("the review's comparison", () => {
 
   it('leaves a box in doubt to the takeaways', async () => {
     const { report, rows } = await play({ says: { 'keep-writes': 'api' } });
-    assert.match(report().takeaways[0].harm, /^Booking service.* keeps the writes durably/);
+    assert.match(report().takeaways[0].harm, /^“Booking service.* keeps the writes durably/);
     assert.equal(rows().filter(({ own }) => own).length, 0);
   });
 

@@ -79,7 +79,7 @@ describe('the headline of a mock', () => {
       { conversation: {} },
       { conversation: {}, review: { estimates: { rate: '40' } } },
       { conversation: { covered: ['estimates'] }, review: { estimates: {} } },
-    ].map((heard) => ['No test ran on your design', { stages: empty('estimates', 'data-model'), ...heard }]),
+    ].map((heard) => ['No test ran on your design', { stages: empty('estimates', 'data-model'), ...heard }] as const),
     ['You skipped the requirements', { stages: empty('requirements') }],
     ['One of your estimates was wrong', { wrongEstimates: 1 }],
     ['You asked none of the 6 key questions', { fewQuestions: { asked: 0, of: 6 } }],

@@ -58,6 +58,8 @@ describe("a language model's entries for a load", () => {
 
   it('need no confirmation if the form has them already', () =>
     assert.deepEqual(read({ paths: [{ operation: 'buy', boxes: ['users', 'api', 'db'] }] }), {
+      question: undefined,
+      remark: undefined,
       proposal: undefined,
       problems: [],
     }));

@@ -139,7 +139,7 @@ describe('a bulkhead', () => {
       play(challenge, PLAIN, using(['bulkhead', 'db', '5'])).fact,
       /^Each call to PostgreSQL takes 250 ms, so a bulkhead of 5 let through only 20 req\/s/,
     );
-    assert.match(play(challenge, PLAIN, using(['bulkhead', 'db', '15'])).fact, /throughput averaged 60 req\/s\.$/);
+    assert.match(play(challenge, PLAIN, using(['bulkhead', 'db', '15'])).fact, /requests completed: 60\/s /);
   });
 
   it('can be so small that it lets less than one call a second through', () => {
