@@ -15,7 +15,7 @@ describe('the result of a past interview', () => {
   it('is the headline of its review, whatever the points', () => {
     assert.equal(after('held', 'fixed with a hint', 'not checked'), 'Your design survived two load tests');
     assert.equal(after('unsolved'), 'Your design broke in “Noon”');
-    assert.equal(after('not checked'), 'Nothing was tested');
+    assert.equal(after('not checked'), 'No test ran on your design');
   });
 
   it("is an earlier version's verdict, but no Hire without a reader", () => {
