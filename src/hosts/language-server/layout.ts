@@ -9,6 +9,7 @@ import {
   isPart,
   isPuzzleClause,
   isExperimentClause,
+  isShow,
   isStatement,
   type Scenario,
 } from '../../simulation/scenario/language/generated/ast.ts';
@@ -79,6 +80,7 @@ function beginningsIn(scenario: Scenario): ReadonlyMap<number, Beginning> {
         ? 'parameter'
         : isEntry(node) ||
             isAnswer(node) ||
+            isShow(node) ||
             isOption(node) ||
             isPuzzleClause(node) ||
             isExperimentClause(node) ||

@@ -22,7 +22,7 @@ describe('the headline of a built-in race', () => {
   });
 
   for (const [answer, steps, headline] of [
-    ['a retry that fails', TRANSACTION, 'An add reported a failure, but the cart counts it as applied.'],
+    ['a retry that fails', TRANSACTION, 'A shopper is told that an add failed, but the cart counts it.'],
     ['a repeated increment', `add:\n  ${INCREMENT}`, 'The cart has a unit that no shopper asked for.'],
     [
       'a version check without a request ID',

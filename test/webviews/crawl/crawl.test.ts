@@ -61,7 +61,8 @@ describe('the course in its panels', () => {
     await page.getByLabel(answers.find(({ isRight }) => !isRight).text).check();
     await page.getByRole('button', { name: 'Answer', exact: true }).click();
     await crawler.look('answered');
-    await run('practice');
+    // The daily review only has it tomorrow.
+    await run('practice', { packId, moduleId: 'consensus' });
     await visit('question');
     await page.locator('figure.figure .pane').waitFor();
   });

@@ -91,7 +91,15 @@ const broke = {
 };
 const goal = (values = {}) => ({ table: [{ name: 'Sales that succeed', wanted: 'over 99%', isMet: null, ...values }] });
 const dive = (id: string, step: object, rest = {}) =>
-  challenge(id, { kind: 'dive', lines: [], step: { question: 'How?', options: [], canHint: false, ...step } }, rest);
+  challenge(
+    id,
+    {
+      kind: 'dive',
+      lines: [{ by: 'interviewer', text: 'How?' }],
+      step: { question: 'How?', options: [], canHint: false, ...step },
+    },
+    rest,
+  );
 const choice = { kind: 'approach', options: ['A lock', 'A queue'].map((text) => ({ id: text, text })) };
 const compare = {
   kind: 'compare',

@@ -36,11 +36,10 @@ describe('the playback of a challenge', () => {
       box: { takes: { rate: 20, servers: 1 } },
       traffic: { goals: { errors: 0.01, p99: 1, done: 2, rate: 30 } },
     });
+    // The playback counts the errors, and the result counts the requests that succeed.
+    const asInResult = (text) => text.replace('p99', '').replace(/\d+(?=% errors)/, (errors) => 100 - errors);
     assert.deepEqual(
-      last.goals.map(({ text, isMet }) => [
-        isMet,
-        fact.includes(/[\d.]+(%| s)?(?!\d? \d)/.exec(text.replace('p99', ''))[0]),
-      ]),
+      last.goals.map(({ text, isMet }) => [isMet, fact.includes(/[\d.]+(%| s)?(?!\d? \d)/.exec(asInResult(text))[0])]),
       Array.from({ length: 4 }, () => [false, true]),
       `${fact} ${goalsIn(last).join(', ')}`,
     );
