@@ -180,7 +180,8 @@ function timeoutsOn(binding: Binding, slow: readonly Route[], starved: readonly 
   if (!boxesOn(binding, starved).includes(box)) return [];
   const isSlow = binding.challenge.incident!.fault === 'slow';
   const trouble = isSlow ? `Calls to ${box.name} took` : `${box.name} didn’t answer for`;
-  return [{ box, sentence: `${trouble} ${duration(incidentTime * SECOND)}, and your timeout is ${duration(value)}.` }];
+  const sentence = `${trouble} ${duration(incidentTime * SECOND)}, and your timeout is ${duration(value)}.`;
+  return [{ box, sentence, tellsIncident: true }];
 }
 
 /** @param isSlow whether the operation has missed its throughput, and not only its error goal */

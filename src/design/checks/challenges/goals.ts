@@ -49,6 +49,8 @@ export interface Cause {
   readonly exhaustsPool?: boolean;
   /** Whether work piles up at its box, or in front of it. */
   readonly hasBacklog?: boolean;
+  /** Whether its sentence also says what the incident was. */
+  readonly tellsIncident?: boolean;
 }
 
 /** Boxes without a stated limit take no time, so a time below this share of its goal would flatter the design. */

@@ -113,7 +113,8 @@ function run(binding: Binding): ChallengeResult {
   const results = (held ? measurements : misses)
     .toSorted((one, other) => isGuard(other) - isGuard(one))
     .map(({ sentence }) => sentence);
-  const fact = [...new Set([tellIncident(binding), ...reasons, ...results])].join(' ').trim();
+  const incident = causes.some(({ tellsIncident }) => tellsIncident) ? '' : tellIncident(binding);
+  const fact = [...new Set([incident, ...reasons, ...results])].join(' ').trim();
   const cached = testbed.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
     return missRate > 0 && missRate < 1

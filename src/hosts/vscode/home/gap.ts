@@ -69,7 +69,7 @@ function describeWeakness(vscode: VsCode, candidate: Candidate, { topic, mistake
   const reasons = [...alike.values()].flatMap((same) => describeMistakes(vscode, same));
   const other = greatest([...groupBy(related, (each) => each.topic)], ([, own]) => own.length)?.[0];
   if (other && mistakes.every(({ kind }) => kind === 'question'))
-    reasons.push({ missed: l10n.t('more on {0}', shortTitle(other)) });
+    reasons.push({ missed: l10n.t('also on {0}', shortTitle(other)) });
   const told = reasons.slice(0, MAX_REASONS);
   const missed = told.flatMap((each) => ('missed' in each ? each.missed : [])).join(' and ');
   const clauses = told.map((each) => ('missed' in each ? l10n.t('you missed {0}', missed) : each.clause));
