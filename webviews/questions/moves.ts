@@ -85,7 +85,7 @@ export function useMoves(panel: AnsweringPanel, isAside = false) {
 }
 
 export function describeJudgment(question: QuestionView | undefined): string {
-  if (question?.state === 'missed') return 'Recorded: this question counts as missed.';
+  if (question?.isMissed) return 'Recorded: this question counts as missed.';
   return question?.state === 'done' ? 'Recorded: this question is done.' : 'Recorded: this question stays in progress.';
 }
 

@@ -1,5 +1,5 @@
 /** The list of questions with the learner's progress. */
-import type { QuestionView } from '../../src/shared/contract/questions.ts';
+import type { QuestionResult, QuestionView } from '../../src/shared/contract/questions.ts';
 import { Toolbar } from '../kit/toolbar.tsx';
 
 interface NavigationProps {
@@ -15,18 +15,19 @@ const STATES = {
   'in-progress': { sign: '◐', text: 'in progress' },
   missed: { sign: '✗', text: 'missed' },
   done: { sign: '✓', text: 'done' },
-} as const satisfies Record<QuestionView['state'], { sign: string; text: string }>;
+} as const satisfies Record<QuestionResult, { sign: string; text: string }>;
 
 const RESULTS = { ...STATES, done: { sign: '✓', text: 'right' } };
 
 export function Navigation({ questions, current, isGraded, onShow }: NavigationProps) {
   const states = isGraded ? RESULTS : STATES;
-  const answered = questions.filter(({ state }) => state === 'done' || state === 'missed').length;
+  const shown = questions.map(({ id, state, isMissed }) => ({ id, state: isMissed ? ('missed' as const) : state }));
+  const answered = shown.filter(({ state }) => state === 'done' || state === 'missed').length;
   const done = questions.filter(({ state }) => state === 'done').length;
   return (
     <div class="navigation">
       <Toolbar label="Questions">
-        {questions.map(({ id, state }, index) => (
+        {shown.map(({ id, state }, index) => (
           <button
             key={id}
             type="button"

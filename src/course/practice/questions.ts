@@ -1,5 +1,5 @@
 /** Prepares questions for the panel, and grades answers. */
-import type { Answer, Feedback, QuestionView } from '../../shared/contract/questions.ts';
+import type { Answer, Feedback, QuestionResult, QuestionView } from '../../shared/contract/questions.ts';
 import { describeOmissions } from '../../shared/contract/selection.ts';
 import { buildQuestionDesigns, tellMiss } from '../pack/design-questions.ts';
 import { wrongNumbers } from '../interview/arithmetic.ts';
@@ -26,7 +26,7 @@ export interface Learner {
   readonly written: string;
 }
 
-export function questionView(question: Question, state: QuestionView['state'], learner: Learner): QuestionView {
+export function questionView(question: Question, state: QuestionResult, learner: Learner): QuestionView {
   const texts = optionsOf(question);
   return {
     id: question.questionId,
@@ -45,7 +45,7 @@ export function questionView(question: Question, state: QuestionView['state'], l
     unit: question.kind === 'number' ? question.unit : '',
     written: learner.written,
     ...(question.kind === 'flow' && { design: startOf(question) }),
-    state,
+    ...(state === 'missed' ? { state: 'in-progress', isMissed: true } : { state }),
   };
 }
 

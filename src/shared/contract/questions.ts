@@ -84,9 +84,12 @@ export const QuestionView = v.object({
   brief: v.exactOptional(Brief),
   /** Whether more than one option of a choice may be right. */
   multiple: v.boolean(),
-  state: v.picklist(['new', 'in-progress', 'missed', 'done']),
+  state: v.picklist(['new', 'in-progress', 'done']),
+  /** Whether it's in progress because its answer was wrong. */
+  isMissed: v.exactOptional(v.boolean()),
 });
 export type QuestionView = v.InferOutput<typeof QuestionView>;
+export type QuestionResult = QuestionView['state'] | 'missed';
 
 export const CheckedEstimate = v.object({
   ask: v.string(),

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { planAroundToday } from '../../../src/course/plan/today.ts';
 import { withDailyMinutes } from '../../../src/course/progress/preparation.ts';
 import { lessonKey, NO_PROGRESS, setItemDone, withInterview } from '../../../src/course/progress/progress.ts';
@@ -70,6 +71,13 @@ describe('the scope of a plan', () => {
     const stored = { ...list, gapId: 'core/a', baseline: { ...list.baseline, isAfterCheck: false, hasKeptUp: true } };
     const on = (now) => planAroundToday({ progress: start, past: [] }, packs, now, stored);
     assert.deepEqual([on(noon).list, titles(on(noon + 2 * DAY).scope.dropped)], [undefined, 'c d e f']);
+  });
+
+  it("accepts a day that 0.8.0 stored with a gap, and leaves the gap to the learner's mistakes", () => {
+    const day = JSON.parse(readFileSync(new URL('./released-day.json', import.meta.url), 'utf8'));
+    const stored = { ...day, basis: list.basis, day: list.day };
+    const { plan, list: anew } = planAroundToday({ progress: start, past: [] }, packs, noon, stored);
+    assert.deepEqual([day.gapId, anew, plan.weaknesses], ['lighters/cargo', undefined, []]);
   });
 
   it('outlasts an update of a pack', () =>

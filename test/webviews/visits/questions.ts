@@ -43,8 +43,14 @@ const notes = (...rights: boolean[]) => ({
 });
 const unanswered = { answer: null, feedback: null, comingBack: null };
 const to = (current: number) => ({ current, ...unanswered });
-const inStates = (...states: QuestionView['state'][]) => ({
-  questions: states.map((state, index) => question('number', { id: `q${index}`, state, topic: `Topic ${index}` })),
+const inStates = (...states: string[]) => ({
+  questions: states.map((state, index) =>
+    question('number', {
+      id: `q${index}`,
+      ...(state === 'missed' ? { state: 'in-progress', isMissed: true } : { state }),
+      topic: `Topic ${index}`,
+    }),
+  ),
 });
 
 function script(

@@ -8,7 +8,7 @@ import {
   Answer,
   type QuestionsContract,
   type QuestionsState,
-  type QuestionView,
+  type QuestionResult,
 } from '../../../../shared/contract/questions.ts';
 import { answeredInRound, answerIn, questionsIn, resultsOf, roundsOf } from '../../../../course/progress/assessment.ts';
 import type { Assessment, Question } from '../../../../course/pack/model.ts';
@@ -143,7 +143,7 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
   }
 
   /** Until the end, nothing reveals whether an answer is right. */
-  private stateOf(question: Question, isOver: boolean): QuestionView['state'] {
+  private stateOf(question: Question, isOver: boolean): QuestionResult {
     const answer = answerIn(this.services.progress.current, this.assessment, question, this.round);
     if (!answer) return 'new';
     return isOver && !answer.right ? 'missed' : 'done';

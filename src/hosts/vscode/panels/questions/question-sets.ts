@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { partOf } from '../../../../course/pack/core.ts';
 import { flowQuestionTitle, isFlowQuestion } from '../../../../course/pack/flow-questions.ts';
 import type { PastInterview } from '../../../../course/interview/past.ts';
-import type { QuestionView } from '../../../../shared/contract/questions.ts';
+import type { QuestionResult } from '../../../../shared/contract/questions.ts';
 import type { Assessment, DistributedSystemsTopic, Question } from '../../../../course/pack/model.ts';
 import { nameOf, questionsNamed } from '../../../../course/practice/topic-question.ts';
 import {
@@ -231,7 +231,7 @@ export function stateIn(
   { since }: QuestionSet,
   { topic, question }: AskedQuestion,
   progress: Progress,
-): QuestionView['state'] {
+): QuestionResult {
   const key = questionKey(topic, question);
   if (since === null) return hasFailed(progress, key) ? 'missed' : itemState(progress, key);
   const first = reviewsOf(progress, key).find(({ at }) => at >= since);

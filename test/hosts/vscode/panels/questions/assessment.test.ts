@@ -24,7 +24,7 @@ describe('an assessment in the question panel', () => {
   it("counts an answer once in a round, and shows no solution if it doesn't have the answer", async () => {
     const panel = await open();
     for (const answer of [right, wrong]) await panel.methods.answer(answer, signal);
-    const over = { current: 0, isOver: true, results: [0.5], states: ['done', 'missed'] };
+    const over = { current: 0, isOver: true, results: [0.5], states: ['done', 'in-progress'] };
     assert.deepEqual(told(await panel.methods.answer({ kind: 'choice', chosen: [0] }, signal)), {
       ...over,
       hasSolution: true,
