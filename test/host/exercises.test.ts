@@ -102,7 +102,7 @@ describe('grading', () => {
       const positive = results.get('positive');
       assert.equal(positive?.state, 'errored');
       assert.match(plain(positive.message?.message), message);
-      assert.equal(positive.message?.location?.uri.toString(), entry().toString());
+      assert.equal(positive.message?.location, undefined, 'no line is shown to be at fault');
       assert.equal(results.size, 2, 'every case has ended');
       await eventually(() => busyChildren() === 0, 'the process is gone');
     });

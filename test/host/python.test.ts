@@ -44,7 +44,11 @@ describe('an exercise in Python', function () {
     const failed = await gradeFolder(parts, folder());
     const { state, messages = [] } = failed.results.get(CASE) ?? {};
     assert.equal(state, 'failed');
-    assert.equal(messages.at(-1)?.location?.uri.toString(), code.toString());
+    assert.deepEqual(
+      messages.map(({ location }) => location),
+      [undefined],
+      'no line is shown to be at fault',
+    );
 
     const { failingRuns, items } = parts.testing;
     const copy = items.copyOf(items.itemOf(folder())!)!;

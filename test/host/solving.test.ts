@@ -140,7 +140,7 @@ describe('a failure in the Testing view', () => {
     if (!(await exists(entry()))) await run('startExercise', DOUBLE);
   });
 
-  it('has a diff of the expected and the actual value, below the code, because no line is at fault', async () => {
+  it('has a diff of the expected and the actual value, and no place, because no line is at fault', async () => {
     const graded = await grade('// Adds two.', 'export function double(value: number) {', '  return value + 2;', '}');
     assert.deepEqual(statesOf(graded), { positive: 'passed', negative: 'failed' });
     const message = graded.results.get('negative')!.message!;
@@ -148,7 +148,7 @@ describe('a failure in the Testing view', () => {
       { text: message.message, expected: message.expectedOutput, actual: message.actualOutput },
       { text: 'Minus three is doubled.', expected: '-6', actual: '-1' },
     );
-    assert.deepEqual(placeOf(message), { file: entry().fsPath, line: 5 });
+    assert.equal(message.location, undefined);
     assert.deepEqual(stackOf(message), [{ label: '1. double(-3) returns -1.', line: undefined }]);
   });
 

@@ -22,6 +22,7 @@ export function Exercise({ panel }: PageProps) {
     setIsReading(false);
   }, [turn, step?.number]);
   const showsFailure = failure !== null && !isReading;
+  const revealed = <Hints hints={hints} firstNumber={failure?.hint ? 2 : 1} />;
   return (
     <main class="exercise">
       <TrustNotice panel={panel} />
@@ -70,12 +71,14 @@ export function Exercise({ panel }: PageProps) {
           <strong>✗ {pendingFailure}</strong> Looking for a minimal run that shows why…
         </p>
       )}
-      {showsFailure && (
+      {showsFailure ? (
         <FailedTest key={turn} panel={panel} failure={failure}>
           <Actions panel={panel} actions={failureActions} before={<HintButton panel={panel} />} />
+          {revealed}
         </FailedTest>
+      ) : (
+        revealed
       )}
-      <Hints hints={hints} firstNumber={failure?.hint ? 2 : 1} />
       {!isReading && <Tests panel={panel} />}
       {review && <RoundReview panel={panel} {...review} />}
       {comparison && <Comparison panel={panel} {...comparison} />}

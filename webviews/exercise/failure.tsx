@@ -1,4 +1,4 @@
-/** A failed test: what went wrong, above the account of how it came to that. */
+/** A failed test. The picture comes last, because a high one would push the hint and the buttons out of view. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Failure, Place } from '../../src/shared/contract/failure.ts';
@@ -8,7 +8,7 @@ import { Picture } from './failure-picture.tsx';
 
 interface FailedTestProps extends PageProps {
   readonly failure: Failure;
-  /** The page's buttons, which stand below the picture. */
+  /** The page's buttons, and the hints that they have revealed. */
   readonly children?: ComponentChildren;
 }
 
@@ -50,7 +50,13 @@ export function FailedTest({ panel, failure, children }: FailedTestProps) {
             <Value name="Actual" text={actual} />
           </dl>
         )}
+        {hint && (
+          <p class="failure-hint">
+            <strong>Hint:</strong> <WithCode text={hint} />
+          </p>
+        )}
       </div>
+      {children}
       {!hasEvidence && lines.length > 0 && <p class="failure-caption">What happened</p>}
       {picture ? (
         // Another failure has other folds.
@@ -63,17 +69,9 @@ export function FailedTest({ panel, failure, children }: FailedTestProps) {
       ) : (
         <Lines lines={detail === 'text' ? lines : lines.slice(-LAST_LINES)} />
       )}
-      {hint && (
-        <p class="failure-hint">
-          <strong>Hint:</strong> <WithCode text={hint} />
-        </p>
-      )}
-      <div class="failure-footer">
-        {children}
-        <span class="failure-details">
-          {printed.length > 0 && toggle('output', 'Your output')}
-          {picture ? toggle('text', 'As text') : lines.length > LAST_LINES && toggle('text', 'All events')}
-        </span>
+      <div class="failure-details">
+        {printed.length > 0 && toggle('output', 'Your output')}
+        {picture ? toggle('text', 'As text') : lines.length > LAST_LINES && toggle('text', 'All events')}
       </div>
       {detail === 'text' && picture && <Lines lines={lines} />}
       {detail === 'output' && <pre>{printed.join('\n')}</pre>}

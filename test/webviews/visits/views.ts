@@ -300,7 +300,7 @@ export const exercise: Script<typeof exerciseContract> = {
     remark: null,
     actions: [{ id: 'test', title: 'Run Tests' }],
     step: { number: 1, total: 2, title: 'Pay', task: 'Write `pay()`.' },
-    count: '1 of 2 tests in this step pass',
+    count: null,
     tests: [
       { id: 'pays', title: '1.1 Pays', state: 'passed', hasFailure: false, isShown: false },
       { id: 'once', title: '1.2 Pays once', state: 'failed', hasFailure: true, isShown: true },

@@ -111,14 +111,13 @@ export class ExerciseItems {
 
   /**
    * Creates a case's item. Its label shows its step, as in 2.3 for the third test of step 2. Steps get no items of
-   * their own, because that would change the test IDs that VS Code has stored.
+   * their own, because that would change the test IDs that VS Code has stored. It has no range, because VS Code would
+   * mark that line in red after any failure.
    */
   private createCaseItem(cases: readonly ExerciseCase[], index: number, uri: vscode.Uri): vscode.TestItem {
     const testCase = cases[index]!;
     const item = this.controller.createTestItem(testCase.id, labelOfCase(cases, testCase), uri);
     item.sortText = String(index).padStart(4, '0');
-    // Every case has its range on the first line, so the editor shows one button there that runs them all.
-    item.range = new this.vscode.Range(0, 0, 0, 0);
     return item;
   }
 }

@@ -4,8 +4,9 @@ import { escapeMarkdown } from '../../../shared/util/markdown.ts';
 import { evidenceOf, type Account } from '../../../course/grader/account/account.ts';
 import { formatAccount, listLines } from '../../../course/grader/account/text.ts';
 import type { Wording } from '../../../course/grader/languages/wording.ts';
-import { formatError, hintOf, type Hint } from '../../../course/grader/story.ts';
-import type { CaseResult, Frame, Location, SourceFile } from '../../../course/grader/verdict.ts';
+import { formatError, hintOf, placeOf, type Hint } from '../../../course/grader/story.ts';
+import type { CaseResult, Frame, Location } from '../../../course/grader/verdict.ts';
+import type { CodePlace } from '../../../engine/check/monitor.ts';
 import { commandLink } from '../command-link.ts';
 import { commandId } from '../commands.ts';
 import type { VsCode } from '../host.ts';
@@ -88,9 +89,16 @@ export function buildTestMessage(
 ): vscode.TestMessage {
   // In a coding round, a candidate has to ask for a hint.
   const hint = copy.found.exercise.round ? undefined : findHint(copy, result, wording);
-  return shouldShowAsDiff(copy, result)
-    ? buildComparisonMessage(vscode, copy, result)
+  const message = shouldShowAsDiff(copy, result)
+    ? buildComparisonMessage(vscode, result)
     : buildAccountMessage(vscode, copy, result, printed, hint);
+  // VS Code writes the message in red at its location, or else at its first frame, so only a line at fault gets them.
+  const { location, isAtFault, stack = [] } = result;
+  if (location && isAtFault) {
+    message.location = toLocation(vscode, copy, location);
+    if (stack.length > 0) message.stackTrace = stack.map((frame) => toStackFrame(vscode, copy, frame));
+  }
+  return message;
 }
 
 /** Finds the hint for a failure in an output that has no Hint button. */
@@ -114,16 +122,14 @@ function shouldShowAsDiff({ found: { exercise } }: GradableCopy, result: CaseRes
   return DATA_VALUE.test(expected) && DATA_VALUE.test(actual) && !hasRun && !hasHints;
 }
 
-/**
- * Builds a diff of the expected and actual values. The account's events become stack frames, so VS Code shows their code.
- */
-function buildComparisonMessage(vscode: VsCode, copy: GradableCopy, result: CaseResult): vscode.TestMessage {
+/** Builds a diff of the expected and actual values. The account's events become stack frames, which VS Code lists. */
+function buildComparisonMessage(vscode: VsCode, result: CaseResult): vscode.TestMessage {
   const { expected = '', actual = '', account } = result;
   const message = vscode.TestMessage.diff(result.message, expected, actual);
   message.contextValue = account ? COMPARISON_CONTEXT : MESSAGE_CONTEXT;
   message.stackTrace = (account ? listLines(account) : []).map(({ number, text, place }) => {
     const name = number ? `${number}. ${text}` : text;
-    return place ? toStackFrame(vscode, copy, { ...place, name }) : new vscode.TestMessageStackFrame(name);
+    return new vscode.TestMessageStackFrame(place ? `${name} (${place.file}:${place.line})` : name);
   });
   return message;
 }
@@ -135,7 +141,9 @@ function buildAccountMessage(
   printed: readonly string[],
   hint: Hint | undefined,
 ): vscode.TestMessage {
-  const [failure = '', ...details] = renderSections(vscode, copy, listSections(vscode, result, printed, hint));
+  const [text = '', ...details] = renderSections(vscode, copy, listSections(vscode, result, printed, hint));
+  const place = result.isAtFault ? undefined : placeOf(result);
+  const failure = place ? text + renderLink(vscode, copy, place) : text;
   // The commands are links near the top, because VS Code would put a button at the end of the message, out of sight.
   const [open, explain] = [commandId('openFailingRun'), commandId('explainInChat')];
   const link = (title: string, command: string): string =>
@@ -149,8 +157,6 @@ function buildAccountMessage(
   markdown.isTrusted = { enabledCommands: [open, explain] };
   const message = new vscode.TestMessage(markdown);
   message.contextValue = result.hasRun ? RUN_CONTEXT : MESSAGE_CONTEXT;
-  if (result.stack && result.stack.length > 0)
-    message.stackTrace = result.stack.map((frame) => toStackFrame(vscode, copy, frame));
   return message;
 }
 
@@ -174,15 +180,13 @@ export function formatFailure(vscode: VsCode, result: CaseResult, hint?: Hint): 
  * don't wrap. Code blocks are avoided, because VS Code measures a message before drawing them, and then can't scroll to
  * its end.
  */
-function renderSections({ Uri }: VsCode, { folder }: GradableCopy, parts: readonly Section[]): readonly string[] {
-  const renderLink = ({ file, line }: Location): string =>
-    ` [${escapeMarkdown(`${file}:${line}`)}](<${Uri.joinPath(folder, file).toString()}#L${line}>)`;
+function renderSections(vscode: VsCode, copy: GradableCopy, parts: readonly Section[]): readonly string[] {
   // A Markdown list would number the lines between the evidence, too.
   const renderAccount = (account: Account): string =>
     listLines(account)
       .map(
         ({ number, text, place }) =>
-          `${number ? `**${number}.** ` : ''}${escapeMarkdown(text)}${place ? renderLink(place) : ''}`,
+          `${number ? `**${number}.** ` : ''}${escapeMarkdown(text)}${place ? renderLink(vscode, copy, place) : ''}`,
       )
       .join('  \n');
   return parts.map(({ heading, text, account }) => {
@@ -194,26 +198,13 @@ function renderSections({ Uri }: VsCode, { folder }: GradableCopy, parts: readon
   });
 }
 
+function renderLink({ Uri }: VsCode, { folder }: GradableCopy, { file, line }: CodePlace): string {
+  return ` [${escapeMarkdown(`${file}:${line}`)}](<${Uri.joinPath(folder, file).toString()}#L${line}>)`;
+}
+
 /** Replaces leading spaces with nonbreaking ones, because Markdown would drop them. */
 function preserveIndentation(text: string): string {
   return text.replace(/^ +(?=\S)/gm, (spaces) => '&nbsp;'.repeat(spaces.length));
-}
-
-/**
- * Finds the place for a failure's message, which VS Code writes in red after a line. Unless the run shows a line to be at
- * fault, that is the file's last blank line. A message without any location would be written after the first line.
- */
-export function locateFailure(
-  vscode: VsCode,
-  copy: GradableCopy,
-  { location, isAtFault }: CaseResult,
-  sources: readonly SourceFile[],
-): vscode.Location {
-  if (location && isAtFault) return toLocation(vscode, copy, location);
-  const file = location?.file ?? copy.found.exercise.entry;
-  const lines = sources.find(({ path }) => path === file)?.text.split('\n') ?? [''];
-  const line = lines.findLastIndex((text) => text.trim() === '') + 1 || lines.length;
-  return toLocation(vscode, copy, { file, line, column: 1 });
 }
 
 export function toLocation(vscode: VsCode, { folder }: GradableCopy, sourceLocation: Location): vscode.Location {

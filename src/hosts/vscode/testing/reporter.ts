@@ -1,24 +1,14 @@
 import type * as vscode from 'vscode';
 import type { Wording } from '../../../course/grader/languages/wording.ts';
-import type { CaseResult, GradeEvent, SourceFile } from '../../../course/grader/verdict.ts';
+import type { CaseResult, GradeEvent } from '../../../course/grader/verdict.ts';
 import { casesThrough, stepsOf, stepWith, type ExerciseStep } from '../../../course/pack/exercise-steps.ts';
 import type { VsCode } from '../host.ts';
 import type { GradableCopy } from './items.ts';
-import {
-  hasFailingRun,
-  findHint,
-  formatFailure,
-  toTerminalLines,
-  buildTestMessage,
-  locateFailure,
-  toLocation,
-} from './messages.ts';
+import { hasFailingRun, findHint, formatFailure, toTerminalLines, buildTestMessage, toLocation } from './messages.ts';
 
 interface ReportMode {
   /** Whether each case runs with only one of its seeds or schedules. */
   readonly isPartialRun: boolean;
-  /** The code that is being tested. */
-  readonly sources: readonly SourceFile[];
 }
 
 /**
@@ -158,7 +148,6 @@ export class RunReporter {
           item,
         );
         const message = buildTestMessage(this.vscode, this.copy, result, this.printed, this.wording);
-        message.location = locateFailure(this.vscode, this.copy, result, this.mode.sources);
         this.run[result.state](item, [message], result.durationMs);
         return;
       }

@@ -160,7 +160,7 @@ async function gradeBatch(
           limits: { ...baseRequest.limits, seconds: baseRequest.limits.seconds * EXTRA_SEEDS_TIME_FACTOR },
         };
   const itemsById = new Map(cases.map((item) => [item.id, item]));
-  const mode = { isPartialRun: only !== undefined, sources: request.sources };
+  const mode = { isPartialRun: only !== undefined };
   const report = new RunReporter(vscode, run, copy, wording, itemsById, endedIds, mode);
   const before = copyResults.of(copy);
   const stepIds = currentStep(exercise.cases, before)?.caseIds.filter((id) => itemsById.has(id)) ?? [];

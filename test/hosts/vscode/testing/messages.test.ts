@@ -5,7 +5,7 @@ import type { CaseResult } from '../../../../src/course/grader/verdict.ts';
 import { accountWith } from '../../../course/grader/account/support.ts';
 
 import type { GradableCopy } from '../../../../src/hosts/vscode/testing/items.ts';
-import { formatFailure, buildTestMessage, locateFailure } from '../../../../src/hosts/vscode/testing/messages.ts';
+import { formatFailure, buildTestMessage } from '../../../../src/hosts/vscode/testing/messages.ts';
 import { createFake, FakeUri } from '../fake.ts';
 
 const { vscode } = createFake();
@@ -34,13 +34,26 @@ const RESULT: CaseResult = {
 
 describe('the line on which VS Code writes a failure', () => {
   const location = { file: 'index.ts', line: 3, column: 1 };
-  const lineOf = (text, more = {}) =>
-    locateFailure(vscode, copy, { ...RESULT, location, ...more }, [{ path: 'index.ts', text }]).range.start.line + 1;
+  const messageOf = (more, of = copy) => buildTestMessage(vscode, of, { ...RESULT, location, ...more }, [], asWritten);
+  const linesOf = ({ location, stackTrace = [] }) =>
+    [location?.range.start, ...stackTrace.map(({ position }) => position)].flatMap((each) =>
+      each ? each.line + 1 : [],
+    );
 
-  it('is the one that the run shows to be at fault', () => assert.equal(lineOf('a\n\nb\nc\n', { isAtFault: true }), 3));
+  it('is the one that the run shows to be at fault', () =>
+    assert.deepEqual(linesOf(messageOf({ isAtFault: true })), [3, 3]));
 
-  it('is otherwise the last one without code', () =>
-    assert.deepEqual([lineOf('a\n\nb\nc\n'), lineOf('a\r\n\r\nb\r\nc')], [5, 2]));
+  it('is otherwise none, not even by way of a stack frame', () => {
+    const comparison = messageOf({}, copyOf({ cases: [{ id: 'restart' }] }));
+    assert.ok(comparison.expectedOutput);
+    assert.deepEqual([linesOf(messageOf({})), linesOf(comparison)], [[], []]);
+  });
+
+  it('is a link for an exception that may not be at fault', () =>
+    assert.match(
+      messageOf({ cause: 'exception', message: 'Error.' }).message.value.split('\n')[0],
+      /index\.ts#L3>\)$/,
+    ));
 });
 
 describe('the message of a failed case', () => {
