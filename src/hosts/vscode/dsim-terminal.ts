@@ -30,7 +30,7 @@ export async function runDsimInTerminal(
   const pty = new NodeTerminal(vscode, {
     args: [script, ...args],
     cwd,
-    variables: readChosenToolchains(vscode),
+    variables: await readChosenToolchains(vscode),
     heading: `dsim ${args.join(' ')}`,
   });
   const dismissed = Promise.resolve(latest.get(title)).then((earlier) => earlier?.dismiss());

@@ -36,20 +36,31 @@ const SETTINGS = {
 } as const;
 
 const PYTHON_EXTENSION = 'ms-python.python';
-/** How long the tests wait for that extension's start, in milliseconds. After that, they look for Python themselves. */
-const ACTIVATION_MS = 10_000;
-/** What that extension has in its setting, and answers, as long as the user has chosen nothing. */
+/** This extension owns the picker in the status bar, whose choice the Python extension may never learn. */
+const ENVIRONMENTS_EXTENSION = 'ms-python.vscode-python-envs';
+/** How long the tests wait for these extensions, in milliseconds. After that, they look for Python themselves. */
+const PATIENCE_MS = 10_000;
+/** What the Python extension has in its setting, and answers, as long as the user has chosen nothing. */
 const NO_CHOICE = 'python';
 
 interface PythonApi {
   readonly environments?: { getActiveEnvironmentPath(resource?: unknown): { readonly path: string } };
 }
 
+interface EnvironmentsApi {
+  getEnvironment?(
+    scope: unknown,
+  ): Promise<{ readonly execInfo?: { readonly run: { executable: string } } } | undefined>;
+}
+
 /**
  * The user's choices, as the environment variables with which the grader and `dsim` choose a toolchain. A workspace that
  * isn't trusted has no say: neither its settings count, nor its selected interpreter, nor paths that are relative to it.
  */
-export function readChosenToolchains(vscode: VsCode): Readonly<Record<string, string>> {
+export async function readChosenToolchains(
+  vscode: VsCode,
+  asksForPython = true,
+): Promise<Readonly<Record<string, string>>> {
   const { workspace } = vscode;
   const root = workspace.isTrusted ? workspace.workspaceFolders?.[0]?.uri.fsPath : undefined;
   const resolve = (places: readonly string[], origin: string): readonly Choice[] =>
@@ -62,35 +73,48 @@ export function readChosenToolchains(vscode: VsCode): Readonly<Record<string, st
       const parsed = v.safeParse(schema, value);
       return parsed.success ? resolve(parsed.output, `The setting ${section}.${name}`) : [];
     });
-    // The extension falls back on its setting, which is then the place to correct.
-    const selected = resolve(
-      id === 'python' ? readSelectedPython(vscode) : [],
-      "The Python extension's selection",
-    ).filter(({ place }) => place !== named[0]?.place);
+    // Each selection falls back on the next choice, which is then the place to correct.
+    const selected = (id === 'python' && asksForPython ? await readSelectedPythons(vscode) : [])
+      .flatMap(({ place, origin }) => resolve([place], origin))
+      .filter(({ place }, index, all) => place !== (all[index + 1] ?? named[0])?.place);
     // These variables replace the user's own, which therefore come last in them.
     Object.assign(chosen, writeChoices(id, [...selected, ...named, ...readChoices(id)]));
   }
   return chosen;
 }
 
-/** Like `readChosenToolchains`, but first starts the Python extension if that is the language, or may be. */
+/** Like `readChosenToolchains`, but first starts the Python extensions if that is the language, or may be. */
 export async function askChosenToolchains(
   vscode: VsCode,
   languageId = 'python',
 ): Promise<Readonly<Record<string, string>>> {
   const isWanted = languageId === 'python' && vscode.workspace.isTrusted;
-  const extension = isWanted ? vscode.extensions.getExtension(PYTHON_EXTENSION) : undefined;
-  if (extension?.isActive === false)
-    await Promise.race([extension.activate(), setTimeout(ACTIVATION_MS, undefined, { ref: false })]).catch(
-      () => undefined,
-    );
-  return readChosenToolchains(vscode);
+  const extensions = [PYTHON_EXTENSION, ENVIRONMENTS_EXTENSION].flatMap((id) =>
+    isWanted ? (vscode.extensions.getExtension(id) ?? []) : [],
+  );
+  await Promise.all(extensions.filter(({ isActive }) => !isActive).map((each) => waitFor(each.activate())));
+  return readChosenToolchains(vscode, isWanted);
 }
 
-function readSelectedPython({ workspace, extensions }: VsCode): readonly string[] {
-  const extension = workspace.isTrusted ? extensions.getExtension<PythonApi | undefined>(PYTHON_EXTENSION) : undefined;
-  const api = extension?.isActive ? extension.exports?.environments : undefined;
-  return api ? [api.getActiveEnvironmentPath(workspace.workspaceFolders?.[0]?.uri).path] : [];
+/** Lists the interpreters that are selected in the extensions that are running, the preferred one first. */
+async function readSelectedPythons({ workspace, extensions }: VsCode): Promise<readonly Choice[]> {
+  const apiOf = <Api>(id: string): Api | undefined => {
+    const extension = workspace.isTrusted ? extensions.getExtension<Api | undefined>(id) : undefined;
+    return extension?.isActive ? extension.exports : undefined;
+  };
+  const folder = workspace.workspaceFolders?.[0]?.uri;
+  const asked = apiOf<EnvironmentsApi>(ENVIRONMENTS_EXTENSION)?.getEnvironment?.(folder);
+  const picked = asked && (await waitFor(asked))?.execInfo?.run.executable;
+  const active = apiOf<PythonApi>(PYTHON_EXTENSION)?.environments?.getActiveEnvironmentPath(folder).path;
+  return [
+    ...(picked ? [{ place: picked, origin: "The Python Environments extension's selection" }] : []),
+    ...(active ? [{ place: active, origin: "The Python extension's selection" }] : []),
+  ];
+}
+
+/** Waits for another extension's answer; undefined if that fails, or takes too long. */
+function waitFor<Answer>(answer: PromiseLike<Answer>): Promise<Answer | undefined> {
+  return Promise.race([answer, setTimeout(PATIENCE_MS, undefined, { ref: false })]).catch(() => undefined);
 }
 
 /** @returns an absolute path, or a program's name for the PATH; undefined if it needs a workspace and has none */

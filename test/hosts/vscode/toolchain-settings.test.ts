@@ -7,20 +7,22 @@ import { askChosenToolchains, readChosenToolchains } from '../../../src/hosts/vs
 
 const ROOT = path.resolve('/work');
 
-function editor(isTrusted: boolean, user: object, ofWorkspace: object = {}, python?: object) {
+function editor(isTrusted: boolean, user: object, ofWorkspace: object = {}, python?: object, environments?: object) {
   const getConfiguration = (section) => ({
     get: (name) => ({ ...user, ...ofWorkspace })[`${section}.${name}`],
     inspect: (name) => ({ globalValue: user[`${section}.${name}`], workspaceValue: ofWorkspace[`${section}.${name}`] }),
   });
   return {
     workspace: { isTrusted, workspaceFolders: [{ uri: { fsPath: ROOT } }], getConfiguration },
-    extensions: { getExtension: (id) => (id === 'ms-python.python' ? python : undefined) },
+    extensions: {
+      getExtension: (id) => ({ 'ms-python.python': python, 'ms-python.vscode-python-envs': environments })[id],
+    },
   };
 }
 
 /** The variables with the places, without those that say where they come from. */
-function chosen(...setup: Parameters<typeof editor>) {
-  const variables = Object.entries(readChosenToolchains(editor(...setup)));
+async function chosen(...setup: Parameters<typeof editor>) {
+  const variables = Object.entries(await readChosenToolchains(editor(...setup)));
   return Object.fromEntries(variables.filter(([name]) => !name.endsWith('_ORIGINS')));
 }
 
@@ -52,6 +54,31 @@ describe('the interpreter that is selected in the Python extension', () => {
     ]);
   });
 
+  describe('with the Python Environments extension', () => {
+    const environments = (getEnvironment) => ({
+      isActive: false,
+      async activate() {
+        Object.assign(this, { isActive: true, exports: { getEnvironment } });
+      },
+    });
+    const picked = (executable) =>
+      environments(async ({ fsPath }) => fsPath === ROOT && { execInfo: { run: { executable } } });
+
+    it('comes after the one that is picked there', async () =>
+      assert.deepEqual(await choices(true, {}, {}, pythonExtension('/older'), picked('/picked')), [
+        "The Python Environments extension's selection: /picked",
+        "The Python extension's selection: /older",
+      ]));
+
+    it('is the only choice if that has the same, has none, is turned off, or fails', async () => {
+      const others = [async () => undefined, undefined, () => Promise.reject(new Error())].map(environments);
+      for (const other of [picked('/selected'), ...others])
+        assert.deepEqual(await choices(true, {}, {}, pythonExtension('/selected'), other), [
+          "The Python extension's selection: /selected",
+        ]);
+    });
+  });
+
   it('is the setting if both name the same', async () =>
     assert.deepEqual(await choices(true, SETTING, {}, pythonExtension('/default')), [
       'The setting python.defaultInterpreterPath: /default',
@@ -80,7 +107,7 @@ describe('the interpreter that is selected in the Python extension', () => {
 });
 
 describe("the toolchains in other extensions' settings", () => {
-  it('are read for each language, with the default JDK first', () => {
+  it('are read for each language, with the default JDK first', async () => {
     const settings = {
       'java.configuration.runtimes': [{ path: '/old' }, { path: '/default', default: true }],
       'java.jdt.ls.java.home': '/server',
@@ -88,25 +115,25 @@ describe("the toolchains in other extensions' settings", () => {
       'go.goroot': '~/go',
       'python.defaultInterpreterPath': `\${workspaceFolder}/.venv`,
     };
-    assert.deepEqual(chosen(true, settings), {
+    assert.deepEqual(await chosen(true, settings), {
       DSIM_JAVA: ['/default', '/old', '/server'].join(path.delimiter),
       DSIM_GO: ['go1.22', `${homedir()}/go`].join(path.delimiter),
       DSIM_PYTHON: path.join(ROOT, '.venv'),
     });
   });
 
-  it('are ignored if they are empty or have another type', () =>
-    assert.deepEqual(chosen(true, { 'java.home': null, 'go.goroot': '', 'go.alternateTools': {} }), {}));
+  it('are ignored if they are empty or have another type', async () =>
+    assert.deepEqual(await chosen(true, { 'java.home': null, 'go.goroot': '', 'go.alternateTools': {} }), {}));
 
-  it("are the workspace's only if it is trusted", () => {
-    const found = [true, false].map((isTrusted) =>
-      chosen(isTrusted, { 'go.goroot': '/mine' }, { 'go.goroot': '/its' }),
+  it("are the workspace's only if it is trusted", async () => {
+    const found = await Promise.all(
+      [true, false].map((isTrusted) => chosen(isTrusted, { 'go.goroot': '/mine' }, { 'go.goroot': '/its' })),
     );
     assert.deepEqual(found, [{ DSIM_GO: '/its' }, { DSIM_GO: '/mine' }]);
   });
 
-  it("don't lead into a workspace that isn't trusted, even if they are the user's", () => {
+  it("don't lead into a workspace that isn't trusted, even if they are the user's", async () => {
     for (const place of ['.venv/bin/python', '.venv', `\${workspaceFolder}/python`])
-      assert.deepEqual(chosen(false, { 'python.defaultInterpreterPath': place }), {}, place);
+      assert.deepEqual(await chosen(false, { 'python.defaultInterpreterPath': place }), {}, place);
   });
 });

@@ -84,9 +84,13 @@ function* lookIn(folders: readonly string[], isOnPath: boolean, commands: Toolch
   for (const [name = '', ...args] of commands)
     for (const folder of folders) {
       const file = path.join(folder, withExtension(name));
-      const isStub = process.platform === 'darwin' && MAC_STUBS.includes(file);
-      if (!isStub && mayBeProgram(file)) yield { command: [file, ...args], isOnPath };
+      if (!isStub(file) && mayBeProgram(file)) yield { command: [file, ...args], isOnPath };
     }
+}
+
+/** Whether a file is one of Apple's stubs, which are never started. */
+export function isStub(file: string): boolean {
+  return process.platform === 'darwin' && MAC_STUBS.includes(file);
 }
 
 function listPath(): readonly string[] {

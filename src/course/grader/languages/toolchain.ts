@@ -7,6 +7,7 @@ import type { Language, Toolchain } from './language.ts';
 import {
   findCandidates,
   findChosen,
+  isStub,
   mayBeProgram,
   readChoices,
   withExtension,
@@ -55,6 +56,8 @@ export async function findInstallation(language: Language, chosen: Variables = {
           warning: `${[...complaints.values()].join('\n')}\nThe tests use ${title} ${found.version} instead.`,
         };
   for (const { place, origin } of readChoices(id, chosen)) {
+    // The Python extension may select Apple's stub by itself, so the user has nothing to correct.
+    if (isStub(place)) continue;
     const { found, tooOld, broken } = await search(findChosen(toolchain, place), toolchain);
     // A setting may list several installations, such as the JDKs of all projects.
     if (found) complaints.delete(origin);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
+import { mock } from 'node:test';
 import { go, java, python } from '../../../../src/course/grader/languages/language.ts';
 import { writeChoices } from '../../../../src/course/grader/languages/toolchain-places.ts';
 import { findInstallation, findToolchainProblem } from '../../../../src/course/grader/languages/toolchain.ts';
@@ -64,6 +65,15 @@ describe('the toolchain of a language', () => {
         machine.tools = { ...has('python3', '3.12'), ...has('python', '3.9'), 'py ': ['', 'no', 1] };
         assert.equal((await findInstallation(python, choose(...choices))).warning, expected);
       });
+
+    it("gets no warning if it is Apple's stub", async () => {
+      machine.tools = has('python3', '3.12');
+      mock.property(process, 'platform', 'darwin');
+      const { version, warning } = await findInstallation(python, choose('A:/usr/bin/python3')).finally(() =>
+        mock.reset(),
+      );
+      assert.deepEqual([version, warning], ['3.12', undefined]);
+    });
 
     it('is named if there is no other one', async () =>
       assert.match(await findToolchainProblem(python, choose('A:gone')), /\nA names gone, which is no installation/));
