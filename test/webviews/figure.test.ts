@@ -134,6 +134,21 @@ describe('a figure in a lesson', () => {
     await other.figure.and(other.page.locator(':focus')).waitFor();
   });
 
+  it('shows a question together with its picture in a low window', async () => {
+    const scene = ELECTION.replace('It has no rival.', 'It has no rival. '.repeat(30));
+    const { page, figure } = await atQuestion({ scene, width: 545, height: 545 });
+    await figure.locator('input:focus').waitFor();
+    await frames(page, 3);
+    for (const part of [figure.locator('.picture'), figure.getByRole('group', { name: 'Does it win?' })]) {
+      const { y, height } = (await part.boundingBox())!;
+      assert.ok(y > -1 && y + height < 546, `${part} reaches from ${y} to ${y + height}.`);
+    }
+    const [options, answer] = await Promise.all(
+      ['.options', '.story-forward'].map((part) => figure.locator(part).boundingBox()),
+    );
+    assert.ok(answer.y - options.y - options.height < 100, 'Empty room separates Answer from the options.');
+  });
+
   it('explains the terms of its narration', async () => {
     const { figure } = await atQuestion();
     await figure.locator('.term > a').hover();

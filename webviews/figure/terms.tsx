@@ -23,13 +23,16 @@ export async function createTermRenderer(view: SimulationView, explain: FigurePr
 
 let cards = 0;
 
-/** A term with its explanation. Its styles are in lesson.css. */
+/** A term with its explanation. It's a stop for the Tab key unless the lesson has one. Its styles are in lesson.css. */
 function Term({ text, meaning }: TermInText) {
   // Each figure is a root of its own, so `useId` would repeat.
   const [card] = useState(() => `figure-term-${++cards}`);
+  const [isInLesson] = useState(() =>
+    [...document.querySelectorAll('.term-card:not(.figure *)')].some((each) => each.textContent.startsWith(meaning)),
+  );
   return (
     <span class="term">
-      <a tabIndex={0} aria-describedby={card}>
+      <a tabIndex={isInLesson ? -1 : 0} aria-describedby={card}>
         {text}
       </a>
       <span class="term-card" role="tooltip" id={card}>

@@ -153,6 +153,8 @@ class Rendering {
   private readonly flaws: Flaw[] = [];
   /** The terms that this section has explained already. */
   private readonly explained = new Set<ExplainedTerm>();
+  /** The terms that the Tab key stops at already. */
+  private readonly reachable = new Set<ExplainedTerm>();
   private terms = 0;
   private isHeading = false;
 
@@ -304,18 +306,19 @@ class Rendering {
   }
 
   /**
-   * The term can receive focus, so its meaning is accessible without a mouse. It only becomes a link if its topic isn't
-   * this lesson.
+   * A term's first use is a stop for the Tab key, so its meaning is accessible without a mouse. It only becomes a link if
+   * its topic isn't this lesson.
    */
-  private term(token: Token, text: string, { meaning, topic }: ExplainedTerm): Token {
+  private term(token: Token, text: string, explained: ExplainedTerm): Token {
+    const { meaning, topic } = explained;
     const card = `term-${++this.terms}`;
     const leads = topic.packId !== this.context?.packId || topic.topicId !== this.context.topicId;
     const attributes = {
-      ...(leads
-        ? packLinkAttributes({ kind: 'topic', target: `${topic.packId}/${topic.topicId}` })
-        : { tabindex: '0' }),
+      ...(leads && packLinkAttributes({ kind: 'topic', target: `${topic.packId}/${topic.topicId}` })),
+      tabindex: this.reachable.has(explained) ? '-1' : '0',
       'aria-describedby': card,
     };
+    this.reachable.add(explained);
     const term = variant(token, {
       type: 'term',
       content: text,

@@ -78,6 +78,12 @@ describe('a lesson with a glossary', () => {
     assert.equal(terms?.length, 2);
   });
 
+  it('is a stop for the Tab key only where the lesson first uses it', () =>
+    assert.deepEqual(html('A quorum.\n\n## Next\n\nThe quorum.').match(/tabindex="-?\d"/g), [
+      'tabindex="0"',
+      'tabindex="-1"',
+    ]));
+
   it('leaves headings, links and code alone', () => {
     assert.doesNotMatch(
       html('## A quorum\n\n[a quorum](https://example.org) `quorum`\n\n```\nquorum\n```\n'),
@@ -90,7 +96,7 @@ describe('a lesson with a glossary', () => {
       `<span class="term-card" role="tooltip" id="term-1">Enough &quot;nodes&quot; &lt;b&gt;.${text}</span>`;
     assert.equal(
       html('Quorums').trim(),
-      `<p><span class="term"><a href="#" data-kind="topic" data-target="core/quorums" aria-describedby="term-1">Quorums</a>${card(' More in “Quorums”.')}</span></p>`,
+      `<p><span class="term"><a href="#" data-kind="topic" data-target="core/quorums" tabindex="0" aria-describedby="term-1">Quorums</a>${card(' More in “Quorums”.')}</span></p>`,
     );
     assert.equal(
       html('Quorums', 'quorums').trim(),

@@ -37,8 +37,12 @@ export function Narration({ model, tell, ending }: NarrationProps) {
   // A question makes a figure taller. A learner who has moved on in the meantime is left alone.
   useLayoutEffect(() => {
     if (!form.current?.contains(document.activeElement) || !isInView(form.current)) return;
-    form.current.closest('figure')?.scrollIntoView({ block: 'nearest' });
-    if (narrator.move.value === 'answer') focusOn('input');
+    const figure = form.current.closest('figure');
+    const isAsking = narrator.move.value === 'answer';
+    // In a window that is too low for the whole figure, the later parts win: the buttons, and a question's picture.
+    for (const part of figure ? [figure, form.current, isAsking && figure.querySelector('.picture')] : [])
+      if (part) part.scrollIntoView({ block: 'nearest' });
+    if (isAsking) focusOn('input');
   }, [narrator.at.value, model.playback.traveling.value]);
   const { hasLeft } = narrator.place.value;
   const submit = (event: Event): void => {
