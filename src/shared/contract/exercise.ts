@@ -10,6 +10,7 @@ const ActionId = v.picklist([
   'test',
   'cancel',
   'changes',
+  'install',
   'play',
   'next',
   'open',
@@ -76,7 +77,7 @@ const ExerciseState = v.object({
   ),
   /** A run of the tests that hasn't ended. */
   running: v.nullable(v.object({ text: v.string(), ended: v.number(), total: v.number() })),
-  /** Names a method that may be looping, while the tests run. */
+  /** Says why the tests can't run, or during a run, names a method that may be looping. */
   warning: v.nullable(v.string()),
   pace: v.nullable(Pace),
   /** The review of a coding round that is over. */
@@ -88,7 +89,7 @@ const ExerciseState = v.object({
   actions: Actions,
   /** The first step that doesn't pass. */
   step: v.nullable(v.object({ number: v.number(), total: v.number(), title: v.string(), task: v.string() })),
-  /** How many tests pass, in words. */
+  /** How many tests pass, in words, where the list of tests doesn't show it. */
   count: v.nullable(v.string()),
   /** The tests of the step, once one of them has a result. */
   tests: v.array(TestRow),
@@ -97,7 +98,7 @@ const ExerciseState = v.object({
   failure: v.nullable(Failure),
   /** Says that a test has failed, until its `failure` is ready. */
   pendingFailure: v.optional(v.string()),
-  /** The buttons below the failure. */
+  /** The buttons below the failure's message. */
   failureActions: Actions,
   /** The hints that the learner has asked for. */
   hints: v.array(v.string()),

@@ -88,6 +88,8 @@ export interface Toolchain {
   readonly caveat?: string;
   /** Advice for users whose toolchain is missing or too old. */
   readonly install: string;
+  /** The address of its makers' download page. */
+  readonly download: string;
   /** How to name an installation that isn't found, as a clause. */
   readonly choose: string;
 }
@@ -143,6 +145,7 @@ export const python: Language = {
     atLeast: '3.10',
     caveat: "A Mac's own 3.9 is too old.",
     install: 'Install it from python.org, or with your package manager',
+    download: 'https://www.python.org/downloads/',
     choose: 'choose it with "Python: Select Interpreter" or the variable DSIM_PYTHON',
   },
 };
@@ -282,6 +285,7 @@ export const java: Language = {
     },
     atLeast: '17',
     install: 'Install a JDK, for example from adoptium.net',
+    download: 'https://adoptium.net/',
     choose: 'name it in the setting java.configuration.runtimes or the variable DSIM_JAVA',
   },
 };
@@ -373,6 +377,7 @@ export const go: Language = {
     probe: { args: ['version'], env: GO_DEFAULTS, beforeVersion: '^go version (?:devel )?go' },
     atLeast: '1.19',
     install: 'Install it from go.dev',
+    download: 'https://go.dev/dl/',
     choose: 'name it in the setting go.goroot or the variable DSIM_GO',
   },
 };

@@ -7,6 +7,7 @@ import { itemState, recordStart } from '../../../course/progress/progress.ts';
 import { requirePrograms } from '../computer.ts';
 import type { FoundExercise } from '../course/catalog.ts';
 import type { ItemRef, SolutionRef } from '../course/refs.ts';
+import { inBackground } from '../errors.ts';
 import type { GradableCopy } from '../testing/items.ts';
 import type { FailedTest } from '../testing/failing-runs.ts';
 import type { GradedRun } from '../testing/run.ts';
@@ -25,6 +26,7 @@ import { runsOnNodes } from './node-lenses.ts';
 import { openFolderFor, takePending } from './pending-start.ts';
 import type { ActionServices } from './services.ts';
 import { locateSolution } from './solutions.ts';
+import { closeSolvedFiles } from './solved-files.ts';
 import { isComplete, openExercise, restartExercise, startExercise } from './start.ts';
 import { applyUpdate, forgetChanges } from './updates.ts';
 import { lastSeenIn } from './whereabouts.ts';
@@ -40,7 +42,8 @@ export class ExerciseActions {
   /** @returns the folder with the exercise; undefined if the user cancelled, or has to open a folder first */
   async start(ref: ItemRef): Promise<vscode.Uri | undefined> {
     const found = await this.find(ref);
-    if (this.services.vscode.workspace.workspaceFolders?.length) return startExercise(this.services, found);
+    if (this.services.vscode.workspace.workspaceFolders?.length)
+      return this.settleIn(await startExercise(this.services, found));
     // A line of the tree brings its whole topic along.
     const { packId, topicId, itemId } = ref;
     await openFolderFor(this.services, { packId, topicId, itemId });
@@ -66,6 +69,7 @@ export class ExerciseActions {
       if (!folder) return;
       await openExercise(this.services, { folder, found: inLanguage(found, await copies.languageIn(folder)) });
       await progress.update((before, now) => recordStart(before, { kind: 'exercise', ...ref }, now));
+      await closeSolvedFiles(this.services, (other) => !isSameFile(other, folder));
       return;
     }
     await pages.open({ ...ref, isPreview: false }, READING_COLUMN);
@@ -217,7 +221,8 @@ export class ExerciseActions {
         ...services,
         runTests: () => this.grade(folder),
         showSolution: (isAlternative) => this.compare(copy, isAlternative),
-        restart: (language) => restartExercise(services, original, found.exercise.language, language),
+        restart: async (language) =>
+          void (await this.settleIn(await restartExercise(services, original, found.exercise.language, language))),
       };
       const restored = await restoreFailures(services, copy);
       const page = new (found.exercise.round ? RoundPage : WorkPage)(work, copy, webview);
@@ -235,6 +240,15 @@ export class ExerciseActions {
   async openSolution(ref: SolutionRef, copy?: GradableCopy): Promise<void> {
     const { vscode, course } = this.services;
     await showInCodeColumn(this.services, await locateSolution(vscode, course, ref), copy);
+  }
+
+  /** Follows a start. The toolchain is checked in the background, because asking a compiler can take seconds. */
+  private async settleIn(folder: vscode.Uri | undefined): Promise<vscode.Uri | undefined> {
+    if (!folder) return undefined;
+    await closeSolvedFiles(this.services, (other) => !isSameFile(other, folder));
+    const page = this.pageOf({ folder });
+    if (page) inBackground(this.services.vscode, page.checkToolchain());
+    return folder;
   }
 
   /** Applies updates one at a time, so that each is announced only once. */
@@ -285,7 +299,7 @@ export class ExerciseActions {
     return this.services.pages.opened.map(({ content }) => content).filter((page) => page instanceof WorkPage);
   }
 
-  private pageOf({ folder }: GradableCopy): WorkPage | undefined {
+  private pageOf({ folder }: Pick<GradableCopy, 'folder'>): WorkPage | undefined {
     return this.workPages.find((page) => isSameFile(page.folder, folder));
   }
 

@@ -24,11 +24,17 @@ const Query = v.object({
   file: v.exactOptional(v.string()),
 });
 
+/** Reads which solution an address stands for; undefined for any other file. */
+export function findSolutionRef({ scheme, query }: vscode.Uri): v.InferOutput<typeof Query> | undefined {
+  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), Query), query);
+  return scheme === SOLUTION_SCHEME && parsed.success ? parsed.output : undefined;
+}
+
 /** @throws UserError if the exercise is gone, or its solution has been hidden since the tab was opened */
 export async function readSolution(vscode: VsCode, course: CourseService, uri: vscode.Uri): Promise<Uint8Array> {
-  const query = v.safeParse(v.pipe(v.string(), v.parseJson(), Query), uri.query);
-  if (!query.success) throw vscode.FileSystemError.FileNotFound(uri);
-  const { file, ...ref } = query.output;
+  const query = findSolutionRef(uri);
+  if (!query) throw vscode.FileSystemError.FileNotFound(uri);
+  const { file, ...ref } = query;
   const found = await findExercise(vscode, course, ref);
   if (isSolutionHidden(vscode, found.exercise))
     throw new UserError(vscode.l10n.t('Your instructor has hidden the solution of "{0}".', found.exercise.title));

@@ -77,20 +77,21 @@ export async function startExercise(services: StartServices, original: FoundExer
 /**
  * Starts an exercise again in a new folder, so that the learner's earlier code stays.
  * @param earlier the language of that code; undefined for TypeScript
+ * @returns the new folder; undefined if the user cancelled
  */
 export async function restartExercise(
   services: StartServices,
   original: FoundExercise,
   earlier: string | undefined,
   language: 'same' | 'other',
-): Promise<void> {
+): Promise<vscode.Uri | undefined> {
   const { vscode } = services;
   const found =
     language === 'same' ? inLanguage(original, earlier) : await chooseOtherLanguage(vscode, original, earlier);
   const parent = found && (await chooseParent(vscode));
-  if (!parent) return;
+  if (!parent) return undefined;
   const folder = vscode.Uri.joinPath(parent, await unusedName(vscode, parent, original.exercise.exerciseId));
-  await startIn(services, found, parent, { folder, write: true, isNew: true });
+  return startIn(services, found, parent, { folder, write: true, isNew: true });
 }
 
 /** Finds the folder for exercises, and asks if the workspace has several roots. */

@@ -98,7 +98,7 @@ export class RoundPage extends WorkPage {
           }),
       review: reviewOf(vscode, exercise, round, wording),
       actions: this.offer({
-        next: await offerNext(this.services, exercise),
+        next: await offerNext(this.services, this.copy),
         ...this.testing,
         again: commandOf('startExercise', l10n.t('Try Again…'), this.ref),
       }),

@@ -23,14 +23,14 @@ import type { GradedRun } from '../../testing/run.ts';
 import type { Running } from '../../testing/running.ts';
 import type { ActionServices } from '../services.ts';
 import { isSolutionHidden } from '../hidden-solutions.ts';
-import { languageChoice } from '../languages.ts';
+import { findLanguageProblem, languageChoice } from '../languages.ts';
 import { listFollowUps } from './follow-ups.ts';
 import { describeFailure, findPlace } from './failure-view.ts';
 import { countHiddenCases } from './hidden-cases.ts';
 import { loadWording } from '../pack-content.ts';
 import { changesIn, earlierTaskOf, showTaskChanges } from '../updates.ts';
 import { listHints } from './hints.ts';
-import { offerNext, offerPlay } from './onward.ts';
+import { offerInstallation, offerNext, offerPlay } from './onward.ts';
 import { Page, type Offer } from './page.ts';
 
 export interface WorkServices extends ActionServices {
@@ -47,6 +47,8 @@ export class WorkPage extends Page {
   /** Identifies the last run that the page has seen begin. */
   private lastRun: Running['stop'] | undefined;
   private turn = 0;
+  /** Why the exercise's language can't run on this computer, as of the last check. */
+  private missing: string | undefined;
   /** The test that the learner has picked since that run began. */
   private pickedId: string | undefined;
   private failure: Failure | null = null;
@@ -88,7 +90,20 @@ export class WorkPage extends Page {
   follow({ copy, ...latest }: GradedRun): void {
     this.found = copy.found;
     this.latest = latest;
+    this.missing = undefined;
     if (latest.failedId === undefined) this.pickedId = undefined;
+    this.changed.fire();
+    if (latest.isUngraded) inBackground(this.services.vscode, this.checkToolchain());
+  }
+
+  /** Says so if the exercise's language isn't installed, and offers the ways out. */
+  async checkToolchain(): Promise<void> {
+    const { latest, found } = this;
+    const { language } = found.exercise;
+    const missing = language && (await findLanguageProblem(this.services.vscode, language));
+    // A run that has begun in the meantime knows better.
+    if (!missing || this.latest !== latest) return;
+    this.missing = missing;
     this.changed.fire();
   }
 
@@ -144,7 +159,7 @@ export class WorkPage extends Page {
       warning: this.warning,
       ...(!failed && this.pendingFailure),
       ...(await this.standing(wording)),
-      // The results are from before the update, or gone.
+      // A round's results are from before the update, or gone.
       ...(changesIn(this.services.globalState, this.copy) !== undefined && { count: null }),
       ...(latest.isLoadError && {
         count: vscode.l10n.t('No tests ran'),
@@ -158,25 +173,20 @@ export class WorkPage extends Page {
 
   /** How far the learner has come, and what they can do next. */
   protected async standing(wording: Wording): Promise<Partial<ExerciseState>> {
-    const { services, states, step, stepIds } = this;
-    const { l10n } = services.vscode;
+    const { services, states, step } = this;
     const { exercise } = this.found;
     const passes = (id: string): boolean => states[id] === 'passed';
     const isSolved = !this.running && !this.failure && exercise.cases.every(({ id }) => passes(id));
     // During a run, Cancel needs the room.
     const play = services.testing.running.in(this.folder) ? undefined : await offerPlay(services.vscode, this.copy);
     if (isSolved && this.latest.problem === undefined) {
-      const actions = this.offer({ play, next: await offerNext(services, exercise), ...this.testing });
+      const actions = this.offer({ play, next: await offerNext(services, this.copy), ...this.testing });
       const { remark, restart } = this;
       return { actions, restart, ...(await this.success(wording)), ...(remark && { remark }) };
     }
-    const passed = stepIds.filter(passes).length;
     return {
-      actions: this.offer({ ...this.testing, play }),
+      actions: this.offer({ ...this.testing, play: !this.missing && play }),
       step: step ? this.describeStep(step, wording) : null,
-      count: step
-        ? l10n.t('{0} of {1} tests in this step pass', passed, stepIds.length)
-        : l10n.t('{0} of {1} tests pass', passed, stepIds.length),
     };
   }
 
@@ -185,7 +195,7 @@ export class WorkPage extends Page {
   }
 
   /** Pressing Run Tests during a run starts again. */
-  protected get testing(): Record<'test' | 'cancel' | 'changes', Offer | undefined> {
+  protected get testing(): Record<'test' | 'cancel' | 'changes' | 'install' | 'otherLanguage', Offer | undefined> {
     const { services } = this;
     const { l10n } = services.vscode;
     const running = services.testing.running.in(this.folder);
@@ -196,6 +206,8 @@ export class WorkPage extends Page {
       changes: hasChanges
         ? { title: l10n.t('Show Changes'), run: () => showTaskChanges(services, this.copy) }
         : undefined,
+      install: this.missing ? offerInstallation(services.vscode, this.found.exercise) : undefined,
+      otherLanguage: this.missing ? this.otherLanguage : undefined,
     };
   }
 
@@ -220,7 +232,7 @@ export class WorkPage extends Page {
   }
 
   private get remark(): string | null {
-    return this.latest.problem ?? changesIn(this.services.globalState, this.copy) ?? null;
+    return changesIn(this.services.globalState, this.copy) ?? null;
   }
 
   /** The run that is replacing the results. */
@@ -240,7 +252,7 @@ export class WorkPage extends Page {
 
   private get warning(): string | null {
     const method = this.running?.slowMethod;
-    if (method === undefined) return null;
+    if (method === undefined) return this.latest.problem ?? this.missing ?? null;
     return this.services.vscode.l10n.t(
       "`{0}` hasn't returned for several seconds, so it may be in an infinite loop. You can fix it and press Run Tests now.",
       method,
@@ -276,9 +288,14 @@ export class WorkPage extends Page {
       ),
       actions: this.offer({
         again: { title: l10n.t('Start Again'), run: () => services.restart('same') },
-        otherLanguage: hasLanguages && { title: l10n.t('Try Another Language…'), run: () => services.restart('other') },
+        otherLanguage: hasLanguages && this.otherLanguage,
       }),
     };
+  }
+
+  private get otherLanguage(): Offer {
+    const { services } = this;
+    return { title: services.vscode.l10n.t('Try Another Language…'), run: () => services.restart('other') };
   }
 
   private get states(): CaseStates {

@@ -61,7 +61,7 @@ describe('the page of a coding round', () => {
       const before = progress.current;
       grader.outcome = { kind, message: 'Java is broken.' };
       const state = await after(failed('a', { state: 'errored', message: 'Java is broken.' }));
-      assert.partialDeepStrictEqual(state, { remark: 'Java is broken.', failure: null });
+      assert.partialDeepStrictEqual(state, { warning: 'Java is broken.', failure: null });
       assert.partialDeepStrictEqual(statusBarItem, { text: "Double: the tests can't run", tooltip: 'Java is broken.' });
       assert.equal(progress.current, before);
     });

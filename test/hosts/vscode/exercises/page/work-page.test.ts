@@ -2,11 +2,13 @@ import assert from 'node:assert/strict';
 import { appendFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { inProject } from '../../../../../scripts/lib/project.ts';
 import { itemState, NO_PROGRESS } from '../../../../../src/course/progress/progress.ts';
 import { readInstructions } from '../../../../../src/hosts/vscode/exercises/pack-content.ts';
 import { WorkPage } from '../../../../../src/hosts/vscode/exercises/page/work-page.ts';
 import { applyUpdate, forgetChanges } from '../../../../../src/hosts/vscode/exercises/updates.ts';
 import { accountWith } from '../../../../course/grader/account/support.ts';
+import { hidePrograms } from '../../../../course/grader/languages/machine.ts';
 import { createMemento } from '../../fake.ts';
 import { exerciseInTestingView, failed, passed } from '../../testing/exercise.ts';
 
@@ -61,11 +63,23 @@ describe('the page beside the code', () => {
     assert.deepEqual(top(await after(failed('a'))), [null, 'Double it.', '1.1 A']);
   });
 
-  it("counts the step's tests, or all of them without steps", async () => {
-    const { after } = await opened();
-    assert.equal((await after(passed('a'), failed('b'))).count, '0 of 1 tests in this step pass');
-    const plain = await opened({ cases: WITHOUT_STEPS });
-    assert.equal((await plain.after(passed('a'), failed('b'))).count, '1 of 2 tests pass');
+  it("says so if the exercise's language is missing, and offers the ways out", async () => {
+    const { page, vscode, found, after } = await opened({
+      language: 'go',
+      folder: 'topics/circuit-breaker/exercises/circuit-breaker',
+      entry: 'solution.go',
+    });
+    found.pack.root = inProject('exercises/core');
+    const links = [];
+    vscode.env.openExternal = async (uri) => links.push(uri.toString());
+    const hidden = hidePrograms();
+    await page.checkToolchain().finally(() => hidden.restore());
+    const state = await page.state();
+    assert.match(state.warning, /^This needs Go /);
+    assert.deepEqual(idsOf(state), ['test', 'install', 'otherLanguage']);
+    await page.methods.act({ id: 'install' });
+    assert.deepEqual(links, ['https://go.dev/dl/']);
+    assert.equal((await after(failed('a'))).warning, null);
   });
 
   it('shows the failure of a picked test until the next run', async () => {
@@ -457,7 +471,7 @@ describe('the page beside the code', () => {
       await applyUpdate(view, view);
       appendFileSync(view.inPack('tests/index.ts'), '// Stricter.');
       await applyUpdate(view, view);
-      assert.partialDeepStrictEqual(await view.page.state(), { news: null, count: null, step: { number: 1 } });
+      assert.partialDeepStrictEqual(await view.page.state(), { news: null, tests: [], step: { number: 1 } });
       assert.equal((await view.after(passed('a'), passed('b'))).news, 'Solved. All tests pass.');
     });
 
