@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import type { Workbench } from '../harness/workbench.ts';
-import { handInDesign, press } from '../host/ui/flash-sale.ts';
+import { handInDesign, playFlashSaleIn, press } from '../host/ui/flash-sale.ts';
 import { chooseInterview, waitForPanel, openFile, runDesign, title } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 import { LAPTOP } from './window.ts';
@@ -89,19 +89,39 @@ export async function showMock(workbench: Workbench): Promise<void> {
   await frame.getByRole('button', { name: 'Zoom out' }).click();
 }
 
-/** Leaves that flaw unfixed, and passes on everything up to the review. */
+const QUESTIONS = [
+  'How many consoles are for sale?',
+  'How many buyers come?',
+  'Can we oversell?',
+  'How long do people take to pay?',
+];
+
+const NOTES = {
+  'API notes': 'POST /reservations { sku, requestId } → 201, or 409 if sold out\nPOST /reservations/{id}/payment → 200',
+  'Data model notes': 'stock(id, available)\nreservation(id, user_id, state, expires_at)',
+  'Explain your drawing':
+    'The order service reserves a console with a conditional update in PostgreSQL, and then charges the card. ' +
+    'A worker returns unpaid reservations to the stock. Redis caches the product page.',
+};
+
+/** Plays a whole mock, with questions and notes. The clock moves on by three minutes for each thing that is done. */
 export async function showReview(workbench: Workbench): Promise<void> {
-  await showMock(workbench);
+  await workbench.page.setViewportSize({ ...LAPTOP, height: 960 });
+  await closeSideBar(workbench);
+  await chooseInterview(workbench, 'flash sale', 'flash sale');
   const frame = await waitForPanel(workbench, 'Mock interview: design');
-  const review = frame.getByRole('heading', { name: 'Compare with a strong answer' });
-  const name =
-    /^(?:Move on|Next challenge|I don't know|I said it aloud|Record \d.*|Continue|Finish and get the review)$/;
-  const onward = frame.getByRole('button', { name, disabled: false }).last();
-  while (!(await review.isVisible())) {
-    await onward.click();
-    await workbench.page.waitForTimeout(1_000);
-    await onward.or(review).first().waitFor();
-  }
+  const think = () => workbench.command('Fast Forward: Skip Three Minutes');
+  const type = (name: string, text: string) => frame.getByRole('textbox', { name }).fill(text);
+  await playFlashSaleIn(frame, think, async (stage) => {
+    if (stage === 'requirements') {
+      for (const question of QUESTIONS) await type('A clarifying question', question).then(() => press(frame, 'Ask'));
+      await type('Sum up the requirements', 'Sell 50,000 consoles to 500,000 buyers, and never oversell.');
+    }
+    if (stage === 'design') for (const [name, text] of Object.entries(NOTES)) await type(name, text);
+    for (let times = stage === 'design' ? 3 : 1; times > 0; times--) await think();
+  });
+  await frame.getByRole('tab', { name: 'API' }).click();
+  await frame.locator('body').evaluate(() => scrollTo(0, 0));
 }
 
 async function waitForPlayback(frame: Frame): Promise<void> {

@@ -35,7 +35,7 @@ const settings = {
 
 export function openWindow(options: Pick<WorkbenchOptions, 'viewport' | 'scale'>): Promise<Workbench> {
   if (process.platform === 'linux') useInter();
-  return openWorkbench({ ...options, isStock: true, settings: () => settings });
+  return openWorkbench({ ...options, isStock: true, extensions: ['fast-forward'], settings: () => settings });
 }
 
 function useInter(): void {
