@@ -4,7 +4,10 @@ import { counted } from '../../../shared/util/numbers.ts';
 import { entriesOn } from '../../../engine/protocols/s3/index-server.ts';
 import type { S3Message, S3Note } from '../../../engine/protocols/s3/messages.ts';
 import { shardOn } from '../../../engine/protocols/s3/shard-store.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { EventId } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
 import { buildSequenceView } from '../kit/views/sequence.ts';
 import { s3Parameters } from './parameters.ts';
 
@@ -20,11 +23,14 @@ export function drawDisksSequence(moment: PicturedMoment<S3Message>): SequenceVi
     const text = `✗ “${key}” is lost: ${counted(left, 'shard')} left, ${needed} needed`;
     return left < needed ? { step: findLastDiskLoss(moment), text } : [];
   });
+  // Every repair has the same arrows, and they would push the earlier repairs out of the picture.
+  const firstRepair = notesUntil<S3Note>(moment).find(({ note }) => note.note === 'repaired')?.event ?? Infinity;
+  const isRepeatedRepair = (sent: EventId, to: NodeId): boolean => sent > firstRepair && disks.includes(nodes[to]!);
   return buildSequenceView<S3Message, S3Note>(moment, {
     lanes: [{ name: 'S3', nodes: others.map(({ id }) => id) }, ...disks.map(({ id }) => id)],
     messages: {
       store: ({ data }) => `store ${keyOf(data)}`,
-      shard: ({ shard }) => (shard ? 'shards' : undefined),
+      shard: ({ shard }, { event, to }) => (shard && !isRepeatedRepair(event, to) ? 'shards' : undefined),
     },
     notes: { repaired: () => ({ text: '✓ rebuilt', tone: 'good' }) },
     damage,
