@@ -87,9 +87,52 @@ describe('a fault in free play', () => {
       /partitions at their limit/,
     ));
 
+  it('speaks of no ring when a server leaves under modulo hashing', async () =>
+    assert.doesNotMatch(
+      await shownAt(
+        4,
+        'system hash-ring { strategy hash-modulo-number-of-nodes } view ring at 1s { admin does "remove n2" }',
+      ),
+      /\bring\b/,
+    ));
+
   it('names the transaction of an outcome beside an abort that no coordinator has begun', async () => {
     const scene =
       'system two-phase-commit view cluster at 1ms { c does "T2" wait 500ms pause c c does "T3" p2 does "T3" }';
     assert.match(await shownAt(1, scene), /T2 committed|committed T2/);
+  });
+});
+
+describe('two transactions in Paxos Commit', () => {
+  const twoAfter = (gap: string) =>
+    `system paxos-commit { latency-min 60ms, latency-max 60ms } at 1ms { s1 does "T5" wait ${gap} s1 does "T6" }`;
+
+  it('are both in the picture, each with its name, if they overlap', async () => {
+    const shown = await shownAt(2, twoAfter('30ms'));
+    assert.match(shown, /committed T5/);
+    assert.match(shown, /T6: abort chosen/);
+  });
+
+  it('leave only the later one in the picture if they don’t', async () =>
+    assert.doesNotMatch(await shownAt(2, twoAfter('1s')), /T5|committed T6/));
+});
+
+describe('a change of DynamoDB’s members', () => {
+  const scene = 'system dynamodb-inside at 800ms { crash c1 } at 8400ms { restart c1 }';
+
+  it('isn’t told as the loss of the leader', async () => {
+    const times = Array.from({ length: 140 }, (_, index) => 5e6 + index * 50_000);
+    const moments = await play(`${scene} until 12s`).read(...times);
+    const shown = moments.flatMap(({ sentence, main }) => [sentence, ...describeView(main)]).join('\n');
+    assert.match(shown, /doesn’t know yet that it was replaced/);
+    assert.match(shown, /confirmation/);
+    // C1 really hears no leader between its restart and its return to the group.
+    assert.doesNotMatch(shown, /(?:B1|C2) \(?hears no leader|\bvote/);
+  });
+
+  it('doesn’t hide a later crash of the leader', async () => {
+    const run = play(`${scene} at 13s { crash a1 } until 18s`);
+    const [{ sentence }] = await run.read(run.noted('misses-leader').find(({ at }) => at > 13e6).at);
+    assert.match(sentence, /hears no leader/);
   });
 });

@@ -200,7 +200,7 @@ export class GroupMember extends Stateful {
 
   // Elections
 
-  private get hearsLeader(): boolean {
+  get hearsLeader(): boolean {
     const { heard } = this.state;
     const silence = heard ? this.paxos.context.now() - heard.at : Infinity;
     return this.isLeader || (silence >= 0 && silence < 2 * TIMING.heartbeatInterval);

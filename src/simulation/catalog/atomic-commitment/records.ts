@@ -12,7 +12,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { remark, buildTally, type NodeLook } from '../kit/views/network.ts';
-import { findNarratedTransaction, type Subject } from './subject.ts';
+import { listOverlapping, type Subject } from './subject.ts';
 import { doubtsOn } from './view.ts';
 
 export const YES: Cell = { ...remark('yes'), hue: 1 };
@@ -64,7 +64,7 @@ export function describeParticipant(
   if (lock === undefined) {
     const transaction = subject?.transaction;
     // Beside a sentence about another transaction, a bare outcome would be taken for that one's.
-    const named = transaction === findNarratedTransaction(moment) ? undefined : transaction;
+    const named = subject && listOverlapping(moment, subject).length > 0 ? transaction : undefined;
     return {
       caption: describeOutcome(readDecision(readStanding(node, transaction)), named),
       fields: [{ label, cell: null, blank: 'unlocked' }],

@@ -39,12 +39,19 @@ export function findSubject(history: History, transaction?: TransactionId): Subj
 
 /** Finds the transaction of the latest note. The sentence tells that note, so the picture follows it. */
 export function findNarratedSubject(history: History): Subject | undefined {
-  return findSubject(history, findNarratedTransaction(history)) ?? findSubject(history);
+  const latest = notesUntil<CommitNote>(history).findLast(({ note }) => note.transaction !== undefined);
+  return findSubject(history, latest?.note.transaction) ?? findSubject(history);
 }
 
-/** The transaction of the latest note. A participant may abort one that its coordinator hasn't begun. */
-export function findNarratedTransaction(history: History): TransactionId | undefined {
-  return notesUntil<CommitNote>(history).findLast(({ note }) => note.transaction !== undefined)?.note.transaction;
+/**
+ * The other transactions that have had news since this one began, the latest first. A sentence may be about any of
+ * them. A participant may abort one that its coordinator hasn't begun.
+ */
+export function listOverlapping(history: History, { transaction, began }: Subject): TransactionId[] {
+  const since = notesUntil<CommitNote>(history).flatMap(({ event, note }) =>
+    event > began ? (note.transaction ?? []) : [],
+  );
+  return [...new Set(since.toReversed())].filter((each) => each !== transaction);
 }
 
 /** Lists notes about the transaction. @param node restricts them to one node's notes */

@@ -120,7 +120,9 @@ function remarkOnStorage({ member, hasTree, state: { copy, hasMembership } }: St
   // A lease runs out during a pause too, before its timer can fire.
   if (phase === 'held' && !member.lease.isHeld) return LEASES.expired;
   if (phase !== 'none' || leader !== null) return LEASES[phase];
-  return { text: role === 'candidate' ? 'candidate' : 'hears no leader', tone: 'warning' };
+  if (role === 'candidate') return { text: 'candidate', tone: 'warning' };
+  // A vote makes a follower forget its leader, even one that only asks again after a change of members.
+  return member.hearsLeader ? LEASES.none : { text: 'hears no leader', tone: 'warning' };
 }
 
 function remarkOnApplication({ state: { attempt, call, last } }: Application, { word }: NameOf): Remark {

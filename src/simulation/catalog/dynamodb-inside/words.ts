@@ -15,6 +15,8 @@ import { INSIDE_FIELDS, roleOf, ROLES } from './view.ts';
 import type { NameOf } from '../kit/definition.ts';
 import type { StepRecord } from '../kit/step-record.ts';
 
+type Step = StepRecord<InsideMessage, InsideNote>;
+
 const paper = (section: string): Reference => ({ source: 'Elhemali et al. 2022', section: `section ${section}` });
 
 const OUTAGE: Reference = { source: 'AWS', section: 'summary of the DynamoDB disruption, September 2015' };
@@ -23,6 +25,8 @@ const NEEDS_MEMBERSHIP =
   'A server regularly renews its membership, the list of its partitions, with the metadata service. It serves only if the answer comes in time.';
 
 const NEEDS_VOTES = 'A leader needs the votes of two of the three replicas.';
+
+const NEEDS_CONFIRMING = 'After a change of members, a leader needs the support of a majority of the new group.';
 
 const OPERATIONS = {
   pause: [
@@ -53,12 +57,23 @@ function tellCommand(command: string, node: string, nameOf: NameOf, id: NodeId):
 }
 
 /** What a router has done about a storage node's answer. */
-function sayRouting(router: string, step: StepRecord<InsideMessage, InsideNote>, nameOf: NameOf): string {
+function sayRouting(router: string, step: Step, nameOf: NameOf): string {
   const [response, forward, error] = [step.findSent('response'), step.findSent('forward'), step.findSent('error')];
   if (response) return `${router} passes the result on to ${nameOf(response.to)}.`;
   if (forward) return `The refusal names ${nameOf(forward.to)} as the leader, so ${router} asks there.`;
   if (error) return `${router} returns an error to ${nameOf(error.to)}: ${FAILURES[error.message.why]}.`;
   return `${router} is no longer waiting for this answer.`;
+}
+
+function isReplaced(node: NodeId, step: Step): boolean {
+  const change = step.listEarlier('replaced').findLast(({ note }) => note.member === node || note.by === node);
+  return change?.note.member === node;
+}
+
+/** Whether a node began its latest ballot as the leader, because the members had changed. */
+function asksNewMembers(node: NodeId, step: Step): boolean {
+  const [change, ballot] = [step.listEarlier('replaced', node).at(-1), step.listEarlier('campaign', node).at(-1)];
+  return !!change && !!ballot && step.trace.stepOf(change.event) === step.trace.stepOf(ballot.event);
 }
 
 export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
@@ -237,9 +252,11 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
       ...Prepare,
       headline: ({ sender, receiver }) => `${sender} asks ${receiver} for its vote`,
       arrives: () => [NEEDS_VOTES],
-      observed({ sender, receiver }, step) {
+      observed({ sender, receiver, from }, step) {
         if (step.findSent('Promise'))
-          return `${receiver} votes for ${sender}, and will reject log records from earlier elections.`;
+          return asksNewMembers(from, step)
+            ? [`${receiver} confirms ${sender} as the leader`, NEEDS_CONFIRMING]
+            : `${receiver} votes for ${sender}, and will reject log records from earlier elections.`;
         return step.findSent('Preempted')
           ? `${receiver} knows of a later election, so it refuses.`
           : `${receiver} doesn’t vote for it.`;
@@ -249,6 +266,8 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
       ...promise,
       headline: ({ sender, receiver }) => `${receiver} gets ${sender}’s vote`,
       arrives: () => [NEEDS_VOTES],
+      observed: ({ sender, receiver, to }, step) =>
+        asksNewMembers(to, step) ? [`${receiver} gets ${sender}’s confirmation`, NEEDS_CONFIRMING] : undefined,
     },
     Preempted: {
       ...Preempted,
@@ -373,9 +392,16 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
       meaning: 'A follower has stopped getting heartbeats.',
       happens: (_, node) => [
         `${node} hears no leader`,
-        'From here, a dead leader, a broken link and its own removal from the group look the same.',
+        'From here, a dead leader and a broken link look the same.',
         paper('6.2'),
       ],
+      observed: (_, node, step) =>
+        isReplaced(step.event.node!, step)
+          ? [
+              `${node} doesn’t know yet that it was replaced`,
+              'The leader sends heartbeats only to the group’s members.',
+            ]
+          : undefined,
     },
     'drops-election': {
       meaning: 'A follower starts no election, because a peer hears the leader.',
@@ -385,7 +411,12 @@ export const INSIDE_WORDS = wordsFrom<InsideMessage, InsideNote>({
         paper('6.2'),
       ],
     },
-    campaign: { ...campaign, happens: (_, node) => [`${node} asks the group for votes`, NEEDS_VOTES] },
+    campaign: {
+      ...campaign,
+      happens: (_, node) => [`${node} asks the group for votes`, NEEDS_VOTES],
+      observed: (_, node, step) =>
+        step.hasNoted('replaced') ? [`${node} asks the new group to confirm it`, NEEDS_CONFIRMING] : undefined,
+    },
     elected: {
       meaning: 'A replica has won an election.',
       happens: (_, node) => [

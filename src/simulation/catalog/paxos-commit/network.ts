@@ -8,7 +8,13 @@ import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { describeParticipant, tallyVotes } from '../atomic-commitment/records.ts';
 import { explainSplit } from '../atomic-commitment/split.ts';
-import { findNarratedSubject, findSubject, listNotes } from '../atomic-commitment/subject.ts';
+import {
+  findNarratedSubject,
+  findSubject,
+  listNotes,
+  listOverlapping,
+  type Subject,
+} from '../atomic-commitment/subject.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { buildNetworkView, remark, buildTally, type NodeLook } from '../kit/views/network.ts';
 import { explainBallots, findLeader, type Leader } from './leader.ts';
@@ -21,6 +27,8 @@ type Moment = PicturedMoment<PaxosCommitMessage>;
 
 /** A node's card lists up to this many votes. With more, it only shows their number. */
 const MAX_FIELDS = 2;
+
+const MAX_OVERLAPPING = 2;
 
 export function drawPaxosCommitNetwork(moment: Moment): NetworkView {
   const { simulator, nameOf } = moment;
@@ -76,11 +84,23 @@ export function drawPaxosCommitNetwork(moment: Moment): NetworkView {
       title: subject ? `${subject.transaction}: a Paxos instance per vote` : 'A Paxos instance per vote',
       columns: servers.map(({ id }) => nameOf(id)),
       isLog: false,
-      rows: managers.map(drawRow),
+      rows: [...managers.map(drawRow), ...(subject ? drawOverlapping(subject, moment) : [])],
     },
     story: subject && tellPaxosCommit(subject, moment),
     reasoning: subject && (explainSplit(subject, nameOf) ?? explainBallots(subject, leader, votes, moment)),
   });
+}
+
+/** A sentence stays for a while, so it may tell another transaction than the table's. These rows say how those stand. */
+function drawOverlapping(subject: Subject, moment: Moment): TableRow[] {
+  return listOverlapping(moment, subject)
+    .slice(0, MAX_OVERLAPPING)
+    .flatMap((transaction) => findSubject(moment, transaction) ?? [])
+    .map((other) => {
+      const decision = listNotes<NoteNamed<'chosen'>>(other, 'chosen').at(-1)?.note.decision;
+      const standing = decision ? `${decision} chosen` : 'still under way';
+      return { name: '', cells: [], verdict: remark(`Another transaction, ${other.transaction}: ${standing}`) };
+    });
 }
 
 /** In phase 1, a leader counts promises. In phase 2, it counts the votes that it knows to be chosen. */

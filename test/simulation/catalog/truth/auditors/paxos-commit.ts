@@ -105,6 +105,10 @@ function listRules({ view, events, nodes, subject, majority, led }) {
       /^verdict: [✓✗] .+: (yes|no) on (\d+) of/,
       ({ node }, vote, count) => isChosen(node, vote) && Number(count) === countAcceptors(accepted, node, VALUES[vote]),
     ],
+    [
+      /^verdict: Another transaction, (\S+): (?:(\w+) chosen|still under way)$/,
+      (_, other, decision) => other !== subject && nodes.list('chosen', other).at(-1)?.decision === decision,
+    ],
     [/^verdict: ✗ .+: both/, ({ node }) => isChosen(node, 'yes') && isChosen(node, 'no')],
     [/^(?:frame|line): ✓ (?:A majority stores every vote|Votes go to the acceptors)$/, () => unstored.length === 0],
     [/^line: ✗ No majority stores the votes? of (.+)$/, (_, names) => namesExactly(view, names, unstored)],
