@@ -2,7 +2,7 @@
 import { evidenceOf, type Account, type AccountEvent } from './account.ts';
 
 export interface AccountLine {
-  /** The evidence has the same numbers as in the picture and in the code. Without evidence, every line has one. */
+  /** The evidence has the same numbers as in the picture and in the code. Without evidence, every event has one. */
   readonly number: number | undefined;
   readonly text: string;
   readonly place: AccountEvent['place'];
@@ -10,13 +10,17 @@ export interface AccountLine {
 
 /** The most events in a row that the text tells although the picture folds them. It has more room than the picture. */
 const MAX_BETWEEN = 3;
+/** Without evidence, the text tells every event, unless a simulation has more than this. */
+const MAX_TOLD = 20;
 
 export function listLines(account: Account): readonly AccountLine[] {
   const evidence: readonly AccountEvent[] = evidenceOf(account);
-  if (evidence.length === 0)
+  const isLong = account.events.length > MAX_TOLD && account.participants.some(({ kind }) => kind === 'node');
+  if (evidence.length === 0 && !isLong)
     return account.events.map(({ sentence, place }, index) => ({ number: index + 1, text: sentence, place }));
+  let count = 0;
   const lineOf = (event: AccountEvent): AccountLine => ({
-    number: event.finding && evidence.indexOf(event) + 1,
+    number: event.finding || evidence.length === 0 ? ++count : undefined,
     text: `${event.sentence}${event.finding?.remark ? ` [${event.finding.remark}]` : ''}${event.method ? ` (in ${event.method})` : ''}`,
     place: event.place,
   });

@@ -2,9 +2,14 @@ import type { Context, NodeId } from '../../../engine/sim/process.ts';
 import type { Machine, MachineStore } from '../realm/machine.ts';
 import type { SimulationOptions } from './api.ts';
 
+export interface NodeStore extends MachineStore {
+  /** Hears of each read by the learner's code. Calls of `get` don't show them, since other languages keep a copy. */
+  readonly onRead?: (key: string, value: string) => void;
+}
+
 /** What learner code needs of its node. */
 export interface NodeContext<Message> extends Omit<Context<Message, unknown>, 'store' | 'note'> {
-  readonly store: MachineStore;
+  readonly store: NodeStore;
 }
 
 /**
@@ -29,6 +34,7 @@ export function createNodeMachine(
     random: context.random,
     store: context.store,
     network: { node: context.node, size, send },
+    observe: (effect) => effect.kind === 'read' && context.store.onRead?.(effect.key, effect.value),
     now: () => context.now(),
     setTimer: (name, delay) => context.setTimer(name, delay),
     cancelTimer: (name) => context.cancelTimer(name),

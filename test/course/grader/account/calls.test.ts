@@ -6,7 +6,7 @@ import { formatAccount } from '../../../../src/course/grader/account/text.ts';
 import { ExpectationError } from '../../../../src/course/grader/grading/failures.ts';
 import { Journal } from '../../../../src/course/grader/grading/journal.ts';
 import { LearnerError } from '../../../../src/course/grader/realm/learner-error.ts';
-import { CallbackRef, ErrorValue } from '../../../../src/course/grader/realm/wire.ts';
+import { CallbackRef, encode, ErrorValue } from '../../../../src/course/grader/realm/wire.ts';
 import { buildFailureSequence } from '../../../../webviews/exercise/failure-sequence.ts';
 import { describeSequence } from '../../../../webviews/simulation/views/sequence/text.ts';
 import { accountOfJournal } from './support.ts';
@@ -85,6 +85,39 @@ describe('the account of a test’s calls', () => {
       reads.map(({ sentence, result }) => [sentence, result]),
       [["store.get('restored') returns 1.", '1']],
     );
+  });
+
+  describe('of an exception', () => {
+    const read = (key, value = '1') => journal.observe({ kind: 'read', key, value });
+    const thrown = new ErrorValue({ name: 'TypeError', message: '', stack: '', instanceOf: [] });
+    const error = new LearnerError(thrown, [{ file: 'index.ts', line: 9, column: 1 }]);
+    const readsIn = (failure) =>
+      drawn(accountOfJournal(journal, failure)).flatMap((row) => /get\('(\w+)'\)/.exec(row)?.[1] ?? []);
+
+    it('shows the last three reads of its call, and an earlier one of a key that was never written', () => {
+      read('tabel', encode(undefined));
+      read('unset', encode(undefined));
+      write('unset');
+      read('earlier');
+      const call = journal.call(undefined, 'load', []);
+      for (const key of 'abcd') read(key);
+      journal.end(call, { kind: 'threw', error });
+      assert.deepEqual(readsIn(error), ['tabel', 'b', 'c', 'd']);
+    });
+
+    it('shows those reads even if a check fails much later', () => {
+      read('earlier');
+      const call = journal.call(undefined, 'load', []);
+      read('a');
+      journal.end(call, { kind: 'threw', error });
+      tell(...numbers(60));
+      assert.deepEqual(readsIn(new ExpectationError('No.', { thrown: [error] })), ['a']);
+    });
+
+    it('shows the last reads if it ends no call', () => {
+      read('a');
+      assert.deepEqual(readsIn(error), ['a']);
+    });
   });
 
   it('tells the last five prints, and an earlier one that the test cites', () => {

@@ -2,7 +2,7 @@
 import type { Journal } from '../../grading/journal.ts';
 import type { Sources } from '../../job/sources.ts';
 import type { Account, AccountEvent, Participant } from '../account.ts';
-import { causeOf, findCitedByRun, findCitedByTest, frameOf, withUnawaitedSyncs } from './evidence.ts';
+import { causeOf, findCitedByRun, findCitedByTest, frameOf, withLeadUp, withUnawaitedSyncs } from './evidence.ts';
 import { Lanes } from './lanes.ts';
 import { buildRows, LEFT_OUT, type Row } from './rows.ts';
 import { selectEntries, selectKept, selectShown } from './selection.ts';
@@ -17,7 +17,8 @@ export function buildCallAccount(
 ): Account | undefined {
   const cause = causeOf(failure);
   const byTest = findCitedByTest(cause, journal.run);
-  const cited = withUnawaitedSyncs(byTest.size > 0 ? byTest : findCitedByRun(cause, journal.entries, sources), cause);
+  const found = byTest.size > 0 ? byTest : findCitedByRun(cause, journal.entries, sources);
+  const cited = withLeadUp(withUnawaitedSyncs(found, cause), cause, journal.entries, sources);
   const stretches = selectEntries(journal, cited);
   const lanes = new Lanes(stretches.flat(), journal.severalOf);
   const all = buildRows(stretches, journal.endsAt, cited, lanes);

@@ -1,7 +1,7 @@
 /** Finds the evidence for a failure on a test's machine, and the line of code behind each piece. */
 import { ExpectationError, SeededFailure } from '../../grading/failures.ts';
 import { Entry } from '../../grading/journal-entry.ts';
-import { isAtFault } from '../../job/fault.ts';
+import { isAtFault, isRuntimeError } from '../../job/fault.ts';
 import type { Sources } from '../../job/sources.ts';
 import { LearnerError } from '../../realm/learner-error.ts';
 import type { Frame } from '../../verdict.ts';
@@ -11,6 +11,7 @@ import type { Finding } from '../account.ts';
 export type Cited = ReadonlyMap<Entry, Finding | undefined>;
 
 const MAX_LOST_WRITES = 2;
+const MAX_READS_BEFORE_THROW = 3;
 const AT_FAULT = { isAtFault: true } as const;
 
 export function causeOf(failure: unknown): unknown {
@@ -36,7 +37,7 @@ export function findCitedByTest(failure: unknown, run: symbol): Cited {
  */
 export function findCitedByRun(failure: unknown, entries: readonly Entry[], sources: Pick<Sources, 'lineAt'>): Cited {
   if (failure instanceof LearnerError) {
-    const thrown = entries.findLast(({ frames }) => frames.length > 0 && frames === failure.frames);
+    const thrown = findThrow(failure, entries);
     const finding: Finding = { remark: 'thrown here', role: 'failure', ...(isAtFault(failure, sources) && AT_FAULT) };
     return new Map(thrown && [[thrown, finding]]);
   }
@@ -44,6 +45,40 @@ export function findCitedByRun(failure: unknown, entries: readonly Entry[], sour
   const unsynced = erased.filter(({ sync }) => !sync).slice(-MAX_LOST_WRITES);
   if (unsynced.length === 0) return new Map(erased.slice(-1).map((write) => [write, undefined]));
   return new Map(unsynced.map((write) => [write, { remark: 'never synced', role: 'cause' }]));
+}
+
+/**
+ * Adds what led to an exception: its call, and that call's last reads. If a check has failed after a bug threw, the
+ * failure's heading is that exception, so it is added, too.
+ */
+export function withLeadUp(
+  cited: Cited,
+  failure: unknown,
+  entries: readonly Entry[],
+  sources: Pick<Sources, 'lineAt'>,
+): Cited {
+  const error =
+    failure instanceof ExpectationError ? failure.thrown.find((each) => isRuntimeError(each, sources)) : failure;
+  if (!(error instanceof LearnerError)) return cited;
+  const thrown = findThrow(error, entries);
+  // An error that ends no call, such as one in a timer, ends the run. So the last events are those before it.
+  if (!thrown && error !== failure) return cited;
+  const { at, index } = thrown ?? entries.at(-1) ?? { at: 0, index: 0 };
+  const since = thrown?.start?.index ?? entries.findLast((entry) => entry.at < at)?.index ?? -1;
+  const reads = entries.filter((entry) => entry.kind === 'read' && entry.index > since && entry.index <= index);
+  // A misspelled key is never written, and a constructor or an earlier call may have kept what its read returned.
+  const written = new Set(entries.filter(({ kind }) => kind === 'write').map(({ name }) => name));
+  const miss = entries.findLast(
+    (entry) => entry.kind === 'read' && entry.index <= index && !written.has(entry.name) && entry.value === undefined,
+  );
+  const leadUp = [thrown?.start, miss, ...reads.slice(-MAX_READS_BEFORE_THROW), thrown].filter(
+    (entry) => entry !== undefined,
+  );
+  return new Map([...leadUp.map((entry) => [entry, undefined] as const), ...cited]);
+}
+
+function findThrow(error: LearnerError, entries: readonly Entry[]): Entry | undefined {
+  return entries.findLast(({ frames }) => frames.length > 0 && frames === error.frames);
 }
 
 /**

@@ -59,10 +59,19 @@ type Details =
   | { readonly kind: 'synced'; readonly sync: Sync }
   | { readonly kind: 'deliver'; readonly send: Send; readonly isCopy: boolean }
   | { readonly kind: 'fault'; readonly fault: TraceEvent }
+  | { readonly kind: 'read'; readonly key: string; readonly value: string }
   | { readonly kind: 'state'; readonly before: unknown; readonly after: unknown }
   | { readonly kind: 'note'; readonly text: string; readonly isBetweenSteps: boolean };
 
 export type RunEvent = Send | Write | Sync | Crash | (Located & Details);
+
+/** Whether an event begins its step. */
+export function isInput({ kind }: RunEvent): boolean {
+  return !['state', 'read', 'write', 'sync', 'send', 'note'].includes(kind);
+}
+
+/** How many of the reads before an exception are kept. */
+const MAX_READS = 3;
 
 /** What the chronicle remembers of a node. */
 interface NodeMemory {
@@ -83,6 +92,8 @@ export class Chronicle {
   /** The event that sent each message, keyed by the id of the message or of a copy. */
   private readonly sends = new Map<number, Send>();
   private position: Position = { step: 0, time: 0, node: NETWORK };
+  /** The latest reads, each with the event before it. Values are wire text. */
+  private reads: { readonly key: string; readonly value: string; readonly after: RunEvent | undefined }[] = [];
 
   /** Adds an event of the engine's trace. */
   observe(step: number, event: TraceEvent): void {
@@ -129,6 +140,21 @@ export class Chronicle {
     else if (effect[0] === 'write') this.addWrite(located, effect[1], effect[2]);
     else if (effect[0] === 'set-timer' && isSyncTimer(effect[1])) this.addSync(located, effect[1]);
     else if (effect[0] === 'set-timer') this.memory.timers.set(effect[1], { delay: effect[2], lines });
+  }
+
+  /** Remembers a read. Nodes read all the time, so it becomes an event only if an exception follows. */
+  read(key: string, value: string): void {
+    this.reads = [...this.reads.slice(1 - MAX_READS), { key, value, after: this.present.at(-1) }];
+  }
+
+  /** Adds the last reads of the present step, in which the learner's code has thrown, and returns that step. */
+  endInException(): number {
+    const { present, position } = this;
+    for (const { key, value, after } of this.reads.splice(0).reverse()) {
+      const index = after ? present.indexOf(after) : -1;
+      if (index >= 0) present.splice(index + 1, 0, { ...position, kind: 'read', key, value });
+    }
+    return position.step;
   }
 
   /** Adds the state that the node shows after the present step. */

@@ -3,29 +3,43 @@ import type { CodePlace, Evidence } from '../../../../engine/check/monitor.ts';
 import { MILLISECOND } from '../../../../engine/sim/time.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { Account, AccountEvent } from '../../account/account.ts';
-import type { RunEvent } from './chronicle.ts';
+import { NETWORK, type RunEvent } from './chronicle.ts';
 import type { CodePlaces } from './code-places.ts';
 import type { Mark, MarkedRun } from './evidence.ts';
 import type { Narration, Narrator } from './narrator.ts';
-import { selectShown, withOneArrowEach } from './selection.ts';
+import { hasNotes, selectShown, withOneArrowEach } from './selection.ts';
+import { findRecurring } from './traffic.ts';
 
 /** How many folded events the account keeps on each side of a shown one. */
 const MAX_FOLDED = 6;
 
+const RECURRING: AccountEvent = {
+  kind: 'gap',
+  label: 'Recurring timers and messages are left out',
+  sentence: 'Recurring timers and messages are left out.',
+  isShown: true,
+};
+
 export class Explanation {
   private readonly run: MarkedRun;
   private readonly shown: ReadonlySet<RunEvent>;
+  private readonly hasRecurring: boolean;
   private readonly narrator: Narrator;
   private readonly places: CodePlaces;
 
-  constructor(run: MarkedRun, narrator: Narrator, places: CodePlaces) {
+  /** @param thrownIn the step in which the learner's code threw, if it did */
+  constructor(run: MarkedRun, narrator: Narrator, places: CodePlaces, thrownIn: number | undefined) {
     // A node's first state is no news, and a change has no label if the exercise's words leave out its fields.
     const isNews = (event: RunEvent): boolean =>
       event.kind !== 'state' ||
       run.marks.has(event) ||
       (event.before !== undefined && narrator.narrate(event).label !== '');
-    this.run = { ...run, events: withOneArrowEach(run).filter(isNews) };
-    this.shown = selectShown(this.run);
+    // A test's notes choose the events themselves, and may well be about heartbeats.
+    const recurring = findRecurring(hasNotes(run) ? [] : run.events, (send) => narrator.typeOf(send));
+    const events = withOneArrowEach(run).filter(isNews);
+    this.shown = selectShown({ ...run, events }, recurring, thrownIn);
+    this.run = { ...run, events: events.filter((event) => this.shown.has(event) || !recurring.has(event)) };
+    this.hasRecurring = this.run.events.length < events.length;
     this.narrator = narrator;
     this.places = places;
   }
@@ -37,7 +51,7 @@ export class Explanation {
     let next = 0;
     let hasFault = false;
     for (const [index, event] of all.entries()) {
-      // Without evidence, the text tells all of these events, and a cut without its repair would look like the cause.
+      // Without evidence, the text may tell all of these events, and a cut without its repair would look like the cause.
       const isFault = event.kind === 'fault' && this.run.marks.size === 0;
       if (!(isFault && hasFault) && shownIndexes.every((shown) => Math.abs(shown - index) > MAX_FOLDED)) continue;
       hasFault ||= isFault;
@@ -46,14 +60,15 @@ export class Explanation {
       next = index + 1;
     }
     if (all.length > next) events.push(gapOf(all.length - next));
+    if (this.hasRecurring) events.push(RECURRING);
     return { participants: this.narrator.names.map((name) => ({ name: capitalized(name), kind: 'node' })), events };
   }
 
-  /** The account's findings. If it has none, its shown events, which mark no line. */
+  /** The account's findings. If it has none, its shown events at nodes, which mark no line. */
   evidence(): readonly Evidence[] {
     const { events, marks } = this.run;
     return events
-      .filter((event) => (marks.size > 0 ? marks : this.shown).has(event))
+      .filter((event) => (marks.size > 0 ? marks.has(event) : this.shown.has(event) && event.node !== NETWORK))
       .map((event) => {
         const { sentence, place, finding } = this.describe(event);
         return {

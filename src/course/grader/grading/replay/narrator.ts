@@ -1,5 +1,6 @@
 /** Gives each event of a run its label and its sentence. */
 import { namesOf } from '../../../../engine/sim/names.ts';
+import { typeOfMessage } from '../../../../engine/sim/plain-message.ts';
 import { MILLISECOND } from '../../../../engine/sim/time.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import { describeMessage } from '../../../../simulation/catalog/program/appearance.ts';
@@ -57,9 +58,15 @@ export class Narrator {
       case 'command':
         return told('note', event.command === '' ? 'gets a command' : `gets the command “${valueText(event.command)}”`);
       case 'timer': {
-        const timer = isGuestTimer(event.name) ? 'timer' : `${event.name.replace(TEST_TIMER, '')} timer`;
-        const label = `${timer} of ${formatWholeDuration(Math.round(event.delay / MILLISECOND))} fires`;
+        const label = `${nameTimer(event.name)} of ${formatWholeDuration(Math.round(event.delay / MILLISECOND))} fires`;
         return told('note', label, `${name}’s ${label}`);
+      }
+      case 'read': {
+        const value = decode(event.value);
+        return told(
+          'read',
+          value === undefined ? `reads ${event.key}, and finds nothing` : `reads ${event.key} = ${valueText(value)}`,
+        );
       }
       case 'write': {
         const cells = cellsText([event]);
@@ -103,9 +110,23 @@ export class Narrator {
     }
   }
 
+  /** A message's type, and the names of its fields, which tell messages without a type apart. */
+  typeOf({ envelope }: Send): string {
+    const message = this.read(envelope.message);
+    const isRecord = typeof message === 'object' && message !== null && !Array.isArray(message);
+    return [typeOfMessage(message), ...(isRecord ? Object.keys(message) : [])].join();
+  }
+
   private labelOf({ envelope }: Send): string {
     return labelMessage(this.read(envelope.message));
   }
+}
+
+/** A tag of several words is quoted, because it would run into the sentence. */
+function nameTimer(name: string): string {
+  if (isGuestTimer(name)) return 'timer';
+  const tag = name.replace(TEST_TIMER, '');
+  return tag.includes(' ') ? `timer “${tag}”` : `${tag} timer`;
 }
 
 function crashLabel(name: string, { erased: [write] }: Crash): string {

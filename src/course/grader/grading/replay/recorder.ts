@@ -1,11 +1,14 @@
 /** Runs a simulation and records it: for the panel, which repeats it, and for the explanation of its failure. */
+import type { Context } from '../../../../engine/sim/process.ts';
 import { RecordedProcess, type Effect, type RunRecord, type Turn } from '../../../../engine/sim/recorded-process.ts';
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
 import type { ProgramWords } from '../../../../simulation/catalog/program/words.ts';
 import type { Account } from '../../account/account.ts';
+import { LearnerError } from '../../realm/learner-error.ts';
 import type { Realm } from '../../realm/realm.ts';
 import { decode } from '../../realm/wire.ts';
+import type { NodeStore } from '../node-machine.ts';
 import { plainOf } from '../plain.ts';
 import { Simulation, type Simulated } from '../simulation.ts';
 import { nodeNames } from '../words.ts';
@@ -77,7 +80,7 @@ export class Recorder<Message> {
         if (!this.failure && !isStaging) this.chronicle.observe(step, event);
       },
       watch: (context, life, create) =>
-        new RecordedProcess(context, create, (this.lives[context.node]![life - 1] = []), {
+        new RecordedProcess(context, (own) => create(this.withReads(own)), (this.lives[context.node]![life - 1] = []), {
           message,
           shown: (text) => this.show(text),
           did: (effect) => this.did(effect),
@@ -134,17 +137,25 @@ export class Recorder<Message> {
       failure: null,
     };
     if (message === undefined) return { run };
+    const thrownIn = this.failure?.error instanceof LearnerError ? this.chronicle.endInException() : undefined;
     const marked = markEvidence(this.chronicle.steps, this.moments);
     const noted = marked.events.filter((event) => marked.marks.get(event)?.moment);
     const first = noted.find((event) => marked.marks.get(event)!.moment!.isFailure);
     // A test may find a failure only after the run. The failure then dates from the last moment that shows it.
     const { step } = first ?? this.failure ?? noted.at(-1) ?? simulator;
-    const explanation = new Explanation(marked, this.narrator, this.codePlaces);
+    const explanation = new Explanation(marked, this.narrator, this.codePlaces, thrownIn);
     const evidence = explanation.evidence();
     return {
       run: { ...run, failure: { step, message, ...(evidence.length > 0 && { evidence }) } },
       account: explanation.account(),
     };
+  }
+
+  /** @param context a recorded context, whose store belongs to this life alone */
+  private withReads(context: Context<unknown, unknown>): Context<unknown, unknown> {
+    const onRead: NodeStore['onRead'] = (key, value) => this.failure ?? this.chronicle.read(key, value);
+    Object.assign(context.store, { onRead });
+    return context;
   }
 
   private show(text: unknown): unknown {

@@ -1,10 +1,19 @@
 /** Chooses the events of a run that its picture shows. */
-import { NETWORK, type RunEvent } from './chronicle.ts';
+import { TEST_TIMER } from '../behavior.ts';
+import { isInput, NETWORK, type RunEvent } from './chronicle.ts';
 import type { MarkedRun } from './evidence.ts';
+import { selectSchedule } from './schedule.ts';
+
+/** Events that are shown together or not at all. */
+type Group = readonly RunEvent[];
 
 /** Context is added to the evidence as long as the picture has no more rows and lanes than this. */
 const MAX_ROWS = 7;
 const MAX_LANES = 4;
+/** How many of its last events are shown for the step that threw. */
+const MAX_BEFORE_THROW = 5;
+/** How many changes are shown after a command, such as a write at a primary and its backup, and the client's result. */
+const MAX_AFTER_COMMAND = 3;
 
 /**
  * Leaves one event for each message, because an arrow takes one row: its arrival, or else its sending. Evidence always
@@ -18,8 +27,16 @@ export function withOneArrowEach({ events, marks }: MarkedRun): readonly RunEven
   });
 }
 
-/** The evidence with its context. Without a note of the test, the last loss and changes take the remaining rows. */
-export function selectShown({ events, marks }: MarkedRun): ReadonlySet<RunEvent> {
+/**
+ * Selects the schedule's faults and commands, the evidence, and then as much context as fits.
+ * @param thrownIn the step in which the learner's code threw, if it did
+ */
+export function selectShown(
+  run: MarkedRun,
+  recurring: ReadonlySet<RunEvent>,
+  thrownIn: number | undefined,
+): ReadonlySet<RunEvent> {
+  const { events, marks } = run;
   const evidence = events.filter((event) => marks.has(event));
   const losses = events.filter((event) => event.kind === 'crash' && event.erased.some((write) => marks.has(write)));
   const crashes = losses.length > 0 ? [] : findCrashesWithin(events, evidence);
@@ -32,21 +49,45 @@ export function selectShown({ events, marks }: MarkedRun): ReadonlySet<RunEvent>
   const recoveries = crashes.filter(
     (crash) => marks.has(crash) || causes.some(({ kind, node }) => kind === 'restart' && node === crash.node),
   );
-  const isNoted = [...marks.values()].some(({ moment }) => moment);
   const context = [
     ...evidence.flatMap((event) => (event.kind === 'write' && event.sync ? [[event.sync]] : [])),
     ...recoveries.map((crash) => findLastSave(events, crash)),
     ...['synced', 'deliver', 'command', 'timer'].flatMap((kind) =>
-      causes.filter((cause) => cause.kind === kind).map((cause) => [cause]),
+      causes.filter((cause) => cause.kind === kind && !isScripted(cause)).map((cause) => [cause]),
     ),
-    ...(isNoted ? [] : [...findLastLoss(events), ...findLastChanges(events)].map((last) => [...inputOf(last), last])),
+    ...(hasNotes(run) ? [] : findNews(events, recurring, (event) => [...inputOf(event), event])),
   ];
-  let shown = new Set([...evidence, ...losses, ...crashes]);
+  const beforeThrow = events.filter(({ step }) => step === thrownIn);
+  const schedule = selectSchedule(run);
+  let shown = new Set([
+    ...evidence,
+    ...losses,
+    ...crashes,
+    ...beforeThrow.slice(0, 1),
+    ...beforeThrow.slice(-MAX_BEFORE_THROW),
+  ]);
+  // The schedule has rows and lanes of its own, so it never pushes the context out.
+  const free = new Set([...schedule].filter((event) => !shown.has(event)));
+  const freeLanes = new Set([...free].flatMap(nodesOf));
+  const fits = (extended: readonly RunEvent[]): boolean => {
+    const counted = extended.filter((event) => !free.has(event));
+    const lanes = new Set(counted.flatMap(nodesOf).filter((node) => !freeLanes.has(node)));
+    return counted.length <= MAX_ROWS && lanes.size <= MAX_LANES;
+  };
   for (const group of context) {
     const extended = new Set([...shown, ...group]);
-    if (extended.size <= MAX_ROWS && new Set([...extended].flatMap(nodesOf)).size <= MAX_LANES) shown = extended;
+    if (fits([...extended])) shown = extended;
   }
-  return shown;
+  return new Set([...schedule, ...shown]);
+}
+
+export function hasNotes({ marks }: MarkedRun): boolean {
+  return [...marks.values()].some(({ moment }) => moment);
+}
+
+/** Whether an event is a timer by which the test drives a node. It says nothing about the learner's code. */
+function isScripted(event: RunEvent): boolean {
+  return event.kind === 'timer' && event.name.startsWith(TEST_TIMER);
 }
 
 /** The last crash between each event of the evidence and the one before it at the same node. */
@@ -71,16 +112,32 @@ function findLastLoss(events: readonly RunEvent[]): readonly RunEvent[] {
   return events.filter((event) => event.kind === 'send' && event.isDropped && event.deliveries === 0).slice(-1);
 }
 
-/** The last input and the changes before it, the latest first. Where few nodes change, messages and writes have to do. */
-function findLastChanges(events: readonly RunEvent[]): readonly RunEvent[] {
-  const atNodes = events.filter(({ node }) => node !== NETWORK).reverse();
-  const changes = atNodes.filter(({ kind }) => kind === 'crash' || kind === 'command' || kind === 'state');
-  const others = atNodes.filter(({ kind }) => kind === 'deliver' || kind === 'send' || kind === 'write');
-  return [...atNodes.filter(isInput).slice(0, 1), ...changes, ...others].slice(0, MAX_ROWS);
-}
-
-function isInput({ kind }: RunEvent): boolean {
-  return !['state', 'write', 'sync', 'send', 'note'].includes(kind);
+/**
+ * Lists what stands in for a test's notes, the most telling first: the last input, the first changes after each command,
+ * the last loss, and the last changes. Where few nodes change, messages and writes have to do, and at last recurring ones.
+ */
+function findNews(
+  events: readonly RunEvent[],
+  recurring: ReadonlySet<RunEvent>,
+  withInput: (event: RunEvent) => Group,
+): readonly Group[] {
+  const atNodes = events.filter(({ node }) => node !== NETWORK);
+  const news = atNodes.filter((event) => !recurring.has(event));
+  const last = (some: readonly RunEvent[], ...kinds: readonly string[]): readonly RunEvent[] =>
+    some
+      .filter(({ kind }) => kinds.includes(kind))
+      .slice(-MAX_ROWS)
+      .reverse();
+  const afterCommands = last(news, 'command').flatMap((command) =>
+    news.filter(({ kind, step }) => kind === 'state' && step >= command.step).slice(0, MAX_AFTER_COMMAND),
+  );
+  const [changes, others] = [last(news, 'state'), last(news, 'deliver', 'send', 'write')];
+  const rest = changes.length + others.length > 0 ? others : last(atNodes, 'deliver', 'send', 'timer');
+  return [
+    news.filter(isInput).slice(-1),
+    ...afterCommands.map((change) => [change]),
+    ...[...changes.slice(0, 1), ...findLastLoss(news), ...changes, ...rest].map(withInput),
+  ];
 }
 
 function nodesOf(event: RunEvent): readonly number[] {
