@@ -35,6 +35,19 @@ export function findLast(t: Grading, kind: RecordedEvent['kind'], name?: string)
   return t.events.findLast((event) => event.kind === kind && (name === undefined || event.name === name));
 }
 
+/**
+ * Cites the first read between two events of a key that was never written. That is often right, but it is also all that
+ * a misspelled key leaves behind. Only a replay records reads, so no message or hint may depend on this one.
+ */
+export function citeMiss(t: Grading, after: Found, before?: Found): Evidence {
+  const written = new Set(findEvents(t, 'write').map(({ name }) => name));
+  const reads = after ? findEvents(t, 'read', after, before) : [];
+  return cite.context(
+    reads.find(({ name, value }) => value === undefined && !written.has(name)),
+    'found nothing',
+  );
+}
+
 /** Whether a stored key or value has this name anywhere in it. `card-11` doesn't mention `card-1`. */
 export function mentions(value: unknown, name: string): boolean {
   if (typeof value === 'string') return value.split(name).some((rest, index) => index > 0 && !/^[a-z\d]/i.test(rest));

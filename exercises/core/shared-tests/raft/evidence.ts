@@ -1,15 +1,26 @@
 /** The events that a failure of Raft servers points at, in its picture and in the learner's code. */
-import type { Details, Grading, NotedMoment, SimulatedMessage } from 'dsim/grading';
+import type { Details, Grading, NotedMoment, SimulatedMessage, SimulationEvent } from 'dsim/grading';
 
 /** A step of the simulation at one server. */
 export interface Occasion {
   readonly node: number;
   readonly now: number;
   readonly runStep: number;
+  /** What began the step, if that is known. */
+  readonly cause?: SimulationEvent['kind'];
 }
+
+/** A restart has no entry, because the constructor takes part in it, too. */
+const HANDLERS: Partial<Record<SimulationEvent['kind'], string>> = {
+  deliver: 'RaftServer.onMessage',
+  command: 'RaftServer.onCommand',
+  timer: 'RaftServer.onTimer',
+};
 
 export interface Clue extends NotedMoment {
   readonly text: string;
+  /** The learner's method that got the step's input. */
+  readonly handler?: string | undefined;
 }
 
 /** The clues to a failure. A clue that the run doesn't have is undefined, and is left out. */
@@ -17,13 +28,16 @@ export type Clues = readonly (Clue | undefined)[];
 
 export type Role = NonNullable<NotedMoment['role']>;
 
+/** Notes the clues and fails. The failure names the handler in which it shows, so that the editor scrolls there. */
 export function failWith(
   t: Grading,
   message: string,
   { clues = [], ...details }: Details & { readonly clues?: Clues | undefined },
 ): never {
-  for (const { text, ...moment } of clues.filter((clue) => clue !== undefined)) t.note(text, moment);
-  return t.expect.fail(message, details);
+  const found = clues.filter((clue) => clue !== undefined);
+  for (const { text, handler: _, ...moment } of found) t.note(text, moment);
+  const at = found.find(({ isFailure }) => isFailure)?.handler;
+  return t.expect.fail(message, { ...(at && { at }), ...details });
 }
 
 export function arrival(occasion: Occasion, message: SimulatedMessage, remark: string, role?: Role): Clue {
@@ -45,13 +59,14 @@ export function change(occasion: Occasion, predicate: string, remark: string, ro
 
 /** Creates a clue for the input that triggers a step, such as a timer or a command. */
 export function input(
-  { node, now, runStep }: Occasion,
+  { node, now, runStep, cause }: Occasion,
   predicate: string,
   remark: string,
   role: Role = 'context',
 ): Clue {
   const text = `Server ${node} ${predicate}.`;
-  return { text, node, at: now, step: runStep, effect: 'input', remark, role, isFailure: role === 'failure' };
+  const handler = cause && HANDLERS[cause];
+  return { text, handler, node, at: now, step: runStep, effect: 'input', remark, role, isFailure: role === 'failure' };
 }
 
 /** Quotes a message of any format for use in a sentence: “vote, term 2, not granted”. */

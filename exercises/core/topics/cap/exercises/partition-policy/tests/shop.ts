@@ -138,6 +138,7 @@ class Replica {
       isValid,
       `With ${this.node.size} replicas, needed('${operation}') returned ${needed}. It has to be a whole number from 1 to ${this.node.size}.`,
       {
+        at: 'PartitionPolicy.needed',
         hint:
           Number.isFinite(needed) && !Number.isInteger(needed)
             ? 'The division in your quorum formula leaves a fraction. Round half of the replicas down before you add 1.'
@@ -174,6 +175,7 @@ class Replica {
     if (!isValid) this.noteFailure(`calls atDeadline('${operation}')`, `returned ${decision}`);
     this.t.expect.ok(isValid, `atDeadline('${operation}') returned neither 'answer' nor 'refuse'.`, {
       actual: decision,
+      at: 'PartitionPolicy.atDeadline',
       hint: '',
     });
     this.judge({ method: 'atDeadline', operation, replicas: this.node.size, result: decision });
@@ -226,10 +228,11 @@ class Replica {
     this.decided.set(call, shown);
     const objection = this.scenario.rule?.(decision);
     if (!objection) return;
-    this.noteFailure(`calls ${call}, which returns ${shown}`, `returned ${shown}`);
+    this.noteFailure(`calls ${call} for a customer’s request`, `returned ${shown}`);
     const fresh = JSON.stringify(node.learner.create('PartitionPolicy', node.size).call(method, operation));
     const usual = earlier ?? fresh;
     t.expect.fail(`With ${node.size} replicas, ${call} returned ${shown}. ${objection.consequence}`, {
+      at: `PartitionPolicy.${method}`,
       hint:
         usual === shown
           ? objection.hint

@@ -192,13 +192,18 @@ export class Circuit {
     if (typeof hint === 'string') return fail(hint);
     if (typeof hint === 'function') {
       if (!request) return fail(hint(0));
-      const admitted = this.countAdmitted();
+      // The call that has just gone through is one of the crowd.
+      const admitted = 1 + this.countAdmitted(CROWD - 1);
       return fail(hint(admitted), `Of ${CROWD} calls at that moment, it admitted ${admitted}.`);
     }
     if (!request) return fail(hintFor(model));
-    return t.untold(() => this.opensLater())
-      ? fail(hint.ifLate, 'It opened only after more failures.')
-      : fail(hint.ifNever, `${CROWD} more failures didn’t open it either.`);
+    if (t.untold(() => this.opensLater())) return fail(hint.ifLate, 'It opened only after more failures.');
+    const admitted = this.countAdmitted(CROWD);
+    if (admitted !== model.options.probes) return fail(hint.ifNever, `${CROWD} more failures didn’t open it either.`);
+    return fail(
+      'The breaker never behaves as open, but it limits concurrent calls as if it were half-open. So openTime seems to be over as soon as it begins. Look at where the time of opening is stored, and where it is read.',
+      `It let ${CROWD} more failing calls through one by one, but then only ${admitted} of ${CROWD} at once.`,
+    );
   }
 
   private opensLater(): boolean {
@@ -209,10 +214,10 @@ export class Circuit {
     return false;
   }
 
-  /** Counts how many calls of a `CROWD` the breaker admits, including the call that has just gone through. */
-  private countAdmitted(): number {
-    const others = this.t.untold(() => Array.from({ length: CROWD - 1 }, () => this.send(success())));
-    return 1 + others.filter(({ request }) => request).length;
+  /** Starts calls at the same moment, and counts how many of them the breaker admits. */
+  private countAdmitted(calls: number): number {
+    const sent = this.t.untold(() => Array.from({ length: calls }, () => this.send(success())));
+    return sent.filter(({ request }) => request).length;
   }
 
   private failUndecided(call: Call): never {
@@ -240,7 +245,8 @@ export class Circuit {
       model.end(period, endsAt, action.fails || isSlow);
       ended.endedIn = isLate ? model.period : period;
       let remark: string = ended.outcome;
-      let hint = 'Record the outcome, and then pass the result or the error on unchanged.';
+      let hint =
+        'The action’s outcome didn’t reach the caller unchanged. Look at what execute() does between the end of the action and its own end.';
       if (isLate) {
         remark = `late: began while ${period.state}`;
         hint = 'The breaker changed state during this call. It ignores the outcome, but the caller still gets it.';

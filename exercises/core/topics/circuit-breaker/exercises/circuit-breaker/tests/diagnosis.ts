@@ -26,7 +26,7 @@ export function hintFor({ period, options }: Model): string {
     return 'Does each half-open state count its probes and their successes from zero, starting when openTime is over?';
   if (period.state === 'open')
     return period.previous!.state === 'closed'
-      ? 'Record each call when it finishes, and then check whether the window opens the breaker.'
+      ? 'The breaker behaves as closed, although these calls should have opened it. Look at what it records when a call finishes, and at the check that follows.'
       : 'Does every probe that fails or is slow open the breaker, and restart openTime?';
   if (period.expired > 0) return 'Do you drop all expired calls before you compute the failure rate?';
   if (period.previous) return 'Does the breaker close after its last probe, with an empty window?';

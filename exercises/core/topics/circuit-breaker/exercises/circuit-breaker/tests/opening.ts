@@ -12,7 +12,7 @@ export function checkMinimumCalls(t: Grading): void {
       .calls('FFFFF')
       .verifyOpen(
         'Exactly minimumCalls calls are enough. Does your comparison include equality, and is the call that just finished already in the window?',
-        'Do you wait for the action before you record its outcome, and refuse calls once the breaker is open?',
+        'The breaker never behaves as open. Follow one failed call through your code: where it is recorded, whether it stays in the window, what the check then sets, and what the next call compares that with.',
       ),
   );
   example(t, {}, (circuit) =>
@@ -210,7 +210,9 @@ export function checkSlowCalls(t: Grading): void {
     circuit
       .start(success(slowCall), 4)
       .wait(slowCall)
-      .verify('These calls took exactly slowCall. Only a call that takes longer has failed, so check your comparison.'),
+      .verify(
+        'These calls took exactly slowCall. Only a call that takes longer has failed. Does your comparison include equality?',
+      ),
   );
   for (const action of [success(slow), failure(slow)])
     example(t, {}, (circuit) =>

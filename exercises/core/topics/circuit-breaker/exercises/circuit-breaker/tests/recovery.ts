@@ -28,7 +28,7 @@ export function staysOpen(t: Grading): void {
       .verify()
       .wait(openTime + 5)
       .verify(
-        'The first call after openTime is already a probe. Do you switch to half-open after openTime milliseconds, before you decide about that call?',
+        'The breaker still behaves as open, although the first call after openTime is already a probe. Look at the check that ends the open state: the values that it compares, the state that it sets, and whether it runs before the refusal.',
       ),
   );
   example(t, {}, (circuit) =>
@@ -76,7 +76,7 @@ export function admitsProbes(t: Grading): void {
       )
       .start(success(), 3, (admitted) =>
         admitted === CROWD
-          ? 'It admits any number of concurrent calls. Count a probe when you let it through, not when it ends.'
+          ? 'After openTime, the breaker admits any number of concurrent calls, as if it were closed. Look at the state that it enters then, whether the limit on probes applies in exactly that state, and when their count goes up.'
           : `It admits ${probes + admitted} probes. Does the call that makes the breaker half-open count as one, and do you refuse as soon as the count equals probes?`,
       ),
   );
@@ -85,7 +85,7 @@ export function admitsProbes(t: Grading): void {
 export function closes(t: Grading): void {
   const tooEarly = (admitted: number): string =>
     admitted === CROWD
-      ? 'It admits any number of calls, so it has probably closed already. Close only when the number of probes that have succeeded, not started, equals probes.'
+      ? 'While a probe is still running, the breaker admits any number of calls, as if it were closed. Look at the condition that closes it, and at what it counts: probes that have started, or probes that have succeeded.'
       : 'Does a probe free its slot when it ends? probes limits all calls of a half-open state, not the concurrent ones.';
   for (const elapsed of [15, 25])
     example(t, {}, (circuit) =>
@@ -108,7 +108,7 @@ export function closes(t: Grading): void {
       .start(
         success(),
         CROWD,
-        'Does the breaker close as soon as the count of successes equals probes? The call that made it half-open is a probe, too.',
+        'All probes have succeeded, but the breaker doesn’t behave as closed. Follow a successful probe, including the first one: which branch handles it, which count goes up, and what happens when that count equals probes.',
       ),
   );
   example(t, {}, (circuit) =>
@@ -119,7 +119,7 @@ export function closes(t: Grading): void {
       .verify('The probes overlapped. Does the success of each one count, the first included?'),
   );
   const leftover =
-    'Calls from before the breaker opened probably still count. When it closes, is the window empty, and is every counter that goes with it zero?';
+    'After its probes have succeeded, the breaker decides differently from a new one. Compare what closing sets with what the constructor sets: the state, the window, and every counter.';
   for (const script of ['FS', 'SSSFS'])
     example(t, {}, (circuit) => circuit.halfOpen().calls('SSS').calls(script, leftover));
   example(t, {}, (circuit) =>
@@ -170,7 +170,7 @@ export function reopens(t: Grading): void {
       .verify((admitted) =>
         admitted === probes
           ? 'It admits a whole new set of probes right away. Does a failed probe restart openTime, or is the old time of opening still in place?'
-          : 'One failed probe opens the breaker immediately. Do you wait for the other probes, or apply the rules of the window to it?',
+          : 'The breaker doesn’t behave as open after a failed probe, although one is enough. Follow that probe: which branch handles it, whether that waits for other probes or for the window, and which state it sets.',
       ),
   );
   example(t, {}, (circuit) =>

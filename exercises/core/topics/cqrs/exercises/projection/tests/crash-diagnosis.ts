@@ -1,6 +1,12 @@
 /** Explains a wrong total after a restart, from the writes that the crash has kept and erased. */
 import type { Evidence, Grading, RecordedEvent } from 'dsim/grading';
-import { cite, findEvents, findLast, type Explanation } from '../../../../../shared-tests/patterns/evidence.ts';
+import {
+  cite,
+  citeMiss,
+  findEvents,
+  findLast,
+  type Explanation,
+} from '../../../../../shared-tests/patterns/evidence.ts';
 import { placeOf, type Mismatch, type Trace } from './trace.ts';
 
 export function explainRestart(
@@ -41,13 +47,13 @@ export function explainRestart(
       ? `After the crash, partition ${entry.sale.partition} resumed after offset ${resumed.after}, and the totals didn’t match the offsets.`
       : 'After the crash, the totals didn’t match the offsets.',
     hint: isHigh
-      ? 'Sales that are in the saved totals were counted again. Is each partition’s latest offset saved in the same sync, and loaded at the start?'
-      : 'Sales before the saved offsets are missing. Are the latest totals saved in the same sync as the offsets, and loaded at the start?',
+      ? 'Sales that are in the saved totals were counted again. Compare the offsets that had reached the disk with those that your code read after the restart. They have to be saved in the same sync as the totals.'
+      : 'Sales before the saved offsets are missing. Compare the totals that had reached the disk with those that your code read after the restart. They have to be saved in the same sync as the offsets.',
     evidence: [...citeDiskAtCrash(t), cite.context(resumed?.event, 'resumes here')],
   };
 }
 
-/** Cites the last crash, the last write that it has kept, and the last one that it has erased. */
+/** Cites the last crash, the last write that it has kept, the last one that it has erased, and a read that found nothing. */
 export function citeDiskAtCrash(t: Grading): Evidence[] {
   const crash = findLast(t, 'crash');
   const writes = crash ? findEvents(t, 'write', undefined, crash) : [];
@@ -60,6 +66,7 @@ export function citeDiskAtCrash(t: Grading): Evidence[] {
     ),
     isSyncing ? cite.context(lost, 'lost: its sync hadn’t ended') : cite.cause(lost, 'not synced, so it is lost'),
     cite.plain(crash),
+    citeMiss(t, crash),
   ];
 }
 

@@ -9,7 +9,10 @@ export function explainTotal(trace: Trace, mismatch: Mismatch): Explanation {
   const { t, entries, actual } = mismatch;
   const expected = sumOf(entries, trace.release);
   if (!Number.isFinite(actual))
-    return { message: 'That isn’t a number of cents.', hint: 'A product’s total starts at 0.' };
+    return {
+      message: 'That isn’t a number of cents.',
+      hint: 'One of the values that went into the total wasn’t a number. Look at what a product’s total starts from, and at what is added to it.',
+    };
   if (expected >= 2 ** 31 && ((expected - actual) % 2 ** 32 === 0 || actual === 2 ** 31 - 1))
     return {
       message: 'The sum has overflowed 32 bits.',
@@ -46,7 +49,7 @@ function explainUnread({ cursors, partitions, rebuilds, crash }: Trace, entry: E
   if (!cursor)
     return {
       message: `Partition ${partition} of ${partitions.length} was never read.`,
-      hint: 'Follow every partition, from 0 to log.partitions - 1. An endless loop over one must not keep the others from starting.',
+      hint: 'Look at which partitions start() goes through, from 0 to log.partitions - 1, and at whether an endless loop over one keeps the others from starting.',
       evidence: [...cursors].slice(-2).map(([other, { last }]) => cite.context(last.event, `reads partition ${other}`)),
     };
   if (cursor.last.after >= offset) {
@@ -55,8 +58,8 @@ function explainUnread({ cursors, partitions, rebuilds, crash }: Trace, entry: E
       message: `The sale at ${placeOf(entry)} was never read: ${crash ? 'after a restart, ' : ''}the projection skipped ahead to read(${partition}, ${cursor.last.after}).`,
       hint:
         twin && cursor.first.after !== 1
-          ? 'Another partition is at that offset. Keep and save a separate offset for each partition.'
-          : 'Pass the offset of the last sale that you have counted in that partition, or 0 at first. Don’t add 1, or the length of a page, which may repeat sales.',
+          ? 'Another partition is at that offset. Look at whether each partition’s offset is kept and saved under a key of its own.'
+          : 'Look at where the second argument of read() comes from. It has to be the offset of the last counted sale, or 0 at first. Adding 1 or the length of a page goes too far.',
       evidence: [
         cite.context(partitions[partition]![offset - 2]?.reads.at(-1)?.event, `ends at offset ${offset - 1}`),
         cite.context(twin?.[1].last.event, 'same offset, other partition'),
@@ -70,7 +73,7 @@ function explainUnread({ cursors, partitions, rebuilds, crash }: Trace, entry: E
   if (reads.length > 3)
     return {
       message,
-      hint: 'It keeps asking for the same page. Skip only the sales that you have counted, and move the offset past all the others.',
+      hint: 'It keeps asking for the same page. Look at which of its sales your code skips, and compare the offset that it updates with the one that it passes to read().',
       evidence: [cite.plain(reads.at(-2)?.event), cite.cause(cursor.last.event, 'the same page again')],
     };
   const evidence = [cite.plain(rebuilds.at(-1)?.event), cite.context(cursor.last.event, 'this partition’s last read')];
@@ -88,7 +91,7 @@ function explainDoubleCount(entries: readonly Entry[]): Explanation {
   if (!entry)
     return {
       message: 'No sale was passed to value() twice.',
-      hint: 'Add value(sale) once, and only to the total of that sale’s product.',
+      hint: 'Follow the result of value(): how often it is added, under which product, and which total revenue() returns.',
       evidence: entries.slice(-3).map(({ valued }) => cite.plain(valued[0])),
     };
   const repeat = entry.reads.find(({ after }) => after >= entry.sale.offset);
@@ -103,12 +106,12 @@ function explainDoubleCount(entries: readonly Entry[]): Explanation {
   if (!repeat)
     return {
       message: `The projection asked for ${placeOf(entry)} again, and passed it to value() again.`,
-      hint: 'After a page, that partition’s offset has to be the one of the last sale that you have counted.',
+      hint: 'That partition’s offset didn’t move past the counted sale. Compare the offset that your code updates after a page with the one that it passes to read().',
       evidence,
     };
   return {
     message: `read(${entry.sale.partition}, ${repeat.after}) returned offset ${entry.sale.offset} again, and it was passed to value() again.`,
-    hint: 'A page can begin with sales that you have counted. Skip each sale whose offset is less than or equal to the last one counted in its partition.',
+    hint: 'A page can begin with sales that are already counted, and this one got through. Look at the check for such duplicates: which two values it compares, and whether it includes equality.',
     evidence,
   };
 }
@@ -118,7 +121,10 @@ function explainUncounted({ partitions }: Trace, mismatch: Mismatch): Explanatio
   if (!entry)
     return {
       message: 'All of its sales were read and passed to value().',
-      hint: 'Is an update lost? Does a partition’s loop copy the totals, wait for a read or a sync, and write the copy back? Add to the current totals, with no wait between reading and writing them.',
+      hint:
+        partitions.filter(({ length }) => length > 0).length > 1
+          ? 'Sales of several partitions were counted, so one update may have replaced another. Look at whether a loop copies the totals, waits for a read or a sync, and writes the copy back.'
+          : 'Follow the result of value(): the total that it is added to, the key under which the sum is kept, and the total that revenue() returns.',
       evidence: citeOverlappingPages(mismatch),
     };
   const { partition, offset, time } = entry.sale;
@@ -138,11 +144,11 @@ function explainUncounted({ partitions }: Trace, mismatch: Mismatch): Explanatio
     return {
       message: `${message} Its page began with a duplicate.`,
       evidence,
-      hint: 'Skip only the duplicates, not the rest of the page.',
+      hint: 'Look at what your code does with the rest of a page after a duplicate.',
     };
   return {
     message,
-    hint: 'Was it taken for a duplicate? Compare a sale’s offset only with the last one counted in the same partition. Neither other partitions nor times matter.',
+    hint: 'Was it taken for a duplicate? Look at which two values that check compares. Only the sale’s offset and the last one counted in the same partition matter.',
     evidence,
   };
 }

@@ -20,13 +20,16 @@ function readCountedSales(t: Grading, readers: Readers): void {
   const examples = [
     [
       shop.sell(2, 'tea', 100),
-      'Its offset equals the last one counted in its partition, which is enough. Check that before you wait.',
+      'The token’s offset equals the last one counted in its partition, which is enough. Look at which two values revenue() compares, whether that includes equality, and whether it does so before it waits.',
     ],
     [
       shop.sell(1, 'tea', 100),
       'Later sales of its partition are counted, too. The offset has to be reached or passed.',
     ],
-    [shop.sell(1, 'cup', 100), 'That sale is of another product. Go by the partition’s offset, whatever the product.'],
+    [
+      shop.sell(1, 'cup', 100),
+      'That sale is of another product. Does freshness depend on the product, and not only on the partition’s offset?',
+    ],
     [shop.sell(0, 'tea', 0), 'That sale is worth 0 cents. Does it still move its partition’s offset?'],
   ] as const;
   shop.wait();
@@ -54,17 +57,17 @@ function readComingSales(t: Grading, readers: Readers): void {
   sellLater(
     { partition: 1, offset: 1 },
     20,
-    'Wait until the last counted offset of that partition is at least the token’s. Nothing is counted there yet.',
+    'Nothing is counted in that partition yet, but revenue() didn’t keep waiting. Look at the two things that end its wait: the comparison with the token, and the deadline.',
   );
   sellLater(
     { partition: 1, offset: 2 },
     600,
-    'Offset 1 is counted, which isn’t enough. Wait for the token’s own offset, for a full second.',
+    'Offset 1 is counted, which isn’t enough, and less than a second has passed. Look at the comparison with the token’s offset, and at the deadline.',
   );
   sellLater(
     { partition: 2, offset: 1 },
     20,
-    'Only another partition has reached that offset. Compare with the offset of the token’s own partition.',
+    'Only another partition has reached that offset. Look at which partition’s offset the token is compared with.',
   );
   sellLater(
     { partition: 0, offset: 1 },
@@ -75,7 +78,7 @@ function readComingSales(t: Grading, readers: Readers): void {
     readers.expectFresh(readers.ask(shop.sell(partition, 'tea', 10)), 'Can the reader miss its wakeup?');
   readers.expectTimeout(
     readers.ask(NEVER),
-    'Set a deadline 1000 ms after the call, which ends the wait even if no sale arrives.',
+    'No sale arrives, so only the deadline can end this wait, 1000 ms after the call. Look at how it is computed, and at what notices it.',
   );
 }
 
@@ -97,7 +100,7 @@ function readConcurrently(t: Grading, readers: Readers): void {
 
 function readDuringOtherSales(t: Grading, readers: Readers): void {
   const hint =
-    'Other sales were counted meanwhile. After each wakeup, check the token again, and wait only for the rest of the original second.';
+    'Other sales were counted meanwhile. Look at what a reader does after each wakeup: whether it checks the token again, and how long it then goes on waiting.';
   for (const partition of [0, 1]) {
     const reader = readers.ask(NEVER);
     for (const pause of [300, 300]) {
@@ -207,7 +210,7 @@ class Readers {
       this.fail(
         reader,
         `said isFresh, but returned ${cents} cents instead of ${expected}`,
-        'Read the total after the wait, from the table that is live by then. An offset must not move before its sale is in the total.',
+        'Look at when revenue() reads the total, and from which table. It is outdated if it was read before the wait, or if an offset moves before its sale is in the total.',
         `should be ${expected}`,
       );
   }
@@ -232,7 +235,7 @@ class Readers {
       this.fail(
         reader,
         `timed out, and returned ${cents} cents instead of ${before}`,
-        'After a timeout, return the total that the live table has.',
+        'Look at where the total comes from after a timeout. It is still that of the live table.',
         `should be ${before}`,
       );
   }

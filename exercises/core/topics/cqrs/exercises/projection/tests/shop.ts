@@ -124,8 +124,10 @@ export class Shop {
         return t.expect.fail(`Your code called read() with an invalid ${sales ? 'offset' : 'partition'}.`, {
           expected: `read(0 to ${trace.partitions.length - 1}, offset)`,
           actual: [partition, after],
-          hint: 'Partitions are numbered from 0, and each starts after offset 0.',
-          evidence: [cite.failure(event, 'invalid argument')],
+          hint: sales
+            ? 'Look at where that partition’s offset gets its first value, which is 0, and at what it is set to after a page.'
+            : 'Look at where the first argument comes from. Partitions are numbered from 0.',
+          evidence: [cite.context(findLast(t, 'write'), 'the last write'), cite.failure(event, 'invalid argument')],
         });
       const page = after < sales.length ? sales.slice(Math.max(0, after - this.overlap), after + PAGE) : [];
       this.read += page.length;

@@ -217,7 +217,7 @@ class Day {
         { version, state },
         'load() returned a version and a state that don’t belong together.',
         {
-          hint: 'An append can come whenever load() waits. Read the version once, and use it for the replay, the snapshot and the result.',
+          hint: 'An append can come whenever load() waits. Look at whether the replay, the snapshot and the result all use the same reading of the version.',
           evidence: () => [
             ...citeOverlap(t, call.event, findRival(t, call.event!, stream)),
             cite.failure(call.event?.end, `version ${version} has ${state.cents} cents`),

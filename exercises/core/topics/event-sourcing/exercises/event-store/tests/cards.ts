@@ -2,12 +2,13 @@
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
 import {
   cite,
+  citeMiss,
   explainUnsynced,
   findEvents,
   findLast,
   type Explanation,
 } from '../../../../../shared-tests/patterns/evidence.ts';
-import { citeSnapshot, explainReplay, type Step } from './diagnosis.ts';
+import { citeLoad, citeSnapshot, explainReplay, type Step } from './diagnosis.ts';
 import { citeAnswer, explainStored, failWith, findCollision, findWriters } from './writes.ts';
 
 export interface CardEvent {
@@ -48,15 +49,17 @@ export const A_WHILE = 200;
 
 /** Hints that several checks share. */
 export const HINTS = {
-  atomic: 'Set all events of an append, with every counter and index, with no wait in between. Then sync once.',
+  atomic:
+    'Compare what the append wrote before the crash with what your code read afterward. Its events, counters and indexes survive together only if no wait comes between their writes.',
   durable:
     'Is everything set before the sync that the answer waits for? A sync that was already running doesn’t cover the write.',
-  race: 'Until your code waits, no other call gets a turn. Check the version and move it with no wait, not even a sync, in between.',
+  race: 'Look at what lies between checking the version and moving it. Any wait there, even a sync, gives another call a turn.',
   decision:
-    'Append at the version that was loaded together with the state for decide(). After a conflict, load and decide again.',
+    'Look at the version at which handle() appends, and at what follows a conflict. A decision is valid only at the version that was loaded with its state.',
   visible:
-    'A sync saves only what was set before it was called. Note the last position before the sync, and let readAll() go no further than that.',
-  upcast: 'upcast() goes only one format further. Repeat it while the event’s format is below model.format.',
+    'Look at when readAll() determines its last position. A sync saves only what was set before it was called, so later positions aren’t safe yet.',
+  upcast:
+    'upcast() goes only one format further, and this event needed more. Look at the condition under which your code repeats it, and at what it does with each result.',
 } as const;
 
 /** Release 2 gives a bonus of one euro with each card that is sold. */
@@ -86,7 +89,7 @@ function explainWrongLog(stream: string, balances: readonly number[]): Explanati
   const count = balances.length - 1;
   return {
     message: `load() returned the wrong result for ${stream}. readAll() has ${count} ${count === 1 ? 'event' : 'events'} of that stream, with a balance of ${balances.at(-1)} cents.`,
-    hint: 'Follow the stream’s events from append() into the store, and back out.',
+    hint: 'Follow the stream’s events from append() into the store, and back out. Compare the keys and fields that are written with those that are read.',
   };
 }
 
@@ -117,13 +120,13 @@ export class Shop {
           return t.expect.fail('evolve() got something that isn’t a state.', {
             expected: { cents: 0 },
             actual: state,
-            hint: 'Start from model.initial, or from the state inside a snapshot.',
+            hint: 'Look at where that first argument comes from: model.initial, the previous result of evolve(), or a snapshot, which has to be read with the fields that it was saved with.',
             evidence: [cite.failure(request, 'not a state')],
           });
         if (typeof event?.format !== 'number')
           return t.expect.fail('evolve() got something that isn’t an event.', {
             actual: event,
-            hint: 'Check the bounds of the replay, and pass the event itself, not its record.',
+            hint: 'Look at where that second argument comes from: the bounds of the replay, the key that it reads, and the field of the record that holds the event.',
             evidence: [cite.plain(findLast(t, 'read')), cite.failure(request, 'not an event')],
           });
         if (event.format !== 3)
@@ -132,7 +135,7 @@ export class Shop {
             hint:
               this.upcasts > 0
                 ? HINTS.upcast
-                : 'upcast() wasn’t called for it. Every path to evolve() has to upcast, including those that start from a snapshot or update one.',
+                : 'upcast() wasn’t called for it. Look at the condition that compares the event’s format with model.format, and at whether this path to evolve() passes it, even with a snapshot.',
             evidence: [
               cite.plain(findLast(t, 'call')),
               cite.context(this.upcasts > 0 ? findLast(t, 'request', 'upcast') : undefined, 'the last upcast'),
@@ -160,7 +163,7 @@ export class Shop {
       upcast: (event: CardEvent) => {
         t.expect.ok(event.format < 3, 'upcast() got an event that is already in today’s format.', {
           actual: event,
-          hint: 'Upcast only while the event’s format is below model.format.',
+          hint: 'Look at the condition that compares the event’s format with model.format. Only a lower format needs upcast().',
           evidence: () => [cite.failure(t.events.at(-1), 'one upcast too many')],
         });
         this.upcasts++;
@@ -203,7 +206,7 @@ export class Shop {
       true,
       `append() didn’t accept a write at the right version. It expects ${expected} events in ${stream}, which has exactly that many.`,
       {
-        hint: `Compare with the number of events in that one stream: 0 at first, and 1 more for each stored event${this.hasCrashed ? ', including those from before a restart' : ''}.`,
+        hint: `Compare where append() stores a stream’s version with where it looks the version up${this.hasCrashed ? ', also after a restart' : ''}. A version is 0 at first, and goes up by 1 for each event.`,
         evidence: () => [
           cite.plain(findWriters(t, stream).at(-2) ?? findWriters(t).at(-2)),
           cite.plain(findEvents(t, 'read', findLast(t, 'call'))[0]),
@@ -223,11 +226,15 @@ export class Shop {
 
   load(store: LearnerObject, stream: string): Loaded {
     this.steps = [];
-    return this.t.expect.shape<Loaded>(
-      store.call('load', stream),
-      { version: 'number', state: 'object' },
-      'load() didn’t return a version and a state.',
-    );
+    const loaded = store.call<Loaded>('load', stream);
+    const hasVersion = typeof loaded?.version === 'number';
+    this.t.expect.ok(hasVersion && typeof loaded.state === 'object', 'load() didn’t return a version and a state.', {
+      expected: { version: 'number', state: 'object' },
+      actual: loaded,
+      hint: `Look at where load() gets the ${hasVersion ? 'state' : 'version'} from. If that is the store, compare the fields that were saved with those that are read.`,
+      evidence: () => [...citeLoad(this.t), citeAnswer(this.t, hasVersion ? 'no state' : 'no version')],
+    });
+    return loaded;
   }
 
   /** @param finding what to say if the log is wrong as well, so that `load` isn't at fault */
@@ -272,8 +279,8 @@ export class Shop {
     if (applied <= 20) return;
     const cause =
       applied < version
-        ? 'Is the snapshot renewed whenever load() has replayed more than 20 events?'
-        : 'Is a snapshot saved whenever load() has replayed more than 20 events, whatever the version is? Is it used next time, whatever happens to other streams?';
+        ? 'It used an older snapshot. Look at the condition under which load() saves a new one, and at where it saves it.'
+        : 'Look at whether the earlier load() saved a snapshot, and whether it is still there. If so, compare its key and its fields with those that this load() reads and checks.';
     const {
       t,
       steps: [first],
@@ -283,11 +290,12 @@ export class Shop {
       `load() replayed ${applied} events of a stream that hadn’t changed. The limit is 20 after an earlier load(), but it ${applied < version ? `started from version ${version - applied}` : 'used no snapshot'}${this.release > 1 ? ' after a deployment' : ''}.`,
       {
         evidence: [
-          ...citeSnapshot(t, first!.from),
           cite.context(loads.at(-2), `has loaded version ${version}`),
-          cite.plain(findEvents(t, 'write', loads.at(-2), loads.at(-2)?.end)[0]),
+          cite.context(findEvents(t, 'write', loads.at(-2), loads.at(-2)?.end)[0], 'an earlier write'),
           cite.context(findEvents(t, 'call', loads.at(-2), loads.at(-1)).at(-1), 'another stream in between'),
-          cite.plain(loads.at(-1)),
+          ...citeLoad(t),
+          ...citeSnapshot(t, first!.from),
+          citeMiss(t, loads.at(-1), first!.event),
           cite.failure(first!.event, `the first of ${applied} calls`),
         ],
         hint:
@@ -339,8 +347,8 @@ export class Shop {
               : [...(explainStored(t).evidence ?? []), citeAnswer(t, `position ${after + wrongIndex + 1} is wrong`)],
           hint:
             wrongIndex === 0
-              ? 'Positions start at 1, and readAll(after) begins at after + 1.'
-              : `One counter numbers the events of all streams. Move it by 1 for each stored event, after the version check and before any wait${this.hasCrashed ? ', and restore it after a restart' : ''}.`,
+              ? 'Positions start at 1, and readAll(after) begins at after + 1. Look at where it begins, and at where each position is set.'
+              : `One counter numbers the events of all streams, by 1 for each stored event. Look at where append() reads and moves it${this.hasCrashed ? ', also after a restart' : ''}, and at whether a wait or a refusal can come in between.`,
         },
       );
     return read;

@@ -27,7 +27,7 @@ export function handleAlone(t: Grading): void {
     [redeemed(300)],
     'handle() didn’t return the events of its decision.',
     {
-      hint: 'Load the stream, pass its state to decide(), and append the events at the version that you have loaded.',
+      hint: 'No other writer was involved. Follow the result of decide() through handle(): the version at which it is appended, and what is returned afterward.',
     },
   );
   shop.expectBalance(shop.crash(), 'card-1', 2, 700, {
@@ -66,16 +66,19 @@ export function handleOneConflict(t: Grading): void {
   if (decisions.length > 1 && decisions.at(-1) === decisions[0])
     fail(
       'decided again on the old state',
-      'Load the stream again in each attempt, for both its state and its version.',
+      'Look at where each attempt gets its state and its version from. Both are outdated after a conflict.',
     );
   if (call.state === 'pending') fail('doesn’t return', 'Does each attempt append at a freshly loaded version?');
   if (decisions.length > 1) return;
   if (call.value.length === 0)
-    fail('gave up without deciding again', 'When append() reports a conflict, load the stream and decide again.');
+    fail(
+      'gave up without deciding again',
+      'Look at what handle() does when append() returns false. A conflict calls for a new decision on the new state.',
+    );
   if (shop.load(store, 'card-1').version < 3)
     fail(
       'returned events that aren’t stored',
-      'Check what append() returns. After a conflict, load the stream and decide again.',
+      'Look at what handle() does with the result of append(), which has refused these events.',
     );
   fail('stored its outdated decision', HINTS.decision);
 }

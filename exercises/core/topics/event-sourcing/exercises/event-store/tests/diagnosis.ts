@@ -1,6 +1,6 @@
 /** Once `load` has returned a wrong result, its calls of `evolve` tell which decision led there. */
 import type { Evidence, Grading, RecordedEvent } from 'dsim/grading';
-import { cite, findEvents, type Explanation } from '../../../../../shared-tests/patterns/evidence.ts';
+import { cite, findEvents, findLast, type Explanation } from '../../../../../shared-tests/patterns/evidence.ts';
 
 /** One call of `evolve`, as balances. */
 export interface Step {
@@ -29,7 +29,7 @@ export function explainReplay(
   if (version !== length)
     return {
       message: `load() returned version ${version}, but readAll() has that stream at version ${length}.`,
-      hint: 'The version is the number of all events in that one stream, including those that a snapshot covers. Does each append keep it up to date, in the same sync as its events?',
+      hint: 'The version is the number of all events in that one stream, including those that a snapshot covers. Compare where load() gets it from with what each append stores.',
     };
   const start = steps[0]?.from ?? cents;
   const covered = length - steps.length;
@@ -47,13 +47,13 @@ export function explainReplay(
         }
       : {
           message: 'load() gave evolve() the right events, but returned another state.',
-          hint: 'Pass each result of evolve() to the next call, and return the last one.',
+          hint: 'Follow the results of evolve(). Each one is the state for the next call, and the last one is what load() returns.',
           evidence: steps.slice(-2).map(({ event, from, to }) => cite.context(event, `from ${from} to ${to} cents`)),
         };
   if (start === oldBalances[covered])
     return {
       message: `After a deployment, load() used a snapshot of the previous release. That state of version ${covered} came from the old evolve().`,
-      hint: 'Save model.release in each snapshot, and replay from the first event if it differs. That has to be checked for each stream.',
+      hint: 'Look at whether this stream’s snapshot records model.release, and at what load() compares before it uses the snapshot. One from another release is worthless.',
       evidence: startsAt('the old release’s state'),
     };
   const snapshot = balances.indexOf(start);
@@ -76,7 +76,7 @@ export function explainReplay(
     message: `${wrong} ${started}, and ${mistake}.`,
     hint:
       snapshot === 0
-        ? 'If you skip the events that a snapshot covers, start from its state. When you start from the initial state, also after discarding a snapshot, replay all events of that stream from version 1.'
+        ? 'The replay began with the initial state, but didn’t cover the stream from version 1. Look at where load() gets its starting state and its starting version, with and without a snapshot.'
         : 'A snapshot’s version is that of the last event in its state, so the replay starts at the next event. Compare the version that you save with the one at which you resume.',
     evidence: startsAt(isRepeat ? `applied version ${covered + 1} again` : `started from version ${snapshot}`),
   };
@@ -84,6 +84,13 @@ export function explainReplay(
 
 function sayVersions(first: number, last: number): string {
   return first === last ? `the event with version ${first}` : `the events with versions ${first} through ${last}`;
+}
+
+/** Cites the last call of `load` with its first reads, from which it learns where to start. */
+export function citeLoad(t: Grading): Evidence[] {
+  const call = findLast(t, 'call', 'load');
+  const reads = call ? findEvents(t, 'read', call).slice(0, 2) : [];
+  return [cite.plain(call), ...reads.map((read) => cite.context(read, 'read by load()'))];
 }
 
 /** Cites the last write and the last read of a stored state with this balance. */

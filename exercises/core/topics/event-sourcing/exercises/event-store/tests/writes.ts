@@ -2,6 +2,7 @@
 import type { Details, Evidence, Grading, RecordedEvent } from 'dsim/grading';
 import {
   cite,
+  citeMiss,
   explainUnsynced,
   findEvents,
   findLast,
@@ -49,7 +50,7 @@ export function explainStored(t: Grading, stream?: string): Cause {
   if (cause) return cause;
   if (isInterrupted) return explainCrash(t, last);
   const writes = findEvents(t, 'write', last, last.end).slice(-3);
-  return { evidence: [writers.at(-2), last, ...writes].map(cite.plain) };
+  return { evidence: [writers.at(-2), last, ...writes].map(cite.plain).concat(citeMiss(t, last, last.end)) };
 }
 
 /** Explains what the next crash did to the writes of a call. */
@@ -157,7 +158,7 @@ export function findCollision(t: Grading, stream: string | undefined): Cause | u
       if (first && first.stream !== own && write.name.toLowerCase().includes(stream.toLowerCase()))
         return {
           message: `Two streams share the key "${write.name}".`,
-          hint: 'Put a separator between the parts of a key. Without one, card-1 with version 11 and card-11 with version 1 collide.',
+          hint: 'Look at the parts from which that key is built. Without a separator between them, card-1 with version 11 and card-11 with version 1 collide.',
           evidence: [
             cite.context(first.write, `written for ${first.stream}`),
             cite.cause(write, `overwritten for ${own}`),

@@ -188,8 +188,8 @@ function findMergeMisstep({ prevLogIndex, entries }: AppendEntries, turn: Turn, 
       ],
     };
   return {
-    seen: `Server ${node} misplaces entries. It has ${before.log.length}, and gets those for indexes ${prevLogIndex + 1} through ${end}. Afterward, it has ${actual ? say(actual) : 'nothing'} at index ${index + 1}, where ${expected ? say(expected) : 'nothing'} belongs.`,
-    hint: 'Place each entry by its index, counting from prevLogIndex + 1. Skip those that the follower already has, and truncate the log exactly at the first conflict.',
+    seen: `Server ${node} misplaces entries. Its log has ${before.log.length} ${before.log.length === 1 ? 'entry' : 'entries'} when it gets those for indexes ${prevLogIndex + 1} through ${end}. Afterward, it has ${actual ? say(actual) : 'nothing'} at index ${index + 1}, where ${expected ? say(expected) : 'nothing'} belongs.`,
+    hint: 'Look at how the follower turns an entry’s index into a position in its log. The first entry has index prevLogIndex + 1, and indexes count from 1. That position decides whether an entry is skipped, appended or in conflict.',
     clues: [
       appends(trace, justBefore(turn), before.log.length, 'its last entry'),
       gets(turn, `indexes ${prevLogIndex + 1} through ${end}`, 'cause'),

@@ -1,7 +1,7 @@
 /** Once an order has broken a rule, its calls tell which decision led there. Nothing here decides whether a case fails. */
-import { addNote, cite, findLast, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
-import { findAbandonedCall, findMisstep, findSecondRun } from './missteps.ts';
-import { isCompensation, STEPS, UNDOES, type Action, type Attempt } from './order.ts';
+import { addNote, cite, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
+import { findAbandonedCall, findMisstep, findSecondRun, findStrayOrder } from './missteps.ts';
+import { isCompensation, STEPS, UNDOES, type Action, type Attempt, type Order } from './order.ts';
 import { hintAtEarlySave } from './recovery.ts';
 import { citeSavedState, type Finding, type Scene } from './scene.ts';
 
@@ -9,12 +9,8 @@ import { citeSavedState, type Finding, type Scene } from './scene.ts';
 export function explainEffect(scene: Scene): Finding {
   const { order } = scene;
   const last = order.attempts.at(-1)!;
-  if (order.callers.length === 0)
-    return {
-      message: `"${last.action}" was sent for "${order.name}", but no such order was placed.`,
-      hint: 'The arguments are the action, the order and the key, in that order.',
-      evidence: [cite.plain(findLast(scene.t, 'call')), cite.failure(last.event, 'unknown order')],
-    };
+  const stray = findStrayOrder(scene);
+  if (stray) return stray;
   if (order.effects.includes(last.action)) return findSecondRun(scene) ?? explainChangedKey(scene, last);
   return (
     findMisstep(scene) ?? (isCompensation(last) ? explainCompensation(scene, last) : explainSkippedStep(scene, last))
@@ -27,6 +23,12 @@ export function explainOutcome(scene: Scene, outcome: string, call: Found): Find
   const returned = `place() returned ${typeof outcome === 'string' ? `"${outcome}"` : 'no outcome'}`;
   const cause = findMisstep(scene);
   if (cause) return cause;
+  if (outcome !== 'completed' && outcome !== 'cancelled')
+    return {
+      message: `${returned}, but an order ends as "completed" or "cancelled".`,
+      hint: 'Look at where that value comes from, and at how it is spelled there.',
+      evidence: [cite.failure(call?.end, 'not an outcome')],
+    };
   if (order.told && order.told.outcome !== outcome)
     return {
       message: `${returned} for an order that was "${order.told.outcome}" before. An order has one outcome.`,
@@ -49,8 +51,8 @@ export function explainOutcome(scene: Scene, outcome: string, call: Found): Find
     findAbandonedCall(order.attemptsIn(life), call?.end, returned) ?? {
       message: `${returned} ${truth}. ${done}`,
       hint: refusal
-        ? 'Check where the loop over the compensations starts and ends, and what place() returns after it.'
-        : 'Check where the loop over the steps ends, and what place() returns after it.',
+        ? 'Look at what your code sets after the refusal, at the conditions that start and end the compensations, and at what place() returns after them.'
+        : 'No step was refused. Look at how your code recognizes the answer "done", where the loop over the steps ends, and what place() returns after it.',
       evidence: [
         last,
         cite.context(refusal?.event, 'refused'),
@@ -68,13 +70,13 @@ export function explainStall({ t, order, at }: Scene, call: Found): Finding {
   if (last?.answer === 'timeout')
     return {
       message: `"${last.action}" got no answer, and hasn’t been sent again for ${Math.round((at - last.at) / 1_000)} s. place() is still waiting.`,
-      hint: 'Retry until there is an answer, and cap the pause between two attempts.',
+      hint: 'Look at what happens after a call fails: whether another attempt follows, and how long the pause before it can get.',
       evidence: [cite.plain(before?.event), cite.failure(last.event, 'the last attempt'), waiting],
     };
   if (last && before?.action === last.action && before.life === last.life && before.answer === last.answer)
     return {
       message: `place() keeps repeating "${last.action}", although the answer is "${last.answer}".`,
-      hint: 'Only a call without an answer needs a retry. Does every answer move the order on?',
+      hint: 'That answer didn’t move the order on. Look at what your code compares it with, which field it then changes, and which field the loop reads.',
       evidence: [cite.context(before.event, 'answered'), cite.failure(last.event, 'sent again'), waiting],
     };
   return {
@@ -84,10 +86,17 @@ export function explainStall({ t, order, at }: Scene, call: Found): Finding {
   };
 }
 
+export function hintAtUnknownAction(order: Order | undefined): string {
+  const where = 'The first argument isn’t one of the task’s actions. Look at where it comes from';
+  return order?.refusal
+    ? `${where}. Only "charge" and "reserve" have a compensation, and a refused step needs none.`
+    : `${where}.`;
+}
+
 export function explainSharedKey(first: Attempt, second: Attempt): Finding {
   return {
     message: `Two different commands have the same key, "${second.key}". The service takes "${second.action}" for ${second.order} as a retry of "${first.action}" for ${first.order}, and does nothing.`,
-    hint: `Each command needs a key of its own. Does yours include the ${first.order === second.order ? 'action that is sent' : 'order'}?`,
+    hint: `Each command needs a key of its own, but this one doesn’t change with the ${first.order === second.order ? 'action' : 'order'}. Look at the values from which it is built.`,
     evidence: [cite.cause(first.event, 'uses the key first'), cite.failure(second.event, 'same key, so it is ignored')],
   };
 }
@@ -97,7 +106,7 @@ function explainChangedKey({ order }: Scene, last: Attempt): Finding {
   const isRestarted = first.life < last.life;
   return {
     message: `"${last.action}" was done twice, because its idempotency key changed ${isRestarted ? 'after a crash' : 'in a retry'}.`,
-    hint: `Build the idempotency key only from values that ${isRestarted ? 'survive a crash unchanged' : 'are the same in every attempt'}, such as the order and the action.`,
+    hint: `Look at where the part that differs comes from. A key may only depend on values that ${isRestarted ? 'survive a crash unchanged' : 'are the same in every attempt'}, such as the order and the action.`,
     values: { expected: first.key, actual: last.key },
     evidence: [cite.context(first.event, 'the first key'), cite.failure(last.event, 'a new key: done again')],
   };
@@ -111,7 +120,7 @@ function explainCompensation(scene: Scene, last: Attempt): Finding {
   if (isResumed && !order.refusal)
     return {
       message: `After a crash, "${last.action}" was sent although no refusal had arrived. The services had done: ${order.summary}.`,
-      hint: 'A step that a crash interrupted may or may not have happened. Send it again with the same idempotency key before you decide to compensate anything.',
+      hint: 'Look at how the recovery chooses the direction from what it has read. A step that a crash interrupted may or may not have happened, so only repeating it with the same idempotency key can tell.',
       evidence: [
         ...saved,
         cite.context(order.attempts.findLast(({ answer }) => answer === 'cut off')?.event, 'interrupted by the crash'),
@@ -121,7 +130,7 @@ function explainCompensation(scene: Scene, last: Attempt): Finding {
   if (!order.effects.includes(undone))
     return {
       message: `"${last.action}" was sent${isResumed ? ' after a crash' : ''}, but "${undone}" was never done.`,
-      hint: `A refused step has had no effect. ${isResumed ? 'Resumed compensations' : 'The compensations'} start at the step before it.`,
+      hint: `Look at how your code picks the first compensation${isResumed ? ' from what it has read' : ''}. A refused step has had no effect, so only the steps before it need one.`,
       evidence: [
         ...saved,
         cite.context(order.refusal?.event, 'refused, so it had no effect'),
@@ -140,7 +149,7 @@ function explainCompensation(scene: Scene, last: Attempt): Finding {
   if (isResumed) return explainSkipAfterCrash(scene, last, 'release');
   return {
     message: '"refund" was sent before "release". Steps are compensated in reverse order, and "reserve" was done last.',
-    hint: 'Start the compensations at the last step that was done, and go backward.',
+    hint: 'Look at which step your code compensates first, how it finds that step’s compensation, and in which direction it goes on.',
     evidence: [
       cite.context(order.findAttempt('reserve')?.event, 'has to be compensated first'),
       cite.plain(order.refusal?.event),
@@ -155,7 +164,7 @@ function explainSkippedStep(scene: Scene, last: Attempt): Finding {
   if (last.life > order.callers[0]!.life) return explainSkipAfterCrash(scene, last, missing);
   return {
     message: `"${last.action}" was sent, but "${missing}" isn’t done for this order.`,
-    hint: 'Each order goes through all steps in order, with progress of its own.',
+    hint: 'Look at how your code picks the next step, and at where it keeps the progress. Each order needs its own.',
     evidence: [
       cite.plain(order.attempts.at(-2)?.event ?? order.callers[0]!.event),
       cite.failure(last.event, `skips "${missing}"`),

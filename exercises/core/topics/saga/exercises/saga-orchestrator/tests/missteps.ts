@@ -1,12 +1,31 @@
 /** Mistakes that can surface in any later call or outcome of an order. */
-import { cite, explainUnsynced, findEvents, type Found } from '../../../../../shared-tests/patterns/evidence.ts';
+import {
+  cite,
+  citeMiss,
+  explainUnsynced,
+  findEvents,
+  type Found,
+} from '../../../../../shared-tests/patterns/evidence.ts';
 import { isCompensation, type Attempt } from './order.ts';
 import { citeSavedState, findCall, findWrites, type Finding, type Scene } from './scene.ts';
 
 const HOUR = 3_600_000;
 
 export function findMisstep(scene: Scene): Finding | undefined {
-  return findSecondRun(scene) ?? findIgnoredAnswer(scene) ?? findForgottenCancellation(scene);
+  return findStrayOrder(scene) ?? findSecondRun(scene) ?? findIgnoredAnswer(scene) ?? findForgottenCancellation(scene);
+}
+
+export function findStrayOrder({ t, stray }: Scene): Finding | undefined {
+  if (!stray) return undefined;
+  const call = findEvents(t, 'call', undefined, stray.event).at(-1);
+  return {
+    message: `Your code worked on order "${stray.order}", which nobody placed.`,
+    hint:
+      stray.life > 1
+        ? `That name first appears after a restart. Compare the names that your code had stored with the one that the recovery passes on, and look at where "${stray.order}" comes from.`
+        : `Look at where "${stray.order}" comes from. The arguments of a command are the action, the order and the key, in that order.`,
+    evidence: [cite.plain(call), citeMiss(t, call, stray.event), cite.cause(stray.event, 'nobody placed this order')],
+  };
 }
 
 export function findSecondRun(scene: Scene): Finding | undefined {
@@ -24,7 +43,7 @@ function findConcurrentRuns(scene: Scene): Finding | undefined {
     return {
       message: `The same order ran twice at once. ${second.method}() was called while ${isRepeated ? 'an earlier ' : ''}${first.method}() was working on it, and both sent commands. Two runs can get different answers.`,
       hint: isRepeated
-        ? 'A repeated place() has to join the run that is under way. Is that run registered in memory before its first wait, and kept until it ends?'
+        ? 'The second call didn’t join the run that was under way. Look at when a run is registered in memory and removed again, and under which key it is looked up.'
         : 'place() and recover() need one shared table of running orders. Does each of them look there first, and register its run before it waits?',
 
       evidence: [
@@ -63,7 +82,7 @@ function findRerun(scene: Scene): Finding | undefined {
   if (writes.length === 0 && scene.t.events.includes(last.event))
     return {
       message: `${heading} Your code stored nothing about it between the answer to "${last.action}" and returning "${told.outcome}".`,
-      hint: 'Save the outcome before any caller gets it, even if there is nothing to compensate.',
+      hint: 'A later place() can only return an outcome that is stored, even if there was nothing to compensate. Look at the path from that answer to the return.',
       evidence: [cite.cause(last.event.end, 'this answer isn’t saved'), ...evidence],
     };
   const caller = findCall(
@@ -76,7 +95,7 @@ function findRerun(scene: Scene): Finding | undefined {
     message: `${heading} place() had returned its outcome, but ${isOld ? 'hours later' : scene.hasOthers ? 'after other orders' : 'later'} your code sent "${again.action}" for the same order.`,
     hint: isOld
       ? 'An order can be placed again at any time, so its outcome must not expire.'
-      : 'Does the outcome of a finished order stay in the store, however many orders follow, and does place() look there before it starts a run?',
+      : `place() didn’t find the outcome that it had returned before. Compare the key and the fields that the first run stored with those that place() checks before it starts a run${scene.hasOthers ? ', and look at whether later orders remove them' : ''}.`,
     evidence: [
       cite.context(writes.at(-1), 'last write of the first run'),
       cite.plain(caller),
@@ -97,7 +116,7 @@ function findIgnoredAnswer({ order: { attempts } }: Scene): Finding | undefined 
     if (before.answer === 'refused' && !isCompensation(attempt))
       return {
         message: `Your code sent "${attempt.action}" after "${before.action}" was refused. A refusal cancels the order.`,
-        hint: '"refused" is a final answer: don’t retry the step or go forward, but undo the earlier steps.',
+        hint: 'The refusal didn’t turn the order back. Look at where your code compares the answer with "refused", what it sets in that case, and how it then chooses the next command.',
         evidence: [
           cite.cause(before.event.end, 'refused'),
           cite.failure(attempt.event, before.action === attempt.action ? 'asks again' : 'goes forward anyway'),
@@ -127,7 +146,7 @@ export function findAbandonedCall(attempts: readonly Attempt[], next: Found, dee
     hint:
       times > 1
         ? 'Do the retries have a limit? Keep retrying until there is an answer, however long that takes.'
-        : `A timeout is neither a refusal nor a success. Send "${last.action}" again with the same idempotency key until there is an answer.`,
+        : `A timeout is neither a refusal nor a success, so "${last.action}" needs a retry with the same idempotency key. Follow the error of that call through your code, and look at which branch it takes.`,
     evidence: [
       cite.cause(last.event, times > 1 ? `attempt ${times} is the last` : 'timed out, never retried'),
       cite.failure(next, 'goes on without an answer'),
@@ -188,7 +207,7 @@ function explainReversal(scene: Scene, undo: Attempt, forward: Attempt): Finding
     };
   return {
     message: `The write before "${undo.action}" had reached the disk, but after the crash your code sent "${forward.action}".`,
-    hint: 'Does the stored state say that the order is being cancelled, and does the recovery continue in that direction?',
+    hint: 'The restart didn’t continue the cancellation. Compare what your code saved before the crash with what it read afterward: the key, and the field that says which way the order is going.',
     evidence: citeSavedState(scene, forward.event),
   };
 }

@@ -54,6 +54,11 @@ export class Order {
     this.name = name;
   }
 
+  /** Whether the test has placed the order. Otherwise, only the learner's code has named it. */
+  get isPlaced(): boolean {
+    return this.callers.some(({ method }) => method === 'place');
+  }
+
   get isCompleted(): boolean {
     return this.hasGone(STEPS);
   }

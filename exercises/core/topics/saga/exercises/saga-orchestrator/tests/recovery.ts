@@ -33,7 +33,7 @@ export function explainHalfOrder(scene: Scene): Finding {
   if (last)
     return {
       message: `The recovery stopped after "${last.action}", and left the order half done. The services have done: ${order.summary}.`,
-      hint: 'A resumed order has to finish all steps, or undo all that are done, including those from before the crash. Does it get them from the store?',
+      hint: 'A resumed order has to finish all steps, or undo all that are done, including those from before the crash. Compare the progress that your code saved with what the recovery read and made of it.',
       evidence: [...citeSavedState(scene), cite.context(last.event, 'the last command'), failure],
     };
   const { message, evidence = [], ...rest } = explainNotResumed(scene);
@@ -80,8 +80,8 @@ function explainNotResumed(scene: Scene): Finding {
   ];
   if (scene.hasOthers)
     return {
-      message: 'Other orders were using the same store.',
-      hint: 'Does recover() get to every order in your list, even if the list changes while it loops over it?',
+      message: `It sent no command for "${order.name}", one of several orders in the store.`,
+      hint: 'Look at how recover() goes through the stored orders: which ones it finds, which ones it skips, and whether the list changes meanwhile.',
       evidence,
     };
   if (life - order.callers[0]!.life > 1)
@@ -104,10 +104,7 @@ function explainNotResumed(scene: Scene): Finding {
     };
   return {
     message: `Its last command before the crash was "${last.action}".`,
-    hint:
-      last.action === 'charge'
-        ? 'Is the order in your list of orders before the first call, and does recover() resume an order with no finished step?'
-        : 'The store can’t list its keys. Is the order in a stored list of orders, and does recover() resume each order in that list?',
+    hint: `The store can’t list its keys, so recover() finds an order only through a key that it knows. Compare the keys and fields that your code saved before the crash with those that recover() read${last.action === 'charge' ? ', and look at what it does with an order that has no finished step' : ''}.`,
     evidence,
   };
 }

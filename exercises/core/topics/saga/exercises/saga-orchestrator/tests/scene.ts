@@ -2,13 +2,14 @@
 import type { Evidence, Grading, RecordedEvent } from 'dsim/grading';
 import {
   cite,
+  citeMiss,
   findEvents,
   findLast,
   mentions,
   type Explanation,
   type Found,
 } from '../../../../../shared-tests/patterns/evidence.ts';
-import type { Caller, Instant, Order } from './order.ts';
+import type { Attempt, Caller, Instant, Order } from './order.ts';
 
 export interface Finding extends Explanation {
   readonly values?: { readonly expected: unknown; readonly actual: unknown };
@@ -17,8 +18,10 @@ export interface Finding extends Explanation {
 export interface Scene extends Instant {
   readonly t: Grading;
   readonly order: Order;
-  /** Whether other orders share the store. */
+  /** Whether other orders that the test has placed share the store. */
   readonly hasOthers: boolean;
+  /** The first command for an order that nobody has placed. */
+  readonly stray: Attempt | undefined;
 }
 
 /** A call has no event of its own yet if the failure comes before its first wait. Then it is the latest call. */
@@ -47,10 +50,10 @@ export function findRemoval({
   return undefined;
 }
 
-/** Cites the order's last write that survived the crash before an event. */
+/** Cites the order's last write that survived the crash before an event, and a read after it that found nothing. */
 export function citeSavedState(scene: Scene, event?: Found): Evidence[] {
   const crash = findEvents(scene.t, 'crash', undefined, event).at(-1);
   const saved = crash ? findWrites(scene, undefined, crash).filter(({ isLost }) => !isLost) : [];
   const write = saved.findLast(({ name }) => mentions(name, scene.order.name)) ?? saved.at(-1);
-  return [cite.context(write, 'last saved before the crash'), cite.plain(crash)];
+  return [cite.context(write, 'last saved before the crash'), cite.plain(crash), citeMiss(scene.t, crash, event)];
 }

@@ -1,7 +1,7 @@
 /** The services that the learner's orchestrator talks to, and what they did for each order. */
 import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
 import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
-import { explainEffect, explainOutcome, explainSharedKey, explainStall } from './diagnosis.ts';
+import { explainEffect, explainOutcome, explainSharedKey, explainStall, hintAtUnknownAction } from './diagnosis.ts';
 import { Order, type Action, type Attempt, type Caller, type Instant, type Outcome } from './order.ts';
 import { explainEarlyRecovery, explainHalfOrder } from './recovery.ts';
 import type { Finding, Scene } from './scene.ts';
@@ -191,7 +191,9 @@ export class Shop {
   }
 
   private sceneOf(order: Order): Scene {
-    return { ...this.now, t: this.t, order, hasOthers: this.orders.size > 1 };
+    const orders = [...this.orders.values()];
+    const hasOthers = orders.some((other) => other !== order && other.isPlaced);
+    return { ...this.now, t: this.t, order, hasOthers, stray: orders.find(({ isPlaced }) => !isPlaced)?.attempts[0] };
   }
 
   private get now(): Instant {
@@ -215,9 +217,7 @@ export class Shop {
           expected: "call('charge', order, key)",
           actual: [action, name, key],
           evidence: () => [cite.plain(this.orders.get(name)?.refusal?.event), cite.failure(event, 'invalid command')],
-          hint: ACTIONS.includes(action)
-            ? ''
-            : 'Only "charge" and "reserve" have a compensation, and a refused step needs none.',
+          hint: ACTIONS.includes(action) ? '' : hintAtUnknownAction(this.orders.get(name)),
         },
       );
       const order = this.order(name);

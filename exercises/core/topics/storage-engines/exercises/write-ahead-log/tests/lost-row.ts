@@ -171,7 +171,7 @@ function explainLossInAppend(loss: Loss, append: Of<'append'>): Finding {
 function explainLossBehindDamage({ row }: Loss, { damage, before, text }: Of<'crash'>): Finding {
   const isLastCharacter = text.startsWith(before.slice(0, -1));
   return {
-    message: `A crash left the last ${isLastCharacter ? 'character' : 'record'} of the file ${damage}. open() didn’t replace the file, the next record was appended behind the damage, and the next restart lost ${changeOf(row)}.`,
+    message: `A restart lost ${changeOf(row)}, which the store had confirmed. An earlier crash had left the last ${isLastCharacter ? 'character' : 'record'} of the file ${damage}. open() didn’t replace the file, so the next record was appended behind the damage.`,
     at: 'Store.open',
     hint: isLastCharacter
       ? 'A record can have a valid checksum and still lack its separator, so the next one runs into it. Does open() repair the file in that case, too?'
