@@ -136,7 +136,7 @@ function findNews(
   return [
     news.filter(isInput).slice(-1),
     ...afterCommands.map((change) => [change]),
-    ...[...changes.slice(0, 1), ...findLastLoss(news), ...changes, ...rest].map(withInput),
+    ...[...changes.slice(0, 1), ...findLastLoss(news), ...changes, ...rest, ...findLastLoss(atNodes)].map(withInput),
   ];
 }
 

@@ -8,7 +8,7 @@ import { buildFailureSequence } from '../../../../../webviews/exercise/failure-s
 import { sandbox } from '../../realm-support.ts';
 
 /** Every node sends numbered beats to node 0, which counts them. A command's value is copied to node 2. */
-const CODE = `export class Node { #c; #sent = 0; heard = 0; value = ''; constructor(c) { this.#c = c; }
+const CODE = `export class Node { #c; #sent = 0; heard = 0; value = ''; constructor(c) { this.#c = c; if (c.id === 2 && c.now() > 0) c.store.get('lgo').x; }
   onStart() { if (this.#c.id > 0) this.#c.setTimer(10, 'beat'); }
   onTimer() { this.#c.send(0, { kind: 'beat', n: ++this.#sent }); this.onStart(); }
   onCommand(value) { if (value === 'throw') this.#c.store.get('tabel').x; this.#c.send(2, { kind: 'copy', value }); }
@@ -96,6 +96,11 @@ describe('the account of a run with heartbeats', () => {
       ...(await shownWith('context')).slice(1),
     ]);
     assert.equal((await shownWith('context'))[0], 'Node 4 crashes.');
+  });
+
+  it('shows the read before an exception in a constructor', async () => {
+    const { shown } = await explain([crash(15, 2), { at: 25, kind: 'restart', node: 2 }]);
+    assert.ok(shown.includes('Node 2 reads lgo, and finds nothing.'), shown.join('\n'));
   });
 
   it('shows the read before an exception', async () => {

@@ -279,7 +279,7 @@ export class Shop {
     if (applied <= 20) return;
     const cause =
       applied < version
-        ? 'It used an older snapshot. Look at the condition under which load() saves a new one, and at where it saves it.'
+        ? 'load() used an older snapshot. Look at the condition under which load() saves a new one, and at where it saves it.'
         : 'Look at whether the earlier load() saved a snapshot, and whether it is still there. If so, compare its key and its fields with those that this load() reads and checks.';
     const {
       t,

@@ -53,7 +53,7 @@ export function explainReplay(
   if (start === oldBalances[covered])
     return {
       message: `After a deployment, load() used a snapshot of the previous release. That state of version ${covered} came from the old evolve().`,
-      hint: 'Look at whether this stream’s snapshot records model.release, and at what load() compares before it uses the snapshot. One from another release is worthless.',
+      hint: 'Look at whether this stream’s snapshot records model.release, and at what load() compares before it uses the snapshot. Another release may have computed another state.',
       evidence: startsAt('the old release’s state'),
     };
   const snapshot = balances.indexOf(start);
@@ -76,7 +76,7 @@ export function explainReplay(
     message: `${wrong} ${started}, and ${mistake}.`,
     hint:
       snapshot === 0
-        ? 'The replay began with the initial state, but didn’t cover the stream from version 1. Look at where load() gets its starting state and its starting version, with and without a snapshot.'
+        ? 'The replay began with the initial state, but didn’t apply each event once from version 1. Look at where load() gets its starting state and its starting version, with and without a snapshot.'
         : 'A snapshot’s version is that of the last event in its state, so the replay starts at the next event. Compare the version that you save with the one at which you resume.',
     evidence: startsAt(isRepeat ? `applied version ${covered + 1} again` : `started from version ${snapshot}`),
   };

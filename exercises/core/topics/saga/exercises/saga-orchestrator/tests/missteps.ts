@@ -1,9 +1,9 @@
 /** Mistakes that can surface in any later call or outcome of an order. */
 import {
   cite,
-  citeMiss,
   explainUnsynced,
   findEvents,
+  mentions,
   type Found,
 } from '../../../../../shared-tests/patterns/evidence.ts';
 import { isCompensation, type Attempt } from './order.ts';
@@ -18,13 +18,18 @@ export function findMisstep(scene: Scene): Finding | undefined {
 export function findStrayOrder({ t, stray }: Scene): Finding | undefined {
   if (!stray) return undefined;
   const call = findEvents(t, 'call', undefined, stray.event).at(-1);
+  const read = findEvents(t, 'read', call, stray.event).find(({ name }) => mentions(name, stray.order));
   return {
     message: `Your code worked on order "${stray.order}", which nobody placed.`,
     hint:
       stray.life > 1
         ? `That name first appears after a restart. Compare the names that your code had stored with the one that the recovery passes on, and look at where "${stray.order}" comes from.`
         : `Look at where "${stray.order}" comes from. The arguments of a command are the action, the order and the key, in that order.`,
-    evidence: [cite.plain(call), citeMiss(t, call, stray.event), cite.cause(stray.event, 'nobody placed this order')],
+    evidence: [
+      cite.plain(call),
+      cite.context(read, `looks up order "${stray.order}"`),
+      cite.cause(stray.event, 'nobody placed this order'),
+    ],
   };
 }
 
