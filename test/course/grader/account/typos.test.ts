@@ -15,7 +15,7 @@ const SLIPS = [
     'saga-orchestrator',
     'crash-anywhere',
     '(order) => this.place(order)',
-    '(_, order) => this.place(`${order}`)',
+    '(_, order) => this.place(String(order))',
     /order "0", which nobody placed/,
   ],
   ['event-store', 'appends', ">('length')", ">('lenght')", /get\('lenght'\) returns undefined\. \[found nothing\]/],
