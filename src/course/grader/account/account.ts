@@ -68,6 +68,8 @@ export interface AccountEvent {
   readonly place?: CodePlace | undefined;
   /** The method that ran, such as `onMessage()`, if no line is known. */
   readonly method?: string | undefined;
+  /** Where that method is declared. */
+  readonly declaration?: CodePlace | undefined;
   /** Makes the event part of the evidence, which is numbered from 1 in the order of the events. */
   readonly finding?: Finding | undefined;
   /** Whether the event is shown with the evidence. The others are folded. */

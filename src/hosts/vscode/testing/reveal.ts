@@ -11,11 +11,15 @@ import type { VsCode } from '../host.ts';
 /** How many lines come into view below a method's declaration. */
 const METHOD_LINES = 12;
 
-/** Shows the line that threw or is at fault, or else the named method. If the failure names no place, nothing moves. */
+/**
+ * Shows the line that threw or is at fault, or else the method that the check or the picture names. If the failure names
+ * no place, nothing moves.
+ */
 export async function revealFailure(vscode: VsCode, folder: vscode.Uri, result: CaseResult): Promise<void> {
   const { account, namedMethod } = result;
-  const line = placeOf(result) ?? (account && evidenceOf(account).find(({ finding }) => finding.isAtFault)?.place);
-  const place = line ?? namedMethod;
+  const evidence = account ? evidenceOf(account) : [];
+  const line = placeOf(result) ?? evidence.find(({ finding }) => finding.isAtFault)?.place;
+  const place = line ?? namedMethod ?? evidence.findLast(({ declaration }) => declaration)?.declaration;
   if (!place) return;
   const file = vscode.Uri.joinPath(folder, place.file);
   const editor = findEditor(vscode, file) ?? (await openInPlace(vscode, folder, file));

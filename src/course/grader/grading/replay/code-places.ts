@@ -54,6 +54,10 @@ export class CodePlaces {
     return other === undefined ? method : undefined;
   }
 
+  findDeclaration(method: string): CodePlace | undefined {
+    return this.sources.findDeclaration(method);
+  }
+
   /**
    * The innermost line that was reached in one way only. A line in a helper such as `save()`, which several methods
    * call, doesn't tell what happened, but the line that calls it does.

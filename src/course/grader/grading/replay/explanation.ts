@@ -90,7 +90,7 @@ export class Explanation {
       ...this.narrate(event),
       at: Math.round(event.time / MILLISECOND),
       ...(place && { place }),
-      ...(method && { method }),
+      ...method,
       ...(mark && { finding: { remark: mark.remark, role: mark.role, ...(isAtFault && { isAtFault }) } }),
       isShown: this.shown.has(event),
     };
@@ -122,10 +122,11 @@ export class Explanation {
     );
   }
 
-  private methodOf(event: RunEvent, { moment }: Mark): string | undefined {
+  private methodOf(event: RunEvent, { moment }: Mark): Pick<AccountEvent, 'method' | 'declaration'> | undefined {
     const hasRun = event.kind !== 'note' || !event.isBetweenSteps;
     const name = moment?.method ?? (hasRun ? this.places.methodAt(event.step) : undefined);
-    return name?.includes('.') ? `${name.slice(name.lastIndexOf('.') + 1)}()` : undefined;
+    if (!name?.includes('.')) return undefined;
+    return { method: `${name.slice(name.lastIndexOf('.') + 1)}()`, declaration: this.places.findDeclaration(name) };
   }
 }
 

@@ -326,6 +326,11 @@ describe('the page beside the code', () => {
       ["an exception's line", { cause: 'exception', location: at(105) }, ['/copy/index.ts:105']],
       ['a line at fault', { account: causedAt(at(7), true), namedMethod: at(28) }, ['/copy/index.ts:7']],
       ['the named method', { account: causedAt(at(7)), namedMethod: at(28) }, ['/copy/index.ts:28']],
+      [
+        'a method that the picture names',
+        { account: accountWith({ sentence: 'Ran.', finding: { remark: '', role: 'failure' }, declaration: at(9) }) },
+        ['/copy/index.ts:9'],
+      ],
       ['a method in another file', { namedMethod: at(5, 'log.ts') }, ['/copy/log.ts:5']],
       ['nothing if no place is named', { account: causedAt(at(7)), location: at(42) }, []],
     ])
