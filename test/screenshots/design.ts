@@ -121,7 +121,7 @@ export async function showReview(workbench: Workbench): Promise<void> {
     for (let times = stage === 'design' ? 3 : 1; times > 0; times--) await think();
   });
   await frame.getByRole('tab', { name: 'API' }).click();
-  await frame.locator('body').evaluate(() => scrollTo(0, 0));
+  await frame.evaluate('scrollTo(0, 0)');
 }
 
 async function waitForPlayback(frame: Frame): Promise<void> {

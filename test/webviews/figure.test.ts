@@ -141,7 +141,7 @@ describe('a figure in a lesson', () => {
     await frames(page, 3);
     for (const part of [figure.locator('.picture'), figure.getByRole('group', { name: 'Does it win?' })]) {
       const { y, height } = (await part.boundingBox())!;
-      assert.ok(y > -1 && y + height < 546, `${part} reaches from ${y} to ${y + height}.`);
+      assert.ok(y > -1 && y + height < 546, `A part reaches from ${y} to ${y + height}.`);
     }
     const [options, answer] = await Promise.all(
       ['.options', '.story-forward'].map((part) => figure.locator(part).boundingBox()),
