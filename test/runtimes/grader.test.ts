@@ -1,8 +1,10 @@
 /** A browser's worker grades like a child process. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { launchChromium } from '../../scripts/lib/chromium.ts';
 import type { GradeEvent, Grader, GradeRequest, Verdict } from '../../src/course/grader/verdict.ts';
+import { requestOf } from '../course/grader/languages/clues.ts';
 import { packExercises } from '../course/grader/pack-exercises.ts';
 import { calling, request, resultOf, sourceGrader, timeless } from '../course/grader/support.ts';
 import { chromiumGrader } from './chromium-grader.ts';
@@ -74,6 +76,15 @@ describe('the grader of browsers', () => {
       recursion() { return this.recursion() + 1; }
     }`;
     assert.deepEqual(statesOf(await gradeInBoth(calling(learner, ['world', 'recursion']))), ['failed']);
+  });
+
+  it('finds the same swallowed errors, and the same lines at which calls wait', async () => {
+    const examples = readFileSync(new URL('../course/grader/languages/clues/typescript.txt', import.meta.url), 'utf8');
+    for (const [, input] of examples.matchAll(/^=== .*\n([^]*?)\n---$/gm)) {
+      // Each engine has its own words and column for a real TypeError.
+      const portable = input.replace('return undefined.size', "throw new Error('bug')");
+      assert.ok(statesOf(await gradeInBoth(requestOf(portable))).includes('failed'));
+    }
   });
 
   it('names the method that hangs, although the test catches the error, and goes on with the next case', async () => {

@@ -32,9 +32,9 @@ export interface CaseResult {
   readonly message: string;
   readonly expected?: string | undefined;
   readonly actual?: string | undefined;
-  /** What ended a case that failed without a failed check: an exception, or a call that never came to an end. */
+  /** What ended a case, unless that was only a failed check: an exception, or a call that never came to an end. */
   readonly cause?: 'exception' | 'hang' | undefined;
-  /** The line that threw or didn't compile, or else the declaration of a method that ran, which may be correct. */
+  /** The line that threw, waits or didn't compile, or else the declaration of a method that ran, which may be correct. */
   readonly location?: Location | undefined;
   /** Whether the run shows that `location` is at fault. No other location may be marked as an error. */
   readonly isAtFault?: true;

@@ -103,7 +103,7 @@ describe('a comparison with a model', () => {
     assert.ok(typo?.failure instanceof LearnerError);
     assert.match(typo.failure.message, /^TypeError: /);
     const stuck = await differenceOf(RIGHT.replace('return total;', 'if (total > 5) await new Promise(() => {}); $&'));
-    const why = 'The promise of Counter.add never settles: nothing is left that could settle it.';
+    const why = 'Counter.add() never returns: nothing is left that could wake it.';
     assert.deepEqual(
       [(stuck?.failure as Error).message, stuck?.story],
       [why, [CREATED, 'counter.add(6) begins.', '1 ms passes.']],

@@ -207,7 +207,7 @@ describe('dsim grade', () => {
     const { written } = await grade(COUNTER, 'waits', '--feedback pages');
     assert.match(
       written['pages/Anna.md']!,
-      /\n\nWhat went wrong: The promise of Counter\.add never settles: nothing is left that could settle it\.\n\n/,
+      /\n\nWhat went wrong: Counter\.add\(\) never returns: nothing is left that could wake it\.\n\n/,
     );
   });
 

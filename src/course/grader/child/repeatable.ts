@@ -39,7 +39,7 @@ export class Repeated {
       this.see = (event, answer) => {
         const before = answers[answerIndex++];
         if (before === undefined || before === answer || found) return;
-        const pair = [withoutPrints(before), withoutPrints(answer)] as const;
+        const pair = [withoutRemarks(before), withoutRemarks(answer)] as const;
         if (pair[0] !== pair[1]) found = { event, answers: pair };
       };
       work();
@@ -55,11 +55,13 @@ interface Answer {
   readonly value?: unknown;
 }
 
-/** Output decides no verdict, because a logger may print the real time, and an object its address. */
-function withoutPrints(line: string): string {
+/** These effects decide no verdict, because a logger may print the real time, and an error may name an address. */
+const REMARKS: ReadonlySet<unknown> = new Set(['print', 'unfetched', 'caught']);
+
+function withoutRemarks(line: string): string {
   try {
     const answer = JSON.parse(line) as Answer;
-    const did = answer.did?.filter(([kind]) => kind !== 'print');
+    const did = answer.did?.filter(([kind]) => !REMARKS.has(kind));
     return JSON.stringify(did ? { ...answer, did: did.length > 0 ? did : undefined } : answer);
   } catch {
     // The case itself reports a line that isn't JSON.

@@ -62,7 +62,9 @@ export function createBehaviorProcess<Message>(
     life.end();
     throw new Misuse(
       `The function in "process" returns no behavior for node ${context.node}.`,
-      'Return an object with its handlers. An arrow function needs parentheses for that: (node) => ({ onStart() {} }).',
+      typeof behavior === 'string'
+        ? "It returns a name. To run a class of the learner's on each node, list the names: process: ['Server', 'Client']."
+        : 'Return an object with its handlers. An arrow function needs parentheses for that: (node) => ({ onStart() {} }).',
     );
   }
   return {

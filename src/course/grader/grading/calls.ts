@@ -30,7 +30,7 @@ export class TaskCall<Value> implements Call<Value> {
   get value(): Value {
     const { name } = this;
     const { settled } = this.task;
-    if (!settled) throw new HangError(`${name} has not settled yet: its promise is still pending.`, { at: name });
+    if (!settled) throw new HangError(`${name}() hasn’t returned yet.`, { at: name }, this.task);
     return valueOf<Value>(settled);
   }
 

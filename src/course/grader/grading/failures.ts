@@ -1,6 +1,7 @@
 import { inspect } from 'node:util';
 import { GradingError } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
+import type { Task } from '../realm/task.ts';
 import type { Evidence } from './api.ts';
 
 /** The error for learner code that doesn't do what the case asks. */
@@ -40,7 +41,15 @@ export class ExpectationError extends GradingError {
 }
 
 /** The error for a call that doesn't come to an end, so that no check could judge it. */
-export class HangError extends ExpectationError {}
+export class HangError extends ExpectationError {
+  /** The call, if the test was waiting for a particular one. */
+  readonly task: Task | undefined;
+
+  constructor(message: string, details?: ConstructorParameters<typeof ExpectationError>[1], task?: Task) {
+    super(message, details);
+    this.task = task;
+  }
+}
 
 /** A failure with its seed. */
 export class SeededFailure extends GradingError {

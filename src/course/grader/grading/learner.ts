@@ -5,7 +5,7 @@ import type { Task } from '../realm/task.ts';
 import { HeldRef, MachineRef } from '../realm/wire.ts';
 import type { Call, Held, Learner, LearnerObject } from './api.ts';
 import { TaskCall } from './calls.ts';
-import type { CreatedObject } from './journal-entry.ts';
+import type { CreatedObject, Entry } from './journal-entry.ts';
 import type { Journal } from './journal.ts';
 
 /** The machine or node on which the learner's code runs, with a way to wait for it. */
@@ -16,6 +16,8 @@ export interface Place {
   wait(task: Task, name: string): void;
   /** Remembers the called function, for failures without a place of their own. */
   called(name: string): void;
+  /** Receives each call of an export or a method, once its first event is over. */
+  began?(task: Task, name: string, call: Entry): void;
   /** Receives the errors that calls throw. */
   threw?(error: LearnerError, name: string): void;
   /** Records what happens. */
@@ -71,6 +73,7 @@ function createObject(
       place.called(name);
       const call = place.journal?.call(object, method, asSeen(values));
       const task = life.invokeAndHold(handle, method, values);
+      if (call) place.began?.(task, name, call);
       place.wait(task, name);
       const held = createHeld<Value>(place, life, task, name);
       if (call) place.journal?.end(call, { kind: 'held', value: asSeen([held])[0] });
@@ -102,6 +105,7 @@ function createCallers(
     const { journal } = place;
     const call = journal?.call(object, name, asSeen(values));
     const task = locatingMisuse(() => begin(name, values));
+    if (call) place.began?.(task, prefix + name, call);
     task.whenSettled((settled) => {
       if (call) journal?.end(call, settled);
       if (settled.kind === 'threw') place.threw?.(settled.error, prefix + name);

@@ -1,7 +1,7 @@
 import { Random } from '../../../engine/sim/random.ts';
 import { python } from '../languages/language.ts';
 import { GradingError, locatingMisuse, Misuse } from '../realm/grading-error.ts';
-import type { LearnerError } from '../realm/learner-error.ts';
+import { LearnerError } from '../realm/learner-error.ts';
 import type { Realm } from '../realm/realm.ts';
 import type { Task } from '../realm/task.ts';
 import { CallbackRef, encode, ErrorValue, PromiseRef } from '../realm/wire.ts';
@@ -27,6 +27,7 @@ import type {
   StepsOptions,
 } from './api.ts';
 import { Bench } from './bench.ts';
+import { findClues, type Clues, type OpenCall } from './clues.ts';
 import { compare } from './compare/compare.ts';
 import { CrashPointFinder } from './crash-points.ts';
 import { createExpect } from './expect.ts';
@@ -85,6 +86,14 @@ export class Tester implements Grading, Place, Disturbed {
   private readonly thrown: LearnerError[] = [];
   private readonly way: RunMode;
   private readonly callbacks: number[] = [];
+  /** The id of this tester's first life. All later ones in the realm are its own, too. */
+  private readonly firstLife: number;
+  /** How often each export or method has been called. */
+  private readonly callCounts = new Map<string, number>();
+  /** The calls of the current life that haven't ended. */
+  private readonly openCalls = new Map<Task, OpenCall>();
+  /** What the run showed when it failed. */
+  clues: Clues | undefined;
   private lastCall: string | undefined;
   private simulated = false;
   /** Whether the learner's code is reacting to a promise that the test has rejected. */
@@ -101,11 +110,12 @@ export class Tester implements Grading, Place, Disturbed {
     this.random = Random.fromSeed(seed).split('test');
     this.journal = new Journal(() => this.now, realm);
     this.bench = new Bench(realm, seed, (effect) => this.journal.observe(effect));
+    this.firstLife = this.bench.life.id;
     this.learner = createLearner(this);
     this.isSame = createEquality(realm.program);
     this.expect = createExpect(
       () => this.lastCall,
-      () => [...this.thrown, ...realm.mistakes],
+      () => this.errors,
       this.isSame,
     );
   }
@@ -128,6 +138,21 @@ export class Tester implements Grading, Place, Disturbed {
     return this.bench.life;
   }
 
+  /** Runs a test's body. If that fails, it collects the clues before the learner's code is gone. */
+  run<Result>(body: (t: Tester) => Result): Result {
+    try {
+      return body(this);
+    } catch (failure) {
+      const { realm, life, journal, openCalls, thrown } = this;
+      // Nobody reads about a quiet run, such as an attempt at shrinking.
+      if (realm.prints && (failure instanceof ExpectationError || failure instanceof LearnerError)) {
+        const swallowed = realm.swallowed.listFrom(this.firstLife);
+        this.clues ??= findClues(failure, { life, journal, openCalls, thrown, swallowed });
+      }
+      throw failure;
+    }
+  }
+
   advance(milliseconds: number): void {
     const end = this.clock.now + micros(milliseconds);
     while (this.clock.nextTime <= end) this.step();
@@ -137,6 +162,7 @@ export class Tester implements Grading, Place, Disturbed {
   crash(): void {
     this.journal.crash();
     this.bench.crash();
+    this.openCalls.clear();
   }
 
   note(sentence: string, moment?: NotedMoment): void {
@@ -308,6 +334,7 @@ export class Tester implements Grading, Place, Disturbed {
 
   end(): void {
     this.bench.end();
+    this.realm.swallowed.forgetFrom(this.firstLife);
     for (const id of this.callbacks) this.realm.removeCallback(id);
   }
 
@@ -341,6 +368,14 @@ export class Tester implements Grading, Place, Disturbed {
     this.lastCall = name;
   }
 
+  began(task: Task, name: string, entry: Entry): void {
+    const ordinal = (this.callCounts.get(name) ?? 0) + 1;
+    this.callCounts.set(name, ordinal);
+    if (task.settled) return;
+    this.openCalls.set(task, { entry, ordinal });
+    task.whenSettled(() => this.openCalls.delete(task));
+  }
+
   threw(error: LearnerError, name: string): void {
     if (this.isRejecting || this.journal.injectedErrors.has(error.thrown.message)) error.gaveUpIn = name;
     if (this.thrown.length < MAX_THROWN) this.thrown.push(error);
@@ -359,13 +394,18 @@ export class Tester implements Grading, Place, Disturbed {
         if (clock.nextTime > deadline) {
           const why =
             clock.nextTime === Infinity
-              ? 'nothing is left that could settle it'
-              : `not even after ${PATIENCE / 60_000} minutes of virtual time`;
-          throw new HangError(`The promise of ${name} never settles: ${why}.`, { at: name });
+              ? 'never returns: nothing is left that could wake it'
+              : `doesn’t return within ${PATIENCE / 60_000} minutes of virtual time`;
+          throw new HangError(`${name}() ${why}.`, { at: name, thrown: this.errors }, task);
         }
         clock.step();
       }
     });
+  }
+
+  /** The errors that calls have thrown, and the mistakes that stopped nothing. */
+  private get errors(): readonly LearnerError[] {
+    return [...this.thrown, ...this.realm.mistakes];
   }
 
   /**
@@ -427,8 +467,9 @@ export class Tester implements Grading, Place, Disturbed {
   private within<Result>(seed: number, body: (t: Tester) => Result, way = this.way): Result {
     const world = new Tester(this.realm, seed, way);
     try {
-      return body(world);
+      return world.run(body);
     } finally {
+      this.clues = world.clues;
       this.lastCall = world.lastCall;
       this.simulated ||= world.simulated;
       this.thrown.splice(0, Infinity, ...world.thrown);

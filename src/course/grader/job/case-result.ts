@@ -1,12 +1,16 @@
 /** Turns the error that ended a case into the failure that the learner reads. */
+import { NO_CLUES, type Clues } from '../grading/clues.ts';
 import { ExpectationError, HangError, SeededFailure } from '../grading/failures.ts';
 import { Misuse } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
-import type { CaseResult, Location, SourceFile } from '../verdict.ts';
+import type { CaseResult, Frame, Location, SourceFile } from '../verdict.ts';
 import { isAtFault, isRuntimeError } from './fault.ts';
+import { explainGivingUp } from './giving-up.ts';
 import { explainMissingGlobal, findMissingGlobal } from './missing-globals.ts';
 import type { Sources } from './sources.ts';
+import { describeStuckCall } from './stuck-call.ts';
 import { findTimerAsNumber } from './timer-as-number.ts';
+import { methodIn } from './unfit.ts';
 
 type Failure = Omit<CaseResult, 'id' | 'durationMs'>;
 
@@ -19,31 +23,58 @@ export function describeFailure(
   sources: Sources,
   lastCall: string | undefined,
   unhandled: readonly LearnerError[] = [],
+  clues = NO_CLUES,
 ): Failure {
   if (failure instanceof SeededFailure) {
-    const inner = describeFailure(failure.cause, sources, lastCall, unhandled);
+    const inner = describeFailure(failure.cause, sources, lastCall, unhandled, clues);
     return { ...inner, seed: failure.seed };
   }
+  const unfetched = [
+    ...unhandled.filter(({ frames, thrown }) => frames.length > 0 && !clues.injected.has(thrown.message)),
+    ...clues.swallowed.filter(({ isCaught }) => !isCaught).map(({ error }) => error),
+  ];
+  const isBug = (error: LearnerError): boolean => isRuntimeError(error, sources);
+  // Code catches many errors on purpose, but hardly those that the runtime throws for a bug.
+  const suspect = [...unfetched, ...clues.swallowed.map(({ error }) => error)].find(isBug) ?? unfetched[0];
   if (failure instanceof ExpectationError) {
-    const runtimeError = [...failure.thrown, ...unhandled].find((error) => isRuntimeError(error, sources));
-    if (runtimeError)
-      return {
-        ...describeThrown(runtimeError, sources, lastCall),
-        message: `${runtimeError.message}${explainMissingGlobal(runtimeError.message)}\n\nThen a check failed: ${failure.message}`,
-      };
-    const at = failure.at;
+    const check = describeCheck(failure, sources, clues);
+    const bug = [...failure.thrown, ...unfetched].find(isBug);
+    if (!bug) return { ...check, message: check.message + suggestCause(suspect, failure.thrown, sources) };
+    const then = failure instanceof HangError ? 'After that,' : 'Then a check failed:';
     return {
-      state: 'failed',
-      message: failure.message + suggestCause(failure.thrown, sources),
-      ...(failure.expected === undefined ? {} : { expected: failure.expected }),
-      ...(failure.actual === undefined ? {} : { actual: failure.actual }),
-      ...(failure.hint === undefined ? {} : { hint: failure.hint }),
-      ...(failure instanceof HangError && { cause: 'hang' }),
-      ...(at === undefined ? {} : { location: sources.declarationOf(at) }),
+      ...describeThrown(bug, sources, lastCall),
+      message: `${bug.message}${explainMissingGlobal(bug.message)}\n\n${then} ${check.message}`,
     };
   }
-  if (failure instanceof LearnerError) return describeThrown(failure, sources, lastCall);
+  if (failure instanceof LearnerError) {
+    const thrown = describeThrown(failure, sources, lastCall, clues.failedCall);
+    // A bug that ended the case explains itself.
+    return suspect && !isBug(failure) ? { ...thrown, message: thrown.message + suggestSwallowed(suspect) } : thrown;
+  }
   return describeBugInTest(failure instanceof Error ? failure : new Error(String(failure)));
+}
+
+function describeCheck(failure: ExpectationError, sources: Sources, { stuck }: Clues): Failure {
+  const { at, expected, actual, hint } = failure;
+  const isHang = failure instanceof HangError;
+  const check: Failure = {
+    state: 'failed',
+    message:
+      isHang && at !== undefined
+        ? failure.message.replace(`${at}(`, () => `${methodIn(sources, at)}(`)
+        : failure.message,
+    ...(expected === undefined ? {} : { expected }),
+    ...(actual === undefined ? {} : { actual }),
+    ...(hint === undefined ? {} : { hint }),
+    ...(isHang && { cause: 'hang' }),
+    ...(at === undefined ? {} : { location: sources.declarationOf(at) }),
+  };
+  if (!stuck) return check;
+  const wait = describeStuckCall(stuck, sources);
+  // Without a line, there is only news if the test has made several such calls, and the message doesn't say which.
+  if (!wait.location && !(isHang && stuck.ordinal > 1)) return check;
+  const message = `${check.message}\n\n${wait.message}`;
+  return stuck.isCertain ? { ...check, ...wait, ...(hint && { hint }), message, cause: 'hang' } : { ...check, message };
 }
 
 function describeBugInTest(error: Error): Failure {
@@ -91,10 +122,16 @@ export function withLostType(result: CaseResult, mistakes: readonly LearnerError
 /**
  * Suggests a likely cause of a failure. The suspected code may be correct, so this only follows the failure's message.
  */
-function suggestCause(errors: readonly LearnerError[], sources: Sources): string {
+function suggestCause(swallowed: LearnerError | undefined, errors: readonly LearnerError[], sources: Sources): string {
   const warning = errors.find(({ thrown }) => thrown.name === 'Warning');
-  if (!warning) return suggestFromSource(findMissingGlobal, sources) || suggestFromSource(findTimerAsNumber, sources);
-  return suggestMistake(warning);
+  const other = warning
+    ? suggestMistake(warning)
+    : suggestFromSource(findMissingGlobal, sources) || suggestFromSource(findTimerAsNumber, sources);
+  return (swallowed ? suggestSwallowed(swallowed) : '') + other;
+}
+
+function suggestSwallowed({ message, frames: [place] }: LearnerError): string {
+  return `\n\nThis may be why: an error at ${place?.file}:${place?.line} never reached the test. It was ${message.replace(/\.?$/, '.')}`;
 }
 
 function suggestMistake(mistake: LearnerError): string {
@@ -142,28 +179,27 @@ function withoutBlame({ isAtFault: _, ...failure }: Failure): Failure {
   return failure;
 }
 
-/**
- * Explains that a method has passed on an error that the test injected. Otherwise, the test itself would look broken.
- */
-function explainGivingUp(failure: LearnerError, sources: Sources): string {
-  if (failure.gaveUpIn === undefined || isRuntimeError(failure, sources)) return '';
-  return `\n\n${failure.gaveUpIn}() gave up when one of its calls failed, but the test expects it to recover. Unless the request itself is invalid, catch the error, and retry or answer as the task says.`;
-}
-
-function describeThrown(failure: LearnerError, sources: Sources, lastCall: string | undefined): Failure {
+/** @param failedCall the lines behind the call whose injected error this is */
+function describeThrown(
+  failure: LearnerError,
+  sources: Sources,
+  lastCall: string | undefined,
+  failedCall: readonly Frame[] = [],
+): Failure {
   const stack = sources.refineAll(failure.frames);
-  const [innermost] = failure.frames;
+  const innermost = failure.frames[0] ?? failedCall[0];
   const location: Location | undefined = innermost
     ? sources.placeOf(innermost)
     : lastCall === undefined
       ? undefined
       : sources.declarationOf(lastCall);
+  const gaveUpIn = isRuntimeError(failure, sources) ? undefined : failure.gaveUpIn;
   return {
     state: 'failed',
     message:
       failure.message +
       explainMissingGlobal(failure.message) +
-      explainGivingUp(failure, sources) +
+      (gaveUpIn === undefined ? '' : `\n\n${explainGivingUp(gaveUpIn, failedCall, sources)}`) +
       suggestFromSource(findTimerAsNumber, sources),
     cause: 'exception',
     ...(location ? { location } : {}),

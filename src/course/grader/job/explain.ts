@@ -1,11 +1,10 @@
-/** Gives a failed case its account. The case is replayed for that, because finding lines of code slows a run down. */
-import type { Account } from '../account/account.ts';
+/** Finds a failed case's account and clues. The case is replayed for that, because finding lines slows a run down. */
 import { buildCallAccount } from '../account/calls/build.ts';
 import { identify } from '../grading/failing-run.ts';
 import { simulate } from '../grading/simulation.ts';
 import { Tester } from '../grading/tester.ts';
 import type { Realm } from '../realm/realm.ts';
-import { buildSimulationAccount, type Recorded } from './record.ts';
+import { explainSimulation, type Explanation, type Recorded } from './record.ts';
 import type { RunContext } from './sandbox.ts';
 import type { Sources } from './sources.ts';
 
@@ -19,33 +18,40 @@ export async function explainFailure(
   failed: FailedCase,
   newRealm: (() => Promise<Realm>) | undefined,
   { sandbox, sources }: RunContext,
-): Promise<Account | undefined> {
-  const { latestJournal, hasSimulated } = failed.tester;
-  let account: Account | undefined;
+): Promise<Explanation> {
+  const { latestJournal, hasSimulated, clues } = failed.tester;
+  let replayed: Explanation | undefined;
   try {
     if (newRealm && (hasSimulated || (!latestJournal.isTraced && latestJournal.entries.length > 0))) {
       const realm = await newRealm();
       sandbox.inTime(() => {
-        account = (hasSimulated ? buildSimulationAccount : replayCalls)(realm, failed, sources);
+        replayed = (hasSimulated ? explainSimulation : replayCalls)(realm, failed, sources);
       });
     }
   } catch {
     // A failed replay is ignored, because the verdict doesn't depend on the account.
   }
-  return account ?? buildCallAccount(latestJournal, failed.failure, sources);
+  return {
+    account: replayed?.account ?? buildCallAccount(latestJournal, failed.failure, sources),
+    clues: replayed?.clues ?? clues,
+  };
 }
 
-/** Replays a case with tracing, and returns its account. Returns undefined unless it fails in the same way again. */
-function replayCalls(realm: Realm, { body, seed, more, failure }: FailedCase, sources: Sources): Account | undefined {
+/** Replays a case with tracing. Returns undefined unless it fails in the same way again. */
+function replayCalls(
+  realm: Realm,
+  { body, seed, more, failure }: FailedCase,
+  sources: Sources,
+): Explanation | undefined {
   return realm.trace(() => {
     // A failure without a seed has come after all seeds have passed, so one of them is enough.
     const tester = new Tester(realm, 1, { simulate, seed: seed ?? 1, more });
     try {
-      body?.(tester);
+      if (body) tester.run(body);
       return undefined;
     } catch (again) {
-      const isSame = identify(again) === identify(failure);
-      return isSame ? buildCallAccount(tester.latestJournal, again, sources) : undefined;
+      if (identify(again) !== identify(failure)) return undefined;
+      return { account: buildCallAccount(tester.latestJournal, again, sources), clues: tester.clues };
     } finally {
       tester.end();
     }

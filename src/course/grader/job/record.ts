@@ -1,6 +1,7 @@
 import type { ProgramWords } from '../../../simulation/catalog/program/words.ts';
 import type { Account } from '../account/account.ts';
 import type { Cases } from '../grading/api.ts';
+import type { Clues } from '../grading/clues.ts';
 import { FailingRun } from '../grading/failing-run.ts';
 import { Tester } from '../grading/tester.ts';
 import type { Realm } from '../realm/realm.ts';
@@ -44,32 +45,43 @@ export function recordCase(
   return { id, state: 'failed', message: run.failure?.message ?? '', durationMs: 0 };
 }
 
-/** The account of the smallest run that `recordCase` emits; undefined if the case fails without a simulation. */
-export function buildSimulationAccount(
+/** What the replay of a failure has found. */
+export interface Explanation {
+  readonly account: Account | undefined;
+  readonly clues: Clues | undefined;
+}
+
+/** Explains the smallest run that `recordCase` emits; undefined if the case fails without a simulation. */
+export function explainSimulation(
   realm: Realm,
   recorded: Omit<Recorded, 'order'>,
   sources: Sources,
-): Account | undefined {
-  const failing = createFailingRun(realm, recorded, sources);
-  return failing.isThere ? failing.account() : undefined;
+): Explanation | undefined {
+  let clues: Clues | undefined;
+  const failing = createFailingRun(realm, recorded, sources, (tester) => (clues = tester.clues));
+  if (!failing.isThere) return undefined;
+  const account = failing.account();
+  return { account, clues };
 }
 
 function createFailingRun(
   realm: Realm,
   { body, seed, more, words }: Omit<Recorded, 'order'>,
   sources: Sources,
+  afterRun?: (tester: Tester) => void,
 ): FailingRun {
   let lastCalled: string | undefined;
   return new FailingRun(
     (way) => {
       const tester = new Tester(realm, 1, { ...way, more });
       try {
-        body?.(tester);
+        if (body) tester.run(body);
         return undefined;
       } catch (failure) {
         return failure;
       } finally {
         lastCalled = tester.lastCalled;
+        afterRun?.(tester);
         tester.end();
       }
     },

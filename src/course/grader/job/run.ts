@@ -218,7 +218,7 @@ async function runCase(
   try {
     const body = cases[id];
     if (!body) throw new Error(`tests/index.ts has no case "${id}".`);
-    sandbox.inTime(() => void body(tester));
+    sandbox.inTime(() => void tester.run(body));
   } catch (error) {
     if (isEnd(error)) {
       output.close();
@@ -236,9 +236,10 @@ async function runCase(
   // The case is checked for determinism, because a learner can't debug a failure that doesn't repeat.
   if (failed && hasTime) await sandbox.checkRepeats?.(cases[id], failedSeed, context);
   const failedCase = { id, body: cases[id], seed: failedSeed, more, words: job.words, tester, failure };
-  const account = failed
+  const explanation = failed
     ? await explainFailure(failedCase, hasTime && !job.untilFailure ? () => newSilentRealm('case') : undefined, context)
     : undefined;
+  const { account, clues } = explanation ?? {};
   const named = findNamedMethod(failure, tester.latestJournal);
   const namedMethod = named && sources.findDeclaration(named.name);
   tester.end();
@@ -248,7 +249,7 @@ async function runCase(
   const result: CaseResult = failed
     ? {
         id,
-        ...describeFailure(failure, sources, tester.lastCalled, rejections),
+        ...describeFailure(failure, sources, tester.lastCalled, rejections, clues),
         ...(account && { account }),
         ...(namedMethod && { namedMethod }),
         ...(tester.hasSimulated ? { hasRun: true } : account && { callNumber: named?.callNumber ?? realm.callCount }),

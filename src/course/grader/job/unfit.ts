@@ -52,7 +52,7 @@ export async function unfitAfter(error: unknown, realm: Realm, context: RunConte
 }
 
 /** Writes a method's name as the job's language does, such as `Till.add_sale` for `Till.addSale`. */
-export function methodIn({ language }: Job, name: string): string {
+export function methodIn({ language }: Pick<Job, 'language'>, name: string): string {
   return name.replace(/\w+$/, (last) => nameIn(language, last));
 }
 

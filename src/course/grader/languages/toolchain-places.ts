@@ -75,7 +75,8 @@ export function* findCandidates(id: string, { commands, versioned, home }: Toolc
       for (const name of listNewestFirst(folder)) if (pattern.test(name)) yield* lookIn([folder], isOnPath, [[name]]);
   }
   yield* search(listPath(), true);
-  for (const folder of listIn(home && readVariable(home))) yield* search([path.join(folder, 'bin')], false);
+  // People often set the variable to the folder bin itself.
+  for (const folder of listIn(home && readVariable(home))) yield* search([path.join(folder, 'bin'), folder], false);
   const { unix = [], [process.platform]: own = [] } = USUAL_FOLDERS[id] ?? {};
   for (const pattern of process.platform === 'win32' ? own : [...own, ...unix]) yield* search(expand(pattern), false);
 }

@@ -21,6 +21,15 @@ export interface HostBridge {
   uncaught(thrown: string): void;
   /** Reports a mistake that stops nothing, but may be the reason of a failure. @param described wire text of an error */
   mistake(described: string): void;
+  /**
+   * Reports an error that has ended a task whose result nothing has fetched so far. It fails no test.
+   * @param thrown wire text of an error @param where its circumstances, such as "in a periodic task"
+   */
+  unfetched(thrown: string, where: string): void;
+  /** Reports a task's error that the code has fetched. @param thrown wire text of an error */
+  caught(thrown: string): void;
+  /** The number of the test's call that has led to this event, or 0. */
+  owner(): number;
   settled(life: number, task: number, outcome: WireOutcome): void;
   /** Calls one of the test's functions. @param values wire text of the arguments */
   callback(callback: number, values: string): WireOutcome;
@@ -47,7 +56,7 @@ export interface HostBridge {
 /** Functions of the guest for the host to call. They never throw, except for a stack overflow. */
 export interface GuestBridge {
   /** Begins a life, with module state, timers, promises and objects of its own. */
-  begin(life: number): void;
+  begin(life: number, isTraced?: boolean): void;
   /** Ends a life. Its code never runs again. */
   end(life: number): void;
   /** Loads the entry, which exports what the tests call. */
@@ -65,6 +74,8 @@ export interface GuestBridge {
   held(life: number, handle: number): WireOutcome;
   /** The result of an object's `inspect()`, or its enumerable fields if there is none or it returns undefined. */
   show(life: number, handle: number): WireOutcome;
+  /** Lists where the code waits, without running any. @returns the JSON of an array of `WireWait` */
+  stacks(life: number): string;
   /** Describes the reason of an unhandled rejection, as wire text. */
   describe(reason: unknown): string;
   fire(life: number, timer: number): void;
@@ -85,6 +96,17 @@ export interface ContextGuest extends GuestBridge {
  * - `t`, wire text of what was thrown: a `WireError` from the guest, an error from the host
  */
 export type WireOutcome = string;
+
+/** A piece of code that waits. */
+export interface WireWait {
+  readonly stack: string;
+  /** The number of the promise of the call that waits here, as in a `WireOutcome`. */
+  readonly task?: number | undefined;
+  /** JavaScript can't tell which call waits. It gives the `owner` of the event in which the wait began. */
+  readonly owner?: number;
+  /** Whether a timer will end the wait. */
+  readonly hasTimer?: boolean | undefined;
+}
 
 export interface WireError {
   readonly name: string;

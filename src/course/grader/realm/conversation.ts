@@ -16,6 +16,8 @@ export class Connection {
   readonly exchange: Exchange;
   /** Whether the program has said that it knows the protocol's shortcuts. */
   hasShortcuts = false;
+  /** Whether the program has said that it knows the event `stacks`. */
+  hasStacks = false;
   /** Whether the program has contradicted replies that the tests have already got from the cache. */
   hasDiverged = false;
   lastLife = 0;

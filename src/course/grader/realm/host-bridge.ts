@@ -6,6 +6,7 @@ import type { Life } from './life.ts';
 import { deterministicMath } from './math.ts';
 import { resolveImport } from './program.ts';
 import type { Program } from './runtime.ts';
+import type { SwallowedErrors } from './swallowed-errors.ts';
 import { decode, encode, PromiseRef } from './wire.ts';
 
 /** Receives a realm's output. */
@@ -24,6 +25,7 @@ interface BridgeHost {
   readonly output: RealmOutput;
   readonly present: Life;
   readonly prints: boolean;
+  readonly swallowed: SwallowedErrors;
   printed: number;
   clockReads: number;
   called: (...values: never[]) => unknown;
@@ -63,6 +65,8 @@ export function createHostBridge(realm: BridgeHost): HostBridge {
     realm.clockReads += 1;
     return machine().now();
   };
+  const swallow = (thrown: string, isCaught: boolean, where?: string): void =>
+    realm.swallowed.add(realm.present.id, realm.errorOf(decode(thrown) as WireError, where), isCaught);
   const nothing = encode(undefined);
   const modules = new Set(realm.program.files.values());
 
@@ -88,6 +92,9 @@ export function createHostBridge(realm: BridgeHost): HostBridge {
       undefined,
     ),
     mistake: safe((described) => realm.notice(realm.errorOf(decode(described) as WireError)), undefined),
+    unfetched: safe((thrown, where) => swallow(thrown, false, ` (${where})`), undefined),
+    caught: safe((thrown) => swallow(thrown, true), undefined),
+    owner: safe(() => realm.present.owner?.number ?? 0, 0),
     settled: safe((life, task, outcome) => realm.taskEnded(life, task, outcome), undefined),
     callback: safe((id, values) => callBack(realm, id, values), 'v'),
     resolve: safe((from, specifier) => resolveImport(from, specifier, modules) ?? '', ''),

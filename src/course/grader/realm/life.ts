@@ -1,5 +1,6 @@
 import { isSyncTimer, SYNC_TIMER } from '../../../engine/sim/timer.ts';
-import type { GuestBridge, WireOutcome } from './bridge.ts';
+import type { Frame } from '../verdict.ts';
+import type { GuestBridge, WireOutcome, WireWait } from './bridge.ts';
 import { Misuse } from './grading-error.ts';
 import type { Machine } from './machine.ts';
 import { Task, type Settled } from './task.ts';
@@ -23,6 +24,26 @@ export interface UnsyncedWrite {
   readonly isSyncing: boolean;
 }
 
+/** From this many wake-ups on, a call that still waits counts as being in a loop. */
+const MIN_WAKE_UPS = 8;
+
+/** Where a call that hasn't returned stands. Each stack has at least one frame, and begins with the innermost. */
+export interface Standstill {
+  /** Where the call waits. */
+  readonly own: readonly (readonly Frame[])[];
+  /** Where other code of its life waits. */
+  readonly others: readonly (readonly Frame[])[];
+  /** The line of the timer that keeps firing. */
+  readonly timer: Frame | undefined;
+}
+
+/** What has led to a promise or a timer. */
+interface Origin {
+  /** If this method's code hangs after the wait, it is named. */
+  readonly method: string | undefined;
+  readonly owner: Task | undefined;
+}
+
 /** Receives each task whose value is the result of an export or a method, before the task begins. */
 export type ResultWatcher = (name: string, task: Task) => void;
 
@@ -38,6 +59,8 @@ interface LifeHost {
     onOutcome?: (outcome: Result) => void,
   ): Result;
   settledBy(outcome: WireOutcome): Settled;
+  callSites(): readonly Frame[];
+  framesOf(stack: string): readonly Frame[];
   end(life: Life): void;
 }
 
@@ -48,6 +71,8 @@ interface LifeHost {
 export class Life {
   readonly id: number;
   readonly machine: Machine;
+  /** The call that has led to the latest event, directly or through its timers and promises. */
+  owner: Task | undefined;
   private readonly realm: LifeHost;
   private readonly tasks = new Map<number, Task>();
   /** The class of each object, by its handle. */
@@ -59,8 +84,8 @@ export class Life {
   private synced = 0;
   /** How many writes had been made when each running `store.sync()` began, by its promise. */
   private readonly syncs = new Map<number, number>();
-  /** The method that waits for each promise, and for each timer. If its code hangs after the wait, it is named. */
-  private readonly waiting = new Map<number | string, string | undefined>();
+  /** The origin of each pending promise and timer. */
+  private readonly waiting = new Map<number | string, Origin>();
   private over = false;
 
   constructor(id: number, machine: Machine, realm: LifeHost) {
@@ -78,6 +103,7 @@ export class Life {
   construct(name: string, values: readonly unknown[]): number {
     const text = encode(values);
     this.realm.entered = name;
+    this.owner = undefined;
     const outcome = this.event((guest) => guest.construct(this.id, name, text));
     if (outcome.startsWith('o')) {
       const handle = Number(outcome.slice(1));
@@ -140,7 +166,7 @@ export class Life {
 
   /** The number of a new promise for learner code. `settlePromise` settles it. */
   newPromise(): number {
-    this.waiting.set(--this.lastPromise, this.realm.entered);
+    this.expect(--this.lastPromise);
     return this.lastPromise;
   }
 
@@ -150,7 +176,11 @@ export class Life {
 
   setGuestTimer(timer: number, milliseconds: number): void {
     const name = `${GUEST_TIMER}${timer}`;
-    this.waiting.set(name, this.realm.entered);
+    this.expect(name);
+    const { owner } = this;
+    // Finding a line is slow, so it is looked up only when the number of wake-ups has doubled.
+    if (owner && !owner.settled && owner.wakeUps >= MIN_WAKE_UPS && (owner.wakeUps & (owner.wakeUps - 1)) === 0)
+      owner.timerPlace = this.realm.callSites()[0] ?? owner.timerPlace;
     this.machine.setTimer(name, Math.round(milliseconds * 1_000));
   }
 
@@ -168,7 +198,7 @@ export class Life {
 
   startSync(promise: number): void {
     this.syncs.set(promise, this.synced + this.unsynced.length);
-    this.waiting.set(promise, this.realm.entered);
+    this.expect(promise);
     this.machine.setTimer(`${SYNC_TIMER}${promise}`, this.machine.syncTime?.() ?? SYNC_MICROS);
     this.machine.observe?.({ kind: 'sync', promise });
   }
@@ -182,6 +212,8 @@ export class Life {
   /** Handles a timer of the machine. @returns false if learner code has named it */
   fire(name: string): boolean {
     if (isGuestTimer(name)) {
+      const owner = this.waiting.get(name)?.owner;
+      if (owner) owner.wakeUps++;
       this.resume(name, (guest) => guest.fire(this.id, Number(name.slice(GUEST_TIMER.length))));
       return true;
     }
@@ -192,6 +224,28 @@ export class Life {
       return true;
     }
     return false;
+  }
+
+  /** Finds out where a pending task stands. None of the learner's code runs. */
+  examine(task: Task): Standstill {
+    const waits = (JSON.parse(this.event((guest) => guest.stacks(this.id))) as readonly WireWait[])
+      .map(({ stack, task: id = NaN, owner, hasTimer }) => ({
+        // V8 adds the callers that await a function, and QuickJS doesn't. They are waits of their own.
+        frames: this.realm
+          .framesOf(stack.replace(/\n\s+at async .*/g, ''))
+          .slice(0, owner === undefined ? undefined : 1),
+        isOwn: owner === task.number || this.tasks.get(id) === task,
+        hasTimer,
+      }))
+      .filter(({ frames }) => frames.length > 0);
+    const [own, others] = [waits.filter(({ isOwn }) => isOwn), waits.filter(({ isOwn }) => !isOwn)];
+    const isLooping = task.wakeUps >= MIN_WAKE_UPS && [...this.waiting.values()].some(({ owner }) => owner === task);
+    const sleeping = [...own, ...others].find(({ hasTimer }) => hasTimer);
+    return {
+      own: own.map(({ frames }) => frames),
+      others: others.map(({ frames }) => frames),
+      timer: isLooping ? (task.timerPlace ?? sleeping?.frames[0]) : undefined,
+    };
   }
 
   /** Settles a task of this life. */
@@ -218,13 +272,20 @@ export class Life {
 
   private enter(name: string, call: (guest: GuestBridge) => WireOutcome, task = this.watchedTask(name)): Task {
     this.realm.entered = name;
-    this.realm.callCount++;
+    task.number = ++this.realm.callCount;
+    this.owner = task;
     return this.realm.watchCall?.(name, () => this.task(call, task)) ?? this.task(call, task);
+  }
+
+  private expect(awaited: number | string): void {
+    this.waiting.set(awaited, { method: this.realm.entered, owner: this.owner });
   }
 
   /** Continues the method that waits for a promise or a timer. */
   private resume(awaited: number | string, call: (guest: GuestBridge) => void): void {
-    this.realm.entered = this.waiting.get(awaited) ?? this.realm.entered;
+    const origin = this.waiting.get(awaited);
+    this.realm.entered = origin?.method ?? this.realm.entered;
+    this.owner = origin?.owner;
     this.waiting.delete(awaited);
     this.event(call);
   }

@@ -2,7 +2,7 @@
  * Runs a program in any language, as a process of its own. It gets one event on a line of JSON, and answers with
  * all of the event's effects. docs/reference/grader-protocol.md describes the protocol.
  */
-import type { GuestBridge, HostBridge, WireError, WireOutcome } from './bridge.ts';
+import type { GuestBridge, HostBridge, WireError, WireOutcome, WireWait } from './bridge.ts';
 import { Connection, Conversation, type Exchange } from './conversation.ts';
 import { createOwnNumbering, createSharedNumbering, type Numbering } from './numbering.ts';
 import { ProgramEnded } from './program-ended.ts';
@@ -20,6 +20,12 @@ interface ReportedError {
   readonly exports?: readonly string[];
 }
 
+interface ReportedWait {
+  readonly frames?: Places;
+  readonly call?: number;
+  readonly timer?: boolean;
+}
+
 type Effect =
   | readonly ['timer', number, number]
   | readonly ['cancel', number]
@@ -35,6 +41,8 @@ type Effect =
   | readonly ['returned', number, unknown]
   | readonly ['threw', number, ReportedError]
   | readonly ['uncaught', ReportedError]
+  | readonly ['unfetched', ReportedError, string?]
+  | readonly ['caught', ReportedError]
   | readonly ['mistake', ReportedError];
 
 interface Reply {
@@ -47,6 +55,7 @@ interface Reply {
   readonly values?: unknown;
   readonly frames?: Places;
   readonly shortcuts?: boolean;
+  readonly stacks?: boolean;
 }
 
 /** How much of an unreadable answer the learner sees. */
@@ -156,6 +165,13 @@ function startProgram(connection: Connection, host: HostBridge, run?: RunFacts, 
         return host.settled(life.id, effect[1], threw(effect[2]));
       case 'uncaught':
         return host.uncaught(JSON.stringify(wireError(effect[1])));
+      case 'unfetched':
+        return host.unfetched(
+          JSON.stringify(wireError(effect[1])),
+          effect[2] ?? 'in a task whose result nothing fetched',
+        );
+      case 'caught':
+        return host.caught(JSON.stringify(wireError(effect[1])));
       case 'mistake':
         return host.mistake(JSON.stringify(wireError(effect[1])));
     }
@@ -239,6 +255,7 @@ function startProgram(connection: Connection, host: HostBridge, run?: RunFacts, 
       const id = lifeOf(life).numbering.next();
       const reply = send(lifeOf(life), 'load', `,"id":${id}`);
       connection.hasShortcuts ||= reply.shortcuts === true;
+      connection.hasStacks ||= reply.stacks === true;
       return outcomeOf(reply, id);
     },
     construct(life, name, values) {
@@ -271,6 +288,13 @@ function startProgram(connection: Connection, host: HostBridge, run?: RunFacts, 
       const reply = prefetched ? follow(life, prefetched.reply) : send(life, 'show', `,"id":${id},"on":${handle}`);
       shortcuts?.prefetch.shown(!reply.did && !reply.error && !reply.waits);
       return outcomeOf(reply, id);
+    },
+    stacks(life) {
+      const value = connection.hasStacks ? send(lifeOf(life), 'stacks', '').value : undefined;
+      const waits = Array.isArray(value) ? (value as readonly ReportedWait[]) : [];
+      return JSON.stringify(
+        waits.map(({ frames, call, timer }): WireWait => ({ stack: stackOf(frames), task: call, hasTimer: timer })),
+      );
     },
     describe: (reason) => JSON.stringify(wireError({ name: 'Error', message: String(reason) })),
     fire: (life, timer) => void send(lifeOf(life), 'timer', `,"id":${timer}`),

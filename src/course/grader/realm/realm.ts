@@ -11,6 +11,7 @@ import { Life, type ResultWatcher } from './life.ts';
 import type { Machine } from './machine.ts';
 import type { Program, RunFacts, Runtime } from './runtime.ts';
 import { parseFrames } from './stack.ts';
+import { SwallowedErrors } from './swallowed-errors.ts';
 import type { Settled, Task } from './task.ts';
 import { TimeUp } from './time-up.ts';
 import { decode, encode, ErrorValue } from './wire.ts';
@@ -43,6 +44,7 @@ export class Realm implements RunFacts {
   stopped: Pick<Realm, 'entered' | 'begun' | 'clockReads' | 'printed'> | undefined;
   /** Mistakes that stopped nothing, such as a coroutine that was never awaited. */
   readonly mistakes: LearnerError[] = [];
+  readonly swallowed = new SwallowedErrors();
   private isQuiet = false;
   private isReplaying = false;
   private nextCallback = 0;
@@ -63,7 +65,7 @@ export class Realm implements RunFacts {
   begin(machine: Machine): Life {
     const life = new Life(++this.lastLife, machine, this);
     this.lives.set(life.id, life);
-    this.guest.begin(life.id);
+    this.guest.begin(life.id, this.isTracing);
     return life;
   }
 

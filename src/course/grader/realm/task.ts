@@ -1,3 +1,4 @@
+import type { Frame } from '../verdict.ts';
 import type { LearnerError } from './learner-error.ts';
 
 /** How a learner's call ended. */
@@ -9,6 +10,12 @@ export type Settled =
 export class Task {
   /** Whether a promise was returned. */
   isAwaited = false;
+  /** Its number among the calls of exports and methods in its realm, from 1. */
+  number = 0;
+  /** How many of the timers that it has led to have fired. */
+  wakeUps = 0;
+  /** The line that has set a recent one of those timers, if that is known. */
+  timerPlace: Frame | undefined;
   private end: Settled | undefined;
   private readonly watchers: ((settled: Settled) => void)[] = [];
 

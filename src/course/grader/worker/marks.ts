@@ -35,13 +35,14 @@ export interface Insertion {
 }
 
 /**
- * The insertions that mark the position of a call or a `this`.
+ * The insertions that mark the position of a call, an `await` or a `this`.
  * @param path the nodes around it, the innermost first
  * @returns what to insert before the marks of its children, and what after them
  */
 export function marksOf(node: Node, path: readonly Node[]): readonly Insertion[] {
   if (node.type === 'CallExpression' || node.type === 'OptionalCallExpression' || node.type === 'NewExpression')
     return marksOfCall(node);
+  if (node.type === 'AwaitExpression') return marksOfAwait(node.argument);
   if (node.type !== 'ThisExpression') return [];
   // Such a statement has a position, and a parenthesis would join it to a line without a semicolon.
   if (path.some(({ type, start }) => type === 'ExpressionStatement' && start === node.start)) return [];
@@ -49,6 +50,20 @@ export function marksOf(node: Node, path: readonly Node[]): readonly Insertion[]
   return [
     { at: start, text: `(${NONE}, ` },
     { at: end, text: ')' },
+  ];
+}
+
+/**
+ * `realm/guest/promise-watch.ts` finds an `await` by its read of the promise's constructor. QuickJS reads that only after
+ * the function has left the stack, so the mark reads it before.
+ */
+function marksOfAwait(awaited: Node): readonly Insertion[] {
+  const { start, end } = awaited.loc!;
+  const position =
+    awaited.type === 'CallExpression' ? (nameOf(awaited)?.loc!.start ?? unnamedPosition(awaited)) : start;
+  return [
+    { at: start, text: `(${LAST} = (0, ` },
+    { at: end, text: `), ${LAST}?.constructor, ${LAST})`, site: { position } },
   ];
 }
 

@@ -17,6 +17,7 @@ describe('a test that misuses its API', () => {
       /a name such as/,
     ],
     ['lists a class of its own', "\nt.simulate({ nodes: 2, process: ['A', class {}], until: 1 })", /a name such as/],
+    ['returns the names of classes', "\nt.simulate({ nodes: 2, process: () => 'A', until: 1 })", /list the names/],
     ['simulates without a process', '\nt.simulate({ nodes: 2, until: 1 })', /a name such as/],
     [
       'lists a function that returns nothing',

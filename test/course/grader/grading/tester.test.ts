@@ -69,7 +69,7 @@ describe('the tools of a test case', () => {
       assert.deepEqual(
         failureOf((t) => t.learner.call('sleep', TEN_MINUTES + 1)),
         {
-          message: 'The promise of sleep never settles: not even after 10 minutes of virtual time.',
+          message: 'sleep() doesn’t return within 10 minutes of virtual time.',
           at: 'sleep',
         },
       );
@@ -79,7 +79,7 @@ describe('the tools of a test case', () => {
       assert.deepEqual(
         failureOf((t) => t.learner.start('sleep', 1).value),
         {
-          message: 'sleep has not settled yet: its promise is still pending.',
+          message: 'sleep() hasn’t returned yet.',
           at: 'sleep',
         },
       ));

@@ -406,7 +406,7 @@ async def f(store):
     const asked = request('', `only: (t) => t.expect.fail(String(t.learner.call('f', t.learner.store))),`);
     const { outcome, cases } = await grader.grade({ ...asked, language: python, sources: [file('solution.py', code)] });
     assert.deepEqual(outcome, { kind: 'completed' });
-    assert.match(cases[0].message, /^0\.\d+\s+This may be why: a background task ended with KeyError.*solution.py:3/);
+    assert.match(cases[0].message, /^0\.\d+\s+This may be why: an error at solution.py:3 .*KeyError/);
   });
 
   it('lets a timeout cancel the wait for a function of the tests', async () => {

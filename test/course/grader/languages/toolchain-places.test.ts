@@ -50,6 +50,9 @@ describe('the places of a toolchain', () => {
     assert.deepEqual(tried(java, 'linux', env, files, { DSIM_JAVA: '/set:/named/javac17' }), found);
   });
 
+  it('include the JDK of a JAVA_HOME that ends in bin', () =>
+    assert.deepEqual(tried(java, 'linux', { JAVA_HOME: '/jdk/bin' }, ['/jdk/bin/javac']), ['/jdk/bin/javac']));
+
   it('include a program that the user has named without a folder', () =>
     assert.deepEqual(tried(go, 'linux', { PATH: '/bin', DSIM_GO: 'go1.22' }, ['/bin/go1.22']), ['/bin/go1.22*']));
 
@@ -72,6 +75,8 @@ describe('the places of a toolchain', () => {
   for (const [language, file] of [
     [python, '/opt/miniconda3/bin/python3'],
     [go, '/snap/go/current/bin/go'],
+    [java, '/home/.local/share/mise/installs/java/temurin-21/bin/javac'],
+    [java, '/home/.asdf/installs/java/temurin-21/bin/javac'],
   ] as const)
     it(`include ${file}`, () => assert.deepEqual(tried(language, 'linux', {}, [file]), [file]));
 
@@ -97,6 +102,7 @@ describe('the places of a toolchain', () => {
   for (const [language, file, rest = ''] of [
     [java, 'C:\\a b\\javac.exe', '*'],
     [java, 'C:\\Programs\\Eclipse Adoptium\\jdk-21.0.5.11-hotspot\\bin\\javac.exe'],
+    [java, 'C:\\李明\\mise\\installs\\java\\21\\bin\\javac.exe'],
     [python, 'C:\\Windows\\py.exe', ' -3*'],
     [python, 'C:\\李明\\Programs\\Python\\Python313\\python.exe'],
     [go, 'C:\\Programs\\Go\\bin\\go.exe'],

@@ -15,7 +15,7 @@ describe('why a case failed', () => {
   it('is what happened, if the code threw an error or never returned', () => {
     for (const result of [
       { state: 'failed', message: 'Error: It is full.', cause: 'exception' },
-      { state: 'failed', message: 'The promise of tick never settles.', cause: 'hang' },
+      { state: 'failed', message: 'tick() never returns.', cause: 'hang' },
       { state: 'errored', message: 'tick did not return within 10 s.' },
     ] as const)
       assert.equal(reason(result), `What went wrong: ${result.message}`);

@@ -234,6 +234,9 @@ func dsimHandle(each dsimEvent, reply map[string]any) {
 		}
 		reply["value"] = names
 		reply["shortcuts"] = true
+		reply["stacks"] = true
+	case "stacks":
+		reply["value"] = dsimPresent.tasks.listStacks()
 	case "timer":
 		if due := dsimPresent.timers[each.ID]; due != nil {
 			delete(dsimPresent.timers, each.ID)
@@ -319,6 +322,7 @@ func dsimPerform(each dsimEvent, reply map[string]any, function dsimReflect.Valu
 		}
 	}
 	self.start(func() {
+		self.tasks.call = each.ID
 		self.tasks.isInstant = each.Do == "create"
 		defer func() { self.tasks.isInstant = false }()
 		if !function.IsValid() {

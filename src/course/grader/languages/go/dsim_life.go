@@ -138,7 +138,7 @@ func (l *dsimLife) promise(number int) *dsimPromise {
 }
 
 func (l *dsimLife) valueOf(awaited *dsimPromise) (any, error) {
-	l.tasks.await(func() bool { return awaited.isDone })
+	l.tasks.await(func() bool { return awaited.isDone }, false)
 	return awaited.value, awaited.err
 }
 
@@ -155,6 +155,19 @@ func (l *dsimLife) start(work func(), failed func(failure map[string]any)) {
 }
 
 func (l *dsimLife) reportUncaught(failure map[string]any) { l.did("uncaught", failure) }
+
+// dsimRecovered gets what the solution's recover() has returned. The tests name that panic if one of them fails.
+func dsimRecovered(thrown any) any {
+	if thrown != nil && thrown != (dsimBlocked{}) && dsimPresent != nil {
+		failure := dsimDescribe(thrown, true)
+		// The deferred function runs on top of the one that has panicked.
+		if places := failure["frames"].([]any); len(places) > 1 {
+			failure["frames"] = places[1:]
+		}
+		dsimPresent.did("caught", failure)
+	}
+	return thrown
+}
 
 // dsimDelay refuses invalid delays, such as the result of a division by 0.
 func dsimDelay(milliseconds float64) float64 {
@@ -175,7 +188,7 @@ func (l *dsimLife) setTimer(milliseconds float64, due func()) int {
 func (l *dsimLife) sleep(milliseconds float64) {
 	isDue := false
 	l.setTimer(milliseconds, func() { isDue = true })
-	l.tasks.await(func() bool { return isDue })
+	l.tasks.await(func() bool { return isDue }, true)
 }
 
 // dsimForever is a time to wait that never ends.
@@ -190,7 +203,7 @@ func (l *dsimLife) await(condition func() bool, milliseconds float64) bool {
 	if milliseconds != dsimForever {
 		timer = l.setTimer(milliseconds, func() { isDue = true })
 	}
-	l.tasks.await(func() bool { return isDue || dsimHasEnded(condition) })
+	l.tasks.await(func() bool { return isDue || dsimHasEnded(condition) }, timer != 0)
 	if l.timers[timer] != nil {
 		delete(l.timers, timer)
 		l.did("cancel", timer)

@@ -16,6 +16,8 @@ type dsimTasks struct {
 	isInstant bool
 	// Whether the scheduler is evaluating a condition, which can't wait itself.
 	isChecking bool
+	// The id of the tests' call that the running function serves, or 0.
+	call int
 }
 
 // dsimBlocked ends the evaluation of a condition that would have to wait, as for a mutex. It doesn't hold yet.
@@ -23,7 +25,11 @@ type dsimBlocked struct{}
 
 type dsimWaiter struct {
 	condition func() bool
-	turn      chan bool
+	// True gives the function its turn, and false only asks for its places.
+	turn     chan bool
+	call     int
+	hasTimer bool
+	places   []any
 }
 
 func dsimNewTasks() *dsimTasks { return &dsimTasks{back: make(chan bool)} }
@@ -36,6 +42,7 @@ func (t *dsimTasks) run() {
 		if len(t.ready) > 0 {
 			next := t.ready[0]
 			t.ready = t.ready[1:]
+			t.call = 0
 			go func() {
 				defer func() { t.back <- true }()
 				next()
@@ -62,7 +69,7 @@ func (t *dsimTasks) run() {
 	}
 }
 
-func (t *dsimTasks) await(condition func() bool) {
+func (t *dsimTasks) await(condition func() bool, hasTimer bool) {
 	if t.isOver {
 		dsimRuntime.Goexit()
 	}
@@ -75,13 +82,28 @@ func (t *dsimTasks) await(condition func() bool) {
 	if t.isInstant {
 		panic(dsimErrors.New("a constructor can't wait: start what takes time with Go"))
 	}
-	self := &dsimWaiter{condition, make(chan bool)}
+	self := &dsimWaiter{condition: condition, turn: make(chan bool), call: t.call, hasTimer: hasTimer}
 	t.waiting = append(t.waiting, self)
 	t.back <- true
-	<-self.turn
+	for !<-self.turn {
+		self.places = dsimPlaces()
+		t.back <- true
+	}
+	t.call = self.call
 	if t.isOver {
 		dsimRuntime.Goexit()
 	}
+}
+
+// listStacks describes where each function waits, in the form that the tests receive.
+func (t *dsimTasks) listStacks() []any {
+	stacks := []any{}
+	for _, each := range t.waiting {
+		each.turn <- false
+		<-t.back
+		stacks = append(stacks, map[string]any{"call": each.call, "frames": each.places, "timer": each.hasTimer})
+	}
+	return stacks
 }
 
 // end ends all functions. Anything that they still do has no effect.

@@ -53,6 +53,7 @@ final class DsimDriver {
       case "settle" ->
           present.promise(number(next.get("promise"))).settle(revive(next.get("value")), revive(next.get("error")));
       case "keep" -> present.objects.put(number(next.get("keep")), revive(next.get("value")));
+      case "stacks" -> answer = "\"value\":" + DsimWriter.result(present.tasks.listStacks());
       // Only a call may wait, and so it needs a thread on which nothing else does.
       case "call" -> DsimTasks.start(() -> perform(next));
       default -> present.runAtOnce(() -> perform(next));
@@ -70,6 +71,7 @@ final class DsimDriver {
       case "get" -> DsimCalls.get(on, name);
       case "create" -> DsimCalls.create(modules.type(name), values(event));
       case "call" -> {
+        DsimTasks.thread().call = number(event.get("id"));
         Class<?> owner = event.containsKey("on") ? on.getClass() : modules.type(DsimModules.ENTRY);
         boolean isMissing = event.containsKey("optional") && !DsimCalls.has(owner, name);
         yield isMissing ? DsimCalls.NOTHING : DsimCalls.call(owner, on, name, values(event));
@@ -99,7 +101,7 @@ final class DsimDriver {
     if (begun == event) {
       String field = hasThrown ? "\"error\":" : "\"value\":";
       answer = result == DsimCalls.NOTHING ? "" : field + DsimWriter.result(result);
-      if (cause.get("do").equals("load")) answer += ",\"shortcuts\":true";
+      if (cause.get("do").equals("load")) answer += ",\"shortcuts\":true,\"stacks\":true";
     } else if (result == DsimCalls.NOTHING) life.did("returned", number(cause.get("id")));
     else life.did(hasThrown ? "threw" : "returned", number(cause.get("id")), result);
   }

@@ -5,6 +5,13 @@ import java.util.function.Supplier;
 public class DsimFuture<T> extends CompletableFuture<T> {
   private static final Executor ASYNC = Dsim::async;
 
+  /** The future whose stage this is, until this one is reported. */
+  private DsimFuture<?> source;
+
+  public DsimFuture() {
+    DsimSwallowed.watch(this);
+  }
+
   public static <U> CompletableFuture<U> supplyAsync(Supplier<U> work) {
     return supplyAsync(work, ASYNC);
   }
@@ -58,7 +65,41 @@ public class DsimFuture<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new DsimFuture<>();
+    DsimFuture<U> stage = new DsimFuture<>();
+    stage.source = this;
+    return stage;
+  }
+
+  /** Reports this future's error, and its source's if this stage has handled that. Returns whether it is done. */
+  final boolean report() {
+    if (!isDone()) return false;
+    Throwable error = readError();
+    Throwable earlier = source == null ? null : source.readError();
+    source = null;
+    if (earlier != null && earlier != error) DsimSwallowed.caught(earlier);
+    if (error != null) DsimSwallowed.unfetched(error, "in a CompletableFuture whose result nothing fetched");
+    return true;
+  }
+
+  /** Returns null unless this future has failed. */
+  private Throwable readError() {
+    try {
+      if (isCompletedExceptionally()) super.join();
+      return null;
+    } catch (CompletionException | CancellationException error) {
+      return DsimSwallowed.causeOf(error);
+    }
+  }
+
+  private void noteFetch() {
+    Throwable error = readError();
+    if (error != null) DsimSwallowed.caught(error);
+  }
+
+  @Override
+  public T getNow(T valueIfAbsent) {
+    noteFetch();
+    return super.getNow(valueIfAbsent);
   }
 
   @Override
@@ -69,18 +110,21 @@ public class DsimFuture<T> extends CompletableFuture<T> {
   @Override
   public T join() {
     Dsim.await(this::isDone);
+    noteFetch();
     return super.join();
   }
 
   @Override
   public T get() throws InterruptedException, ExecutionException {
     DsimThread.block(this::isDone);
+    noteFetch();
     return super.get();
   }
 
   @Override
   public T get(long time, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
     if (!DsimThread.block(this::isDone, time, unit)) throw new TimeoutException();
+    noteFetch();
     return super.get();
   }
 

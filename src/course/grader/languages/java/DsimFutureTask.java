@@ -30,6 +30,17 @@ public class DsimFutureTask<T> extends FutureTask<T> {
     return isReset;
   }
 
+  @Override
+  protected void setException(Throwable error) {
+    if (!isCancelled()) DsimSwallowed.unfetched(error, describeTask());
+    super.setException(error);
+  }
+
+  /** Says where an error was thrown that nothing has fetched. */
+  String describeTask() {
+    return "in a task whose result nothing fetched";
+  }
+
   /** The JDK would interrupt the real thread, which other work shares. */
   @Override
   public boolean cancel(boolean mayInterrupt) {
@@ -41,12 +52,21 @@ public class DsimFutureTask<T> extends FutureTask<T> {
   @Override
   public T get() throws InterruptedException, ExecutionException {
     if (!isDone()) DsimThread.block(this::isDone);
-    return super.get();
+    return fetch();
   }
 
   @Override
   public T get(long time, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
     if (!isDone() && !DsimThread.block(this::isDone, time, unit)) throw new TimeoutException();
-    return super.get();
+    return fetch();
+  }
+
+  private T fetch() throws InterruptedException, ExecutionException {
+    try {
+      return super.get();
+    } catch (ExecutionException error) {
+      DsimSwallowed.caught(error);
+      throw error;
+    }
   }
 }

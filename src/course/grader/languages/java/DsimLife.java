@@ -18,6 +18,7 @@ final class DsimLife implements Dsim.Driver {
   private static final long EPOCH = 1_893_456_000_000L;
 
   final DsimTasks tasks = new DsimTasks(this);
+  final DsimSwallowed swallowed = new DsimSwallowed(this);
   final Map<Integer, Object> objects = new HashMap<>();
   final Map<Object, DsimMonitor> monitors = new IdentityHashMap<>();
   final Random random;
@@ -192,10 +193,14 @@ final class DsimLife implements Dsim.Driver {
   }
 
   private void waitUntil(BooleanSupplier condition) {
+    waitUntil(condition, false);
+  }
+
+  private void waitUntil(BooleanSupplier condition, boolean hasTimer) {
     if (isInstant && !condition.getAsBoolean())
       throw new IllegalStateException(
           "A constructor and inspect() can't wait. Start what takes time with Dsim.async().");
-    tasks.await(condition);
+    tasks.await(condition, hasTimer);
   }
 
   // Used by solutions through `Dsim`.
@@ -204,7 +209,7 @@ final class DsimLife implements Dsim.Driver {
   public void sleep(long milliseconds) {
     boolean[] isDue = {false};
     setOwnTimer(milliseconds, () -> isDue[0] = true);
-    waitUntil(() -> isDue[0]);
+    waitUntil(() -> isDue[0], true);
   }
 
   @Override
@@ -212,7 +217,7 @@ final class DsimLife implements Dsim.Driver {
     if (condition.getAsBoolean()) return true;
     boolean[] isDue = {false};
     int timer = milliseconds == FOREVER ? 0 : setOwnTimer(milliseconds, () -> isDue[0] = true);
-    waitUntil(() -> isDue[0] || hasEnded(condition));
+    waitUntil(() -> isDue[0] || hasEnded(condition), timer != 0);
     if (timers.remove(timer) != null) did("cancel", timer);
     return condition.getAsBoolean();
   }
@@ -257,6 +262,7 @@ final class DsimLife implements Dsim.Driver {
       if (!isIgnored) did("uncaught", DsimModules.describe(each.thrown));
     }
     failed.clear();
+    swallowed.reportFutures();
   }
 
   /** A piece of work that runs beside others. */

@@ -167,9 +167,16 @@ final class DsimModules extends ClassLoader {
     Throwable cause = error.getCause();
     boolean isWrapper = cause != null && cause.toString().equals(error.getMessage());
     List<Object> frames = isWrapper ? framesOf(cause) : new ArrayList<>();
-    for (StackTraceElement frame : error.getStackTrace()) {
+    for (Object frame : framesOf(error.getStackTrace()))
+      if (frames.size() < MAX_FRAMES && !(isWrapper && frames.contains(frame))) frames.add(frame);
+    return frames;
+  }
+
+  static List<Object> framesOf(StackTraceElement[] stack) {
+    List<Object> frames = new ArrayList<>();
+    for (StackTraceElement frame : stack) {
       if (isBottom(frame.getClassName(), frame.getMethodName()) || frames.size() == MAX_FRAMES) break;
-      if (codes.containsKey(frame.getClassName()) && !(isWrapper && frames.contains(place(frame)))) frames.add(place(frame));
+      if (codes.containsKey(frame.getClassName())) frames.add(place(frame));
     }
     return frames;
   }

@@ -113,8 +113,15 @@ public class DsimScheduledPool extends DsimPool implements ScheduledExecutorServ
 
     @Override
     protected void setException(Throwable error) {
-      if (next != null) DsimLife.running().warn("a scheduled task threw " + error + ", so it never ran again");
+      // An error that the tests have injected is no mistake, but it ends the repetition all the same.
+      if (next != null && !DsimSwallowed.isOwn(error))
+        DsimLife.running().warn("a scheduled task threw " + error + ", so it never ran again");
       super.setException(error);
+    }
+
+    @Override
+    String describeTask() {
+      return next == null ? super.describeTask() : "in a scheduled task, which then never ran again";
     }
 
     @Override

@@ -2,6 +2,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -58,13 +60,23 @@ final class DsimTasks {
   }
 
   /** Called by the code of a piece of work. */
-  void await(BooleanSupplier condition) {
+  void await(BooleanSupplier condition, boolean hasTimer) {
     if (life.isOver && ++refusals < PATIENCE) throw new LifeEnded();
     if (!life.isOver && condition.getAsBoolean()) return;
-    Waiting own = new Waiting(this, Worker.current(), condition);
+    Waiting own = new Waiting(this, Worker.current(), condition, hasTimer);
     if (!life.isOver) waiting.add(own);
     run(own);
     if (life.isOver) throw new LifeEnded();
+  }
+
+  /** Describes where each piece of work waits, in the form that the tests receive. */
+  List<Object> listStacks() {
+    List<Object> stacks = new ArrayList<>();
+    for (Waiting each : waiting) {
+      List<Object> frames = DsimModules.framesOf(each.worker.getStackTrace());
+      stacks.add(new TreeMap<>(Map.of("call", each.worker.thread.call, "frames", frames, "timer", each.hasTimer)));
+    }
+    return stacks;
   }
 
   /** Ends all waiting work. Anything that it still does has no effect. */
@@ -108,7 +120,7 @@ final class DsimTasks {
     return null;
   }
 
-  private record Waiting(DsimTasks tasks, Worker worker, BooleanSupplier condition) {}
+  private record Waiting(DsimTasks tasks, Worker worker, BooleanSupplier condition, boolean hasTimer) {}
 
   private static final class Worker extends Thread {
     private volatile boolean hasTurn = true;

@@ -22,6 +22,9 @@ public class DsimThread implements Runnable {
   /** Whether the thread waits for the disk. */
   boolean isSyncing;
 
+  /** The id of the tests' call that runs on this thread, or 0. */
+  int call;
+
   private final Runnable work;
   private String name;
   private UncaughtExceptionHandler handler;

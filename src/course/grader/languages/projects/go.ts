@@ -5,8 +5,9 @@
  */
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { SourceFile } from '../../verdict.ts';
-import { applyEdits } from '../source-text.ts';
+import { applyEdits, type Edit } from '../source-text.ts';
 import { shadowPrints } from './go-prints.ts';
+import { reportRecovers } from './go-recovers.ts';
 import { isIgnored, readUnit, type Unit } from './go-unit.ts';
 import { listVariables } from './go-variables.ts';
 import { fileNameOf, FIT, folderOf, type Layout, type Project } from './layout.ts';
@@ -38,12 +39,18 @@ export const goLayout: Layout = {
       // A learner may have moved the driver into a package of its own, so that other packages can call it.
       const imported = used.flatMap((unit) => importedFolders(unit, locate));
       const home = drivers.find((driver) => driver.package !== 'main' && imported.includes(driver.folder));
+      const withDriver = used.filter(({ folder }) => folder === (home ?? main).folder);
+      const adapt = (unit: Unit): string =>
+        applyEdits(unit.text, [
+          ...rewriteImports(unit, locate),
+          ...(withDriver.includes(unit) ? reportRecovers(unit, withDriver) : []),
+        ]);
       return {
         entry: entry.path,
         sources: used.map(({ path, text }) => ({ path, text })),
         running: used.map((unit) => ({ path: unit.path, text: unit.code })),
         copies: [
-          ...used.map((unit) => ({ path: unit.path, text: rewriteImports(unit, locate) })),
+          ...used.map((unit) => ({ path: unit.path, text: adapt(unit) })),
           ...listVariables(used, needed),
           ...shadowPrints(used),
         ],
@@ -120,14 +127,13 @@ function selectNeeded(main: Unit, units: readonly Unit[], locate: Locate, export
   return used;
 }
 
-function rewriteImports(unit: Unit, locate: Locate): string {
+function rewriteImports(unit: Unit, locate: Locate): readonly Edit[] {
   const rewrite = (imported: string): string => {
     const folder = locate(imported, unit);
     if (folder === undefined) return imported === 'sync' ? SYNC_TWIN : imported;
     return relativeImport(unit.folder, folder);
   };
-  const edits = unit.imports.map(({ start, path }) => ({ start, end: start + path.length, text: rewrite(path) }));
-  return applyEdits(unit.text, edits);
+  return unit.imports.map(({ start, path }) => ({ start, end: start + path.length, text: rewrite(path) }));
 }
 
 /** The path by which one folder imports another, such as `./rules` or `../..`. */

@@ -11,6 +11,7 @@ import type { createModules } from './modules.ts';
 import type { installNewerBuiltIns } from './newer-built-ins.ts';
 import type { createPlatform, PlatformParts } from './platform.ts';
 import type { createPrint } from './print.ts';
+import type { createPromiseWatch } from './promise-watch.ts';
 
 /** The functions of this folder, as they are inside the context. */
 export interface GuestParts extends PlatformParts {
@@ -25,6 +26,7 @@ export interface GuestParts extends PlatformParts {
   readonly installNewerBuiltIns: typeof installNewerBuiltIns;
   readonly installLocale: typeof installLocale;
   readonly installGlobals: typeof installGlobals;
+  readonly createPromiseWatch: typeof createPromiseWatch;
   readonly createGuest: typeof createGuest;
 }
 
@@ -61,5 +63,6 @@ export function assembleGuest(parts: GuestParts, hostBridge: HostBridge, entry: 
   const codec = parts.createCodec(intrinsics, revivers, modules.classesOf, host.mistake);
   parts.installNewerBuiltIns();
   parts.installGlobals(intrinsics, host, lives, print, platform.globals, sealed);
-  return parts.createGuest(intrinsics, host, lives, codec, modules);
+  const promises = parts.createPromiseWatch(intrinsics, host, lives, codec);
+  return parts.createGuest(intrinsics, host, lives, codec, modules, promises);
 }

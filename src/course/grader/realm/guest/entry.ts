@@ -3,6 +3,7 @@ import type { Codec } from './codec.ts';
 import type { Intrinsics } from './intrinsics.ts';
 import type { Life, Lives } from './lives.ts';
 import type { Modules } from './modules.ts';
+import type { PromiseWatch } from './promise-watch.ts';
 
 /** Handles the calls of the host. */
 export function createGuest(
@@ -11,6 +12,7 @@ export function createGuest(
   lives: Lives,
   codec: Codec,
   modules: Modules,
+  promises: PromiseWatch,
 ): ContextGuest {
   const { apply, construct, TypeError } = intrinsics;
 
@@ -87,7 +89,10 @@ export function createGuest(
 
   return {
     define: (path, wrapper) => modules.define(path, wrapper),
-    begin: (life) => lives.begin(life),
+    begin: (id, isTraced) => {
+      const life = lives.begin(id);
+      if (isTraced) promises.watch(life);
+    },
     end: (life) => lives.end(life),
     load: (id) =>
       attempt(id, (life) => {
@@ -132,6 +137,7 @@ export function createGuest(
         const shown: unknown = typeof inspect === 'function' ? apply(inspect as Callable, object, []) : undefined;
         return shown === undefined ? codec.returned(object) : outcomeOf(life, shown);
       }),
+    stacks: (id) => promises.list(lives.enter(id)),
     describe: (reason) => codec.describe(reason),
     fire: (id, timer) => {
       const life = lives.enter(id);

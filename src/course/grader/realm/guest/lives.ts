@@ -14,6 +14,15 @@ interface Deferred {
   readonly reject: (reason: unknown) => void;
 }
 
+/** An `await` or a `then` whose promise is pending. */
+export interface Wait {
+  /** The number of the life's event in which it began. */
+  readonly event: number;
+  readonly owner: number;
+  /** An error that is never thrown, for its stack. */
+  readonly origin: Error;
+}
+
 type Table<Item> = Record<string | number, Item>;
 
 /** Everything that one life of a node keeps here. Once it has ended, nothing else refers to its code. */
@@ -34,6 +43,10 @@ export interface Life {
    * The id of the last timer. Timers have a count of their own, so their names don't depend on the number of promises.
    */
   lastTimer: number;
+  /** How often the host has entered this life. */
+  events: number;
+  /** Where the code waits. Only a traced life records that. */
+  waits: Table<Wait> | undefined;
 }
 
 /**
@@ -75,8 +88,8 @@ export function createLives(intrinsics: Intrinsics, host: HostBridge) {
   };
 
   return {
-    begin(id: number): void {
-      lives[id] = {
+    begin(id: number): Life {
+      return (lives[id] = {
         id,
         modules: table(),
         timers: table(),
@@ -87,7 +100,9 @@ export function createLives(intrinsics: Intrinsics, host: HostBridge) {
         consoleStarts: table(),
         lastId: 0,
         lastTimer: 0,
-      };
+        events: 0,
+        waits: undefined,
+      });
     },
     end(id: number): void {
       delete lives[id];
@@ -97,6 +112,7 @@ export function createLives(intrinsics: Intrinsics, host: HostBridge) {
       const life = lives[id];
       if (!life) throw new intrinsics.Error('This life of the node is over.');
       current = life;
+      life.events++;
       return life;
     },
     now,

@@ -17,6 +17,7 @@ import { createModules } from './modules.ts';
 import { installNewerBuiltIns } from './newer-built-ins.ts';
 import { createPlatform } from './platform.ts';
 import { createPrint } from './print.ts';
+import { createPromiseWatch } from './promise-watch.ts';
 import { createTimers } from './timers.ts';
 import { createSignals } from './signals.ts';
 import { createEmitter } from './emitter.ts';
@@ -42,6 +43,7 @@ const parts: GuestParts = {
   installNewerBuiltIns,
   installLocale,
   installGlobals,
+  createPromiseWatch,
   createGuest,
 };
 

@@ -15,12 +15,13 @@ from typing import Any, Callable
 
 import dsim
 
-from . import awaits, caches, logs, scheduler, threads, virtual, wire
+from . import awaits, caches, logs, scheduler, swallowed, threads, virtual, wire
 from .fitting import Fit, fitter, revive_lost
 from .life import Context, Life, Store
 from .loop import Task
 from .modules import Program
 from .shapes import camel, snake
+from .stacks import list_stacks
 from .values import dumps_result, read_fields, revived, revivers
 
 _EVENTS_BETWEEN_COLLECTIONS = 10_000
@@ -166,7 +167,8 @@ def handle(event: dict[str, Any]) -> dict[str, Any]:
     match event["do"]:
         case "load":
             names = [name for name, value in vars(present.module).items() if callable(value)]
-            return {"value": [camel(name) for name in names if snake(camel(name)) == name], "shortcuts": True}
+            offered = [camel(name) for name in names if snake(camel(name)) == name]
+            return {"value": offered, "shortcuts": True, "stacks": True}
         case "create":
             objects[event["keep"]] = invoke(getattr(present.module, event["name"]), event["values"])
         case "call":
@@ -184,6 +186,8 @@ def handle(event: dict[str, Any]) -> dict[str, Any]:
             return {"value": objects[event["on"]]}
         case "show":
             return show(event)
+        case "stacks":
+            return {"value": list_stacks(present)}
     return {}
 
 
@@ -247,6 +251,7 @@ def main() -> None:
     virtual.install(lambda: read_life().now, lambda: read_life().seed)
     threads.install(is_debugged)
     logs.install(lambda: present)
+    asyncio.gather = swallowed.gather
     warnings._warn_unawaited_coroutine = awaits.never_awaited
     sys.unraisablehook = lambda _: None  # Python would report how the coroutines of ended lives resist their deletion.
     sys.set_coroutine_origin_tracking_depth(2)

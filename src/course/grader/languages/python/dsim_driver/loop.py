@@ -11,9 +11,9 @@ import weakref
 from typing import Any, Callable, Iterable
 
 from . import wire
+from .swallowed import FailedFutures
 
 _MISTAKES = (AssertionError, AttributeError, NameError, NotImplementedError, TypeError)
-_SUSPECTS = (LookupError, ValueError, ArithmeticError, RuntimeError)
 _as_completed = asyncio.as_completed
 
 
@@ -30,6 +30,10 @@ class Future(Numbered, asyncio.Future):
     def __init__(self, loop: Loop):
         self.number = loop.number()
         super().__init__(loop=loop)
+
+    def set_exception(self, exception: Any) -> None:
+        super().set_exception(exception)
+        self._loop.failed_futures.add(self)
 
 
 class Task(Numbered, asyncio.Task):
@@ -68,6 +72,7 @@ class Loop(asyncio.AbstractEventLoop):
         self._last = 0
         self.number = itertools.count(1).__next__
         self._failures: list[Task] = []
+        self.failed_futures = FailedFutures()
         self.executor: Any = None
         self.tasks: list[weakref.ref[Task]] = []
 
@@ -93,13 +98,9 @@ class Loop(asyncio.AbstractEventLoop):
                 self._failed(error)
         while self._failures:
             task = self._failures.pop()
-            if not task._log_traceback:  # Other code has looked at it.
-                continue
-            if isinstance(task._exception, _MISTAKES):
+            if task._log_traceback:  # No other code has looked at it.
                 self._failed(task.exception())
-            else:  # It may have been raised on purpose, to be awaited later.
-                message = f"a background task ended with {task._exception!r}"
-                wire.did("mistake", {**wire.describe(task._exception), "name": "Warning", "message": message})
+        self.failed_futures.report()
 
     def fire(self, timer: int) -> None:
         handle = self._timers.pop(timer, None)
@@ -146,8 +147,10 @@ class Loop(asyncio.AbstractEventLoop):
 
     def _look_at(self, task: Task) -> None:
         """Checks a task for an error. In a task that is never awaited, one would otherwise go unnoticed."""
-        if isinstance(task._exception, _MISTAKES + _SUSPECTS):
+        if isinstance(task._exception, _MISTAKES):
             self._failures.append(task)
+        elif task._exception:  # It may have been raised on purpose, to be awaited later.
+            self.failed_futures.add(task)
 
     def call_exception_handler(self, context: dict[str, Any]):
         if "exception" in context:

@@ -10,7 +10,7 @@ import threading
 import time
 from typing import Any, Callable, NoReturn
 
-from . import scheduler, wire
+from . import scheduler, swallowed, wire
 from .loop import Loop
 
 
@@ -31,6 +31,7 @@ def install(is_debugged: bool) -> None:
     threading.Thread.start = _start
     threading.Thread.join = _join
     threading.Thread.is_alive = _is_alive
+    swallowed.watch_thread_futures()
     Loop.run_in_executor = _run_in_executor
     asyncio.new_event_loop = asyncio.events.new_event_loop = _refuse_second_loop
 

@@ -1,0 +1,64 @@
+/** Tells which call of the test doesn't return, and where it waits. */
+import { listed } from '../../../shared/util/text.ts';
+import type { StuckCall } from '../grading/clues.ts';
+import { formatInline } from '../grading/words.ts';
+import { nameIn } from '../languages/language.ts';
+import type { CaseResult, Frame } from '../verdict.ts';
+import type { Sources } from './sources.ts';
+
+const MAX_PLACES = 3;
+
+const RETRY_HINT =
+  'If that timer is the pause in a retry loop, print the error that each attempt ends with. A loop that retries after any error also retries after a bug.';
+
+/** The `message` is a paragraph to follow the failure's own. Without a `location`, it says only which call is meant. */
+export function describeStuckCall(
+  stuck: StuckCall,
+  sources: Sources,
+): Pick<CaseResult, 'message' | 'location' | 'hint'> {
+  const { own, others, timer } = stuck;
+  const call = nameCall(stuck, sources);
+  // Engines disagree about the column of an await.
+  const locate = ({ file, line }: Frame) => ({
+    file,
+    line,
+    column: Math.max(0, sources.lineAt({ file, line, column: 1 }).search(/\S/)) + 1,
+  });
+  if (timer) {
+    const outer = own.flat().find((frame) => formatPlace(frame) !== formatPlace(timer));
+    const isAsleep = own.length === 0 || own.some(([frame]) => formatPlace(frame!) === formatPlace(timer));
+    const message =
+      isAsleep || !outer
+        ? `${call} keeps waking from the timer at ${formatPlace(timer)}.`
+        : `${call} waits at ${formatPlace(outer)}, while the timer at ${formatPlace(timer)} keeps firing.`;
+    return { message, location: locate(timer), hint: RETRY_HINT };
+  }
+  const first = own[0]?.[0] ?? others[0]?.[0];
+  if (!first) return { message: `${call} is still waiting.` };
+  const [mine, rest] = [listPlaces(own), listPlaces(others).filter((place) => !listPlaces(own).includes(place))];
+  const caller = own[0]?.[1];
+  const where = mine.length === 0 ? 'is still waiting' : `waits at ${listed(mine)}`;
+  const from = caller ? `, called from ${formatPlace(caller)}` : '';
+  const elsewhere = rest.length === 0 ? '' : ` ${mine.length === 0 ? 'Your' : 'Other'} code waits at ${listed(rest)}.`;
+  return { message: `${call} ${where}${from}.${elsewhere}`, location: locate(first) };
+}
+
+function nameCall({ entry: { name, values }, ordinal }: StuckCall, { language }: Sources): string {
+  const method = nameIn(language, name);
+  const which = `test’s ${formatOrdinal(ordinal)} call of ${method}()`;
+  return values.length === 0 ? `The ${which}` : `${method}(${values.map(formatInline).join(', ')}), the ${which},`;
+}
+
+function formatOrdinal(number: number): string {
+  const isTeen = Math.floor(number / 10) % 10 === 1;
+  return `${number}${(!isTeen && ['th', 'st', 'nd', 'rd'][number % 10]) || 'th'}`;
+}
+
+/** Lists the innermost line of each stack, without repeats. */
+function listPlaces(stacks: readonly (readonly Frame[])[]): readonly string[] {
+  return [...new Set(stacks.map(([frame]) => formatPlace(frame!)))].slice(0, MAX_PLACES);
+}
+
+function formatPlace({ file, line }: Frame): string {
+  return `${file}:${line}`;
+}
