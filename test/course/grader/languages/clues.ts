@@ -15,6 +15,10 @@ const BODIES = {
   crashes: `t.learner.call(name, ${SERVICE}); t.advance(50); t.crash(); t.expect.fail('No.');`,
   // The error of an earlier seed says nothing about a later one.
   seeds: `t.seeds(2, (t) => { if (t.seed === 1) t.learner.call(name, ${SERVICE}); t.advance(50); t.expect.ok(t.seed === 1, 'No.'); });`,
+  simulates: `t.simulate({
+    nodes: 1, until: 50, process: (node) => ({ onStart: () => void node.learner.start(name) }),
+    check: ({ now }) => t.expect.ok(now < 50, 'No.'),
+  });`,
   twice: `t.learner.call(name, ${SERVICE}); t.learner.call(name, ${SERVICE});`,
   mentions: `t.learner.start(name, ${SERVICE}); t.advance(500); t.expect.fail(name + '() is late.');`,
   omits: `t.learner.start(name, ${SERVICE}); t.advance(500); t.expect.fail('No.');`,

@@ -9,7 +9,6 @@ import type { Life, Lives, Wait } from './lives.ts';
  */
 export function createPromiseWatch(intrinsics: Intrinsics, host: HostBridge, lives: Lives, codec: Codec) {
   const { Promise: NativePromise, Error, apply, defineProperty, keys, stringify, String } = intrinsics;
-  // oxlint-disable-next-line typescript/unbound-method -- It is applied to each promise.
   const { then } = NativePromise.prototype;
   /** Recording a stack is slow, so a life that has had this many events gets no more waits. */
   const MAX_EVENTS = 20_000;
@@ -51,7 +50,6 @@ export function createPromiseWatch(intrinsics: Intrinsics, host: HostBridge, liv
       },
     };
     defineProperty(NativePromise.prototype, 'constructor', getter);
-    // oxlint-disable-next-line typescript/unbound-method -- It is applied to the caller's `this`.
     const original = NativePromise.allSettled;
     const replacement = {
       __proto__: null,
