@@ -17,7 +17,7 @@ export class StormWatch {
     this.moment = now;
     if (this.events > MAX_EVENTS) {
       throw new StormError(
-        `At ${now / 1_000} ms events keep firing and time doesn’t advance: does a timer of 0 ms, or a setImmediate, reschedule itself?`,
+        `At ${now / 1_000} ms events keep firing and time doesn’t advance: does a timer without a delay reschedule itself?`,
       );
     }
   }

@@ -101,8 +101,7 @@ describe('the tools of a test case', () => {
         t.learner.call('sleep', 1);
       });
       assert.deepEqual(failure, {
-        message:
-          'At 2 ms events keep firing and time doesn’t advance: does a timer of 0 ms, or a setImmediate, reschedule itself?',
+        message: 'At 2 ms events keep firing and time doesn’t advance: does a timer without a delay reschedule itself?',
         at: 'sleep',
       });
     });

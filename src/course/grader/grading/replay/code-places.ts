@@ -9,6 +9,8 @@ export type Lines = readonly CodePlace[];
 export interface Sources {
   /** The place of a frame, whose column is in the compiled code. */
   placeOf(frame: CodePlace): CodePlace;
+  /** The declaration of a method, such as `LamportClock.receive`. */
+  findDeclaration(method: string): CodePlace | undefined;
 }
 
 export class CodePlaces {
