@@ -33,11 +33,7 @@ export function FailedTest({ panel, failure, children }: FailedTestProps) {
     <section class="exercise-failure">
       <div class="failure-message">
         <p class="failure-heading">✗ {heading}</p>
-        {(explanation || place) && (
-          <p>
-            {explanation} {place && <PlaceLink panel={panel} place={place} row={null} />}
-          </p>
-        )}
+        {(explanation || place) && <Explanation panel={panel} text={explanation} place={place} />}
         {otherErrors.map((error, row) => (
           <div key={row} class="failure-other">
             <p class="failure-heading">✗ {error.message}</p>
@@ -76,6 +72,19 @@ export function FailedTest({ panel, failure, children }: FailedTestProps) {
       {detail === 'text' && picture && <Lines lines={lines} />}
       {detail === 'output' && <pre>{printed.join('\n')}</pre>}
     </section>
+  );
+}
+
+/** The link to the failure's line follows the text, unless that names the line itself. */
+function Explanation({ panel, text, place }: PageProps & Pick<Failure, 'place'> & { readonly text: string }) {
+  const words = text.split(/([\w./-]+:\d+)/);
+  const index = place ? words.lastIndexOf(`${place.file}:${place.line}`) : -1;
+  return (
+    <p>
+      <WithCode text={index < 0 ? `${text} ` : words.slice(0, index).join('')} />
+      {place && <PlaceLink panel={panel} place={place} row={null} />}
+      {index >= 0 && <WithCode text={words.slice(index + 1).join('')} />}
+    </p>
   );
 }
 

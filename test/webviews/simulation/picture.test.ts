@@ -63,7 +63,10 @@ describe('the simulation panel: its picture', () => {
   }
 
   it('shows beside a lesson which partitions a split has left on a node', async () => {
-    const withGraph = scenarioOf('dynamodb-partitions', 'split').replace(/^(view|compare|slider|switch) .*/gm, '');
+    const withGraph = scenarioOf('dynamodb-partitions', 'split').replace(
+      /^ *(view|compare|slider|switch|show) .*/gm,
+      '',
+    );
     const { session, scene } = runScenarioText(withGraph);
     await session.seek({ time: 303_000_000 });
     const panel = await show(session, { width: 460, height: 700, kept: { look: { tools: false } } }, { scene });

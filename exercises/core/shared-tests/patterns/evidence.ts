@@ -66,7 +66,7 @@ export function explainUnsynced(t: Grading, write: RecordedEvent, event: Found, 
   if (!sync)
     return {
       message: `${deed} with no sync after the write to "${write.name}"${loss}.`,
-      hint: 'A sync saves only what was set before it began. Call sync() after that write, and wait for it.',
+      hint: 'A sync saves only what was set before it began. Look at the order of that write and your syncs: one has to follow it.',
       evidence: [cite.cause(write, write.isLost ? 'not synced, so it is lost' : 'not synced')],
     };
   return {

@@ -80,7 +80,7 @@ export class CodeMarks implements Disposable {
       .filter((event) => event.role === 'cause' || event.isAtFault);
     // An exception in a simulation or a timer is no event of the picture.
     if (cause === 'exception' && isAtFault && !causes.some((event) => event.isAtFault))
-      causes.push({ remark: this.vscode.l10n.t('thrown here'), sentence: message, place: location, isAtFault });
+      causes.push({ remark: this.vscode.l10n.t('fails here'), sentence: message, place: location, isAtFault });
     this.mark(folder, causes);
   }
 

@@ -343,7 +343,7 @@ describe('the account of a test’s calls', () => {
     journal.end(journal.call(undefined, 'execute', []), { kind: 'threw', error });
     assert.equal(
       formatAccount(accountOfJournal(journal, error)),
-      '1. execute() throws CircuitOpenError. [thrown here] (index.ts:9)',
+      '1. execute() throws CircuitOpenError. [fails here] (index.ts:9)',
     );
   });
 });

@@ -62,7 +62,7 @@ describe('the marks of a failure in the code', () => {
 
   it('are red only on a line that the run shows to be at fault', () => {
     const { show, editor } = openEditors();
-    show([5, 'read', 'cause'], [7, 'thrown here', 'failure', true]);
+    show([5, 'read', 'cause'], [7, 'fails here', 'failure', true]);
     const colors = [...editor.decorations].map(([{ color }, marks]) => `${color}: ${marks.map(({ range }) => range)}`);
     assert.deepEqual(colors, ['editorInfo.foreground: 5', 'editorError.foreground: 7']);
   });
@@ -77,7 +77,7 @@ describe('the marks of a failure in the code', () => {
     const { marks, seenIn, editor } = openEditors();
     for (const isAtFault of [true, undefined]) {
       marks.showFailure(FakeUri.file('/mine'), { cause: 'exception', location: placeAt(9), isAtFault });
-      assert.deepEqual(seenIn(editor), isAtFault ? ['after 9: thrown here'] : []);
+      assert.deepEqual(seenIn(editor), isAtFault ? ['after 9: fails here'] : []);
     }
   });
 

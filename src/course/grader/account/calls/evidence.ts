@@ -38,7 +38,7 @@ export function findCitedByTest(failure: unknown, run: symbol): Cited {
 export function findCitedByRun(failure: unknown, entries: readonly Entry[], sources: Pick<Sources, 'lineAt'>): Cited {
   if (failure instanceof LearnerError) {
     const thrown = findThrow(failure, entries);
-    const finding: Finding = { remark: 'thrown here', role: 'failure', ...(isAtFault(failure, sources) && AT_FAULT) };
+    const finding: Finding = { remark: 'fails here', role: 'failure', ...(isAtFault(failure, sources) && AT_FAULT) };
     return new Map(thrown && [[thrown, finding]]);
   }
   const erased = entries.findLast((entry) => entry.erased?.length)?.erased ?? [];

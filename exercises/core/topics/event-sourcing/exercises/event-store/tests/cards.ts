@@ -323,7 +323,7 @@ export class Shop {
       expected: numbered,
       actual,
       hint,
-      evidence: [citeAnswer(t, 'the wrong log')],
+      evidence: [citeAnswer(t, 'not the expected events')],
     });
   }
 

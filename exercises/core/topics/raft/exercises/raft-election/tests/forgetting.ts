@@ -120,7 +120,7 @@ function explainOmission({ candidate, sent }: Vote, term: number, restarts: read
     };
   return {
     seen: `Its ${part} was gone after a restart.`,
-    hint: `Is the new ${part} among what ${sent ? 'a voter' : 'a candidate'} writes before its sync begins? If so, does a restart read it back and keep it${part === 'vote' && candidate === 0 ? ', even if it is for server 0' : ''}?`,
+    hint: `Is the new ${part} among what ${sent ? 'a voter' : 'a candidate'} writes before its sync begins? If so, does a restart read the same key, and keep its value${part === 'vote' && candidate === 0 ? ', even if it is for server 0' : ''}?`,
     clues,
   };
 }

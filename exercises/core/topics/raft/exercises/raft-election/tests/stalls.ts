@@ -225,7 +225,7 @@ export function failForNewTerm(
   if (!heard || history.isRequest(heard.sent) || now - heard.now >= SHORTEST_WAIT)
     fail(
       `Server ${node} gets no heartbeat for a whole election timeout. It starts a new term, although server ${leader.node} has won term ${leader.term}.`,
-      'A leader sends every peer a heartbeat as soon as it wins, and then every 50 ms. A timer fires only once: do you set it again each time?',
+      'A leader sends every peer a heartbeat as soon as it wins, and then every 50 ms. Look at the timer behind them: it fires only once, and onTimer() gets the tag that it was set with.',
       [heard && sends(heard.sent, 'its last message', 'cause'), deposing],
     );
   return fail(
