@@ -36,7 +36,7 @@ async function explain(script: string[], moments = [], network = {}) {
     for (const moment of moments) t.note('Look.', { node: 0, remark: 'noted', ...moment });
     return needed.size === 0 ? new Error('No.') : undefined;
   };
-  const sources = { placeOf: ({ line }) => ({ line }) };
+  const sources = { placeOf: ({ line }) => ({ line }), findDeclaration: (name) => ({ name }) };
   const failing = new FailingRun(runCase, undefined, String, { sources, words: { nodes: { noun: 'server' } } });
   const { events } = failing.account();
   const findings = events.filter(({ finding }) => finding);
@@ -127,8 +127,9 @@ describe('the account of a simulation', () => {
   });
 
   it('names the method for a state, and never marks the line of another effect', async () => {
-    const { marked } = await explain(['write sync'], [{ at: 1, effect: 'state', value: 'counts' }]);
+    const { marked, findings } = await explain(['write sync'], [{ at: 1, effect: 'state', value: 'counts' }]);
     assert.deepEqual(marked, ['counts: noted, onCommand()']);
+    assert.deepEqual(findings[0].declaration, { name: 'Node.onCommand' });
   });
 
   it('holds an erased write at fault only if the evidence rests on it, and no sync had begun', async () => {
