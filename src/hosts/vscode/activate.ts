@@ -96,7 +96,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
   );
   disposables.add(course.onDidChange(() => inBackground(vscode, catchUp())));
   const progress = disposables.add(
-    new ProgressService(vscode, context.globalState, () => Date.now(), journal, predictions, pictures),
+    new ProgressService(vscode, context.globalState, Date.now, journal, predictions, pictures),
   );
   disposables.add(inheritProgress(vscode, course, progress));
   disposables.add(
