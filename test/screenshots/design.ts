@@ -106,11 +106,13 @@ const NOTES = {
 
 /** Plays a whole mock, with questions and notes. The clock moves on by three minutes for each thing that is done. */
 export async function showReview(workbench: Workbench): Promise<void> {
+  const think = () => workbench.command('Fast Forward: Skip Three Minutes');
+  // The course keeps the clock that it starts with, so the fixture has to start first.
+  await think();
   await workbench.page.setViewportSize({ ...LAPTOP, height: 960 });
   await closeSideBar(workbench);
   await chooseInterview(workbench, 'flash sale', 'flash sale');
   const frame = await waitForPanel(workbench, 'Mock interview: design');
-  const think = () => workbench.command('Fast Forward: Skip Three Minutes');
   const type = (name: string, text: string) => frame.getByRole('textbox', { name }).fill(text);
   await playFlashSaleIn(frame, think, async (stage) => {
     if (stage === 'requirements') {
