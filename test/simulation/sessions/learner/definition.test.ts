@@ -85,7 +85,9 @@ describe('a learner’s failing run in the panel', function () {
     assert.ok(evidence.some(({ text }) => text === 'Node 1 crashes.'));
     assert.deepEqual(
       evidence.map(({ text, place }) => [text, place]),
-      cases[0]!.account!.events.filter(({ isShown }) => isShown).map(({ sentence }) => [sentence, undefined]),
+      cases[0]!
+        .account!.events.filter(({ kind, isShown }) => isShown && kind !== 'gap')
+        .map(({ sentence }) => [sentence, undefined]),
     );
   });
 
