@@ -21,7 +21,17 @@ import { checkOut, PREVIOUS } from './lib/release.ts';
 import { costRow, median, stopwatch, type Row } from './lib/rows.ts';
 
 const LANGUAGES = ['typescript', 'python', 'java', 'go'];
-const EXERCISES = ['circuit-breaker', 'saga-orchestrator', 'event-store', 'projection', 'raft-election'];
+const EXERCISES = [
+  'circuit-breaker',
+  'saga-orchestrator',
+  'event-store',
+  'projection',
+  'raft-election',
+  'raft-log',
+  'kv-service',
+  'kv-snapshots',
+  'kv-shards',
+];
 const REPETITIONS = Number(process.env['DSM_REPETITIONS'] ?? 3);
 /** The time allowed for the next processes to get ready, as they do while a learner types, in milliseconds. */
 const PAUSE = 500;
