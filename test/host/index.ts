@@ -1,7 +1,6 @@
 /** The bundle that runs inside the extension host: Mocha over the suites of the scenario that the environment names. */
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { format } from 'node:util';
-import Mocha from 'mocha';
 import { runMocha, TIMEOUT_MS } from '../harness/mocha.ts';
 import { scenarios } from './scenarios.ts';
 import { cleanUpAfterFailure } from './support.ts';
@@ -12,6 +11,8 @@ export async function run(): Promise<void> {
   const scenario = scenarios.find((candidate) => candidate.name === name);
   if (scenario === undefined) throw new Error(`test/host/scenarios.ts has no scenario "${name}".`);
   const grep = process.env['DSM_TEST_GREP'];
+  // Mocha is an ES module. Required in the oldest VS Code's Node 20, it gives its namespace instead of its class.
+  const { default: Mocha } = await import('mocha');
   const mocha = new Mocha({
     timeout: TIMEOUT_MS,
     reporter: 'spec',
