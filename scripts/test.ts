@@ -48,7 +48,8 @@ async function runTests(given: readonly string[]): Promise<boolean> {
   const track = trackRun(unfinishedFile, { args, jobs: suites.flatMap(({ jobs }) => jobs.map(({ name }) => name)) });
   const { total } = await runSuites(suites, (result) => {
     track(result);
-    if (choice.isWhole && result.failed === 0) recordTimes({ [result.name]: result.seconds });
+    // A job whose tests were all skipped says nothing about how long they take.
+    if (choice.isWhole && result.passed > 0 && result.failed === 0) recordTimes({ [result.name]: result.seconds });
   });
   return isGreen(total);
 }

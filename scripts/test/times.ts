@@ -1,6 +1,7 @@
 /** How many seconds each job takes. That only decides the order, so outdated times never change a result. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { writeWhole } from '../../src/shared/os/write-whole.ts';
 import { cacheFolder, inProject } from '../lib/project.ts';
 
 type Times = Readonly<Record<string, number>>;
@@ -17,7 +18,6 @@ export function savedTimes(): Times {
 
 /** Adds to what earlier runs in this checkout have measured. */
 export function recordTimes(times: Times): void {
-  mkdirSync(cacheFolder, { recursive: true });
   write(recordedFile, { ...read(recordedFile), ...times });
 }
 
@@ -34,5 +34,6 @@ function read(file: string): Times {
 
 function write(file: string, times: Times): void {
   const longestFirst = Object.entries(times).toSorted(([, one], [, other]) => other - one);
-  writeFileSync(file, `${JSON.stringify(Object.fromEntries(longestFirst), null, 2)}\n`);
+  // Another run in this checkout may be reading the file.
+  writeWhole(file, `${JSON.stringify(Object.fromEntries(longestFirst), null, 2)}\n`);
 }
