@@ -63,14 +63,15 @@ describe('a run that is exported from its panel', () => {
     const file = inWorkspace('election.dsim-run.json');
     const exported = await panel.state();
     // The file is written in the background, and a message announces it.
-    const announced = Promise.withResolvers<string>();
-    await answering('showInformationMessage', announced.resolve, () =>
+    let announce;
+    const announced = new Promise((resolve) => (announce = resolve));
+    await answering('showInformationMessage', announce, () =>
       answering(
         'showSaveDialog',
         () => file,
         async () => {
           await panel.methods.exportRun({ format: 'run', from: 1, to: 300 }, signal);
-          assert.equal(await announced.promise, 'The run is saved in "election.dsim-run.json".');
+          assert.equal(await announced, 'The run is saved in "election.dsim-run.json".');
         },
       ),
     );

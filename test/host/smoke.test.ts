@@ -18,6 +18,7 @@ describe('the extension', () => {
     const { node, electron } = process.versions;
     // Each desktop VS Code brings its own Node, and CI also runs the oldest one.
     if (electron) assert.ok(node.localeCompare(OLDEST.nodejs, 'en', { numeric: true }) >= 0, `It has Node ${node}.`);
-    else assert.equal(node.split('.')[0], '24');
+    else
+      assert.ok(node.startsWith(vscode.version.startsWith('1.100.') ? OLDEST.nodejs : '24.'), `It has Node ${node}.`);
   });
 });

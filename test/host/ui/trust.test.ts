@@ -23,12 +23,26 @@ describe('an exercise in a new folder, which VS Code opens in Restricted Mode', 
     await button('Trust Folder…').waitFor();
   }
 
+  /** Older versions show the page in a tab, which unloads the exercise behind it. */
+  async function backAtExercise(): Promise<void> {
+    await trustPage().waitFor({ state: 'detached' });
+    exercise = await waitForPanel(workbench, 'Lamport clocks');
+  }
+
+  async function turnBack(): Promise<void> {
+    await trustPage().waitFor();
+    const tab = workbench.page.locator('.tab.active', { hasText: 'Workspace Trust' });
+    if (await tab.isVisible()) await tab.click({ button: 'middle' });
+    else await workbench.page.keyboard.press('Escape');
+    await backAtExercise();
+  }
+
   async function grantTrust(): Promise<void> {
     await trustPage()
       .getByRole('button', { name: /^Trust\b/ })
       .first()
       .click();
-    await trustPage().waitFor({ state: 'detached' });
+    await backAtExercise();
     await button('Trust Folder…').waitFor({ state: 'detached' });
   }
 
@@ -43,9 +57,7 @@ describe('an exercise in a new folder, which VS Code opens in Restricted Mode', 
     await workbench.kill(await mkdtemp(`${workbench.workspace}-`));
     await startExercise();
     await button('Run Tests').click();
-    await trustPage().waitFor();
-    await workbench.page.keyboard.press('Escape');
-    await trustPage().waitFor({ state: 'detached' });
+    await turnBack();
     await button('Trust Folder…').click();
     await grantTrust();
     // The hint's way through the extension is behind a run that trust would have started.
