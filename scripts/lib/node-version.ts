@@ -5,8 +5,8 @@ import path from 'node:path';
 import { npmInstall } from './npm.ts';
 import { cacheFolder } from './project.ts';
 
-/** The oldest Node that a pack's author may use, or with which somebody may run a checkout's first command. */
-export const oldestNode = '20.20.2';
+/** The oldest Node that `dsim` and a checkout's first command may run on. The oldest VS Code has it too. */
+export const oldestNode = '20.19.0';
 
 /** @returns the path of the executable */
 export async function installNode(version: string): Promise<string> {

@@ -8,7 +8,7 @@
 import { existsSync } from 'node:fs';
 import { cp, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { installNode } from '../lib/node-version.ts';
+import { installNode, oldestNode } from '../lib/node-version.ts';
 import { npmInstallFiles } from '../lib/npm.ts';
 import { cacheFolder, inProject } from '../lib/project.ts';
 
@@ -16,7 +16,6 @@ import { cacheFolder, inProject } from '../lib/project.ts';
 export const newestServer = '4.139.1';
 /** The oldest VS Code that package.json allows. */
 export const oldestServer = '4.100.0';
-const nodeOfOldestServer = '20.19.0';
 
 /** Packages with the main module that the file of the same name in stand-ins/ replaces. */
 const standIns = {
@@ -42,7 +41,7 @@ export async function installServer(version: string): Promise<string> {
 
 /** The program and the first argument that start a server. The oldest one runs on the Node that it shipped with. */
 export async function serverCommand(version: string): Promise<[node: string, main: string]> {
-  const node = version === oldestServer ? await installNode(nodeOfOldestServer) : process.execPath;
+  const node = version === oldestServer ? await installNode(oldestNode) : process.execPath;
   return [node, path.join(await installServer(version), 'out/server-main.js')];
 }
 

@@ -71,6 +71,13 @@ for (const hasApi of [true, false])
         .waitFor();
     });
 
+    it("runs the learner's code in its simulator", async () => {
+      await choose(workbench, 'Start Exercise from Starter Code', 'Circuit breaker');
+      await workbench.page.locator('.monaco-editor').getByText('Play with Your Code').click();
+      const frame = await waitForPanel(workbench, 'Your code: circuit-breaker');
+      await frame.getByText('Breaker closed').first().waitFor();
+    });
+
     it('holds a mock interview up to its review', async () => {
       await chooseInterview(workbench, 'Design a URL shortener');
       const interview = await waitForPanel(workbench, 'Mock interview: design');

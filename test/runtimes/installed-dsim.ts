@@ -32,6 +32,7 @@ export const COMMANDS = {
   'run go*.dsim --shard 2/2 --json 2.json': 0,
   'merge 1.json 2.json': 0,
   'run fails.dsim': 1,
+  'run sample/simulations/my-simulation/try-it.dsim': 0,
   'page fails.dsim-run.json': 0,
   'design shop.mmd --quick': 0,
   'flow seat.mmd': 1,
@@ -50,6 +51,7 @@ function runCommands(node: string, home: string): string {
   const disk = new Disk();
   try {
     disk.write(INPUTS);
+    cpSync(path.join(home, 'samples/pack'), disk.at('sample'), { recursive: true });
     cpSync(path.join(CLOCKS, 'solution'), disk.at('class/Anna'), { recursive: true });
     cpSync(path.join(CLOCKS, 'starter'), disk.at('class/Cem'), { recursive: true });
     const options = { cwd: disk.folder, env: { ...process.env, XDG_CACHE_HOME: disk.at('cache') } };

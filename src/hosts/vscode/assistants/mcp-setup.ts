@@ -21,7 +21,7 @@ export async function copyMcpConfiguration(
   await env.clipboard.writeText(JSON.stringify({ mcpServers: { dsim } }, null, 2));
   void window.showInformationMessage(
     dsim.command === 'node'
-      ? l10n.t("Copied. Paste it into your assistant's MCP configuration. It needs Node 20 or newer.")
+      ? l10n.t("Copied. Paste it into your assistant's MCP configuration. It needs Node 20.19 or newer.")
       : l10n.t("Copied. Paste it into your assistant's MCP configuration."),
   );
 }
