@@ -26,7 +26,7 @@ export function describeStuckCall(
   });
   if (timer) {
     const outer = own.flat().find((frame) => formatPlace(frame) !== formatPlace(timer));
-    const isAsleep = own.length === 0 || own.some(([frame]) => formatPlace(frame!) === formatPlace(timer));
+    const isAsleep = own.some(([frame]) => formatPlace(frame!) === formatPlace(timer));
     const message =
       isAsleep || !outer
         ? `${call} keeps waking from the timer at ${formatPlace(timer)}.`
