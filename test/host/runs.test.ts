@@ -63,8 +63,8 @@ describe('a run that is exported from its panel', () => {
     const file = inWorkspace('election.dsim-run.json');
     const exported = await panel.state();
     // The file is written in the background, and a message announces it.
-    let announce;
-    const announced = new Promise((resolve) => (announce = resolve));
+    let announce!: (message: string) => void;
+    const announced = new Promise<string>((resolve) => (announce = resolve));
     await answering('showInformationMessage', announce, () =>
       answering(
         'showSaveDialog',

@@ -26,7 +26,7 @@ describe('a call that does not return', () => {
       { own: [[2, 3]], timer: 5 },
       'waits at a:2, while the timer at a:5 keeps firing.',
     ],
-  ])
+  ] as const)
     it(rule, () => assert.equal(describeCall(call).message, `The test’s 1st call of get() ${expected}`));
 
   it('is named by its arguments and its ordinal', () =>
