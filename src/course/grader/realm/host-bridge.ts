@@ -88,7 +88,8 @@ export function createHostBridge(realm: BridgeHost): HostBridge {
       machine().observe?.({ kind: 'print', values: printed });
     }, undefined),
     uncaught: safe(
-      (thrown) => realm.throwLater(realm.errorOf(decode(thrown) as WireError, ' (uncaught, such as in a timer)')),
+      (thrown) =>
+        realm.throwLater(realm.errorOf(decode(thrown) as WireError, ' (uncaught, in a timer or a background task)')),
       undefined,
     ),
     mistake: safe((described) => realm.notice(realm.errorOf(decode(described) as WireError)), undefined),

@@ -20,6 +20,21 @@ const SLIPS = [
   ],
   ['event-store', 'appends', ">('length')", ">('lenght')", /get\('lenght'\) returns undefined\. \[found nothing\]/],
   ['event-store', 'appends', '>(`position of', '>(`positon of', /^TypeError.*get\('positon of card-1 1'\)/s],
+  [
+    'idempotent-payments',
+    'comes-back-late',
+    'void this.#settleOpenPayments();',
+    "if (!store.get('open') || store.get('opne')) void this.#settleOpenPayments();",
+    /Hint: The restart didn’t resume.*get\('opne'\) returns undefined\. \[found nothing\]/s,
+  ],
+  [
+    'idempotent-payments',
+    'repeats-its-answer',
+    'await this.#store.sync();',
+    'if (entry.answer) await sleep(1); else if (entry.since === Date.now()) await this.#store.sync();',
+    /Hint: The crash erased the write to "payment k\d"/,
+  ],
+  ['retry-policy', 'returns-the-answer', 'sleep(wait)', 'new Promise(() => {})', /call\(\),? waits at index\.ts:\d+/],
   ['projection', 'counts', '(cents[sale.product]', '(cents[sale.prodcut]', /Hint: Follow the result of value\(\)/],
 ] as const;
 

@@ -204,7 +204,7 @@ describe('a solution in Go', function () {
       return [message, location?.line];
     });
     assert.deepEqual(found, [
-      [`${nothingThere} (uncaught, such as in a timer)`, 51],
+      [`${nothingThere} (uncaught, in a timer or a background task)`, 51],
       [nothingThere, 58],
       ["panic: a constructor can't wait: start what takes time with Go", 87],
       ['panic: there is no function or method Rank', 95],

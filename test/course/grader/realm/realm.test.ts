@@ -188,7 +188,7 @@ describe('an event in a realm', () => {
     [
       'the first of two uncaught errors',
       ({ host }) => void [host.uncaught(wire('a')), host.uncaught(wire('b'))],
-      'LearnerError: E: a (uncaught, such as in a timer)',
+      'LearnerError: E: a (uncaught, in a timer or a background task)',
     ],
     [
       "the host's first error, even after one of the learner",

@@ -53,7 +53,7 @@ public class DsimLock implements Lock {
   private boolean acquire(long milliseconds, boolean isInterruptible) {
     if (tryLock()) return true;
     if (owner != null && !owner.isSyncing)
-      DsimLife.running().warn("a call had to wait for a lock that another call held while it was waiting, or never released");
+      DsimLife.running().warn("a call had to wait for a lock, because another call kept that lock during a wait or never released it");
     DsimThread own = DsimThread.currentThread();
     queue.add(own);
     BooleanSupplier isFree = () -> owner == null && queue.peek() == own && !isBarred();

@@ -1,6 +1,6 @@
 /** Cites the requests, charges and lost writes that a failure rests on. */
 import type { Evidence, Grading } from 'dsim/grading';
-import { cite, mentions } from '../../../../../shared-tests/patterns/evidence.ts';
+import { cite, citeMiss, findEvents, findLast, mentions } from '../../../../../shared-tests/patterns/evidence.ts';
 import { isFinal, isSame, type Attempt, type Ledger, type Request } from './ledger.ts';
 
 export function citeResponse({ event, answer }: Request): Evidence[] {
@@ -14,7 +14,10 @@ export function citeAttempt({ event, isCharge, answer }: Attempt): Evidence {
   return cite.context(event, answer === 'declined' ? 'was declined' : 'got the earlier charge replayed');
 }
 
-/** Cites a key's first request and first final response, its first charges, its last attempt, and its last lost write. */
+/**
+ * Cites a key's first request and first final response, its first charges, its last attempt and its last lost write, and
+ * what the last restart looked for in vain.
+ */
 export function citeKey(t: Grading, ledger: Ledger, request: Request): Evidence[] {
   const requests = [...ledger.before(request), request];
   const first = requests[0]!;
@@ -30,10 +33,12 @@ export function citeKey(t: Grading, ledger: Ledger, request: Request): Evidence[
     ({ isLost, index, name, value }) =>
       isLost && index > (first.event?.index ?? 0) && mentions([name, value], request.key),
   );
+  const crash = findLast(t, 'crash');
   return [
     cite.context(ledger.expiredUse(request)?.event, 'an earlier use of the key'),
     ...[first, requests.find(({ answer }) => isFinal(answer)) ?? first].flatMap(citeResponse),
     ...[...own.filter(({ isCharge }) => isCharge).slice(0, 2), ...own.slice(-1)].map(citeAttempt),
     cite.context(lost, 'lost in the crash'),
+    citeMiss(t, crash, findEvents(t, 'call', crash)[0]),
   ];
 }

@@ -1,5 +1,7 @@
 /** What clients have asked the service, and what the service has asked the card network. */
-import type { RecordedEvent } from 'dsim/grading';
+import type { Grading, RecordedEvent } from 'dsim/grading';
+import { findEvents, mentions } from '../../../../../shared-tests/patterns/evidence.ts';
+
 export interface Payment {
   readonly amount: number;
   readonly card: string;
@@ -57,6 +59,11 @@ export class Ledger {
   readonly attempts: Attempt[] = [];
   /** When each crash happened. */
   readonly crashes: number[] = [];
+  private readonly t: Grading;
+
+  constructor(t: Grading) {
+    this.t = t;
+  }
 
   get life(): number {
     return this.crashes.length;
@@ -93,6 +100,12 @@ export class Ledger {
       (each) =>
         isSame(each, attempt) && each.life === attempt.life && each.at <= attempt.at && attempt.at < each.endsAt,
     );
+  }
+
+  /** Finds a write for the request's key that came between the attempt and the response, and that a crash has erased. */
+  findErasedWrite({ key, event }: Request, attempt: Attempt): RecordedEvent | undefined {
+    const writes = event?.end ? findEvents(this.t, 'write', attempt.event, event.end) : [];
+    return writes.find(({ isLost, name, value }) => isLost && mentions([name, value], key));
   }
 
   /** Whether a crash came before the attempt's answer could be saved. */

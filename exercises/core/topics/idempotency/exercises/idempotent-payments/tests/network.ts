@@ -38,12 +38,13 @@ export class CardNetwork {
     { readonly id: string; readonly at: number; readonly request: Request }
   >();
   private readonly attempts = new Map<string, number>();
-  private readonly ledger = new Ledger();
+  private readonly ledger: Ledger;
   private readonly requests = new Map<Call<Answer>, Request>();
   private service: LearnerObject;
 
   constructor(t: Grading) {
     this.t = t;
+    this.ledger = new Ledger(t);
     this.service = this.open();
   }
 

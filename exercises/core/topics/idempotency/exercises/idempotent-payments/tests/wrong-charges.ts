@@ -26,7 +26,7 @@ export function explainExtraCharge(ledger: Ledger, request: Request): Finding {
   if (first.key !== second.key)
     return {
       message: `${twice}, because the card network got another key ${second.life > first.life ? 'after a crash' : 'in a retry'}.`,
-      hint: `It got "${first.key}", and then "${second.key}". ${explainChangedKey(ledger, request, first, second)}`,
+      hint: `The card network got "${first.key}", and then "${second.key}". ${explainChangedKey(ledger, request, first, second)}`,
     };
   const inTime = attempts.filter(({ at }) => at >= first.at && at < first.at + HOUR);
   if (inTime.some((each) => each.answer && !ledger.isCutOff(each)))
@@ -99,6 +99,9 @@ export function explainReopening(ledger: Ledger, told: Request): string {
     return 'After a restart, a stored response has to be replayed. Is it synced, and does an in-progress marker survive in the store? Keep that marker in memory.';
   if (!again)
     return 'The card network wasn’t asked again. Is the whole response stored under this key, and can a later write replace it?';
+  const erased = ledger.findErasedWrite(told, source);
+  if (erased)
+    return `The crash erased the write to "${erased.name}", which came before that ${status}. Look at the order of that write and your syncs: one has to follow it, and finish before you respond.`;
   if (ledger.isBackground(again))
     return 'A background retry asked about the payment after it was decided. Read its record again right before each attempt, and skip it if it has a response.';
   if (again.at - told.since > HOUR)
@@ -157,6 +160,6 @@ function explainNotResumed(ledger: Ledger, request: Request, last: Attempt): str
   if (ledger.requests.some(({ key, at }) => key !== request.key && Math.abs(at - request.since) < MINUTE))
     return 'Other payments were under way, too. Can an outdated copy overwrite the stored list of unresolved payments, or does the recovery cover only part of it?';
   if (ledger.isCutOff(last))
-    return 'The crash came during the call. Add the key to the stored list of unresolved payments in the sync before the charge, not only after a timeout.';
-  return 'Keep a list of the unresolved payments in the store, and resume them in the constructor.';
+    return 'The restart didn’t resume this payment, whose outcome was still open at the crash. Was it in a stored list of unresolved payments before the charge began, and does the constructor read that list under the same name?';
+  return 'The restart didn’t resume this payment. Is it in a stored list of unresolved payments, and does the constructor read that list under the same name?';
 }

@@ -103,10 +103,10 @@ function explainIdle(run: Run, shard: Shard, worker: string): Diagnosis {
     };
   const isEmpty = read.page && read.page.from === read.page.to;
   return {
-    message: `${worker} stopped reading ${id} ${secondsSince(run, read)} seconds ago${isEmpty ? ', after an empty batch' : ''}, though no other worker has its lease.`,
+    message: `${worker} hasn’t read ${id} for ${secondsSince(run, read)} seconds${isEmpty ? ', since an empty batch' : ''}, though no other worker has its lease.`,
     hint: run.requests.some((each) => each.worker === worker && each.wasHeld && each.at >= read.at)
       ? 'The worker was paused. If it gives up a shard then, can it take a lease again that still has its own name?'
-      : 'A shard ends only when it has no next iterator. What makes the worker skip this shard or leave its loop?',
+      : 'A shard ends only when it has no next iterator. Follow the worker from its last read: does it leave its loop, skip this shard, or wait for something that never comes, such as a lock?',
   };
 }
 

@@ -105,7 +105,7 @@ function expectFullJitter(t: Grading, calls: readonly Tried[], retry: number, hi
   if (!flaw) return;
   const [shortest, median, longest] = [0, CALLS / 2, CALLS - 1].map((index) => Math.round(waits[index]!));
   t.expect.fail(
-    `Before retry ${retry}, ${CALLS} calls waited from ${shortest} to ${longest} ms, with a median of ${median} ms. With base ${BACKOFF.base} and cap ${BACKOFF.cap}, the waits should spread evenly from 0 to ${limit} ms.`,
+    `In ${CALLS} calls, the wait before retry ${retry} ranged from ${shortest} to ${longest} ms, with a median of ${median} ms. With base ${BACKOFF.base} and cap ${BACKOFF.cap}, the waits should spread evenly from 0 to ${limit} ms.`,
     { hint: hint ?? flaw, evidence: citeWaits(calls, retry) },
   );
 }

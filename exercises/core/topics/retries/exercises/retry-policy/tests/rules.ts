@@ -76,7 +76,7 @@ export function judgeResult({ fate, attempt, earlier }: Decision, call: Call<Ans
     each === 'no answer' ? error?.message === `no answer to attempt ${index + 1}` : each.status === answer?.status,
   );
   return {
-    message: `Attempt ${attempt} was the last one and got ${sayFate(fate)}, but call() ${error ? `failed with "${error.message}"` : `returned ${returned}`}.`,
+    message: `Attempt ${attempt} got ${sayFate(fate)} and no other followed, but call() ${error ? `failed with "${error.message}"` : `returned ${returned}`}.`,
     hint: isStale
       ? 'That is the outcome of an earlier attempt. Does each attempt replace both the remembered answer and the remembered error?'
       : 'Whether a call runs out of attempts, time or tokens, it passes on the last outcome unchanged: it returns the answer, even a 503, or fails with the error.',

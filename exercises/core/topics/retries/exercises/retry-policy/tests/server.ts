@@ -91,10 +91,14 @@ export class Tried {
     const made = this.attempts.length;
     return this.fail(
       {
-        message: `The call is still waiting after ${Math.round(this.t.now - this.startedAt)} ms, with ${made} attempts made.`,
-        hint: `The backoff is at most ${limitOf(this.options, made)} ms here. Is your wait in milliseconds and capped, or does the call wait for tokens instead of giving up?`,
+        message: `call() is still waiting after ${Math.round((this.t.now - this.startedAt) / 1000)} s, and has made ${made} ${made === 1 ? 'attempt' : 'attempts'}.`,
+        hint: `The backoff is at most ${limitOf(this.options, made)} ms here. What does the call wait for, and what should end that wait? A pause is in milliseconds and capped, and a call without tokens gives up.`,
       },
-      [this.citeAnswer(made), cite.failure(addNote(this.t, 'The call is still waiting.'), 'no retry and no result')],
+      [
+        this.citeAnswer(made),
+        cite.failure(this.call.event, 'never returns'),
+        cite.context(addNote(this.t, 'call() is still waiting.'), 'no retry and no result'),
+      ],
     );
   }
 
