@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { writeWhole } from '../../src/shared/os/write-whole.ts';
 import type { ChangedText } from '../../test/harness/changed-texts.ts';
 import { cacheFolder, root } from '../lib/project.ts';
 import { listContents } from './changed-files.ts';
@@ -35,8 +36,8 @@ export class SavedTexts {
   add(sources: string, texts: readonly ChangedText[]): void {
     const earlier = this.read();
     const all = [...(earlier?.sources === sources ? earlier.texts : []), ...texts];
-    mkdirSync(path.dirname(this.file), { recursive: true });
-    writeFileSync(this.file, JSON.stringify({ sources, texts: latestOf(all) } satisfies Saved));
+    // Another run in this checkout may be reading the file.
+    writeWhole(this.file, JSON.stringify({ sources, texts: latestOf(all) } satisfies Saved));
   }
 
   /** @throws if they were saved for other sources than the present ones */

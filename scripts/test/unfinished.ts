@@ -1,6 +1,6 @@
 /** Records the jobs of a run that haven't passed yet, so that `--failed` can run them. */
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { writeWhole } from '../../src/shared/os/write-whole.ts';
 import { isGreen } from '../../test/harness/counts.ts';
 import type { Job, JobResult, Suite } from './run-suites.ts';
 
@@ -26,13 +26,7 @@ export function trackRun(file: string, run: Unfinished): (result: JobResult) => 
   const earlier = readUnfinished(file);
   const tracked = earlier && isOfCi(earlier) && !isOfCi(run) ? earlier : run;
   const jobs = new Set(tracked.jobs);
-  const save = (): void => {
-    // Renaming is atomic, so an interruption can't leave half a file.
-    const draft = `${file}.${process.pid}`;
-    writeFileSync(draft, JSON.stringify({ args: tracked.args, jobs: [...jobs] }));
-    renameSync(draft, file);
-  };
-  mkdirSync(path.dirname(file), { recursive: true });
+  const save = (): void => writeWhole(file, JSON.stringify({ args: tracked.args, jobs: [...jobs] }));
   save();
   return (result) => {
     const { name, passed, skipped = 0 } = result;
