@@ -1,15 +1,13 @@
 /** The checks of a design question. Every entry point takes them from here. */
 import type { Conditions } from '../../shared/contract/conditions.ts';
-import { withPartitioning, withRaceFor } from './legacy/conditions/index.ts';
 import type { Challenge } from '../../design/checks/challenges/challenge.ts';
 import { FLOWS, PATHS, TRYOUT, type Check, type PathsCheck } from '../../design/checks/check.ts';
 import { withoutReplaced } from '../../design/checks/paths/check.ts';
-import type { InterviewGuide } from './model.ts';
+import { withRaceFor } from './challenges/implied-race.ts';
 
 interface DesignQuestion {
   readonly conditions?: Conditions | undefined;
   readonly challenges?: readonly Challenge[] | undefined;
-  readonly interview?: InterviewGuide | undefined;
 }
 
 /** Lists the checks that decide the verdict on a drawing. */
@@ -31,7 +29,5 @@ export function challengesOf({ conditions, challenges = [] }: DesignQuestion): r
 
 /** The check behind an interview's walk-through. It leaves out the jobs that would give a challenge away. */
 export function jobsCheckOf(question: DesignQuestion): PathsCheck {
-  const { conditions, challenges, interview } = question;
-  const asked = conditions && !challenges ? withPartitioning(conditions, interview) : conditions;
-  return withoutReplaced({ ...PATHS, conditions: asked }, challengesOf(question));
+  return withoutReplaced({ ...PATHS, conditions: question.conditions }, challengesOf(question));
 }

@@ -9,7 +9,6 @@ import { checkWritten } from './load-questions.ts';
 import type { Loading, ValidFile } from './loading.ts';
 import { renderSnippet, extractSection } from './markdown.ts';
 import type { Question } from './model.ts';
-import { withPrefixWords } from './legacy/conditions/index.ts';
 import { DesignFile } from './schema/questions.ts';
 import type { TopicFile } from './schema/topic.ts';
 import { GUIDE_SECTIONS } from './solution-sections.ts';
@@ -47,9 +46,7 @@ export async function loadDesigns(
       return loadDesign(loading, paths, id);
     }),
   );
-  return loaded
-    .filter((question) => question !== null)
-    .map((question) => withPrefixWords(question, loading.prefixLengths.designs));
+  return loaded.filter((question) => question !== null);
 }
 
 async function loadDesign(loading: Loading, paths: DesignPaths, questionId: string): Promise<Question | null> {

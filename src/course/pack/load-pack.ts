@@ -27,7 +27,6 @@ import type {
   PackProblem,
   PackResult,
 } from './model.ts';
-import { prefixLengthsFor } from './legacy/conditions/index.ts';
 import { FORMAT_VERSION, PackFile } from './schema/pack.ts';
 import { satisfies } from './semver.ts';
 
@@ -105,7 +104,6 @@ async function load(files: PackFiles, origin: PackOrigin, environment: LoadEnvir
   const { id: packId, title, version, description, authors, license, interview } = file.value;
   loading.isForStudents = file.value.edition === 'students';
   loading.engine = file.value.engine;
-  loading.prefixLengths = prefixLengthsFor(file.value.engine);
   const fits = checkEngine(loading, file);
   checkModules(loading, file);
   if (packId !== BUILT_IN_ID && !satisfies('0.1.11', file.value.engine)) {

@@ -9,7 +9,6 @@ import type { DataPath } from './document.ts';
 import { firstOfEach, type Loading, type ValidFile } from './loading.ts';
 import { renderSnippet } from './markdown.ts';
 import type { Assessment, Question } from './model.ts';
-import { withPrefixWords } from './legacy/conditions/index.ts';
 import { AssessmentFile } from './schema/assessment.ts';
 import { QuestionsFile, type InterviewQuestionsFile } from './schema/questions.ts';
 import { parseYaml } from './yaml-document.ts';
@@ -100,8 +99,7 @@ function checkQuestionLists(
   const questionsIn = (list: List) =>
     usable
       .filter((entry) => entry.list === list)
-      .map(({ question: { id, ...question } }) => ({ questionId: id, ...question }))
-      .map((question) => withPrefixWords(question, loading.prefixLengths.questions));
+      .map(({ question: { id, ...question } }) => ({ questionId: id, ...question }));
   return { questions: questionsIn('questions'), retest: questionsIn('retest') };
 }
 
@@ -248,31 +246,16 @@ function checkDesigns(
   }
 }
 
-function checkGuide(
-  loading: Loading,
-  file: ValidFile<unknown>,
-  { interview, conditions }: WrittenEntry,
-  at: DataPath,
-): void {
+function checkGuide(loading: Loading, file: ValidFile<unknown>, { interview }: WrittenEntry, at: DataPath): void {
   if (!interview) return;
-  const { facts, partitioning } = interview;
   loading.unique(
     file,
     'fact',
-    facts.map(({ id }) => id),
+    interview.facts.map(({ id }) => id),
     (index) => [...at, 'facts', index, 'id'],
   );
   for (const part of ['requirements', 'estimation', 'api', 'dataModel'] as const)
     checkMarkdown(loading, file, [...at, part], interview[part]);
-  if (!partitioning) return;
-  const { responsibility, operations } = partitioning;
-  const lacks = (path: DataPath, what: string): void =>
-    loading.reportAt(file, [...at, 'partitioning', ...path], `There is no ${what}.`, 'Name one of the "conditions".');
-  if (!conditions?.responsibilities?.some(({ id }) => id === responsibility))
-    lacks(['responsibility'], `responsibility "${responsibility}"`);
-  for (const [index, name] of operations.entries())
-    if (!conditions?.requests.some((request) => request.name === name))
-      lacks(['operations', index], `request "${name}"`);
 }
 
 function checkFlowTask(

@@ -50,8 +50,6 @@ export class Loading {
   isForStudents = false;
   /** The range of format versions that it is written for. */
   engine = '^0.1.0';
-  /** From how many letters on a word that finds a label is a prefix, as in older formats. */
-  prefixLengths = { questions: Infinity, designs: Infinity };
   /** The pack's own simulations by their names, with the check of their parameters. */
   own: ReadonlyMap<string, SimulationWithCheck> = new Map();
   /** The pack's deep dives by id. Null stands for one with a mistake. */

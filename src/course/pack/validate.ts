@@ -1,6 +1,7 @@
 /** Validates a parsed file against its schema, and describes each flaw in plain words with its position and remedy. */
 import * as v from 'valibot';
 import type { DataDocument, DataPath, Flaw } from './document.ts';
+import { remedyForRemoved } from './removed-fields.ts';
 
 /** The value as the schema returns it, with defaults; null if there are flaws. */
 export interface Validated<Value> {
@@ -129,6 +130,8 @@ function explainIssue(issue: Issue, schema: v.GenericSchema, document: DataDocum
     };
   }
   if (isUnknown(issue)) {
+    const remedy = remedyForRemoved(path);
+    if (remedy) return { ...document.locateKey(path), message: `${name} is no longer part of the format.`, remedy };
     return {
       ...document.locateKey(path),
       message: `${name} does not belong here.`,

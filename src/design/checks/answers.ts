@@ -6,7 +6,6 @@ import { AS_DRAWN, MECHANISM_IDS, type Approach, type ChallengeSetup } from '../
 import type { DesignQuestion } from '../../shared/contract/judgment.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Check, Result } from './check.ts';
-import { replacedBy } from './paths/check.ts';
 
 export type Answers = Readonly<Record<string, string>>;
 
@@ -21,16 +20,10 @@ export function approachesFrom(answers: Answers, checks: readonly Check[]): Reco
 
 /** @throws UserError for an answer that no check has taken */
 export function refuseStrayAnswers(answers: Answers, checks: readonly Check[], results: readonly Result[]): void {
-  const replaced = replacedBy(checks);
   const played = results.filter((result) => result.kind === 'load' || result.kind === 'incident');
   for (const { id, setup } of played) {
-    const given = answersTo(id, answers);
-    // A script that answers a former question was written for other paths, and other boxes on them.
-    const isFormer = given.some(([key]) => replaced.includes(key));
-    const isUnchecked = isFormer || setup.questions.some(({ kind, answer }) => kind === 'box' && !answer);
-    const refused = given.find(
-      ([key]) => !takes(setup, key) && !replaced.includes(key) && !(isUnchecked && key.includes(' ')),
-    );
+    const isUnchecked = setup.questions.some(({ kind, answer }) => kind === 'box' && !answer);
+    const refused = answersTo(id, answers).find(([key]) => !takes(setup, key) && !(isUnchecked && key.includes(' ')));
     if (refused)
       throw new UserError(
         `The challenge "${id}" doesn’t take "${refused.join('=')}".`,
@@ -38,13 +31,16 @@ export function refuseStrayAnswers(answers: Answers, checks: readonly Check[], r
       );
   }
   const questions = results.find((result) => result.kind === 'paths')?.judgment.questions ?? [];
+  // A responsibility has no question if a challenge has decided it, which differs from one drawing to the next.
+  const { responsibilities = [] } = checks.find((check) => check.kind === 'paths')?.conditions ?? {};
+  const isKnown = (id: string): boolean =>
+    responsibilities.some((each) => each.id === id) ||
+    checks.some((check) => check.kind !== 'paths' && id.startsWith(`${check.id}.`));
   for (const [id, option] of Object.entries(answers)) {
     const question = questions.find((each) => each.id === id);
     if (question && question.answer?.option !== option)
       throw new UserError(`"${option}" isn’t an answer to "${id}". Choose one of: ${optionsOf(question)}.`);
-    // A script may still answer for a responsibility or a challenge that another one has taken over.
-    const owners = [...replaced, ...checks.filter(({ kind }) => kind !== 'paths').map((check) => check.id)];
-    if (!question && !replaced.includes(id) && !owners.some((owner) => id.startsWith(`${owner}.`)))
+    if (!question && !isKnown(id))
       throw new UserError(`There is no question "${id}". There are: ${questions.map((each) => each.id).join(', ')}.`);
   }
 }

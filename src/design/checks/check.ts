@@ -48,8 +48,6 @@ export interface RaceCheck extends Heading, RaceBoxes {
   readonly task?: IntendedEffect & { readonly ask?: string };
   /** The ids of the responsibilities that it tests, so that no label has to. */
   readonly replaces?: readonly string[];
-  /** Whether the verdict stays open until the drawing has a flow. */
-  readonly isRequired?: boolean;
   readonly limits?: FlowLimits;
 }
 

@@ -42,14 +42,12 @@ export function checkRace(check: RaceCheck, { text, approach }: Context): Found<
   };
 }
 
-function outcomeOf(report: FlowReport, { task, isRequired }: RaceCheck): Pick<Conclusion, 'outcome' | 'reason'> {
+function outcomeOf(report: FlowReport, { task }: RaceCheck): Pick<Conclusion, 'outcome' | 'reason'> {
   if (passes(report)) return { outcome: 'held' };
   if (report.verdict === 'unsafe') return { outcome: 'broke', reason: `The flow is unsafe. ${report.summary}` };
   if (report.verdict !== 'missing') return { outcome: 'open', reason: "We couldn't check the flow." };
   if (!task) return { outcome: 'unchecked' };
-  return isRequired
-    ? { outcome: 'open', reason: 'The drawing has no flow. Add its steps between "%% flow" and "%% end flow".' }
-    : { outcome: 'unchecked', reason: "Without a flow, we can't tell whether it survives races and retries." };
+  return { outcome: 'open', reason: 'The drawing has no flow. Add its steps between "%% flow" and "%% end flow".' };
 }
 
 /**

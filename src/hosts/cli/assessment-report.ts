@@ -32,7 +32,7 @@ function flowsIn({ results }: Assessment) {
   return races.map(({ report }) => report).filter(({ verdict }) => verdict !== 'missing');
 }
 
-/** Converts an assessment to JSON data. Released versions have all fields but `results`. */
+/** Converts an assessment to JSON data. */
 export function assessmentAsJson(assessment: Assessment): object {
   const { outcome, reason, results, notChecked } = assessment;
   const challenges = playedIn(assessment).map(({ id, title, outcome: ending, fact, setup, basis, ...played }) => {

@@ -40,10 +40,8 @@ const USAGE = `usage: dsim design FILE [FILE] [options]
               takes that question from another pack
   --answer ID=OPTION
               answers one of its open questions; can be repeated
-  --require-flows
-              leaves a drawing undecided if it lacks the flow that the question asks for
-  --require-challenges
-              leaves a drawing undecided if it shows no answer to an optional challenge
+  --require-flows, --require-challenges
+              the default: a drawing is undecided without the flow or an answer to a challenge
   --help      prints this help
 
 exit code: 0 all goals are met at the design's own load, 1 one is missed, 2 it isn't a design, 3 that depends on our guess;

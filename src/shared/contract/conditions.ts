@@ -85,23 +85,6 @@ export interface Responsibility {
   readonly shardKey?: string;
 }
 
-export interface PartitionKey {
-  /** A phrase that completes "It is partitioned by …" */
-  readonly name: string;
-  /** What people call such a column. */
-  readonly words: readonly string[];
-  /** The share of the requests that its most popular value gets. */
-  readonly hottest: number;
-}
-
-/** How the key of the busiest table spreads the load. */
-export interface Partitioning {
-  /** The id of the responsibility whose box stores the table. */
-  readonly responsibility: string;
-  readonly operations: readonly string[];
-  readonly keys: readonly PartitionKey[];
-}
-
 export interface Conditions {
   /** The load, in requests per second. */
   readonly load: number;
@@ -117,8 +100,6 @@ export interface Conditions {
     /** The name of the same operation in the challenges, if it has another one there. */
     readonly sameAs?: string;
   }[];
-  /** How the busiest table can be partitioned. Only an interview sets this. */
-  readonly partitioning?: Partitioning;
   /** What some box has to do. Without them, a design only has to do what its goals imply. */
   readonly responsibilities?: readonly Responsibility[];
   /** The operation whose steps a candidate has to give, and what they have to achieve. */

@@ -59,8 +59,8 @@ export function hasTerm(text: string, term: string): boolean {
 }
 
 /** The term that also matches every word that begins with this one, if it has enough letters. */
-export function asPrefix(term: string, minLetters = SHORTEST_STEM): string {
-  return lettersOf(term).length >= minLetters && !term.endsWith('*') ? `${term}*` : term;
+export function asPrefix(term: string): string {
+  return lettersOf(term).length >= SHORTEST_STEM && !term.endsWith('*') ? `${term}*` : term;
 }
 
 const lettersOf = (term: string): string => term.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '');

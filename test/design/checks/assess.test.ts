@@ -44,9 +44,8 @@ const RACY = flow('read seat from db', 'check seat', 'write seat to db');
 
 const drawn = (...lines) => ['flowchart LR', ...lines].join('\n');
 
-function verdict(lines, isRequired = false, conditions = BOOKING) {
-  const checks = checksOf({ conditions }).map((check) => (check.kind === 'race' ? { ...check, isRequired } : check));
-  const assessment = assess({ text: drawn(...lines) }, checks);
+function verdict(lines, conditions = BOOKING) {
+  const assessment = assess({ text: drawn(...lines) }, checksOf({ conditions }));
   const [{ judgment }, { report }] = assessment.results;
   return { ...assessment, findings: judgment.findings, flow: report };
 }
@@ -60,24 +59,36 @@ describe('the verdict on a drawing and its flow', () => {
   it("still finds the race in shorthand that is older than its question's tables, but never passes it", () => {
     const given = 'table seat (id primary key, holder)\nbook x2:\nfinally: succeeded(book) = 1';
     const conditions = { ...BOOKING, flow: { ...BOOKING.flow, given } };
-    const outcomeOf = (steps) => verdict([LABELED, ...steps], true, conditions).outcome;
+    const outcomeOf = (steps) => verdict([LABELED, ...steps], conditions).outcome;
     assert.deepEqual([RACY, SAFE].map(outcomeOf), ['flawed', 'open']);
   });
 
   it('needs no label for what a safe flow shows', () => {
     assert.equal(verdict([PLAIN]).outcome, 'open');
-    assert.equal(verdict([PLAIN, ...SAFE], true).outcome, 'sound');
+    assert.equal(verdict([PLAIN, ...SAFE]).outcome, 'sound');
   });
 
   it('lists a missing flow as not checked', () => {
-    assert.match(verdict([LABELED]).reason, /Without a flow, we can't tell/);
     assert.match(verdict([LABELED]).notChecked.join(), /last seat/);
     assert.doesNotMatch(verdict([LABELED, ...SAFE]).notChecked.join(), /last seat/);
   });
 
-  it('stays open without a flow only if flows are required', () => {
-    assert.equal(verdict([LABELED]).outcome, 'sound');
-    assert.equal(verdict([LABELED], true).outcome, 'open');
+  it('stays open without the flow that the question asks for, whatever the labels say', () => {
+    const { outcome, reason } = verdict([LABELED]);
+    assert.deepEqual([outcome, reason.split('.')[0]], ['open', 'The drawing has no flow']);
+  });
+
+  it('stays open if only a deep dive defines the question', () => {
+    const outcomeWith = (...defining) => {
+      const challenges = ['dive', 'race'].map((kind) => ({
+        kind,
+        id: kind,
+        title: kind,
+        defining: defining.includes(kind),
+      }));
+      return assess({ text: drawn(LABELED, ...SAFE) }, checksOf({ conditions: BOOKING, challenges })).outcome;
+    };
+    assert.deepEqual([outcomeWith('dive'), outcomeWith('dive', 'race'), outcomeWith()], ['open', 'sound', 'sound']);
   });
 
   it("stays open if the flow can't be read", () => {
@@ -110,13 +121,13 @@ describe('the verdict on a drawing and its flow', () => {
       'end flow',
     ];
     const lines = [PLAIN, ...steps.map((step) => `%% ${step}`)];
-    const { outcome, flow: report, notChecked } = verdict(lines, true, { ...BOOKING, flow: task });
+    const { outcome, flow: report, notChecked } = verdict(lines, { ...BOOKING, flow: task });
     assert.deepEqual([report.verdict, outcome, notChecked.length], ['eventually right', 'sound', 1]);
   });
 
   describe('with another responsibility', () => {
     const withOther = (lines) =>
-      verdict(lines, true, { ...BOOKING, responsibilities: [{ ...ONE_HOLDER, id: 'other', does: 'counts' }] });
+      verdict(lines, { ...BOOKING, responsibilities: [{ ...ONE_HOLDER, id: 'other', does: 'counts' }] });
 
     it('names its gap before an unsafe flow', () => {
       assert.match(withOther([DENIED, ...RACY]).reason, /^Nothing counts/);
@@ -132,7 +143,7 @@ describe('the verdict on a drawing and its flow', () => {
   });
 
   it('requires no flow if the question asks for none, and lists races as not checked', () => {
-    const judged = verdict([LABELED], true, { ...BOOKING, flow: undefined });
+    const judged = verdict([LABELED], { ...BOOKING, flow: undefined });
     assert.deepEqual([judged.outcome, judged.flow.verdict], ['sound', 'missing']);
     assert.match(judged.notChecked.join('\n'), /^Whether each box .*\nWhat happens when requests race/);
   });
@@ -165,7 +176,7 @@ describe('a flow in an interview', () => {
 describe('what a result rests on', () => {
   it("never fails a candidate if it's a number that we assumed", () => {
     const conditions = { ...BOOKING, goals: ['p99 below 1 ms'] };
-    const { outcome, results } = assess({ text: drawn(LABELED) }, checksWithTryoutOf({ conditions }));
+    const { outcome, results } = assess({ text: drawn(LABELED, ...SAFE) }, checksWithTryoutOf({ conditions }));
     assert.deepEqual([outcome, results.at(-1).outcome, results.at(-1).basis], ['sound', 'broke', 'assumed']);
   });
 
@@ -222,7 +233,8 @@ describe('the verdict on a drawing and a challenge', () => {
     traffic: [{ name: 'book', does: 'writes', words: [], rate: 20, hot: 1, reaches: ['row'], goals: { done: 3 } }],
   };
   const outcomeAfter = (answers, challenge = rush, drawing = LABELED) => {
-    const checks = checksOf({ conditions: BOOKING, challenges: [challenge] });
+    const { flow: _, ...conditions } = BOOKING;
+    const checks = checksOf({ conditions, challenges: [challenge] });
     const { outcome, results } = assess({ text: drawn(drawing), approaches: approachesFrom(answers, checks) }, checks);
     refuseStrayAnswers(answers, checks, results);
     return outcome;
@@ -235,15 +247,15 @@ describe('the verdict on a drawing and a challenge', () => {
     ));
 
   it('needs no label for what the challenge replaces, and still takes an answer about that', () => {
-    const replacing = { ...rush, replaces: ['one-holder', 'retired'] };
-    assert.equal(outcomeAfter({ 'rush.split db': '8', retired: 'db' }, replacing, PLAIN), 'sound');
-    assert.throws(() => outcomeAfter({ retired: 'db' }), /There is no question "retired"/);
+    const replacing = { ...rush, replaces: ['one-holder'] };
+    assert.equal(outcomeAfter({ 'rush.split db': '8', 'one-holder': 'db' }, replacing, PLAIN), 'sound');
   });
 
-  it('still takes the answers to a former challenge, and to a former question', () => {
-    const answers = { 'rush.split db': '8', 'rush.key': 'id', 'rush.path former': 'users,db', 'failover.record': 'db' };
-    assert.equal(outcomeAfter(answers, { ...rush, replaces: ['one-holder', 'key', 'failover'] }, PLAIN), 'sound');
-    assert.throws(() => outcomeAfter({ 'failover.record': 'db' }), /There is no question/);
+  it('refuses an answer to a question that is gone, even if "replaces" lists it', () => {
+    const replacing = { ...rush, replaces: ['retired', 'key'] };
+    assert.throws(() => outcomeAfter({ retired: 'db' }, replacing), /There is no question "retired"/);
+    assert.throws(() => outcomeAfter({ 'retired.record': 'db' }, replacing), /There is no question/);
+    assert.throws(() => outcomeAfter({ 'rush.key': 'id' }, replacing), /doesn’t take "key=id"/);
   });
 
   it('is open if our reading breaks, and flawed once that is confirmed', () =>

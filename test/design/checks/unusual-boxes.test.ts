@@ -67,7 +67,7 @@ describe('a test that can’t run on the box that is named', () => {
       id: 'test',
     };
     const task = { records: [], calls: [], faults: ['race'], requests: 2, given: 'table run (id primary key)\nwork:' };
-    const race = { kind: 'race', id: 'test', title: '', task, isRequired: true };
+    const race = { kind: 'race', id: 'test', title: '', task };
     assert.deepEqual(
       ['lb', 'p'].flatMap((box) => [outcomeOf(load, { row: box }), outcomeOf(race, { tables: box })]),
       ['flawed', 'flawed', 'open', 'open'],

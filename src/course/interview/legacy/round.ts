@@ -11,7 +11,7 @@ import { recordOfTrial, startTrial, type TrialState } from '../challenges/attemp
 import { challengeOfDive, recordOfDive, type ChallengeRecord, type Heading } from '../challenges/record.ts';
 import type { Round } from '../challenges/round.ts';
 import type { TrialResult } from '../../../shared/contract/challenge-step.ts';
-import { IMPLIED_RACE } from '../../pack/legacy/conditions/index.ts';
+import { IMPLIED_RACE } from '../../pack/challenges/implied-race.ts';
 
 /** Through 0.7.0, a challenge of its own asked who does what. */
 const BOXES = {

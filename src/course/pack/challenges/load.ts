@@ -10,7 +10,7 @@ import {
 } from '../../../design/checks/challenges/challenge.ts';
 import { Numbers } from '../../../design/checks/challenges/numbers.ts';
 import type { DeepDiveUse } from '../deep-dives/schema.ts';
-import type { Loading } from '../loading.ts';
+import type { Loading, ValidFile } from '../loading.ts';
 import { parseYaml } from '../yaml-document.ts';
 import { ChallengesFile } from './schema.ts';
 import { problemOfSettles } from './settles.ts';
@@ -18,7 +18,7 @@ import { problemOfSettles } from './settles.ts';
 interface Scenario {
   readonly deepDives?: readonly DeepDiveUse[] | undefined;
   readonly estimates?: readonly { readonly id: string }[];
-  readonly conditions?: { readonly flow?: unknown };
+  readonly conditions?: { readonly flow?: unknown; readonly responsibilities?: readonly { readonly id: string }[] };
   readonly rubric?: readonly string[];
 }
 
@@ -47,6 +47,7 @@ export async function loadChallenges(
     challenges.map(({ id }) => id),
     (index) => ['challenges', index, 'id'],
   );
+  warnOfStrayIds(loading, file, scenario);
   const usable = challenges.filter((challenge, index) => {
     const problem =
       findChallengeProblem(challenge, scenario) ?? problemOfSettles(challenge, scenario.deepDives ?? [], loading);
@@ -54,6 +55,23 @@ export async function loadChallenges(
     return !problem;
   });
   return usable.length > 0 ? usable : undefined;
+}
+
+/** Warns of each id under `replaces` that names no responsibility, and so has no effect. */
+function warnOfStrayIds(
+  loading: Loading,
+  { path, value, document }: ValidFile<{ readonly challenges: readonly Challenge[] }>,
+  { conditions }: Scenario,
+): void {
+  for (const [index, { replaces = [] }] of value.challenges.entries())
+    for (const [at, id] of replaces.entries())
+      if (!conditions?.responsibilities?.some((responsibility) => responsibility.id === id))
+        loading.warn(
+          path,
+          document.locate(['challenges', index, 'replaces', at]),
+          `The question has no responsibility "${id}".`,
+          'Delete the id here, and from any "--answer" that still gives it.',
+        );
 }
 
 function findChallengeProblem(

@@ -269,12 +269,7 @@ const coaching = {
 };
 
 const replaces = v.exactOptional(
-  list(
-    slug('The id of a responsibility, a challenge or a question.'),
-    'The responsibilities that it tests, and former challenges and questions whose answers "--answer" still accepts.',
-    1,
-    12,
-  ),
+  list(slug('The id of a responsibility.'), 'The responsibilities that it tests, so that no label has to.', 1, 12),
 );
 
 const QuestionRef = v.strictObject({
@@ -294,9 +289,6 @@ export const Run = v.strictObject({
   harms,
   settles: settles(RunRule),
   replaces,
-  optional: v.exactOptional(
-    v.pipe(v.boolean(), v.description('Whether "dsim design" passes a drawing that shows no answer to it.')),
-  ),
   situation: text('What the interviewer says. {name} stands for a number.', 600),
   dive: v.exactOptional(text('The deep dive that "Something else" leads to.', 80)),
   estimate: optional(slug('An estimate of the scenario.'), 'The estimate that already asks for its rate limit.'),
@@ -356,7 +348,6 @@ const Race = v.strictObject({
   ...coaching,
   settles: settles(RaceRule),
   replaces,
-  // Released packs use this key, although it names flow questions.
   drills: flowQuestionsByOperation,
   skippedCall: optional(Remedy, 'Replaces "fix" and "drills" if a crash made the flow skip its call.'),
   words: optional(

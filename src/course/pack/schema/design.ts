@@ -190,17 +190,6 @@ const Fact = v.strictObject({
   essential: v.optional(v.pipe(v.boolean(), v.description('Whether the answer changes the design.')), false),
 });
 
-const PartitionKey = v.strictObject({
-  name: text('Completes "It is partitioned by …", such as "the customer".', 60),
-  words: list(text('A word of a column\'s name, such as "tenant".', 60), 'What people call such a column.', 1, 20),
-  hottest: v.pipe(
-    v.number(),
-    v.minValue(0, 'Write a share from 0 to 1.'),
-    v.maxValue(1, 'Write a share from 0 to 1.'),
-    v.description('The share of the requests that its most popular value gets. A fact has to say so, if it is large.'),
-  ),
-});
-
 export const InterviewGuide = v.strictObject({
   opening: text('The vague first words of the interviewer, without numbers.', 400),
   aliases: v.optional(list(text('A name.', 40), 'Other names by which people look for the scenario.', 0, 10), []),
@@ -211,17 +200,6 @@ export const InterviewGuide = v.strictObject({
   dataModel: markdown("The solution's tables, with their keys."),
   security: v.exactOptional(text('What the solution does about security, where that matters.', 600)),
   cost: v.exactOptional(text("What dominates the solution's cost, where that matters.", 600)),
-  partitioning: v.exactOptional(
-    v.pipe(
-      v.strictObject({
-        responsibility: slug('The responsibility whose box stores the busiest table.'),
-        table: list(text('A word.', 60), 'What people call that table; the usual name first.', 1, 20),
-        operations: list(text('The name of a request.', 40), 'The requests that each touch that table.', 1, 20),
-        keys: list(PartitionKey, 'The keys that people choose. A time and a status need not be listed.', 1, 6),
-      }),
-      v.description("How a candidate's partition key spreads the load."),
-    ),
-  ),
   rubric: v.optional(
     list(
       v.strictObject({

@@ -108,8 +108,6 @@ type Factor = number | string;
 /** A load or an incident, which runs on the drawing. */
 export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly kind: 'load' | 'incident';
-  /** Whether the command line passes a drawing without an answer to it, because the question was once asked without it. */
-  readonly optional?: boolean;
   readonly situation: string;
   /** The deep dive that "Something else" leads to. */
   readonly dive?: string;

@@ -31,7 +31,12 @@ export function checkChallenge(challenge: RunChallenge, context: Context): Found
   return { ...played, setup, basis, reason, outcome: outcome === 'broke' ? outcome : 'open' };
 }
 
-export function checkDive({ title }: DiveChallenge): Found<'dive'> {
+/** No drawing answers a deep dive, so a question that only dives define stays undecided outside an interview. */
+export function checkDive({ title, defining }: DiveChallenge, { earlier }: Context): Found<'dive'> {
+  const isDefinedByRun = earlier.some(({ check }) => check.kind !== 'dive' && 'defining' in check && check.defining);
   const notChecked = [`The deep dive "${title}", which needs an interview.`];
-  return { outcome: 'unchecked', basis: 'stated', fact: 'It needs an interview.', notChecked };
+  const found = { basis: 'stated', fact: 'It needs an interview.', notChecked } as const;
+  return defining && !isDefinedByRun
+    ? { ...found, outcome: 'open', reason: `The defining challenge, "${title}", needs an interview.` }
+    : { ...found, outcome: 'unchecked' };
 }

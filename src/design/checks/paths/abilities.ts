@@ -1,6 +1,6 @@
 /** Which kinds of boxes usually do which jobs. A candidate may name any other, which we then can't check. */
 import type { Responsibility, Role } from '../../../shared/contract/conditions.ts';
-import { affirms, listsTechnique } from '../../drawing/model/mentions.ts';
+import { affirms } from '../../drawing/model/mentions.ts';
 import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import { isOnlyForwarding } from '../unusual-boxes.ts';
 
@@ -20,16 +20,14 @@ export function canTake(responsibility: Responsibility, box: Component): boolean
   if (isTooVolatile(responsibility, box) || isWrongProduct(responsibility, box)) return false;
   if (alsoBy.includes(role)) return true;
   if (by) return by.includes(role) || (['server', 'gateway'].includes(role) && by.includes('cache'));
-  const able = Object.entries(STATEFUL).flatMap(([technique, roles]) =>
-    listsTechnique(words, technique) ? roles : [],
-  );
+  const able = Object.entries(STATEFUL).flatMap(([technique, roles]) => (words.includes(technique) ? roles : []));
   return able.length === 0 || box.kindOrigin === 'assumed' || (able.includes(role) && !onlyForwards(box));
 }
 
 /** Whether we believe its label without asking. A box that passes requests on, or isn't ours, rarely does the work. */
 export function suits({ by = [], alsoBy = [], evident, words }: Responsibility, box: Component): boolean {
   if ([...by, ...alsoBy, ...evident].includes(box.role)) return true;
-  return box.role === 'outside service' ? listsTechnique(words, 'idempotency key') : !onlyForwards(box);
+  return box.role === 'outside service' ? words.includes('idempotency key') : !onlyForwards(box);
 }
 
 /** Whether no such box can do the job. Any other unusual box only raises a doubt. */

@@ -35,14 +35,9 @@ export function checkPaths(check: PathsCheck, context: Context): Found<'paths'> 
 export function withoutReplaced(check: PathsCheck, others: readonly Check[]): PathsCheck {
   const { conditions } = check;
   if (!conditions?.responsibilities) return check;
-  const replaced = replacedBy(others);
+  const replaced = others.flatMap((other) => ('replaces' in other && other.replaces) || []);
   const responsibilities = conditions.responsibilities.filter(({ id }) => !replaced.includes(id));
   return { ...check, conditions: { ...conditions, responsibilities } };
-}
-
-/** The ids of the responsibilities that these checks test. */
-export function replacedBy(checks: readonly Check[]): readonly string[] {
-  return checks.flatMap((check) => ('replaces' in check && check.replaces) || []);
 }
 
 /** The conditions that a drawing is judged under. Undefined if it would have to state its own, and can't run. */

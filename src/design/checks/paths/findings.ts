@@ -2,7 +2,7 @@
  * The kinds of findings, and the only place that words them. A check returns data: the kind, the subject, the evidence
  * and what it rests on. The type of a kind's evidence is that of its function here.
  */
-import type { Area, PartitionKey, Responsibility } from '../../../shared/contract/conditions.ts';
+import type { Area, Responsibility } from '../../../shared/contract/conditions.ts';
 import type { Finding } from '../../../shared/contract/judgment.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Limit } from '../../report/capacity/limits.ts';
@@ -114,14 +114,6 @@ const WORDINGS = {
     details: `The rest cost about $${about(dollars)} a month.`,
     followUp: `How did you arrive at ${formatNumber(has)} servers for ${component.name}?`,
     remedy: 'Divide the peak load by what one server takes, and add headroom and a spare.',
-  }),
-
-  partition: ({ component, key, limit }: { component: Component; key: PartitionKey; limit: Limit }) => ({
-    area: 'scaling',
-    headline: `Partitioned by ${key.name}, ${component.name} has a hot partition with ${formatNumber(100 * key.hottest)}% of the table's requests.`,
-    details: limit.statement,
-    followUp: `${component.name} is partitioned by ${key.name}. What happens there under the peak load?`,
-    remedy: 'Partition by a key with many values that are about equally busy, or add a suffix that splits the hot one.',
   }),
 } satisfies Record<string, (evidence: never) => Wording>;
 

@@ -16,7 +16,6 @@ import { writeMermaid } from '../../drawing/model/write-mermaid.ts';
 import { CHECKS } from './checks.ts';
 import { wordFinding } from './findings.ts';
 import { walkThrough } from './operations.ts';
-import { withPartitionKey } from './partition-key.ts';
 import { PathFinder } from './paths.ts';
 import { assignResponsibilities } from './responsibilities.ts';
 import { assessScale, tellSize, type Scale } from './scale.ts';
@@ -73,7 +72,7 @@ function tryScale(walkthrough: Walkthrough): { readonly scale?: Scale; readonly 
       conditions,
       operations,
     );
-    return { scale: withPartitionKey(assessScale(loaded, walkthrough), walkthrough) };
+    return { scale: assessScale(loaded, walkthrough) };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return { obstacle: error.message };

@@ -1,5 +1,5 @@
 /** Whether a label mentions a question's words, and whether it affirms or denies them. */
-import { asPrefix, findTermIndexes, wordsOf } from '../../../shared/util/words.ts';
+import { findTermIndexes, wordsOf } from '../../../shared/util/words.ts';
 
 /** A technique has many names. A question that lists the first one means all of them. */
 const TECHNIQUES: Readonly<Record<string, string>> = {
@@ -49,11 +49,6 @@ export function denies(text: Clauses, words: readonly string[]): boolean {
   return expandSynonyms(words).some((parts) => parts.length === 1 && someMention(text, parts[0]!, isDenied));
 }
 
-/** Whether a question's words name this technique. In an older pack, the name has become a prefix. */
-export function listsTechnique(words: readonly string[], technique: string): boolean {
-  return words.includes(technique) || words.includes(asPrefix(technique));
-}
-
 function isAffirmed(before: readonly string[]): boolean {
   return !before.slice(-REACH_OF_NEGATION).some((word) => NEGATIONS.has(word));
 }
@@ -67,11 +62,8 @@ function expandSynonyms(words: readonly string[]): readonly (readonly string[])[
   return words.flatMap((word) => [word, ...otherNamesOf(word)]).map((word) => word.split(' + '));
 }
 
-/** Lists a technique's synonyms. The synonyms of a prefix are prefixes too, as older packs expect. */
-function otherNamesOf(word: string): readonly string[] {
-  const technique = word.replace(/\*$/, '');
-  const names = Object.hasOwn(TECHNIQUES, technique) ? TECHNIQUES[technique]!.split(', ') : [];
-  return technique === word ? names : names.map((name) => (name.includes(' + ') ? name : asPrefix(name)));
+function otherNamesOf(technique: string): readonly string[] {
+  return Object.hasOwn(TECHNIQUES, technique) ? TECHNIQUES[technique]!.split(', ') : [];
 }
 
 function someMention(text: Clauses, term: string, fits: (before: readonly string[]) => boolean): boolean {

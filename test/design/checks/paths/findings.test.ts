@@ -67,14 +67,6 @@ describe('a finding', () => {
       'Ledger has 2,000 servers where about 7 would do. The rest cost about $12,000 a month.',
       /at 2,000 servers for Ledger/,
     ],
-    [
-      'about a hot partition has its share and its limit',
-      'partition',
-      { component, key: { name: 'day', hottest: 0.25 }, limit },
-      'scaling',
-      "Partitioned by day, Ledger has a hot partition with 25% of the table's requests. It gets too much.",
-      /^Ledger is partitioned by day/,
-    ],
   ])
     it(title, () => {
       const finding = worded(kind, evidence);

@@ -167,32 +167,6 @@ describe('the sharding of a busy database', () => {
   });
 });
 
-describe('a partition that takes 1,000 writes a second', () => {
-  const TABLE = PLAIN.replace('PostgreSQL', 'DynamoDB');
-  const keys = [
-    { name: 'customer', words: [], hottest: 0.01 },
-    { name: 'country', words: [], hottest: 0.5 },
-  ];
-  const partitioning = { responsibility: 'keep', operations: ['order'], keys };
-  const answers = { 'partition key': 'country' };
-  const flawsAt = (load, more) => flawsIn(judge(TABLE, { ...ORDERS, load, partitioning, answers, ...more }));
-
-  it('is hot once its key gets more', () => {
-    assert.deepEqual([flawsAt(2_000), flawsAt(2_050)], [[], ['partition key']]);
-  });
-
-  it('gets only the operations of its table', () => {
-    const requests = [...ORDERS.requests, { name: 'rate', share: 1, does: 'writes' }];
-    assert.deepEqual([flawsAt(3_900, { requests }), flawsAt(4_100, { requests })], [[], ['partition key']]);
-  });
-
-  it("isn't the candidate's fault if every key overloads it", () => assert.deepEqual(flawsAt(200_000), []));
-
-  it("isn't hot with a key that spreads the load", () => {
-    assert.deepEqual(flawsAt(9_000, { answers: { 'partition key': 'customer' } }), []);
-  });
-});
-
 describe('a box gets every request', () => {
   const QUEUED = 'users --> queue --> it';
   const KEEPS = { responsibility: KEEP, isCertain: true };

@@ -1,7 +1,6 @@
 challenges:
   - id: deal-of-the-day
     kind: load
-    optional: true
     defining: true
     title: The deal of the day
     subject: Derived data
@@ -102,7 +101,7 @@ challenges:
             orders[Clients] --> queue[[Kinesis]] --> worker[Worker] --> sets[(Redis sorted sets)]
             shoppers[Shoppers] --> api[List service] --> sets
 
-  - { id: window, kind: dive, defining: true, title: The last 24 hours keep moving, subject: Derived data, replaces: [peak-views], dive: top-k }
+  - { id: window, kind: dive, defining: true, title: The last 24 hours keep moving, subject: Derived data, dive: top-k }
 
   - { id: repeated-sale, kind: dive, title: A sale is reported twice, subject: Idempotency, dive: duplicates }
 

@@ -14,7 +14,6 @@ challenges:
             statements: [transaction, insert]
             recap: You record a reservation's ID in the transaction that takes the slot. Say you treat the pickup reports that a site sends again after hours offline in the same way.
         opening: A site was offline for hours, and uploads thousands of drop-offs and pickups, some of them for the second time. What do you store about each, so that the counts come out right?
-    replaces: [never-overbook]
     tables: { ask: Which box keeps the slots that are reserved? }
     words: { reserve: [reservation, booking, checkout, customer], tables: [reservation, slot] }
     sameAs: { reserve: reserve a slot }

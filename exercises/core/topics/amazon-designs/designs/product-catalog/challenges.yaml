@@ -1,5 +1,5 @@
 challenges:
-  - { id: fresh-pages, kind: dive, defining: true, title: Fast pages with changing prices, subject: Caching, replaces: [deal], dive: catalog-reads }
+  - { id: fresh-pages, kind: dive, defining: true, title: Fast pages with changing prices, subject: Caching, dive: catalog-reads }
 
   - id: feed
     kind: load
@@ -61,7 +61,6 @@ challenges:
             statements: [consumer]
             recap: A consumer applies each change to the search index.
         opening: Suppose the search index is down for half an hour, while sellers keep editing. How does it find out what it has missed?
-    replaces: [propagate]
     sameAs: { tables: store, reprice: edit }
     points: [5]
     hint: What tells search about a change if the server dies right after the commit? And what if the older change arrives last?

@@ -8,7 +8,6 @@ challenges:
     settles:
       backpressure:
         opening: Now suppose the ranker is healthy, but you lose 40% of its servers at the peak. The rest can't score every request. How do you keep them from collapsing under the load?
-    replaces: [fall-back]
     dive: backpressure
     situation: After a bad release, getting a shopper's ranked products takes {slow} s. Pages still ask {pages} times a second. Each needs something useful within 150 ms, of which its other calls take 70.
     numbers: { pages: [10000, 8000, 12000], slow: [2, 1, 5] }

@@ -11,7 +11,6 @@ challenges:
             statements: [transaction, insert]
             recap: You record each change's ID in the transaction that applies it.
         opening: Suppose an app keeps retrying a change for a day, while many others come in between. Where do you remember that it was applied?
-    replaces: [concurrent-changes, add-once]
     sameAs: { tables: carts, add: add an item, remove: remove an item }
     points: [4, 5]
     hint: Writing back what you read can undo another device's change, and a plain increment runs again on a retry. Can one atomic write guard against both?
@@ -27,7 +26,6 @@ challenges:
     settles:
       replication:
         opening: Let's look inside the store that has the carts. How are a cart's replicas organized, and which of them take a write?
-    replaces: [record]
     dive: replication
     situation: Shoppers are adding {changes} items a second when the zone with your carts' primary loses power, and stays down. The failover takes as long as it does in the product that you drew. Adding may pause for about 15 s, which is a quarter of the next minute. Every confirmed item has to be there afterward.
     numbers: { changes: [6000, 9000] }

@@ -7,7 +7,6 @@ challenges:
     settles:
       multi-item-orders:
         opening: That was one shard. Now take the whole order, with three products on three shards, and a server that can crash after any of them. What gets it to all three or none?
-    replaces: [reserve]
     tables: { ask: Which box keeps the stock? }
     words: { reserve: [order, checkout, inventory], cancel: [order, checkout, inventory], tables: [stock, inventory] }
     sameAs: { reserve: reserve stock, cancel: cancel an order }
@@ -21,4 +20,4 @@ challenges:
 
   - { id: several-items, kind: dive, title: An order with several products, subject: Reservations, dive: multi-item-orders }
 
-  - { id: unknown-outcome, kind: dive, title: Did the warehouse get the order?, subject: Idempotency, replaces: [warehouse-down], dive: side-effects }
+  - { id: unknown-outcome, kind: dive, title: Did the warehouse get the order?, subject: Idempotency, dive: side-effects }

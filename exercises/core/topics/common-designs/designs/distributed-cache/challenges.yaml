@@ -1,7 +1,6 @@
 challenges:
   - id: growth
     kind: load
-    optional: true
     defining: true
     title: The cluster grows by half
     subject: Partitioning
@@ -15,7 +14,7 @@ challenges:
             answers: { placement: [slots] }
             recap: You hash keys to fixed slots, and keep a map from slots to nodes.
         opening: Now a node fails without warning, so you can't copy anything first. How does a client find a key's node, and which keys move?
-    replaces: [place-keys, stale]
+    replaces: [place-keys]
     dive: key-placement
     situation: The cluster has to grow from 40 nodes to 60, under 450,000 gets a second. Normally, 95% of them hit. Each miss goes to the services' databases.
     seconds: 20
@@ -97,7 +96,6 @@ challenges:
 
   - id: hot-entry
     kind: load
-    optional: true
     title: Every service wants the same entry
     subject: Hot keys
     settles:
@@ -110,7 +108,7 @@ challenges:
             mechanisms: { split: [] }
             recap: You copy the hot entry under {split} keys.
         opening: Now ten entries get that hot, and nobody has told you which. What does the client library do about it?
-    replaces: [hot-key, popular-entry]
+    replaces: [hot-key]
     dive: hot-reads
     situation: One entry gets {gets} gets a second, from 1,000 servers. It takes {size} kB, so its node's network link is the limit. It may be five seconds stale.
     numbers: { gets: [45000, 20000], size: [100, 500], link: [10000, 2000] }

@@ -11,7 +11,6 @@ challenges:
             statements: [idempotency key]
             recap: You send an idempotency key with the card authorization, so that you can retry it.
         opening: Suppose a card authorization is still without an answer after an hour, and its customer has long gone. How do you get it to a definite outcome?
-    replaces: [charge-once]
     tables: { ask: Which box keeps the orders? }
     words:
       accept: [accept*, restaurant, merchant, tablet, order]

@@ -26,7 +26,6 @@ challenges:
             statements: [idempotency key]
             recap: You send an idempotency key with the charge, so that you can retry it.
         opening: Suppose a charge is still without an answer after an hour, and its guest has long gone. How do you get it to a definite outcome?
-    replaces: [last-room, failover]
     tables: { ask: Which box keeps the bookings and the rooms that are left? }
     words: { book: [book*, reservation, guest], pay: [payment provider, pay*, checkout, guest], expire: [expiry], tables: [booking, reservation, inventory] }
     sameAs: { expire: release an unpaid hold }

@@ -12,7 +12,6 @@ challenges:
             statements: [transaction, insert]
             recap: You record a result's ID in the transaction that adds its points.
         opening: A season has billions of results, and a game server may resend one a day later. What do you keep about each result, and where?
-    replaces: [count-once, failover]
     tables: { ask: Which box holds the true total of each player's points? }
     words: { report: [score, result, ingest*, game server] }
     sameAs: { report: report a result }

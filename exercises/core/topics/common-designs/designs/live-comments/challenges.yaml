@@ -5,7 +5,6 @@ challenges:
     kind: load
     title: A bad deployment drops the audience
     subject: Overload
-    replaces: [retry]
     dive: real-time
     situation: Several servers crash together, and {dropped} viewers lose their connections. Their apps all reconnect in the same second, and each new connection takes a TLS handshake and a token check. Everyone should be back within about a minute, and the {joins} a second who join for the first time must not notice.
     numbers: { dropped: [1000000, 100000], joins: [10000, 1000], servers: [60, 3] }

@@ -14,7 +14,6 @@ challenges:
             mechanisms: { rate-limit: [] }
             recap: You let in {rate-limit} free messages a second, which keeps the other slots for paying users.
         opening: Let's look at the moment when a slot on a GPU server becomes free. What decides which message gets it?
-    replaces: [admit]
     dive: gpu-scheduling
     situation: A viral post brings {free} messages a second from free users, on top of {paid} from paying users. Each of your {servers} GPU servers has 64 slots, and an answer holds one for 8 s. Here, a message is done once its answer starts. Paying users must not notice. The free tier has to stay open, and whoever gets in must not wait long.
     numbers: { servers: [80, 800], free: [1000, 10000], paid: [200, 2000], served: [100, 1000] }

@@ -1,5 +1,5 @@
 challenges:
-  - { id: last-hour, kind: dive, defining: true, title: Finding one error in a petabyte, subject: Indexing, replaces: [month], dive: log-index }
+  - { id: last-hour, kind: dive, defining: true, title: Finding one error in a petabyte, subject: Indexing, dive: log-index }
 
   - id: flood
     kind: load
@@ -16,7 +16,6 @@ challenges:
             mechanisms: { rate-limit: [queue, pub/sub] }
             recap: The noisy service's batches wait in a queue, which you drain at {rate-limit} a second.
         opening: Now suppose that fifty services flood you at once, and you can't know in advance which. What decides whose batches get through?
-    replaces: [limit]
     dive: backpressure
     situation: A large service is stuck in an error loop, and sends {flood} batches a second instead of {usual}. The others send {others}, and their lines still have to be searchable in 30 s. The broken service's team needs at least three times its usual volume, to find the bug.
     numbers: { flood: [10000, 100000, 1000], usual: [100, 1000, 10], others: [2000, 20000, 200], servers: [20, 200, 2] }

@@ -7,7 +7,6 @@ challenges:
     kind: load
     title: One queue has a third of the traffic
     subject: Hot keys
-    replaces: [spread-queue]
     dive: queue-storage
     situation: You get {sends} messages a second, and each is sent, received and deleted. A third of them are for one queue, and come from one producer. The limits below already allow for replication.
     numbers: { sends: [20000, 200000] }

@@ -1,7 +1,6 @@
 challenges:
   - id: downtown
     kind: load
-    optional: true
     defining: true
     title: Lunchtime downtown
     subject: Indexing
@@ -106,7 +105,7 @@ challenges:
             users[Users] --> api[Search service] --> db[(PostGIS)]
         answers: { spread: all, servers db: "10" }
 
-  - { id: edges, kind: dive, title: The café across the street, subject: Indexing, replaces: [lunchtime], dive: proximity }
+  - { id: edges, kind: dive, title: The café across the street, subject: Indexing, dive: proximity }
 
   - { id: freshness, kind: dive, title: An owner edits a place, subject: Derived data, dive: index-freshness }
 

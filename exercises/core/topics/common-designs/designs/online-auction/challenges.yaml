@@ -20,7 +20,6 @@ challenges:
             statements: [conditional write]
             recap: You have the store check the rule as part of the write.
         opening: Now 200 bids a second arrive for one auction, on many servers. How do they take turns, and what happens to those that have to wait?
-    replaces: [decide-bids, failover]
     tables: { ask: Which box keeps the bids and the current price? }
     words: { bid: [bid*, buyer], close: [clos*, scheduler, timer, cron], tables: [bid, auction] }
     sameAs: { close: close an auction }

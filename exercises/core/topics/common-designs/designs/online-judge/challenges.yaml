@@ -5,7 +5,6 @@ challenges:
     kind: load
     title: The contest begins
     subject: Capacity
-    replaces: [buffer]
     dive: backpressure
     situation: The contest begins, and {submissions} submissions a second arrive. Each keeps one core busy for {cpu} s, and a machine has 40 cores. New machines take five minutes to start, so you have only those that are already running.
     numbers: { submissions: [200, 2000, 20], cpu: [2, 2, 4] }

@@ -1,5 +1,5 @@
 challenges:
-  - { id: matching, kind: dive, defining: true, title: Two words among 180 billion posts, subject: Indexing, replaces: [five-years], dive: inverted-index }
+  - { id: matching, kind: dive, defining: true, title: Two words among 180 billion posts, subject: Indexing, dive: inverted-index }
 
   - id: search-down
     kind: incident

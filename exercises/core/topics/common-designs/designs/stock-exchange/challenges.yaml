@@ -1,7 +1,6 @@
 challenges:
   - id: busiest-symbol
     kind: load
-    optional: true
     defining: true
     title: Everybody trades one symbol
     subject: Hot keys
@@ -58,6 +57,6 @@ challenges:
 
   - { id: matching, kind: dive, defining: true, title: Trades that an auditor can reproduce, subject: Ordering, dive: order-matching }
 
-  - { id: earnings, kind: dive, title: One company surprises the market, subject: Ordering, replaces: [book, matching], dive: ordering }
+  - { id: earnings, kind: dive, title: One company surprises the market, subject: Ordering, dive: ordering }
 
-  - { id: resent-order, kind: dive, title: A broker sends an order again, subject: Idempotency, replaces: [failover], dive: duplicates }
+  - { id: resent-order, kind: dive, title: A broker sends an order again, subject: Idempotency, dive: duplicates }

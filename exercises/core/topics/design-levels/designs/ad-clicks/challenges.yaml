@@ -7,7 +7,6 @@ challenges:
     settles:
       click-counting:
         opening: Say that duplicates are taken care of. Advertisers want their numbers within a minute, but clicks arrive up to a day late, and the invoice has to be exact. How do you produce both?
-    replaces: [count-once]
     tables: { ask: Which box keeps each ad's count of clicks? }
     words: { click: [aggregator, aggregation, count*, flink, stream*], tables: [state, count*, aggregate*, olap] }
     sameAs: { click: count a click }
@@ -19,4 +18,4 @@ challenges:
 
   - { id: popular-ad, kind: dive, title: One ad runs during the World Cup final, subject: Hot keys, dive: hot-writes }
 
-  - { id: invoice, kind: dive, title: A live chart and an exact invoice, subject: Derived data, replaces: [bad-deployment], dive: click-counting }
+  - { id: invoice, kind: dive, title: A live chart and an exact invoice, subject: Derived data, dive: click-counting }

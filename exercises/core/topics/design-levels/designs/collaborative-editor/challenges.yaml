@@ -17,8 +17,8 @@ challenges:
       save: [real-time-delivery/number-messages-in-commit-order, leases-and-fencing/paused-lock-holder]
     cost: Each edit waits for a durable write before others see it. With versions, a document's edits also take turns. A CRDT needs no turns, but keeps an ID for every character.
 
-  - { id: same-sentence, kind: dive, defining: true, title: Two people type in one sentence, subject: Races, replaces: [keystrokes], dive: concurrent-edits }
+  - { id: same-sentence, kind: dive, defining: true, title: Two people type in one sentence, subject: Races, dive: concurrent-edits }
 
-  - { id: one-order, kind: dive, title: Two servers get edits to one document, subject: Ordering, replaces: [saved], dive: ordering }
+  - { id: one-order, kind: dive, title: Two servers get edits to one document, subject: Ordering, dive: ordering }
 
   - { id: reconnect, kind: dive, title: A browser loses its connection, subject: Real-time delivery, dive: real-time }

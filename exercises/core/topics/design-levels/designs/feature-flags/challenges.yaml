@@ -9,7 +9,7 @@ challenges:
         approaches:
           - id: poll
             recap: Your servers keep their own copy of the rules, and ask for changes by themselves.
-    replaces: [fetch, evaluate-locally]
+    replaces: [evaluate-locally]
     dive: flag-evaluation
     situation: The products' {servers} servers get {requests} requests a second, and check 40 flags for each. One call can fetch all flags, and your budget pays for {budget} calls a second, whatever answers them. A change has to reach every server within {deadline} s, of which publishing and downloading take 3 s. A pushed change can get lost, so servers have to ask by themselves too.
     numbers: { servers: [5000, 50000], requests: [500000, 1000000], budget: 2000, deadline: [10, 120] }

@@ -11,7 +11,6 @@ challenges:
         approaches:
           - id: versions
             recap: You accept only one of two saves of the same version, and the other laptop gets a conflict.
-    replaces: [saved-version]
     tables: { ask: Which box keeps each file's current version? }
     words: { save: [commit, metadata, sync, file], tables: [metadata] }
     sameAs: { save: commit an edited file }

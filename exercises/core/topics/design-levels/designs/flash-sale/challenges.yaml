@@ -26,7 +26,6 @@ challenges:
             mechanisms: { rate-limit: [] }
             recap: You let in {rate-limit} buyers a second, and the others wait.
         opening: Now suppose that the forecast was wrong, and far more orders reach the database than you sized it for. What protects the rest of the shop?
-    replaces: [spread-stock]
     dive: flash-stock
     situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but all 50,000 consoles should be gone in about five minutes. The product page reads the total stock 40 times a second, and the 3,000 customers a second who order anything else must not notice the sale.
     numbers: { orders: [8000, 20000], shard: [1000, 10000] }
@@ -91,7 +90,6 @@ challenges:
         approaches:
           - id: sweeper
             recap: A reservation is a row with a state, and a job puts those that aren't paid back on sale.
-    replaces: [never-oversell, failover]
     words: { pay: [payment provider, pay*, checkout], expire: [expiry] }
     sameAs: { tables: orders, stock: stock, reserve: console order, expire: release an unpaid reservation }
     jobs: [expire]

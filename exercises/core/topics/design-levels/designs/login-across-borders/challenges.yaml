@@ -22,7 +22,6 @@ challenges:
             statements: [conditional write]
             recap: You have the store check the rule as part of the write. Say you count wrong codes in the same way, while an attacker sends many guesses at once.
         opening: Now an attacker sends 500 different guesses for one account at the same instant, to different servers. How do you make sure that only ten are ever checked?
-    replaces: [count-once, failover]
     tables: { ask: Which box records that a one-time code was used? }
     words: { login: [otp, mfa, auth*], tables: [otp, code, account, user] }
     sameAs: { login: accept a one-time code }

@@ -4,7 +4,6 @@ challenges:
     defining: true
     title: Rush hour
     subject: Partitioning
-    replaces: [storage]
     dive: proximity
     situation: At the peak, {drivers} drivers each report a location every four seconds. Half of them are in one country, and 50,000 in its largest city. Each key lives on two servers, so a location takes two updates, and a key has the capacity of two servers. It has to be searchable before the next one arrives. Your budget pays for up to {budget} servers.
     numbers: { drivers: [1000000, 4000000], budget: [200, 800] }
@@ -86,7 +85,6 @@ challenges:
     settles:
       reservations:
         opening: Suppose a driver is reserved for a rider, and never answers the offer. How do they become free again after 15 seconds?
-    replaces: [one-rider, failover]
     tables: { ask: Which box records the ride that a driver is reserved for? }
     words: { reserve: [match*, dispatch*, assign*, rider, passenger], tables: [assign*, ride, trip] }
     sameAs: { reserve: reserve a driver }

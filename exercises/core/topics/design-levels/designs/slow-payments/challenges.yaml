@@ -17,7 +17,6 @@ challenges:
             mechanisms: { breaker: [] }
             recap: You have a circuit breaker on the calls to the provider.
         opening: Now the provider doesn't answer at all for ten minutes. What happens to a customer who presses Pay in that time?
-    replaces: [isolate]
     dive: slow-dependency
     situation: At {payments} payments a second, the provider starts to take {slow} s for each charge. Charges still succeed if you wait for them, and you want some revenue. Other payments may wait or fail, but the checkout page and the status of orders have to stay fast.
     numbers: { payments: [300, 500, 400], slow: [20, 15, 10] }
@@ -74,7 +73,6 @@ challenges:
             statements: [insert]
             recap: You store the order under an ID that a second press has too.
         opening: Suppose a browser sends the same order again a day later. What do you keep, so that you still recognize it?
-    replaces: [charge-once]
     tables: { ask: Which box keeps the orders? }
     words: { tables: [order, payment] }
     points: [6]

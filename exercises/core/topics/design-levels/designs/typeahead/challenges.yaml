@@ -1,7 +1,6 @@
 challenges:
   - id: breaking-news
     kind: load
-    optional: true
     defining: true
     title: A request for every keystroke
     subject: Indexing
@@ -100,7 +99,7 @@ challenges:
             users[Users] --> cdn[CDN] --> api[API] --> lists[(Redis prefix lists x10)]
         answers: { lookup: table, spread: hash }
 
-  - { id: one-letter, kind: dive, title: Inside the prefix index, subject: Indexing, replaces: [evening], dive: prefix-index }
+  - { id: one-letter, kind: dive, title: Inside the prefix index, subject: Indexing, dive: prefix-index }
 
   - { id: new-topic, kind: dive, defining: true, title: A new topic within the hour, subject: Derived data, dive: top-k }
 

@@ -7,7 +7,6 @@ challenges:
     settles:
       video-delivery:
         opening: Say that a CDN takes care of the volume. A viewer's phone drops from 8 to 1 Mbit/s in the middle of a video. How does it keep playing?
-    replaces: [serve-nearby]
     dive: video-delivery
     situation: This evening, {viewers} people are watching at 4 Mbit/s, so each fetches a 2 MB segment every four seconds. Your region can send 400 Gbit/s in total, which is 25,000 segments a second.
     numbers: { viewers: [1000000, 1200000, 1500000] }

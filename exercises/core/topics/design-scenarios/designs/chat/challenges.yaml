@@ -20,7 +20,6 @@ challenges:
             statements: [insert]
             recap: You store each message under an ID that a resend has too.
         opening: Suppose a phone sends the same message again a day later. What do you keep, so that you still recognize it?
-    replaces: [order, check-mark]
     sameAs: { tables: history, post: send, fetch: catch up }
     points: [3, 5]
     hint: Can message 8 become visible before message 7? And how does the store tell a resend from a new message?

@@ -15,7 +15,6 @@ challenges:
             recap: Each run waits in a queue until it is due.
           - id: poll-index
             recap: You search a store for the runs that are due.
-    replaces: [share-peak]
     dive: scheduling
     situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer's project. Here, a run is done once it starts. A worker can start {starts} runs a second. Only workers that are already running count.
     numbers: { runs: [800000, 1000000], starts: [500, 5000] }
@@ -107,7 +106,6 @@ challenges:
             statements: [idempotency key]
             recap: You send an idempotency key to the customer's endpoint, so that you can call it again.
         opening: Suppose your worker is fine, but the customer's endpoint takes the request and never answers. What do you do with that run, and what do you tell customers to expect?
-    replaces: [survive-worker]
     tables: { ask: Which box records who has claimed a run? }
     words: { tables: [claim, execution, run] }
     sameAs: { tables: due, work: run, takeover: run }

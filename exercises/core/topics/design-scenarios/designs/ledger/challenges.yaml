@@ -26,7 +26,6 @@ challenges:
             statements: [transaction, insert]
             recap: You record a transfer's ID in the transaction that moves the money.
         opening: Suppose an app sends a transfer again a day later. What do you keep, so that it gets the same answer?
-    replaces: [no-overdraft, move-once, failover]
     tables: { ask: Which box keeps the balances? }
     words: { transfer: [ledger], tables: [ledger, balance] }
     points: [3, 4]

@@ -1,7 +1,6 @@
 challenges:
   - id: awards-night
     kind: load
-    optional: true
     defining: true
     title: Awards night
     subject: Fan-out
@@ -108,7 +107,6 @@ challenges:
             statements: [consumer]
             recap: A consumer takes each stored post into the feeds.
         opening: Suppose the feed store is down for half an hour, while people keep posting. How does it find out what it has missed?
-    replaces: [freshness]
     tables: { ask: Which box is the source of truth for posts? }
     words: { tables: [post*, tweet*] }
     sameAs: { feed: feeds }

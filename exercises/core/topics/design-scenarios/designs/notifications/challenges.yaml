@@ -17,7 +17,6 @@ challenges:
             queued: { campaign: [] }
             recap: The campaign waits in a queue, and its workers are too few to use up the quota.
         opening: Now three campaigns run at once, on workers that scale by themselves. What keeps them all from using up the provider's quota?
-    replaces: [urgent-first]
     dive: urgent-notifications
     situation: Marketing starts a campaign of {emails} emails, and hands you {campaign} a second. It may take about three hours, or roughly 10,000 s. Meanwhile, {codes} customers a second are waiting for a sign-in code by email. Both use one account at the provider.
     estimate: share
@@ -73,7 +72,6 @@ challenges:
         approaches:
           - id: at-least-once
             recap: You send the code before you count it as sent, so a crash can repeat it, but can't lose it.
-    replaces: [send-once]
     tables: { ask: Which box records whether a notification was sent? }
     words: { tables: [notification, status, deliver*, sent, dedup*, history, log] }
     sameAs: { notify: sign-in code }

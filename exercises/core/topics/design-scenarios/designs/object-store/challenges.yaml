@@ -1,11 +1,10 @@
 challenges:
-  - { id: fire, kind: dive, defining: true, title: A data center burns down, subject: Replication, replaces: [two-sites], dive: replication }
+  - { id: fire, kind: dive, defining: true, title: A data center burns down, subject: Replication, dive: replication }
 
   - id: replace
     kind: race
     title: A file is replaced during a download
     subject: Races
-    replaces: [metadata]
     tables: { ask: Which box records the parts and the current version of a file? }
     words: { upload: [upload*, put, metadata], download: [download*, get, metadata], tables: [metadata] }
     points: [5]

@@ -1,11 +1,10 @@
 challenges:
-  - { id: flood, kind: dive, defining: true, title: One customer ignores every 429, subject: Hot keys, replaces: [slow-counters], dive: rate-limits }
+  - { id: flood, kind: dive, defining: true, title: One customer ignores every 429, subject: Hot keys, dive: rate-limits }
 
   - id: last-token
     kind: race
     title: Two servers want the last token
     subject: Races
-    replaces: [atomic-update]
     tables: { ask: Which box counts the requests of each customer?, by: [cache, database] }
     words: { admit: [limit*, check], tables: [count*, bucket, token] }
     sameAs: { admit: check a request against its limit }

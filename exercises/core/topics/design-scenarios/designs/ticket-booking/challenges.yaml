@@ -13,7 +13,6 @@ challenges:
             statements: [idempotency key]
             recap: You send an idempotency key with the charge, so that you can retry it.
         opening: Suppose a charge is still without an answer after an hour, and its buyer has long gone. How do you get it to a definite outcome?
-    replaces: [one-buyer, charge-once]
     sameAs: { tables: orders, takeover: hold }
     points: [2, 5]
     hint: A hold can expire between your check and the provider's answer. What keeps the seat during the charge, or returns the money if the seat is gone?
@@ -37,7 +36,6 @@ challenges:
             mechanisms: { rate-limit: [] }
             recap: You let in {rate-limit} fans a second, and the others wait.
         opening: Now suppose that the database slows to half its speed in the middle of the sale. What happens to the fans who are still arriving?
-    replaces: [absorb-crowd, seats]
     dive: backpressure
     situation: The sale opens, and {fans} fans arrive at {attempts} a second. Wherever you keep the holds, each fan who gets in costs five queries on the database server that has this concert, and so does a checkout. Fans may wait about 20 minutes for their turn, but the {checkouts} a second who already have a hold must be able to check out.
     estimate: holds

@@ -11,7 +11,6 @@ challenges:
             statements: [increment]
             recap: You take each code from a counter.
         opening: Say that a collision is taken care of. Where do a server's codes come from in the first place, once you have billions of links?
-    replaces: [unique-codes, failover]
     tables: { ask: Which box keeps the links? }
     words: { shorten: [write, create, creation, post], tables: [url, link, mapping] }
     sameAs: { shorten: shorten a URL }

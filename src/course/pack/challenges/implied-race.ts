@@ -1,6 +1,6 @@
-/** Before challenges, a question's flow was asked by itself, and named the responsibilities that it replaced. */
-import type { Conditions } from '../../../../shared/contract/conditions.ts';
-import type { Challenge, RaceChallenge } from '../../../../design/checks/challenges/challenge.ts';
+/** A question with a flow has a race, even if its challenges list none. */
+import type { Conditions } from '../../../shared/contract/conditions.ts';
+import type { Challenge, RaceChallenge } from '../../../design/checks/challenges/challenge.ts';
 
 /** Stored interviews have records under its id. */
 export const IMPLIED_RACE: RaceChallenge = {
