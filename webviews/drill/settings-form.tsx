@@ -1,8 +1,9 @@
 /** The form beside the learner's own drawing, with what they state about it and the button that runs it. */
-import { useSignal } from '@preact/signals';
+import * as v from 'valibot';
 import type { AppliedMechanism, Approach } from '../../src/shared/contract/challenge.ts';
 import type { Settings } from '../../src/shared/contract/drill.ts';
 import { Button } from '../kit/button.tsx';
+import { useUnconfirmed } from '../kit/unconfirmed.ts';
 import type { Controls } from './controls.ts';
 
 type Offer = Settings['mechanisms'][number];
@@ -89,8 +90,10 @@ interface NewMechanismProps {
   readonly onAdd: (added: AppliedMechanism) => void;
 }
 
+const MechanismDraft = v.object({ id: v.string(), box: v.string(), value: v.string() });
+
 function NewMechanism({ offers, onAdd }: NewMechanismProps) {
-  const draft = useSignal({ id: '', box: '', value: '' });
+  const draft = useUnconfirmed('mechanism', MechanismDraft, { id: '', box: '', value: '' });
   const { id, box, value } = draft.value;
   const offer = offers.find((each) => each.id === id);
   const add = (event: Event): void => {

@@ -1,11 +1,13 @@
 /** Before an interview about a question that no pack has: its prompt, its goals, and the deep dives to take. */
 import './any-question.css';
-import { useSignal, type Signal } from '@preact/signals';
+import type { Signal } from '@preact/signals';
+import * as v from 'valibot';
 import { MAX_CHOSEN_DIVES, type PosingState } from '../../src/shared/contract/any-question.ts';
 import type { InterviewContract } from '../../src/shared/contract/interview.ts';
 import { LENGTHS } from '../../src/shared/contract/stages.ts';
 import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';
+import { useUnconfirmed } from '../kit/unconfirmed.ts';
 import type { Drafts } from '../questions/drafts.ts';
 
 interface AnyQuestionProps {
@@ -20,8 +22,8 @@ export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
   const typed = (field: 'prompt' | 'load' | 'p99') =>
     drafts.of({ id: `${id}/${field}`, options: [], written: posing[field] }).text;
   const [prompt, load, p99] = [typed('prompt'), typed('load'), typed('p99')];
-  const dives = useSignal(posing.dives);
-  const minutes = useSignal(posing.minutes);
+  const dives = useUnconfirmed('posing/dives', v.array(v.string()), posing.dives);
+  const minutes = useUnconfirmed('posing/minutes', v.picklist(LENGTHS), posing.minutes);
   const start = (event: Event): void => {
     event.preventDefault();
     const texts = { prompt: prompt.value, load: load.value, p99: p99.value };

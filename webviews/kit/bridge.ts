@@ -16,6 +16,7 @@ import {
   type State,
   type WebviewMessage,
 } from '../../src/shared/contract/protocol.ts';
+import type { UnconfirmedInput } from './unconfirmed.ts';
 
 /**
  * Identifies this document. VS Code loads the same one again whenever a hidden panel is shown; a new one has another
@@ -24,6 +25,9 @@ import {
 const PAGE = document.body.dataset['nonce'] ?? '';
 const READY_TIMEOUT_MS = 10_000;
 const OVERDUE_MS = 15_000;
+
+/** How a look is stored while the page has unconfirmed input. */
+const LookWithInput = v.object({ layout: v.optional(v.unknown()), unconfirmed: v.record(v.string(), v.unknown()) });
 
 interface VsCodeApi {
   postMessage(message: WebviewMessage): void;
@@ -84,6 +88,7 @@ export function tellEditor(message: Extract<WebviewMessage, { kind: 'shows' | 'e
 export function connect<C extends PanelContract>(contract: C): Bridge<C> {
   editor = acquireVsCodeApi();
   const connection = new Connection(contract, editor);
+  globalThis.unconfirmedInput = connection.unconfirmed;
   connection.open();
   return connection;
 }
@@ -100,6 +105,16 @@ class Connection<C extends PanelContract> implements Bridge<C> {
   readonly state: Signal<State<C> | null> = signal(null);
   readonly fault: Signal<string | null> = signal(null);
   readonly overdue: Signal<number> = signal(0);
+  readonly unconfirmed: UnconfirmedInput = {
+    get: (name) => this.input?.get(name),
+    set: (name, value) => {
+      if (this.input?.get(name) === value) return;
+      this.input ??= new Map();
+      if (value === undefined) this.input.delete(name);
+      else this.input.set(name, value);
+      this.remember(this.latestLook);
+    },
+  };
   private readonly contract: C;
   private readonly api: VsCodeApi;
   private readonly pending = new Map<number, Pending>();
@@ -109,6 +124,7 @@ class Connection<C extends PanelContract> implements Bridge<C> {
   /** Data that the extension needs back after a window reload. */
   private restore: object = {};
   private latestLook: unknown;
+  private input: Map<string, unknown> | undefined;
 
   constructor(contract: C, api: VsCodeApi) {
     this.contract = contract;
@@ -121,7 +137,7 @@ class Connection<C extends PanelContract> implements Bridge<C> {
 
   remember(look: unknown): void {
     this.latestLook = look;
-    this.api.postMessage({ kind: 'arranged', look });
+    this.api.postMessage({ kind: 'arranged', look: this.storedLook });
     this.keep();
   }
 
@@ -207,8 +223,7 @@ class Connection<C extends PanelContract> implements Bridge<C> {
     const message = parsed.output;
     switch (message.kind) {
       case 'state':
-        // A layout that is still on its way to the page may be older than what the page itself has stored.
-        this.latestLook ??= message.look;
+        this.takeLook(message.look);
         if (this.takeState(message)) this.keepRestore(message.restore);
         return;
       case 'response':
@@ -221,6 +236,18 @@ class Connection<C extends PanelContract> implements Bridge<C> {
         this.pending.get(message.id)?.reject(new RequestError(message.message));
         return;
     }
+  }
+
+  /** A look that is still on its way to the page may be older than what the page itself has stored. */
+  private takeLook(look: unknown): void {
+    const { layout, unconfirmed } = v.is(LookWithInput, look) ? look : { layout: look, unconfirmed: {} };
+    this.latestLook ??= layout;
+    this.input ??= new Map(Object.entries(unconfirmed));
+  }
+
+  private get storedLook(): unknown {
+    const { latestLook: layout, input } = this;
+    return input?.size ? { layout, unconfirmed: Object.fromEntries(input) } : layout;
   }
 
   private takeState({ version, revision, state }: Message<'state'>): boolean {
@@ -273,7 +300,7 @@ class Connection<C extends PanelContract> implements Bridge<C> {
   }
 
   private keep(): void {
-    this.api.setState({ ...this.restore, look: this.latestLook, page: PAGE });
+    this.api.setState({ ...this.restore, look: this.storedLook, page: PAGE });
   }
 }
 

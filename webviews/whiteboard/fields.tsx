@@ -1,10 +1,11 @@
 /** Fields that change the text: on Enter, or when the focus leaves. */
-import { useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { NumberView, SingleEdit, Target } from '../../src/shared/contract/design.ts';
 import { messageOf } from '../../src/shared/contract/errors.ts';
 import { edit } from './commands.ts';
 import type { Model } from './model.ts';
 import { useId } from './ids.ts';
+import { keepTyped } from './unconfirmed.ts';
 
 interface SettingProps {
   readonly model: Model;
@@ -55,6 +56,11 @@ export function Field({ model, label, value, editOf, isAssumed = false, isWide =
   const [draft, setDraft] = useState<string | null>(null);
   const [isInvalid, setInvalid] = useState(false);
   const sent = useRef<string | null>(null);
+  useLayoutEffect(() => {
+    if (draft === null || isInvalid) return undefined;
+    keepTyped({ edit: editOf(draft) });
+    return () => keepTyped(undefined);
+  }, [draft, isInvalid]);
   const commit = async (typed: string): Promise<void> => {
     // Enter is often followed by leaving the field.
     if (typed === sent.current) return;
@@ -83,6 +89,7 @@ export function Field({ model, label, value, editOf, isAssumed = false, isWide =
         onInput={({ currentTarget }) => {
           sent.current = null;
           setDraft(currentTarget.value);
+          setInvalid(false);
         }}
         onBlur={({ currentTarget }) => draft !== null && void commit(currentTarget.value)}
         onKeyDown={(event) => {

@@ -1,12 +1,14 @@
 /** The field on the canvas in which a name, a label or a note is typed. */
-import { useLayoutEffect, useRef } from 'preact/hooks';
-import { add, edit, buildLabelEdit } from './commands.ts';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { buildLabelEdit } from './commands.ts';
 import { TITLE_HEIGHT } from './figures.ts';
 import { centerOf } from '../kit/pictures/geometry.ts';
 import type { Model, Typing } from './model.ts';
+import { applyLeftOver, applyTyped, keepTyped, type Typed } from './unconfirmed.ts';
 
 export function InlineEditor({ model }: { readonly model: Model }) {
-  const typing = model.typing.value;
+  const [typing, canEdit] = [model.typing.value, model.canEdit.value];
+  useEffect(() => void (canEdit && applyLeftOver(model)), [canEdit]);
   return typing && <Editor key={'id' in typing ? typing.id : ''} model={model} typing={typing} />;
 }
 
@@ -24,16 +26,20 @@ function Editor({ model, typing }: { readonly model: Model; readonly typing: Typ
   useLayoutEffect(() => {
     field.current?.focus({ preventScroll: true });
     field.current?.select();
+    return () => keepTyped(undefined);
   }, []);
   if (!rect) return null;
 
+  const read = (): Typed | undefined => {
+    const typed = field.current!.value.trim();
+    if (typed === text) return undefined;
+    return 'noteAt' in typing ? { note: typed, at: typing.noteAt } : { edit: buildLabelEdit(model, typing.id, typed) };
+  };
   const end = (keeps: boolean): void => {
     if (model.typing.value !== typing) return;
-    const typed = field.current!.value.trim();
+    const typed = read();
     model.typing.value = null;
-    if (!keeps || typed === text) return;
-    if ('noteAt' in typing) add(model, { type: 'note', label: typed }, { at: typing.noteAt });
-    else edit(model, buildLabelEdit(model, typing.id, typed));
+    if (keeps && typed) applyTyped(model, typed);
   };
   const isCentered = !isNote && figure?.type !== 'frame';
   const { x, y } = isCentered ? centerOf(rect) : rect;
@@ -45,6 +51,7 @@ function Editor({ model, typing }: { readonly model: Model; readonly typing: Typ
       aria-label={isNote ? 'Note' : figure ? 'Name' : 'Label'}
       spellcheck={false}
       defaultValue={text}
+      onInput={() => keepTyped(read())}
       onBlur={() => end(true)}
       onKeyDown={(event) => {
         const isLineBreak = isNote && event.shiftKey;

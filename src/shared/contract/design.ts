@@ -178,7 +178,7 @@ const spot = { at: v.optional(Point), frame: v.optional(text) };
 export const Target = v.union([text, v.object(ends)]);
 export type Target = v.InferOutput<typeof Target>;
 
-const SingleEdit = v.variant('action', [
+export const SingleEdit = v.variant('action', [
   /** Fills a blank drawing with a small design. */
   v.object({ action: v.literal('begin') }),
   /** Adds a box. Without a kind, the label decides. Without a label, the box is called after its kind. */

@@ -35,7 +35,7 @@ export const WebviewMessage = v.variant('kind', [
     knows: v.optional(Revision),
   }),
   v.object({ kind: v.literal('cancel'), id: RequestId }),
-  v.object({ kind: v.literal('arranged'), look: v.unknown() }),
+  v.object({ kind: v.literal('arranged'), look: v.optional(v.unknown()) }),
   v.object({ kind: v.literal('shows'), counterexample: v.unknown() }),
   v.object({ kind: v.literal('explain') }),
 ]);

@@ -1,10 +1,12 @@
 /** How the candidate answers the interviewer's current question, and marks that answer. */
-import { useSignal, type Signal } from '@preact/signals';
+import type { Signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import * as v from 'valibot';
 import type { ChallengeView } from '../../../src/shared/contract/challenge-step.ts';
 import type { DiveMove, DiveStep } from '../../../src/shared/contract/dives.ts';
 import { Button } from '../../kit/button.tsx';
 import { MODIFIER } from '../../kit/modifier.ts';
+import { useUnconfirmed } from '../../kit/unconfirmed.ts';
 
 interface ReplyProps {
   readonly view: ChallengeView;
@@ -110,8 +112,8 @@ function Compare({ step: { options, pitfalls = [] }, move }: ReplyProps) {
   );
 }
 
-function Points({ step: { options }, move }: ReplyProps) {
-  const made = useSignal<number[]>([]);
+function Points({ view, step: { options }, move }: ReplyProps) {
+  const made = useUnconfirmed(`points/${view.id}`, v.array(v.number()), []);
   const toggle = (index: number): void =>
     void (made.value = made.value.includes(index)
       ? made.value.filter((each) => each !== index)

@@ -1,10 +1,11 @@
 /** Before a design round: how to practice, and for how long. */
-import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import * as v from 'valibot';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import { LENGTHS } from '../../../src/shared/contract/stages.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
+import { useUnconfirmed } from '../../kit/unconfirmed.ts';
 import { Invitation } from '../talk/invitation.tsx';
 
 const MODES = [
@@ -13,8 +14,8 @@ const MODES = [
 ] as const;
 
 export function FormatChoice({ panel }: { readonly panel: Panel<InterviewContract> }) {
-  const mode = useSignal<(typeof MODES)[number][0]>('mock');
-  const minutes = useSignal<(typeof LENGTHS)[number]>(45);
+  const mode = useUnconfirmed('format/mode', v.picklist(MODES.map(([id]) => id)), 'mock');
+  const minutes = useUnconfirmed('format/minutes', v.picklist(LENGTHS), 45);
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => void (document.hasFocus() && form.current!.querySelector('input')!.focus()), []);
   const { interviewers } = panel.state.value;

@@ -49,7 +49,7 @@ const COPILOT_ALIAS = /^copilot-(?:utility|dictation)(?:-|$)/u;
 export class LanguageModels implements Disposable {
   readonly onDidChange: vscode.Event<void>;
   private readonly vscode: VsCode;
-  private readonly globalState: Pick<vscode.Memento, 'get' | 'update'>;
+  private readonly choice: Pick<vscode.Memento, 'get' | 'update'>;
   private readonly after: After;
   private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
@@ -58,10 +58,10 @@ export class LanguageModels implements Disposable {
   /** Maps each id that earlier versions stored without a vendor to the full id of the model that the user meant. */
   private readonly meant = new Map<string, string>();
 
-  constructor(vscode: VsCode, globalState: Pick<vscode.Memento, 'get' | 'update'>, after: After = later) {
+  constructor(vscode: VsCode, choice: Pick<vscode.Memento, 'get' | 'update'>, after: After = later) {
     this.vscode = vscode;
     this.after = after;
-    this.globalState = globalState;
+    this.choice = choice;
     this.changed = this.disposables.add(new vscode.EventEmitter<void>());
     this.onDidChange = this.changed.event;
     this.disposables.add(
@@ -79,7 +79,7 @@ export class LanguageModels implements Disposable {
     if (!readSetting(this.vscode, 'useLanguageModel')) return null;
     void this.listed();
     if (this.known === undefined) return null;
-    const latest = this.globalState.get(LATEST);
+    const latest = this.choice.get(LATEST);
     const [first, ...others] = typeof latest === 'string' ? this.modelsWith(latest) : [];
     const preferred = (others.length === 0 && first) || this.modelsWith(COPILOT_AUTO)[0];
     const hasVendors = new Set(this.known.map(({ vendor }) => vendor)).size > 1;
@@ -97,7 +97,7 @@ export class LanguageModels implements Disposable {
     const [only, ...others] = this.names ? this.modelsWith(this.meant.get(id) ?? id) : [];
     if (!only) throw new UserError(l10n.t('This language model is no longer available.'));
     const model = others.length === 0 ? only : await this.askForVendor(id, [only, ...others]);
-    await this.globalState.update(LATEST, fullIdOf(model));
+    await this.choice.update(LATEST, fullIdOf(model));
     const reply = await this.askWithinLimit(model, request);
     if (!reply)
       throw new UserError(
