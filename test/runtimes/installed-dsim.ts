@@ -10,7 +10,7 @@ import { installNode, oldestNode } from '../../scripts/lib/node-version.ts';
 import { inProject, root } from '../../scripts/lib/project.ts';
 import { expectText } from '../harness/expected.ts';
 import { copyStage, freePorts, serve } from '../hosts/cli/served.ts';
-import { drawingWith, SEAT } from '../design/flow/flows.ts';
+import { CHECK_THEN_WRITE, drawingWith, SEAT } from '../design/flow/flows.ts';
 import { Disk } from '../transcripts/kit/disk.ts';
 
 const SCRIPT = 'dist/cli/dsim.js';
@@ -21,7 +21,7 @@ const INPUTS = {
   'goes.dsim': 'scenario "Goes"\nsystem raft { nodes 3 }\nseeds 1..4\nuntil 400ms\nfinally: n1 is up\n',
   'fails.dsim': 'scenario "Fails" system raft until 1ms finally: some server is leader',
   'shop.mmd': 'flowchart LR\n  users --> api --> db\n',
-  'seat.mmd': drawingWith(SEAT, 'race', 'read → check → write → reply'),
+  'seat.mmd': drawingWith(SEAT, 'race', CHECK_THEN_WRITE),
   'history.edn': '{:process 1 :type :invoke :f :read}\n{:process 1 :type :ok :f :read :value 2}\n',
   'class/Ben/index.ts': 'throw new Error("No.");\n',
 };

@@ -26,6 +26,6 @@ export async function showDoubleSale(workbench: Workbench): Promise<Frame> {
   await frame.getByRole('tab', { name: 'Flow' }).click();
   await frame.getByRole('button', { name: 'One buyer per seat', exact: true }).click();
   await frame.getByRole('textbox', { name: 'Statements' }).fill(LOCKED);
-  await frame.getByText('Unsafe. Ana and Ben both hold seat 14C.').waitFor();
+  await frame.getByText('Unsafe. Ana and Ben both hold seat 1.').waitFor();
   return frame;
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { CHECK_THEN_WRITE, TAKE_SEAT } from '../design/flow/flows.ts';
 import { loadDesignScenarios, validateSolutions } from '../../scripts/validate/solutions.ts';
 import { memoryFiles, SAMPLE } from '../course/pack/packs.ts';
 
@@ -16,7 +17,7 @@ conditions:
   flow: { ask: Who gets it?, operation: order, records: [{ name: seat, rule: one holder }], faults: [race] }
 `;
 
-function packWith({ latency = '5 ms', steps = 'update seat' } = {}) {
+function packWith({ latency = '5 ms', steps = TAKE_SEAT } = {}) {
   return memoryFiles({
     ...SAMPLE,
     [TOPIC]: JSON.stringify({ designs: ['desk'], ...JSON.parse(SAMPLE[TOPIC]) }),
@@ -26,7 +27,7 @@ function packWith({ latency = '5 ms', steps = 'update seat' } = {}) {
       users[Users] --> api[API x2] --> db[(Postgres)]
       %% api: ${latency}
       %% flow
-      %%   ${steps} -> reply
+      %%   ${steps.replaceAll('\n', '\n%%   ')}
       %% end flow\n`,
   });
 }
@@ -45,9 +46,7 @@ describe('validating the solutions of design scenarios', function () {
   });
 
   it('reports both an unsafe flow and a missed goal', async () => {
-    const { failed, out } = await validate(
-      packWith({ latency: '2 s', steps: 'read seat -> check seat -> write seat' }),
-    );
+    const { failed, out } = await validate(packWith({ latency: '2 s', steps: CHECK_THEN_WRITE }));
     assert.match(out, /diagram\.mmd:1 The solution's flow is unsafe/);
     assert.match(out, /diagram\.mmd:1 The solution misses “p99 below 500 ms”/);
     assert.equal(failed, 1);

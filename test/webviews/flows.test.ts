@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
+import { CHECK_THEN_WRITE } from '../design/flow/flows.ts';
 import { eventually } from './panels.ts';
 import { boardOpener } from './whiteboard/board.ts';
 
 const BOXES = 'flowchart LR\n  fans[Users] --> api[Booking service] --> db[(Postgres)]\n  api --> redis[(Redis)]\n';
 
 const withFlow = (...steps) =>
-  `${BOXES}  %% flow\n  %% record seat: one holder, "seat 14C"\n  %% faults: race\n${steps.map((step) => `  %% ${step}\n`).join('')}  %% end flow\n`;
+  `${BOXES}  %% flow\n  %% record seat: one holder, "seat 1"\n  %% faults: race\n${steps.map((step) => `  %% ${step}\n`).join('')}  %% end flow\n`;
 
 describe('the flow on the whiteboard', () => {
   const show = boardOpener();
@@ -26,7 +27,7 @@ describe('the flow on the whiteboard', () => {
     await page.getByText('table seat (id primary key, holder)').waitFor();
     await field.fill('select holder from seat\nif holder is not null return 409\nupdate seat set holder = :user');
     await has('update seat set holder = :user');
-    await verdict('Unsafe. Ana and Ben both hold seat 14C.');
+    await verdict('Unsafe. Ana and Ben both hold seat 1.');
     await panel.audit();
     await field.fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
     await verdict('Safe for two concurrent requests without faults.');
@@ -45,19 +46,19 @@ describe('the flow on the whiteboard', () => {
   });
 
   it('opens at a flow that fails, and plays its counterexample row by row', async () => {
-    const { page, button } = await show(withFlow('read seat', 'check seat', 'write seat', 'reply'));
-    await page.getByText('Unsafe. Ana and Ben both hold seat 14C.').waitFor();
+    const { page, button } = await show(withFlow(...CHECK_THEN_WRITE.split('\n')));
+    await page.getByText('Unsafe. Ana and Ben both hold seat 1.').waitFor();
     const rows = page.getByRole('group', { name: 'Counterexample' }).getByRole('listitem').locator('span:visible');
     const all = await rows.count();
     await button('Next step').click();
     await button('Next step').click();
-    await page.locator('[data-playing]', { hasText: 'read seat' }).waitFor();
+    await page.locator('[data-playing]', { hasText: 'select holder' }).waitFor();
     assert.ok(all > 2, 'the whole counterexample shows before it is played');
     assert.equal(await rows.count(), 2);
   });
 
   it("shows a counterexample's last step, however little room it has", async () => {
-    const { page } = await show(withFlow('read seat', 'check seat', 'write seat', 'reply'));
+    const { page } = await show(withFlow(...CHECK_THEN_WRITE.split('\n')));
     await page.setViewportSize({ width: 900, height: 420 });
     const diagram = page.getByRole('group', { name: 'Counterexample' });
     await eventually(async () => {

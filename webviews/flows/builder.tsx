@@ -23,7 +23,6 @@ interface BuilderProps {
 }
 
 export function Builder({ flow, editor, playing, notes, problems = [], children, footer }: BuilderProps) {
-  const { meaning, statements = [] } = editor.current ?? {};
   return (
     <div class="flow-scroll">
       {children}
@@ -54,15 +53,6 @@ export function Builder({ flow, editor, playing, notes, problems = [], children,
             )),
         )}
       </div>
-      {meaning && <p class="muted">{meaning}</p>}
-      {statements.length > 0 && (
-        <details class="flow-listing">
-          <summary class="muted">What this shorthand stands for</summary>
-          <pre class="mono" tabIndex={0}>
-            {statements.join('\n')}
-          </pre>
-        </details>
-      )}
       <p class="flow-problem" role="alert">
         {editor.failure}
       </p>

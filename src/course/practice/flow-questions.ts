@@ -40,13 +40,11 @@ export function predictionsFor({ effect, broken }: FlowQuestion): readonly Predi
 
 function textsFor({ records }: IntendedEffect): Readonly<Record<DamageKind, string | undefined>> {
   const scarce = records.find(({ rule }) => rule === 'one holder' || rule === 'limited stock');
-  const copied = records.find((record) => record.copied);
   return {
     conflict: scarce && `Two requests succeed, and both get ${scarce.example ?? `the same ${scarce.name}`}.`,
     lost: 'A request succeeds, but part of its effect is lost or overwritten.',
     duplicate: 'One request takes effect twice.',
     leftover: 'A request fails or stops halfway, and leaves part of its effect behind.',
-    'stale copy': copied && `The copy of the ${copied.name} stays stale for good.`,
     stuck: 'A request waits forever, or is refused for no reason.',
   };
 }

@@ -1,8 +1,7 @@
 /** Searches a drawing's flows for a run that breaks them. */
 import { passes, type FlowReport } from '../../shared/contract/flow-report.ts';
-import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { findFlowBlocks } from '../drawing/reading/flow-blocks.ts';
-import { examineFlows, examineTask, runnablesIn } from '../flow/examine.ts';
+import { examineFlows, examineTask } from '../flow/examine.ts';
 import { buildPlacement, explainUnfitStore } from './challenges/race-placement.ts';
 import type { Conclusion, Context, Found, RaceCheck } from './check.ts';
 
@@ -14,7 +13,12 @@ export function checkRace(check: RaceCheck, { text, approach }: Context): Found<
       ? [
           {
             line: first.firstLine,
-            report: examineHandedIn(text, { ...task, ...buildPlacement({ ...check, task }, text, approach) }, limits),
+            report: examineTask(
+              text,
+              { ...task, ...buildPlacement({ ...check, task }, text, approach) },
+              undefined,
+              limits,
+            ),
           },
         ]
       : examineFlows(text, limits);
@@ -48,17 +52,4 @@ function outcomeOf(report: FlowReport, { task }: RaceCheck): Pick<Conclusion, 'o
   if (report.verdict !== 'missing') return { outcome: 'open', reason: "We couldn't check the flow." };
   if (!task) return { outcome: 'unchecked' };
   return { outcome: 'open', reason: 'The drawing has no flow. Add its steps between "%% flow" and "%% end flow".' };
-}
-
-/**
- * Examines a submitted flow. A drawing may be older than its question's tables. Its shorthand can't pass, but can still
- * break the records' rules.
- */
-function examineHandedIn(text: string, task: IntendedEffect, limits: RaceCheck['limits']): FlowReport {
-  const report = examineTask(text, task, undefined, limits);
-  if (report.verdict !== 'invalid' || task.given === undefined) return report;
-  const { given: _, ...rules } = task;
-  const isShorthand = runnablesIn(text, rules).some(({ translation }) => translation);
-  const byRules = isShorthand ? examineTask(text, rules, undefined, limits) : report;
-  return byRules.verdict === 'unsafe' ? byRules : report;
 }

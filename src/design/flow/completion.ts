@@ -1,14 +1,18 @@
 /** What can be typed next in a flow's block of comments. */
-import { shorthandCompletions, hasStatements } from './legacy/index.ts';
 import { FLOW_FAULTS, RULES } from '../../shared/contract/flow.ts';
 import { findFlowBlocks } from '../drawing/reading/flow-blocks.ts';
 import { readDesign } from '../drawing/reading/read-design.ts';
 import { Boxes } from './boxes.ts';
-import { FLAG_NAMES, isEffectLine, isFaultsLine } from './effect-text.ts';
+import { isEffectLine, isFaultsLine } from './effect-text.ts';
 import { readEffect } from './flow-text.ts';
-import { matching, plain, type Completion, type Phrase } from './phrases.ts';
 import { compileBlock } from './prepare.ts';
 import { wordsFor } from './snippets.ts';
+
+export interface Completion {
+  readonly text: string;
+  /** How many characters before the cursor it replaces. */
+  readonly replaces: number;
+}
 
 /**
  * The completions at a position in a flow.
@@ -23,15 +27,18 @@ export function completionsAt(text: string, line: number, column: number): reado
   if (isEffectLine(typed)) return matching(valuesFor(typed), typed.split(/[:,]/).at(-1)!.trimStart());
   const reading = readDesign(text);
   if (!reading.isDesign) return [];
-  const boxes = new Boxes(reading);
-  const names = { boxes, effect: readEffect(block).effect };
-  if (hasStatements(block, names.effect, boxes))
-    return matching(wordsFor(compileBlock(block, boxes, names.effect).assembly).map(plain), /:?\w*$/.exec(typed)![0]);
-  return shorthandCompletions(typed, names);
+  const { assembly } = compileBlock(block, new Boxes(reading), readEffect(block).effect);
+  return matching(wordsFor(assembly), /:?\w*$/.exec(typed)![0]);
 }
 
-function valuesFor(line: string): readonly Phrase[] {
-  if (isFaultsLine(line)) return FLOW_FAULTS.map(plain);
-  if (/^record /i.test(line)) return (line.includes(',') ? FLAG_NAMES : RULES).map(plain);
-  return /^effect /i.test(line) ? ['exactly once', 'at least once', 'at most once', 'without keys'].map(plain) : [];
+function valuesFor(line: string): readonly string[] {
+  if (isFaultsLine(line)) return FLOW_FAULTS;
+  if (/^record /i.test(line)) return line.includes(',') ? ['optional', 'may overcount'] : RULES;
+  return /^effect /i.test(line) ? ['exactly once', 'at least once', 'at most once', 'without keys'] : [];
+}
+
+function matching(phrases: readonly string[], typed: string): readonly Completion[] {
+  return phrases
+    .filter((text) => text.toLowerCase().startsWith(typed.toLowerCase()))
+    .map((text) => ({ text, replaces: typed.length }));
 }

@@ -48,7 +48,7 @@ const RECORD_FLAGS = {
   ordered: 'ordered',
 } as const;
 
-export const FLAG_NAMES = Object.keys(RECORD_FLAGS) as readonly (keyof typeof RECORD_FLAGS)[];
+const FLAG_NAMES = Object.keys(RECORD_FLAGS) as readonly (keyof typeof RECORD_FLAGS)[];
 
 /**
  * Adds what one line states to an intended effect.

@@ -14,7 +14,6 @@ import type { Message } from './engine/world.ts';
 import type { Flaw } from './judges.ts';
 import type { Runnable } from './runnable.ts';
 import { readsStale, writesStale } from './stores.ts';
-import { tellStep } from './story.ts';
 import { tellDamage, tellRepairs } from './wording.ts';
 
 type Counterexample = Run<Flaw>;
@@ -86,7 +85,6 @@ export function explainCounterexample(counterexample: Counterexample, runnable: 
     ...counterexample.events.flatMap((event) =>
       event.kind === 'step' && event.variant ? (VARIANTS[event.variant] ?? []) : [],
     ),
-    ...(runnable.translation?.explanations ?? []),
   ];
   return [...new Set(explanations)];
 }
@@ -106,19 +104,16 @@ function blockedSteps({ damage, events, end }: Counterexample, runnable: Runnabl
     ({ transactions }) => damage.why === 'deadlock' || transactions.some(({ wants }) => wants),
   );
   const steps = [...aborted, ...waiting.map((attempt) => nextStepOf(runnable.program, attempt))];
-  return steps.length > 1
-    ? [`The deadlock is between ${steps.map((step) => `"${tellStep(step, runnable)}"`).join(' and ')}.`]
-    : [];
+  return steps.length > 1 ? [`The deadlock is between ${steps.map((step) => `"${step.text}"`).join(' and ')}.`] : [];
 }
 
-function staleReads({ events }: Counterexample, { boxes, translation }: Runnable): readonly string[] {
+function staleReads({ events }: Counterexample, { boxes }: Runnable): readonly string[] {
   return events.flatMap((event) => {
     const box = event.kind === 'lag' ? boxes.get(event.box) : undefined;
     if (box && writesStale(box))
       return 'With global tables, each region checks a condition alone, and the last writer wins.';
-    const option = translation?.consistent ?? 'consistent';
     return box && readsStale(box)
-      ? `A read from ${boxes.label(box.id)} is eventually consistent, unless it ends with "${option}".`
+      ? `A read from ${boxes.label(box.id)} is eventually consistent, unless it ends with "consistent".`
       : [];
   });
 }
@@ -147,10 +142,7 @@ function reusedKey({ events }: Counterexample): readonly string[] {
 }
 
 /** People expect order from a FIFO queue or a log, but that holds only within a message group or a partition. */
-function overtakenMessage(
-  { events, end, needsRace }: Counterexample,
-  { program, translation }: Runnable,
-): readonly string[] {
+function overtakenMessage({ events, end, needsRace }: Counterexample, { program }: Runnable): readonly string[] {
   const delivered = events.flatMap((event) => (event.kind === 'start' && event.message) || []);
   const positionOf = ({ consumer, request, payload }: Message): number =>
     end.log.findIndex((each) => each.consumer === consumer && each.request === request && each.payload === payload);
@@ -163,7 +155,7 @@ function overtakenMessage(
       ),
   );
   const consumer = early && program.operations[early.consumer]!;
-  return needsRace && !translation && consumer && !consumer.isSingleWriter
+  return needsRace && consumer && !consumer.isSingleWriter
     ? [
         `One message overtook another. If both are in one partition or FIFO message group, write "${consumer.name}, single writer:".`,
       ]

@@ -10,7 +10,7 @@ import type { SourceLine } from './language/outline.ts';
 export const NO_BLOCK: FlowBlock = { firstLine: 0, start: 0, end: 0, lines: [] };
 
 /** Records a problem instead of throwing it. */
-export function attempt<Result>(problems: FlowProblem[], line: number, read: () => Result): Result | undefined {
+function attempt<Result>(problems: FlowProblem[], line: number, read: () => Result): Result | undefined {
   try {
     return read();
   } catch (error) {
@@ -21,7 +21,7 @@ export function attempt<Result>(problems: FlowProblem[], line: number, read: () 
 }
 
 /** Indentation matters only in what a question supplies. */
-export const tidied = (text: string): string =>
+const tidied = (text: string): string =>
   text.startsWith('given:') ? text : text.replace(/[“”]/g, '"').replace(/\s+/g, ' ');
 
 /**

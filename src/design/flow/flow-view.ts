@@ -1,7 +1,6 @@
 /** A drawing's first flow as a text to edit, with what each line does and what can be added. */
-import { shorthandSnippetsFor, hasStatements } from './legacy/index.ts';
 import type { FlowView, LineView } from '../../shared/contract/flow-editor.ts';
-import { ACTIONS, type IntendedEffect } from '../../shared/contract/flow.ts';
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import { findFlowBlocks } from '../drawing/reading/flow-blocks.ts';
 import type { DesignReading } from '../drawing/reading/reading.ts';
 import { Boxes } from './boxes.ts';
@@ -11,7 +10,6 @@ import { GOALS, tellEffect } from './goals.ts';
 import { linesOf } from './language/compile.ts';
 import { dedentLines } from './language/outline.ts';
 import { nameInHeading, parseSections } from './language/sections.ts';
-import { needsShorthand } from './rules/tables.ts';
 import { compileBlock, givenOf, prepare } from './prepare.ts';
 import type { Preparation } from './runnable.ts';
 import { snippetsFor, wordsFor } from './snippets.ts';
@@ -28,33 +26,27 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
   const prepared = prepare(block, boxes, asked);
   const { assembly } = compileBlock(block, boxes, effect);
   const runnable = prepared.kind === 'ready' ? prepared.variants[0] : undefined;
-  const hasSteps = prepared.kind !== 'no steps' && codeOf(block).some((each) => !each.text.endsWith(':'));
   const usesRules = effect.given === undefined && hasRules(effect);
-  const isShorthand = usesRules && (needsShorthand(effect) || (hasSteps && !hasStatements(block, effect, boxes)));
   const given = givenOf(effect);
   const open = parseSections(linesOf(given)).operations.filter(({ body }) => body.length === 0);
   const service = boxes.serviceFor(effect.operation);
   const place = service && open.length === 1 && !effect.placement ? ` on ${service}` : '';
   return {
     effect: usesRules ? [...tellEffect(effect)] : [],
-    given: isShorthand ? '' : given.replace(/,? else ".*"$/gm, '').trim(),
+    given: given.replace(/,? else ".*"$/gm, '').trim(),
     faults: effect.faults,
     ...(asked && { task: viewOfTask(runnable?.effect ?? effect, runnable?.program ?? assembly, boxes) }),
     goals: asked ? [] : Object.keys(GOALS),
     code: dedentLines(codeOf(block)).join('\n'),
     starter: open.map((each) => `${nameInHeading(each.text)}${place}:\n  `).join('\n'),
     lines: codeOf(block).map(({ line }) => viewOfLine(line!, prepared)),
-    missingArrows: isShorthand
-      ? []
-      : assembly.missingArrows.map((arrow) => ({
-          ...arrow,
-          line: arrow.line ?? null,
-          offer: `Draw an arrow from ${boxes.label(arrow.from)} to ${boxes.label(arrow.to)}`,
-        })),
-    words: isShorthand
-      ? [...ACTIONS, ...effect.records.map(({ name }) => name), ...boxes.all.map(({ id }) => id)]
-      : wordsFor(assembly),
-    snippets: isShorthand ? shorthandSnippetsFor(effect, boxes) : snippetsFor(assembly, effect),
+    missingArrows: assembly.missingArrows.map((arrow) => ({
+      ...arrow,
+      line: arrow.line ?? null,
+      offer: `Draw an arrow from ${boxes.label(arrow.from)} to ${boxes.label(arrow.to)}`,
+    })),
+    words: wordsFor(assembly),
+    snippets: snippetsFor(assembly, effect),
   };
 }
 
@@ -64,12 +56,9 @@ function viewOfLine(line: number, prepared: Preparation): LineView {
   const steps = (runnable?.program.operations ?? []).flatMap(({ service, instructions }) =>
     instructions.flatMap((step) => (step.kind === 'step' && step.line === line ? { service, step } : [])),
   );
-  const origins = steps.flatMap(({ step }) => runnable!.translation?.sourceOf(step) ?? []);
   return {
     line,
     problem: problem?.message ?? null,
     boxes: [...new Set(steps.flatMap(({ service, step }) => [service, step.box ?? service]))],
-    meaning: origins.length === 1 ? origins[0]!.meaning : '',
-    statements: origins.flatMap(({ statements }) => statements),
   };
 }

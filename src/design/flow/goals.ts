@@ -4,9 +4,9 @@ import { boundOf } from './effect-text.ts';
 
 /** The ready-made goals of a flow by title, each with the lines that state it. */
 export const GOALS: Readonly<Record<string, readonly string[]>> = {
-  'One buyer per seat': ['record seat: one holder, "seat 14C"', 'faults: race, lock expiry, failover'],
+  'One buyer per seat': ['record seat: one holder, "seat 1"', 'faults: race, lock expiry, failover'],
   'One buyer per seat, who pays once': [
-    'record seat: one holder, "seat 14C"',
+    'record seat: one holder, "seat 1"',
     'effect charge: exactly once',
     'faults: race, crash with retry, lock expiry',
   ],
@@ -15,7 +15,18 @@ export const GOALS: Readonly<Record<string, readonly string[]>> = {
   'One charge per order': ['record order: one per request', 'effect charge: exactly once', 'faults: crash, timeout'],
   'Every stored order is announced': ['record order: one per request', 'event: order placed', 'faults: crash'],
   'Every click counts once': ['record count: counter', 'faults: race, crash with retry, redelivery'],
-  'The cache follows the database': ['record price: last write wins, copied', 'faults: race'],
+  'The cache follows the database': [
+    'given: table product (id primary key, price, version)',
+    'given: insert into product values (1, 5, 0)',
+    'given: # Store :new_price, and keep the Redis key "price" right.',
+    'given: edit(new_price = 10 | 20):',
+    'given: # Read the price through Redis.',
+    'given: view:',
+    'given: finally: product.price != 5 else "The new price is never stored."',
+    'given: finally: get(price) is null or get(price) = product.price else "The cache keeps a stale price."',
+    'given: sometimes: get(price) is not null else "Nothing ever puts the price into the cache."',
+    'faults: race',
+  ],
 };
 
 const RULES: Readonly<Record<Rule, (record: FlowRecord) => string>> = {
@@ -37,14 +48,8 @@ export function tellEffect({ records, calls, event, eventually }: IntendedEffect
 }
 
 function tellRecord(record: FlowRecord): string {
-  const sentences = [
-    RULES[record.rule](record),
-    record.copied && 'Its copy has to follow.',
-    record.mayOvercount && 'A failed request or a retry may count too.',
-    record.closes && 'At the deadline, a closer announces the final result.',
-    record.ordered && 'Readers fetch what follows the last sequence number that they have seen.',
-  ];
-  return sentences.filter(Boolean).join(' ');
+  const sentence = RULES[record.rule](record);
+  return record.mayOvercount ? `${sentence} A failed request or a retry may count too.` : sentence;
 }
 
 function tellCall(call: FlowCall): string {

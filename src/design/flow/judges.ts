@@ -1,12 +1,11 @@
 /** What counts as damage: a broken invariant, a broken rule of a record, or work that can't finish. */
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
-import { isWaitingForResult } from './engine/attempts.ts';
 import type { DamageFinding, Judge } from './engine/check.ts';
 import { Environment } from './engine/environment.ts';
 import { Evaluator } from './engine/evaluate.ts';
 import { expiringIn } from './engine/keyspace.ts';
 import { within } from './engine/liveness.ts';
-import { dueSweeps, unsent } from './engine/moves.ts';
+import { unsent } from './engine/moves.ts';
 import type { Program } from './engine/program.ts';
 import type { CheckedState } from './engine/search.ts';
 import { ABSENT } from './engine/slots.ts';
@@ -14,8 +13,6 @@ import { GONE, hasDueMessages, isSuccess, PENDING, UNSENT, WAITING } from './eng
 import type { Invariant } from './language/invariants.ts';
 import {
   damageIn,
-  skippedRowIn,
-  staleCopyIn,
   wrongAnswerIn,
   type Answer,
   type Damage,
@@ -23,7 +20,7 @@ import {
   type Holdings,
   type Kept,
 } from './rules/oracle.ts';
-import { countOf, INITIAL, MISSING, withCount } from './rules/values.ts';
+import { countOf, INITIAL, withCount } from './rules/values.ts';
 
 export type Flaw =
   | Damage
@@ -114,15 +111,9 @@ export function ruleJudge(
     allowsRepairs: effect.eventually,
     goals: [],
     findingAt(checked) {
-      const { env, isStuck, hadFault } = checked;
+      const { env } = checked;
       const { world, program } = env;
-      // The price of calling at most once is that a retry can be told "in progress" forever.
-      const mayStayUnresolved =
-        isStuck &&
-        hadFault &&
-        effect.calls.some(({ atMostOnce }) => atMostOnce) &&
-        world.attempts.every((each) => isWaitingForResult(program, each));
-      if (!mayStayUnresolved && (world.victim >= 0 || !isQuiet(env))) return blockageAt(checked);
+      if (world.victim >= 0 || !isQuiet(env)) return blockageAt(checked);
       const answers = world.answers
         .slice(0, effect.requests)
         .map((status) => ANSWERS[status] ?? (isSuccess(status) ? 'accepted' : 'refused'));
@@ -131,34 +122,24 @@ export function ruleJudge(
         .map((holdings) => findingIn({ ...holdings, effect, units, answers, events: eventsIn(env) }, checked));
       if (findings.includes(undefined)) return undefined;
       const finding = findings.find((each) => each?.repair) ?? findings[0]!;
-      const awaitsJob = unsent(env).some((request) => {
-        const { trigger } = program.operations[program.requests[request]!.operation]!;
-        return trigger.kind === 'job' && trigger.runs === 'last';
-      });
-      const due = awaitsJob ? 'reconciler' : dueSweeps(env).find(({ repair }) => repair)?.repair;
-      return finding.damage && due ? { ...finding, repair: due } : finding;
+      const awaitsJob = unsent(env).some(
+        (request) => program.operations[program.requests[request]!.operation]!.trigger.kind === 'job',
+      );
+      return finding.damage && awaitsJob ? { ...finding, repair: 'reconciler' } : finding;
     },
   };
 }
 
 /** Counts the stored values that a reading credits to requests that were never sent. */
 function surprisesIn({ records }: Holdings, answers: readonly Answer[]): number {
-  const values = records
-    .flatMap(({ sources }) => sources.map(({ value }) => value))
-    .filter((value) => value !== MISSING);
+  const values = records.flatMap((kept) => kept?.value ?? []);
   return values.filter((value) => answers.some((answer, request) => answer === 'unsent' && countOf(value, request) > 0))
     .length;
 }
 
 function findingIn(outcome: FlowOutcome, { hadFault, isSequential }: CheckedState): DamageFinding<Flaw> | undefined {
-  const damage =
-    damageIn(outcome, hadFault) ??
-    skippedRowIn(outcome) ??
-    staleCopyIn(outcome, false) ??
-    (hadFault ? undefined : wrongAnswerIn(outcome, isSequential));
+  const damage = damageIn(outcome, hadFault) ?? (hadFault ? undefined : wrongAnswerIn(outcome, isSequential));
   if (damage) return { damage };
-  const expiring = staleCopyIn(outcome, true);
-  if (expiring) return { damage: expiring, repair: 'cache expiry' };
   return outcome.hasRefunded ? { damage: undefined, repair: 'refund' } : undefined;
 }
 

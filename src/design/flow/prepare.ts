@@ -1,5 +1,5 @@
 /** Turns a flow's block of comments into a program that the checker can search. */
-import { explainShorthand, hasStatements, prepareShorthand } from './legacy/index.ts';
+import type { FlowProblem } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { FlowBlock } from '../drawing/reading/flow-blocks.ts';
 import { traceArrival } from './arrival.ts';
@@ -10,8 +10,9 @@ import { codeOf, readEffect } from './flow-text.ts';
 import { invariantJudge, ruleJudge } from './judges.ts';
 import { compileStatements, type Compilation, type Source } from './language/compile.ts';
 import { parseSections } from './language/sections.ts';
-import { needsShorthand, possibleHoldings, tablesFor } from './rules/tables.ts';
+import { possibleHoldings, tablesFor } from './rules/tables.ts';
 import type { Preparation, Runnable } from './runnable.ts';
+import { findShorthand } from './shorthand.ts';
 
 /** What a question or the flow's own rules supply to a flow of statements. */
 export const givenOf = (effect: IntendedEffect, units = 1): string =>
@@ -36,39 +37,22 @@ export function compileBlock(
  * @param asked a question's effect, which replaces any that the block states
  */
 export function prepare(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect, extra?: Source['extra']): Preparation {
-  const { effect, problems } = readEffect(block, asked);
-  if (problems.length > 0) return { kind: 'invalid', problems };
-  const { preamble, operations, declarations, invariants } = parseSections(codeOf(block));
-  const isEmpty = preamble.length === 0 && operations.every(({ body }) => body.length === 0);
-  if (isEmpty && (asked || effect.given !== undefined)) return { kind: 'no steps' };
-  // With one unit, only one request gets past the stock, so the steps after it would never race.
-  const stocks = effect.requests > 1 && effect.records.some(({ rule }) => rule === 'limited stock') ? [1, 2] : [1];
-  const isStatements = hasStatements(block, effect, boxes);
-  // The flow's tables may come from a question.
-  if (isStatements && givenOf(effect) === '' && declarations.length + invariants.length === 0)
-    return { kind: 'no goal' };
-  if (isStatements) return prepareStatements(block, boxes, effect, effect.given === undefined ? stocks : [1], extra);
-
-  return prepareShorthand(block, boxes, effect, stocks);
-}
-
-function prepareStatements(
-  block: FlowBlock,
-  boxes: Boxes,
-  effect: IntendedEffect,
-  stocks: readonly number[],
-  extra: Source['extra'],
-): Preparation {
+  const { effect, problems: unread } = readEffect(block, asked);
+  if (unread.length > 0) return { kind: 'invalid', problems: unread };
+  const { preamble, operations, declarations, invariants: stated } = parseSections(codeOf(block));
+  const statements = [...preamble, ...operations.flatMap(({ body }) => body)];
   const usesRules = effect.given === undefined && hasRules(effect);
-  if (usesRules && needsShorthand(effect)) {
-    const message =
-      'A goal with a deadline, a copy or an order of rows takes shorthand steps, such as "update" and "reply". Use those instead of statements.';
-    return { kind: 'invalid', problems: [{ message, line: block.firstLine }] };
-  }
+  const outdated = [...(usesRules ? findUncheckedRules(block, effect) : []), ...findShorthand(statements)];
+  if (outdated.length > 0) return { kind: 'invalid', problems: outdated };
+  if (statements.length === 0 && (asked || givenOf(effect) !== '')) return { kind: 'no steps' };
+  // The flow's tables may come from a question.
+  if (givenOf(effect) === '' && declarations.length + stated.length === 0) return { kind: 'no goal' };
+  // With one unit, only one request gets past the stock, so the steps after it would never race.
+  const hasStock = usesRules && effect.requests > 1 && effect.records.some(({ rule }) => rule === 'limited stock');
   const variants: Runnable[] = [];
-  for (const units of stocks) {
+  for (const units of hasStock ? [1, 2] : [1]) {
     const { program, assembly, invariants, problems } = compileBlock(block, boxes, effect, units, extra);
-    if (!program) return { kind: 'invalid', problems: effect.given ? explainShorthand(block, problems) : problems };
+    if (!program) return { kind: 'invalid', problems };
     if (program.requests.length === 0) return { kind: 'no steps' };
     if (!usesRules && invariants.length === 0) return { kind: 'no goal' };
     const rules = usesRules ? ruleJudge(effect, units, (env) => possibleHoldings(assembly, effect, env)) : undefined;
@@ -88,6 +72,18 @@ function prepareStatements(
     });
   }
   return { kind: 'ready', variants };
+}
+
+/** The tables that a record stands for have no copy, deadline or order, so such a record needs invariants. */
+function findUncheckedRules({ lines, firstLine }: FlowBlock, { records }: IntendedEffect): readonly FlowProblem[] {
+  return records.flatMap((record) => {
+    const flag = (['copied', 'ordered', 'closes'] as const).find((each) => record[each]);
+    if (!flag) return [];
+    return {
+      message: `No rule checks "${flag}". Replace the record "${record.name}" with tables and an invariant, as in "finally: get(price) is null or get(price) = product.price". In a pack, put them into "given".`,
+      line: lines.find(({ text }) => text.startsWith(`record ${record.name}`))?.line ?? firstLine,
+    };
+  });
 }
 
 /**

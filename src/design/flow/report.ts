@@ -78,10 +78,10 @@ function toFlowProblems(remarks: readonly Remark[]): FlowProblem[] {
   );
 }
 
-/** Whether a statement runs in this box. Shorthand steps name their isolation themselves. */
-function isUsed(box: string, { program, translation }: Runnable): boolean {
+/** Whether a statement runs in this box. */
+function isUsed(box: string, { program }: Runnable): boolean {
   const instructions = program.operations.flatMap((operation) => operation.instructions);
-  return !translation && instructions.some((each) => 'query' in each && each.query.table.box === box);
+  return instructions.some((each) => 'query' in each && each.query.table.box === box);
 }
 
 /** What can happen to the real system, and a pass doesn't cover. */
@@ -128,7 +128,7 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
       details: [...partly, remedy],
     };
   }
-  const findings = runnable.translation ? [] : checkVacuity(program, runnable.invariants, result.coverage);
+  const findings = checkVacuity(program, runnable.invariants, result.coverage);
   const notes = toFlowProblems([...runnable.assumptions, ...findings]);
   const fatal = findings.find(({ isFatal }) => isFatal);
   const isUnchallenged =

@@ -3,33 +3,17 @@ import type { FlowProblem } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { Boxes } from './boxes.ts';
 import type { Judge } from './engine/check.ts';
-import type { StepEvent } from './engine/events.ts';
-import type { Program, StatementStart } from './engine/program.ts';
+import type { Program } from './engine/program.ts';
 import type { NotModeled } from './engine/values.ts';
 import type { Flaw } from './judges.ts';
 import type { Remark } from './language/assembly.ts';
 import type { Invariant } from './language/invariants.ts';
-
-/** How to speak of a flow that was translated into statements, in the words that its author wrote. */
-export interface Translation {
-  /** Finds the source of a step. Returns undefined for a step that the translation has added. */
-  readonly sourceOf: (
-    step: StatementStart,
-  ) => { readonly text: string; readonly meaning: string; readonly statements: readonly string[] } | undefined;
-  readonly resultOf: (event: StepEvent) => string | undefined;
-  readonly tellAnswer: (status: number) => string;
-  /** The word that makes a read strongly consistent. */
-  readonly consistent: string;
-  /** What to add to the explanation of any failure. */
-  readonly explanations: readonly string[];
-}
 
 export interface Runnable {
   readonly program: Program;
   readonly judge: Judge<Flaw>;
   readonly effect: IntendedEffect;
   readonly boxes: Boxes;
-  readonly translation?: Translation;
   /** What keeps a search without a failure from meaning "safe". */
   readonly notModeled: readonly NotModeled[];
   readonly assumptions: readonly Remark[];

@@ -7,7 +7,7 @@ import type { Table } from './engine/program.ts';
 import type { Assembly } from './language/assembly.ts';
 import { isInMemory } from './stores.ts';
 
-export type Snippets = FlowView['snippets'];
+type Snippets = FlowView['snippets'];
 
 const KEYWORDS = [
   'return, select, from, where, update, insert into, values, delete from, returning, for update, order by, null',
@@ -39,7 +39,7 @@ export function wordsFor(assembly: Assembly): string[] {
   return [...new Set([...KEYWORDS, ...names, ...assembly.boxes.all.map(({ id }) => id)])];
 }
 
-export function toSnippets(snippets: Readonly<Record<string, string | false | undefined>>): Snippets {
+function toSnippets(snippets: Readonly<Record<string, string | false | undefined>>): Snippets {
   return Object.entries(snippets).flatMap(([label, code]) => (code ? { label, code } : []));
 }
 

@@ -5,7 +5,7 @@ import { traceArrival, findFeed } from './arrival.ts';
 import type { Counterexample } from './engine/check.ts';
 import { MAX_LEASE_SECONDS } from './engine/clock.ts';
 import type { Actor, FlowEvent, StepEvent } from './engine/events.ts';
-import type { Operation, StatementStart } from './engine/program.ts';
+import type { Operation } from './engine/program.ts';
 import type { Message } from './engine/world.ts';
 import type { Runnable } from './runnable.ts';
 import { amountOf } from './wording.ts';
@@ -71,14 +71,14 @@ export function buildStory(events: readonly FlowEvent[], runnable: Runnable): St
 /** The row for one of these events, if it has one. */
 export function draftEvent(event: FlowEvent, events: readonly FlowEvent[], runnable: Runnable): Draft | undefined {
   if (!('actor' in event)) return { from: event.box, who: '', label: tellBoxEvent(event) };
-  const { program, effect, boxes, translation } = runnable;
+  const { program, effect, boxes } = runnable;
   const { actor } = event;
   const operation = program.operations[actor.operation]!;
   const { name, trigger, service, source } = operation;
   const arrival = traceArrival(operation, effect, boxes);
   const caller = arrival.from ?? actor.request;
   const { client } = program.requests[actor.request]!;
-  const repeats = trigger.kind === 'timer' ? 0 : repeatsOf(actor, events);
+  const repeats = repeatsOf(actor, events);
   const base = { who: repeats > 0 ? `${client} (try ${repeats + 1})` : client, from: service };
   switch (event.kind) {
     case 'start': {
@@ -97,13 +97,13 @@ export function draftEvent(event: FlowEvent, events: readonly FlowEvent[], runna
           `deliver${tellFields(event.message!, runnable)}${repeats ? ' again' : ''}` + tellVia(feed, runnable);
         return { ...base, from: source!, to: service, label };
       }
-      return trigger.kind === 'sweep' ? { ...base, to: source, label: 'find the pending ID' } : undefined;
+      return undefined;
     }
     case 'answer':
       return {
         ...base,
         to: arrival.kind === 'request' ? caller : service,
-        label: translation?.tellAnswer(event.status) ?? `return ${event.status}`,
+        label: `return ${event.status}`,
       };
     case 'timeout':
       return { who: client, from: caller, label: 'times out' };
@@ -120,7 +120,7 @@ export function draftEvent(event: FlowEvent, events: readonly FlowEvent[], runna
     case 'step': {
       const { text, box } = event.step;
       const label = text + tellVia(box ? boxes.wayTo(service, box).slice(1, -1) : [], runnable);
-      return text === '' ? undefined : { ...base, to: box, label, result: resultOf(event, runnable) };
+      return text === '' ? undefined : { ...base, to: box, label, result: resultOf(event) };
     }
   }
 }
@@ -155,8 +155,7 @@ function tellLeap(amount: number): string {
 function tellBoxEvent(event: Exclude<FlowEvent, { actor: Actor }>): string {
   if (event.kind === 'time passes') return `the clock moves on by ${tellLeap(event.seconds)}`;
   if (event.kind === 'key expires') return `${event.key} expires`;
-  if (!('writes' in event))
-    return event.kind === 'rewind' ? 'replays from an earlier offset' : 'gets the event from the relay again';
+  if (event.kind === 'rewind') return 'replays from an earlier offset';
   const last = event.writes === 1 ? 'last write' : `last ${event.writes} writes`;
   return event.kind === 'lag' ? `a replica lacks the ${last}` : `fails over and loses its ${last}`;
 }
@@ -169,17 +168,12 @@ function repeatsOf({ id, operation, request }: Actor, events: readonly FlowEvent
   return starts.filter(({ actor, message }) => isEarlier(actor) && message?.payload === payload).length;
 }
 
-function resultOf(event: StepEvent, { translation }: Runnable): string {
-  const { notes, interruption, variant } = event;
+function resultOf({ notes, interruption, variant }: StepEvent): string {
   if (interruption === 'under way' && variant === 'between locks') return 'takes some of its locks';
   if (interruption === 'under way' && variant === 'last row') return 'locks its last row';
   if (interruption) return INTERRUPTIONS[interruption];
-  return translation?.resultOf(event) ?? notes.map(String).join('');
+  return notes.map(String).join('');
 }
-
-/** A step as a sentence quotes it. */
-export const tellStep = (step: StatementStart, { translation }: Runnable): string =>
-  translation?.sourceOf(step)?.text ?? step.text;
 
 /** The faults of a run, a sentence each. Empty if it has none. */
 export function describeFaults(events: readonly FlowEvent[], runnable: Runnable): string {
@@ -198,15 +192,12 @@ export function phraseProbe({ events, needsRace }: Counterexample<unknown>, runn
   );
   const requests = started.filter(({ trigger }) => trigger.kind === 'request').map(({ name }) => name);
   const many = requests.length === 2 ? 'Two' : 'Several';
-  const has = (runs: string): boolean => started.some(({ trigger }) => trigger.kind === 'job' && trigger.runs === runs);
   if (!needsRace && requests.length < 2)
     return 'One request comes in, and nothing fails. What does its client end up with?';
   if (!needsRace)
     return `${many} requests come in, one after the other, and nothing fails. What does each client end up with?`;
   if (events.some(({ kind }) => kind === 'lag'))
     return 'The replica is a moment behind when a request reads it. What happens?';
-  if (has('at a deadline')) return 'A request comes in right at the deadline. What happens?';
-  if (has('in a race')) return 'A read fills the cache just as a write comes in. What happens?';
   if (new Set(requests).size > 1)
     return `${[...new Set(requests)].map((name) => `"${name}"`).join(' and ')} run at the same moment. What happens?`;
   return `${requests.length < 2 ? 'Two messages' : `${many} requests`} arrive at the same moment. What happens?`;
@@ -235,7 +226,7 @@ function tellFault(event: FlowEvent, before: readonly FlowEvent[], runnable: Run
       const operation = program.operations[event.actor.operation]!;
       const { service, trigger } = operation;
       const steps = before.flatMap((each) =>
-        each.kind === 'step' && each.actor.id === event.actor.id ? tellStep(each.step, runnable) : [],
+        each.kind === 'step' && each.actor.id === event.actor.id ? each.step.text : [],
       );
       const last = steps.findLast(Boolean);
       const when = last ? `right after "${last}"` : 'before its first step';
@@ -250,22 +241,15 @@ function tellFault(event: FlowEvent, before: readonly FlowEvent[], runnable: Run
       return 'Your lock expires while the service is paused.';
     case 'owner replaced':
       return 'The owner of the key pauses, and another server takes over.';
-    case 'republish':
-      return 'The relay publishes an event twice.';
     case 'failover':
       return `${boxes.label(event.box)} fails over right after a write.`;
     case 'step':
-      if (event.variant === 'claim expired') return 'Your claim on the request ID expires while the service is paused.';
-      if (event.fault !== 'lock expiry')
-        return event.fault === 'decline' ? 'The provider declines.' : "The provider's response never arrives.";
-      return 'The hold expires while the request is still being worked on.';
+      return event.fault === 'decline' ? 'The provider declines.' : "The provider's response never arrives.";
     case 'time passes':
       return 'A request is delayed until a deadline has passed.';
     case 'key expires':
       return `The key ${event.key} expires sooner than you expect.`;
     default:
-      return event.fault === 'timeout'
-        ? 'The reconciler picks up a request that is only slow.'
-        : 'A message arrives again, or out of order.';
+      return 'A message arrives again, or out of order.';
   }
 }

@@ -67,8 +67,7 @@ function tellFault(fault: FlowFault, { tables, operations, queues }: Compiled, b
       .filter((box) => traitsOf(box).losesWrites)
       .map(({ id }) => `${boxes.label(id)} can lose its latest writes in a failover.`);
   const hasLease = operations.some(
-    ({ isSingleWriter, trigger, instructions }) =>
-      isSingleWriter || trigger.kind === 'timer' || instructions.some(takesLease),
+    ({ isSingleWriter, instructions }) => isSingleWriter || instructions.some(takesLease),
   );
   if (fault === 'lock expiry' && !hasLease && !used.some(isInMemory)) return [];
   if (fault === 'redelivery' && !operations.some(({ trigger }) => trigger.kind === 'message')) return [];
@@ -76,6 +75,5 @@ function tellFault(fault: FlowFault, { tables, operations, queues }: Compiled, b
 }
 
 function takesLease(instruction: Instruction): boolean {
-  if (instruction.kind === 'step') return instruction.faults.includes('claim expired');
   return instruction.kind === 'lock' && instruction.lasts === 'lease';
 }

@@ -18,23 +18,14 @@ export const WITHOUT_TERMINALS =
   'Only a failure of two or more requests on one SQL database can be typed into terminals, and only if it needs no replica and no pause inside a statement.';
 
 /** A run as commands to type into SQL terminals; undefined unless it is plain SQL on one database. */
-export function writeTerminalScript(
-  events: readonly FlowEvent[],
-  { program, boxes, translation }: Runnable,
-): string | undefined {
+export function writeTerminalScript(events: readonly FlowEvent[], { program, boxes }: Runnable): string | undefined {
   const tables = program.tables.filter(({ name }) => !name.startsWith('_'));
   const box = boxes.get(tables[0]?.box);
   const needsReplica = events.some(({ kind }) => kind === 'lag' || kind === 'failover');
   const splitsStatement = events.some(
     (event) => event.kind === 'step' && (event.interruption === 'under way' || event.variant === 'same instant'),
   );
-  if (
-    translation ||
-    box?.kind !== 'database' ||
-    tables.some((table) => table.box !== box.id) ||
-    needsReplica ||
-    splitsStatement
-  )
+  if (box?.kind !== 'database' || tables.some((table) => table.box !== box.id) || needsReplica || splitsStatement)
     return undefined;
   const printer = new Printer(program, isMySql(box));
   const terminals: number[] = [];

@@ -5,7 +5,7 @@ import { listed } from '../../shared/util/text.ts';
 import { FLOW_LIMITS } from './engine/check.ts';
 import type { Repair } from './engine/program.ts';
 import type { Damage, Part } from './rules/oracle.ts';
-import { countOf, isHeld, MISSING, REQUESTS, type Request, type Value } from './rules/values.ts';
+import { countOf, REQUESTS, type Request, type Value } from './rules/values.ts';
 import type { Boxes } from './boxes.ts';
 
 export const CLIENTS = ['Ana', 'Ben', 'Cy', 'Dee', 'Eli', 'Fay'] as const;
@@ -20,25 +20,12 @@ const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
 const TIMES: Readonly<Record<number, string>> = { 2: 'twice', 3: 'three times' };
 const timesOf = (count: number): string => TIMES[count] ?? `${count} times`;
 
-export function tellValue(rule: Rule, value: Value, units = 1): string {
-  if (value === MISSING) return 'nothing';
-  const total = REQUESTS.reduce((sum, request) => sum + countOf(value, request), 0);
+/** Words the value of a record that keeps only one request's write. */
+function tellValue(rule: Rule, value: Value): string {
   const last = REQUESTS.findLast((request) => countOf(value, request) > 0);
-  switch (rule) {
-    case 'one holder':
-      return last === undefined ? 'free' : `${isHeld(value, last) ? 'on hold for' : 'taken by'} ${clientOf(last)}`;
-    case 'limited stock':
-      return total > units ? `${total - units} over the limit` : `${units - total} left`;
-    case 'highest wins':
-      return last === undefined ? '0' : `${clientOf(last)}'s ${amountOf(last)}`;
-    case 'counter':
-      return String(total);
-    case 'last write wins':
-      return last === undefined ? 'the old value' : `${clientOf(last)}'s value`;
-    case 'one per request':
-      if (total === 0) return 'none';
-      return total === 1 ? 'stored' : `stored ${timesOf(total)}`;
-  }
+  if (rule === 'one holder') return last === undefined ? 'free' : `taken by ${clientOf(last)}`;
+  if (rule === 'highest wins') return last === undefined ? '0' : `${clientOf(last)}'s ${amountOf(last)}`;
+  return last === undefined ? 'the old value' : `${clientOf(last)}'s value`;
 }
 
 export function tellDamage(damage: Damage | undefined, boxes: Boxes, clients: readonly string[] = CLIENTS): string {
@@ -67,13 +54,6 @@ export function tellDamage(damage: Damage | undefined, boxes: Boxes, clients: re
       const undone = missing ? `, but ${absence(missing, request, boxes)}` : '';
       return `${clientOf(request)}'s request stopped halfway: ${left}${undone}.`;
     }
-    case 'stale copy': {
-      const { source, copy } = damage;
-      const { rule } = source.record;
-      if (copy.box === undefined) return `Nothing brings the copy of ${nounOf(source.record)} up to date.`;
-      const [kept, stale] = [source, copy].map(({ box, value }) => `${boxes.label(box)} has ${tellValue(rule, value)}`);
-      return `The copy of ${nounOf(source.record)} stays stale: ${kept}, but ${stale}.`;
-    }
     case 'stuck':
       return `${clients[damage.request]}${STUCK[damage.why]}`;
   }
@@ -85,7 +65,7 @@ const STUCK = {
     "'s transaction is aborted in a deadlock, because two transactions lock the same rows in opposite orders.",
   'lock upgrade':
     "'s transaction is aborted in a deadlock, because two transactions share a row's lock, and each wants it for itself.",
-  'no answer': ' never gets an answer, because no step replies.',
+  'no answer': ' never gets an answer, because no statement replies.',
   'needless refusal': "'s request is refused although nothing stands in its way.",
 } as const;
 
@@ -98,7 +78,6 @@ function presence(part: Part, request: Request, boxes: Boxes): string {
   const [client, box] = [clientOf(request), boxes.label(part.box)];
   if (part.kind === 'call') return `the ${nameOf(part)} went through`;
   if (part.kind === 'event') return `the ${nameOf(part)} was published`;
-  if (part.kind !== 'record') return 'the announced result includes it';
   const { record, value } = part;
   if (record.rule === 'one holder') return `${box} has ${nounOf(record)} as taken by ${client}`;
   if (record.rule === 'one per request') return `${box} has the ${record.name}`;
@@ -109,12 +88,9 @@ function presence(part: Part, request: Request, boxes: Boxes): string {
 function absence(part: Part, request: Request, boxes: Boxes): string {
   if (part.kind === 'call') return `the ${nameOf(part)} is missing`;
   if (part.kind === 'event') return `the ${nameOf(part)} is never published`;
-  if (part.kind === 'delivery') return `a reader whose cursor has passed its number never fetches the ${nameOf(part)}`;
-  if (part.kind === 'result')
-    return `the closer announced ${tellValue(part.record.rule, part.value)} as the final result`;
   const { record, value } = part;
   const box = boxes.label(part.box);
-  if (part.box === undefined) return `no step stores the ${record.name}`;
+  if (part.box === undefined) return `no statement stores the ${record.name}`;
   if (record.rule === 'one per request') return `${box} has no ${record.name} for ${clientOf(request)}`;
   if (record.rule === 'one holder') return `${box} has ${nounOf(record)} as ${tellValue(record.rule, value)}`;
   if (record.rule === 'counter' || record.rule === 'limited stock')
@@ -124,7 +100,6 @@ function absence(part: Part, request: Request, boxes: Boxes): string {
 
 const REPAIRS: Readonly<Record<Repair, string>> = {
   reconciler: 'the reconciler has run',
-  'hold expiry': 'an abandoned hold has expired',
   'cache expiry': 'a stale cache entry has expired',
   refund: 'a charge has been refunded',
 };

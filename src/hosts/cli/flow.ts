@@ -1,8 +1,6 @@
 /** `dsim flow FILE`: searches the flows of a drawing for races, and for failures under crashes and retries. */
-import { ACTIONS } from '../../shared/contract/flow.ts';
 import { unendedFlowIn } from '../../design/drawing/reading/flow-blocks.ts';
 import { examineFlows } from '../../design/flow/examine.ts';
-import { VOCABULARY } from '../../design/flow/legacy/index.ts';
 import { drawingFor, isStandalone } from '../../design/flow/standalone.ts';
 import { WITHOUT_TERMINALS } from '../../design/flow/terminals.ts';
 import { UserError } from '../../shared/util/user-error.ts';
@@ -18,21 +16,19 @@ const USAGE = `usage: dsim flow FILE [options]
               or a Mermaid flowchart, or Markdown, with a flow between "%% flow" and "%% end flow".
               FILE:LINE takes the flowchart at that line, and - reads standard input
   --sql       also prints a SQL counterexample as statements for two terminals
-  --steps     lists the shorthand steps of older flows
   --help      prints this help
 
 exit code: 0 every flow is safe or eventually right, 1 one is unsafe, 2 bad input, 3 one is undecided`;
 
 const OPTIONS = {
   sql: { type: 'boolean' },
-  steps: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
 
 export function runFlow(args: readonly string[], context: CommandContext): number {
   const { values, positionals } = parseArguments(args, OPTIONS, USAGE);
-  if (values.help || values.steps) {
-    context.print(values.help ? USAGE : tellSteps());
+  if (values.help) {
+    context.print(USAGE);
     return 0;
   }
   const [argument] = positionals;
@@ -82,11 +78,4 @@ function whyNoFlow(argument: string, sources: readonly Source[]): string {
       return `${file}:${offset + line + 1}: The flow stops here. Begin each of its lines with "%%", and end it with "%% end flow".`;
   }
   return `${argument} has no flow. Write it as comments between "%% flow" and "%% end flow", or by itself after a line such as "store: PostgreSQL".`;
-}
-
-function tellSteps(): string {
-  return ACTIONS.map((action) => {
-    const { meaning, options } = VOCABULARY[action];
-    return `${action.padEnd(20)}${meaning}${options ? ` Options: ${options.join(', ')}.` : ''}`;
-  }).join('\n');
 }

@@ -13,9 +13,6 @@ const LineView = v.object({
   problem: v.nullable(v.string()),
   /** The ids of its service and of the box that it acts on. */
   boxes: v.array(v.string()),
-  /** For a shorthand step, what it means and the statements that it stands for. */
-  meaning: v.string(),
-  statements: v.array(v.string()),
 });
 export type LineView = v.InferOutput<typeof LineView>;
 

@@ -6,10 +6,6 @@ import { DAMAGE_KINDS, FLOW_FAULTS } from './flow.ts';
 const text = v.string();
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** A step by its handler and its index there. Without an index, the handler itself. */
-export const Spot = v.object({ handler: index, step: v.optional(index) });
-export type Spot = v.InferOutput<typeof Spot>;
-
 const StoryRow = v.object({
   /** `from` and `to` are indexes of lanes. They are the same for something that happens inside a box. */
   from: index,
@@ -84,8 +80,8 @@ export const FlowReport = v.object({
     v.object({
       /** What an interviewer asks before showing the counterexample. */
       probe: text,
-      /** The kind of damage. Null if a refund has undone it, or if an invariant is broken. */
-      damage: v.nullable(v.picklist(DAMAGE_KINDS)),
+      /** The kind of damage. Null if a refund has undone it, if an invariant is broken, or for a stored kind that no rule has any more. */
+      damage: v.fallback(v.nullable(v.picklist(DAMAGE_KINDS)), null),
       story: Story,
       /** The flaw's name and cause. Missing in the reports that earlier versions stored. */
       diagnosis: v.exactOptional(Diagnosis),

@@ -49,7 +49,7 @@ export interface FlowRecord {
   readonly example?: string;
   /** Whether a flow may do without it. */
   readonly optional?: boolean;
-  /** Whether a cache or an index has to follow it. */
+  /** Whether a cache or an index has to follow it. Like `closes` and `ordered`, it describes a flow with `given`. */
   readonly copied?: boolean;
   /** Whether it only enforces a limit, so that a failed request or a retry may use up a unit. */
   readonly mayOvercount?: boolean;
@@ -78,7 +78,7 @@ export interface IntendedEffect {
   readonly records: readonly FlowRecord[];
   readonly calls: readonly FlowCall[];
   readonly event?: string;
-  /** Tables, operations and invariants. They replace the records' rules, and take statements only. */
+  /** Tables, operations and invariants. They replace the records' rules. */
   readonly given?: string;
   /** What `given` says, in sentences. */
   readonly plain?: { readonly operations: Readonly<Record<string, string>>; readonly must: readonly string[] };
@@ -110,94 +110,8 @@ export interface Placement {
   readonly paths: Readonly<Record<string, readonly Link[]>>;
 }
 
-export const ACTIONS = [
-  'read',
-  'read for update',
-  'check',
-  'write',
-  'update',
-  'write if unchanged',
-  'hold',
-  'confirm',
-  'release',
-  'number',
-  'close',
-  'announce',
-  'lock',
-  'unlock',
-  'begin',
-  'commit',
-  'look up ID',
-  'save ID',
-  'claim ID',
-  'mark done',
-  'delete ID',
-  'call',
-  'verify',
-  'refund',
-  'publish',
-  'outbox',
-  'stream changes',
-  'ack',
-  'claim offset',
-  'start workflow',
-  'copy',
-  'copy if newer',
-  'invalidate',
-  'reply',
-  'reply pending',
-  'otherwise',
-] as const;
-
-export type Action = (typeof ACTIONS)[number];
-
-export const STEP_OPTIONS = [
-  'with key',
-  'with new ID',
-  'with fencing token',
-  'with TTL',
-  'via replica',
-  'consistently',
-  'unconditionally',
-  'over rows',
-  'snapshot',
-  'serializable',
-  'or retry',
-  'or refuse',
-] as const;
-
-export type StepOption = (typeof STEP_OPTIONS)[number];
-
-export interface FlowStep {
-  readonly action: Action;
-  /** The name of a record or a call. */
-  readonly subject?: string | undefined;
-  /** The id of a box. */
-  readonly box?: string | undefined;
-  readonly options: readonly StepOption[];
-}
-
-export const TRIGGERS = ['request', 'consumer', 'reconciler', 'workflow', 'reader', 'closer'] as const;
-
-export type Trigger = (typeof TRIGGERS)[number];
-
-/** The steps that one service takes when something starts it. */
-export interface Handler {
-  readonly trigger: Trigger;
-  /** The id of the box that runs it. */
-  readonly service: string;
-  /** The queue of a consumer, or the store whose pending IDs a reconciler finds. */
-  readonly source?: string | undefined;
-  /** Whether one owner takes all requests for a key in turn, as a partition or an actor does. */
-  readonly isSingleWriter: boolean;
-  readonly steps: readonly FlowStep[];
-}
-
-/** The handlers of a flow. The first is that of the request. */
-export type Flow = readonly Handler[];
-
 /** What can be wrong once everything has settled. */
-export const DAMAGE_KINDS = ['conflict', 'lost', 'duplicate', 'leftover', 'stale copy', 'stuck'] as const;
+export const DAMAGE_KINDS = ['conflict', 'lost', 'duplicate', 'leftover', 'stuck'] as const;
 
 export type DamageKind = (typeof DAMAGE_KINDS)[number];
 

@@ -23,7 +23,7 @@ describe("the check of a pack's flows", () => {
 
   it('accepts a solution that passes beside a mistake that fails', () => {
     assert.deepEqual(
-      [LAST_SEAT, scenario(safe, `lock in redis\nunlock in redis\n${racy}`)].flatMap(complaintsAbout),
+      [LAST_SEAT, scenario(safe, `lock seat in redis\nunlock seat in redis\n${racy}`)].flatMap(complaintsAbout),
       [],
     );
   });

@@ -10,7 +10,7 @@ import { headlineIn } from './interviewee.ts';
 const MINUTE = 60_000;
 const MOCK = { mode: 'mock', minutes: 45 };
 const BEFORE_DEPTH = ['requirements', 'estimates', 'design'];
-const SAFE = `${DESIGN}\n%% flow\n%%   update seat in db\n%%   reply\n%% end flow`;
+const SAFE = `${DESIGN}\n%% flow\n%%   update seat set holder = :user where id = 1 and holder is null\n%%   if rows = 0 return 409\n%% end flow`;
 
 const end = (stage: string) => ({
   kind: 'endStage',

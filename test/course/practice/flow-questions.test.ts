@@ -51,6 +51,6 @@ describe('a flow question', () => {
   it("can't be solved by asking for less, or by changing the boxes", () => {
     assert.equal(isSolved(toBuild, answer(`faults: none\n${LAST_SEAT.broken}`)), false);
     const other = `${LAST_SEAT.drawing}  api --> extra[(MySQL)]\n`;
-    assert.equal(isSolved(toBuild, answer('update seat in extra\nreply', undefined, other)), false);
+    assert.equal(isSolved(toBuild, answer(`tables in extra\n${LAST_SEAT.steps}`, undefined, other)), false);
   });
 });

@@ -11,8 +11,9 @@ export const LAST_SEAT = {
     requests: 2,
     eventually: true,
   },
-  broken: 'read seat\ncheck seat\nwrite seat\nreply',
-  steps: 'update seat\nreply',
+  broken:
+    'select holder from seat where id = 1\nif holder is not null return 409\nupdate seat set holder = :user where id = 1',
+  steps: 'update seat set holder = :user where id = 1 and holder is null\nif rows = 0 return 409',
   solution: 'A conditional update checks and writes in one step.',
   references: [],
   mistakes: [],

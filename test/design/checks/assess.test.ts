@@ -38,9 +38,13 @@ const BOOKING = {
 const PLAIN = 'users[Users] --> api[API] --> db[(PostgreSQL)]';
 const DENIED = PLAIN.replace('API', 'API: no conditional write');
 const LABELED = PLAIN.replace('API', 'API: conditional write');
-const flow = (...steps) => ['flow', ...steps, 'reply', 'end flow'].map((line) => `%% ${line}`);
-const SAFE = flow('update seat in db');
-const RACY = flow('read seat from db', 'check seat', 'write seat to db');
+const flow = (...steps) => ['flow', ...steps, 'end flow'].map((line) => `%% ${line}`);
+const SAFE = flow('update seat set holder = :user where id = 1 and holder is null', 'if rows = 0 return 409');
+const RACY = flow(
+  'select holder from seat where id = 1',
+  'if holder is not null return 409',
+  'update seat set holder = :user where id = 1',
+);
 
 const drawn = (...lines) => ['flowchart LR', ...lines].join('\n');
 
@@ -54,13 +58,6 @@ describe('the verdict on a drawing and its flow', () => {
   it('is flawed if the flow is unsafe, whatever the labels say', () => {
     const { outcome, reason, flow: report } = verdict([LABELED, ...RACY]);
     assert.deepEqual([outcome, reason], ['flawed', `The flow is unsafe. ${report.summary}`]);
-  });
-
-  it("still finds the race in shorthand that is older than its question's tables, but never passes it", () => {
-    const given = 'table seat (id primary key, holder)\nbook x2:\nfinally: succeeded(book) = 1';
-    const conditions = { ...BOOKING, flow: { ...BOOKING.flow, given } };
-    const outcomeOf = (steps) => verdict([LABELED, ...steps], conditions).outcome;
-    assert.deepEqual([RACY, SAFE].map(outcomeOf), ['flawed', 'open']);
   });
 
   it('needs no label for what a safe flow shows', () => {
@@ -114,10 +111,11 @@ describe('the verdict on a drawing and its flow', () => {
     const task = { ...BOOKING.flow, faults: ['crash with retry'], requests: 1, eventually: true };
     const steps = [
       'flow',
-      'save ID in db',
-      'reply pending',
-      'reconciler of db on api:',
-      'update seat in db, with key',
+      'table wish (id primary key)',
+      'insert into wish values (:user) on conflict do nothing',
+      'return 202',
+      'sweep, afterward:',
+      'update seat set holder = (select min(id) from wish) where id = 1',
       'end flow',
     ];
     const lines = [PLAIN, ...steps.map((step) => `%% ${step}`)];

@@ -1,35 +1,29 @@
 import assert from 'node:assert/strict';
 import { KINDS } from '../../../src/design/run/kinds.ts';
 import { can, traitsOf } from '../../../src/design/flow/capabilities.ts';
-import { check, SEAT } from './flows.ts';
+import { check, CHECK_SEAT, READ_SEAT, SEAT, TAKE_SEAT, WRITE_SEAT } from './flows.ts';
 
 const STORES = ['Postgres', 'MongoDB', 'DynamoDB', 'Cassandra', 'Redis', 'S3', 'Elasticsearch'];
 
 describe('the stores that keep a seat from being sold twice', () => {
   for (const [how, steps, expected] of [
-    ['a compare-and-set', 'read in db → check → write if unchanged in db', STORES],
-    ['a conditional update', 'update in db', ['Postgres', 'MongoDB', 'DynamoDB', 'Cassandra', 'Redis']],
+    ['a conditional update', [TAKE_SEAT], STORES.filter((store) => store !== 'S3')],
     [
       'a lock and a consistent read',
-      'lock in db → read in db consistently → check → write in db',
+      ['lock seat in db', `${READ_SEAT} consistent`, CHECK_SEAT, WRITE_SEAT],
       ['Postgres', 'MongoDB', 'DynamoDB', 'Cassandra', 'Redis'],
     ],
     [
-      'a transaction of one request',
-      'begin in db → update in db → commit',
-      ['Postgres', 'MongoDB', 'DynamoDB', 'Redis'],
-    ],
-    [
       'a transaction that stays open during a read elsewhere',
-      'begin in db → read in cache → update in db → commit',
+      ['begin', 'n = redis get n', TAKE_SEAT, 'commit'],
       ['Postgres', 'MongoDB'],
     ],
-    ['a row lock', 'begin in db → read for update in db → check → write in db → commit', ['Postgres']],
+    ['a row lock', ['begin', `${READ_SEAT} for update`, CHECK_SEAT, WRITE_SEAT, 'commit'], ['Postgres']],
   ] as const)
     it(`with ${how} are ${expected.join(', ')}`, () => {
       const drawingWith = (store) =>
         `flowchart LR\n  users[Users] --> api[API] --> db[(${store})] & cache[(Memcached)]\n`;
-      const isSafe = (store) => check(SEAT, 'race', `${steps} → reply`, drawingWith(store)).verdict === 'safe';
+      const isSafe = (store) => check(SEAT, 'race', ['tables in db', steps], drawingWith(store)).verdict === 'safe';
       assert.deepEqual(STORES.filter(isSafe), expected);
     });
 });

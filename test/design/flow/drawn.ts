@@ -1,7 +1,6 @@
 /** The boxes of a design, without reading a drawing. */
 import { Boxes } from '../../../src/design/flow/boxes.ts';
 import { NO_EFFECT, withEffectLine } from '../../../src/design/flow/effect-text.ts';
-import { readFlow } from '../../../src/design/flow/legacy/flow-text.ts';
 
 /**
  * @param kinds for each id, its kind, or its kind and its label
@@ -39,9 +38,3 @@ export const SHOP = boxesOf(
 );
 
 export const effectOf = (...lines) => lines.reduce(withEffectLine, NO_EFFECT);
-
-/** Reads a flow as if its block began on line 10 of a drawing. */
-export function flowOf(text, effect = undefined) {
-  const lines = text.split('\n').map((line, index) => ({ text: line, line: 11 + index }));
-  return readFlow({ firstLine: 10, lines }, SHOP, effect);
-}

@@ -4,139 +4,268 @@ import { FlowReport } from '../../../src/shared/contract/flow-report.ts';
 import { readDesign } from '../../../src/design/drawing/reading/read-design.ts';
 import { canCause, examineFlows, examineTask, flowProblemsIn } from '../../../src/design/flow/examine.ts';
 import { effectOf } from './drawn.ts';
-import { BID, CHARGE, check, COUNTER, DRAWING, drawingWith, EVENT, ONE, ORDER, PRICE, SEAT, STOCK } from './flows.ts';
+import {
+  BID,
+  CHARGE,
+  check,
+  CHECK_SEAT,
+  CHECK_THEN_WRITE,
+  COUNTER,
+  DRAWING,
+  drawingWith,
+  EVENT,
+  INCREMENT,
+  ONE,
+  ORDER,
+  PRICE,
+  READ_SEAT,
+  READ_THEN_ADD,
+  SEAT,
+  STOCK,
+  STORE_ORDER,
+  TAKE_SEAT,
+  TAKE_SEAT_ONCE,
+  WRITE_SEAT,
+} from './flows.ts';
 
 const NO_RETRY = 'crash without retry';
 const RETRY = 'crash with retry';
-const QUEUED = 'publish to queue → reply; consumer:';
-const OUTBOX = 'begin → write → outbox → commit → reply';
-const BOOK = 'hold with key → call with key → confirm';
-const FENCED = 'with fencing token';
-const CACHE_ASIDE = 'write → invalidate in redis → reply; reader: read from db → copy to redis';
+
+const OK = 'return 200';
+const LOCK = 'lock seat in redis';
+const TRY_LOCK = ['got = redis set guard :request_id nx ex 30', 'if not got return 409'];
+const CALL = 'call Stripe charge';
+const CALL_ONCE = `${CALL}, idempotency key :request_id`;
+const REFUND = "call Stripe refund, idempotency key 'refund-{request_id}'";
+const QUEUED = ['publish to queue', 'return 202', 'consumer of queue:'];
+const IN_ORDER = ['publish to queue', 'return 202', 'consumer of queue, single writer:'];
+const SEEN = 'table seen (id primary key, state)';
+const CLAIM = ["insert into seen values (:request_id, 'pending')", 'if duplicate return 200'];
+const LOOK_UP = ['select id from seen where id = :request_id', 'if rows > 0 return 200'];
+const SAVE = "insert into seen values (:request_id, 'done') on conflict do nothing";
+const TAKE_UNIT = ['update stock set taken = taken + 1 where id = 1 and taken < allotment', 'if rows = 0 return 409'];
+const CHECK_STOCK = ['select taken, allotment from stock where id = 1', 'if taken >= allotment return 409'];
+const ADD_UNIT = 'update stock set taken = taken + 1 where id = 1';
+const transaction = (level, ...statements) => [`begin ${level}`.trim(), ...statements.flat(), 'commit'];
 
 /** Declares a test for each case, which expects a verdict, or the kind of damage, in a report that a panel accepts. */
 function cases(all) {
-  for (const [expected, effect, faults, steps] of all)
-    it(`${steps || 'no steps'} (${faults}): ${expected}`, () => {
+  for (const [expected, effect, faults, ...steps] of all)
+    it(`${steps.flat().join('; ')} (${faults}): ${expected}`, () => {
       const { verdict, failure, summary } = v.parse(FlowReport, check(effect, faults, steps));
       assert.equal(failure?.damage ?? verdict, expected, summary);
     });
 }
 
 describe('flows: the textbook cases', () => {
+  const OUTBOX = [
+    'table outbox (id primary key)',
+    ...transaction('', STORE_ORDER, 'insert into outbox values (:request_id) on conflict do nothing'),
+  ];
+  const BID_IF_UNCHANGED = [
+    'top = select amount from bid where id = 1',
+    'if top >= amount return 409',
+    'update bid set amount = :amount where id = 1 and amount = :top',
+    'if rows = 0 retry',
+  ];
   cases([
-    ['conflict', SEAT, 'race', 'read → check → write → reply'],
-    ['conflict', SEAT, 'race', 'begin → read → check → write → commit → reply'],
-    ['safe', SEAT, `race, ${NO_RETRY}`, 'begin → read for update → check → write → commit → reply'],
-    ['safe', SEAT, `race, ${NO_RETRY}`, 'update → reply'],
-    ['conflict', SEAT, 'race, lock expiry', 'lock (Redis) → read → check → write → unlock (Redis) → reply'],
-    ['lost', SEAT, 'race, failover', 'update (Redis) → reply'],
-    ['safe', BID, 'race', 'read → check → write if unchanged (retry on conflict) → reply'],
-    ['safe', COUNTER, 'race', 'update → reply'],
-    ['duplicate', [COUNTER, ONE], RETRY, 'update → reply'],
-    ['duplicate', [CHARGE, ONE], RETRY, 'call → reply'],
-    ['duplicate', [CHARGE, ONE], 'timeout', 'look up ID → call → save ID → reply'],
-    ['safe', [CHARGE, ORDER, ONE], `${RETRY}, timeout`, 'call with key → write → reply'],
-    ['leftover', [ORDER, EVENT, ONE], NO_RETRY, 'write → publish → reply'],
-    ['safe', [ORDER, EVENT, ONE], 'crash', OUTBOX],
-    ['lost', [COUNTER, ONE], NO_RETRY, `${QUEUED} ack → update`],
-    ['duplicate', [COUNTER, ONE], NO_RETRY, `${QUEUED} update → ack`],
-    ['safe', COUNTER, `${NO_RETRY}, redelivery`, `${QUEUED} begin → claim ID → update → commit → ack`],
-    ['stale copy', PRICE, 'race', 'write → copy to redis → reply'],
-    ['safe', PRICE, 'race', 'write → copy if newer to redis → reply'],
-    ['stale copy', PRICE, 'redelivery', `${OUTBOX}; consumer: copy to index → ack`],
-    ['lost', [ORDER, ONE], NO_RETRY, 'reply → write'],
-    ['safe', [ORDER, ONE], 'crash', 'write → reply'],
+    ['conflict', SEAT, 'race', CHECK_THEN_WRITE],
+    ['conflict', SEAT, 'race', transaction('', CHECK_THEN_WRITE)],
+    ['safe', SEAT, `race, ${NO_RETRY}`, transaction('', `${READ_SEAT} for update`, CHECK_SEAT, WRITE_SEAT)],
+    ['safe', SEAT, `race, ${NO_RETRY}`, TAKE_SEAT],
+    ['conflict', SEAT, 'race, lock expiry', LOCK, CHECK_THEN_WRITE, 'unlock seat in redis'],
+    ['lost', SEAT, 'race, failover', 'tables in redis', TAKE_SEAT],
+    ['safe', BID, 'race', BID_IF_UNCHANGED],
+    ['safe', COUNTER, 'race', INCREMENT],
+    ['duplicate', [COUNTER, ONE], RETRY, INCREMENT],
+    ['duplicate', [CHARGE, ONE], RETRY, CALL],
+    ['duplicate', [CHARGE, ONE], 'timeout', SEEN, LOOK_UP, CALL, SAVE],
+    ['safe', [CHARGE, ORDER, ONE], `${RETRY}, timeout`, CALL_ONCE, STORE_ORDER],
+    ['leftover', [ORDER, EVENT, ONE], NO_RETRY, STORE_ORDER, 'publish to queue'],
+    ['safe', [ORDER, EVENT, ONE], 'crash', OUTBOX, OK, 'consumer of outbox:', 'publish to queue'],
+    ['lost', [COUNTER, ONE], NO_RETRY, QUEUED, 'ack', INCREMENT],
+    ['duplicate', [COUNTER, ONE], NO_RETRY, QUEUED, INCREMENT, 'ack'],
+    ['safe', COUNTER, `${NO_RETRY}, redelivery`, SEEN, QUEUED, transaction('', CLAIM, INCREMENT), 'ack'],
+    ['lost', [ORDER, ONE], NO_RETRY, 'reply 200', STORE_ORDER],
+    ['safe', [ORDER, ONE], 'crash', STORE_ORDER],
+  ]);
+});
+
+describe('flows: a copy of a price', () => {
+  const COPY = [
+    'table product (id primary key, price, version)',
+    'insert into product values (1, 5, 0)',
+    'finally: get(price) is null or get(price) = product.price',
+  ];
+  const EDIT = [
+    'edit(price = 10 | 20):',
+    'update product set price = :price, version = version + 1 where id = 1 returning version',
+  ];
+  const IF_NEWER = [
+    'atomic:',
+    '  cached = redis get version',
+    '  if version > cached:',
+    '    redis set version :version',
+    '    redis set price :price',
+  ];
+  const CACHE_ASIDE = [...EDIT, 'redis del price', 'view:', 'select price from product where id = 1'];
+  cases([
+    ['unsafe', [], 'race', COPY, EDIT, 'redis set price :price'],
+    ['safe', [], 'race', COPY, EDIT, IF_NEWER],
+    ['unsafe', [], 'redelivery', COPY, EDIT, 'consumer of product:', 'redis set price message.price'],
+    [
+      'safe',
+      [],
+      'race, redelivery',
+      COPY,
+      EDIT,
+      'consumer of product, single writer:',
+      'redis set price message.price',
+    ],
+    ['unsafe', [], 'race', COPY, CACHE_ASIDE, 'redis set price :price'],
+    ['eventually right', [], 'race', COPY, CACHE_ASIDE, 'redis set price :price ex 60'],
+    ['unsafe', ['eventually: no'], 'race', COPY, CACHE_ASIDE, 'redis set price :price ex 60'],
   ]);
 });
 
 describe('flows: weaker goals', () => {
-  const QUOTA = 'record quota: limited stock, may overcount';
+  const QUOTA = `${STOCK}, may overcount`;
   const TEXT = ['effect text: at most once, without keys', ONE];
+  const SEND = 'call provider text';
   cases([
-    ['safe', QUOTA, 'race, crash, timeout', 'update in redis → reply'],
-    ['conflict', QUOTA, 'race', 'read from redis → check → update in redis unconditionally → reply'],
-    ['lost', QUOTA, 'none', 'reply'],
-    ['safe', TEXT, 'crash, redelivery', `${QUEUED} claim ID → call`],
-    ['safe', TEXT, 'crash, timeout', 'claim ID → call → mark done → reply'],
-    ['duplicate', TEXT, 'crash', `${QUEUED} look up ID → call → save ID`],
-    ['lost', TEXT, 'crash', 'reply'],
+    ['safe', QUOTA, 'race, crash, timeout', TAKE_UNIT],
+    ['conflict', QUOTA, 'race', CHECK_STOCK, ADD_UNIT],
+    ['lost', [QUOTA, ONE], 'none', OK],
+    ['safe', TEXT, 'crash, redelivery', SEEN, QUEUED, CLAIM, SEND],
+    ['safe', TEXT, 'crash, timeout', SEEN, CLAIM, SEND],
+    ['duplicate', TEXT, 'crash', SEEN, QUEUED, LOOK_UP, SEND, SAVE],
+    ['lost', TEXT, 'crash', OK],
   ]);
 });
 
+const BOOKINGS = [
+  'table room (id primary key)',
+  'insert into room values (1)',
+  'table booking (id primary key)',
+  'finally: count(booking) <= 1',
+  'book x2:',
+];
+const BOOK_IF_NONE = ['n = select count(*) from booking', 'if n > 0 return 409', 'insert into booking values (uuid())'];
+
 describe('flows: phantoms and write skew', () => {
-  const INSERT = 'check → write with new ID → commit → reply';
+  const SESSION_LOCK = 'lock room in db';
   cases([
-    ['conflict', SEAT, 'race', `begin → read for update over rows → ${INSERT}`],
-    ['safe', STOCK, 'race', `begin → read for update → ${INSERT}`],
-    ['conflict', STOCK, 'race', `begin snapshot → read over rows → ${INSERT}`],
-    ['safe', STOCK, 'race', `begin serializable → read over rows → ${INSERT}`],
-    ['safe', STOCK, 'race', 'begin snapshot → read → check → write → commit → reply'],
-    ['conflict', STOCK, 'race', `begin snapshot → lock in db → read over rows → ${INSERT}`],
-    ['safe', STOCK, 'race', `lock in db → begin snapshot → read over rows → ${INSERT}`],
-    ['safe', COUNTER, 'race', 'write with new ID → reply'],
-    ['duplicate', COUNTER, RETRY, 'write with new ID → reply'],
+    [
+      'unsafe',
+      [],
+      'race',
+      BOOKINGS,
+      transaction('', 'select id from booking for update', 'if rows > 0 return 409', BOOK_IF_NONE[2]),
+    ],
+    ['safe', [], 'race', BOOKINGS, transaction('', 'select id from room where id = 1 for update', BOOK_IF_NONE)],
+    ['unsafe', [], 'race', BOOKINGS, transaction('repeatable read', BOOK_IF_NONE)],
+    ['safe', [], 'race', BOOKINGS, transaction('serializable', BOOK_IF_NONE)],
+    [
+      'safe',
+      STOCK,
+      'race',
+      transaction('repeatable read', CHECK_STOCK, 'update stock set taken = :taken + 1 where id = 1'),
+    ],
+    ['unsafe', [], 'race', BOOKINGS, transaction('repeatable read', SESSION_LOCK, BOOK_IF_NONE)],
+    ['safe', [], 'race', BOOKINGS, SESSION_LOCK, transaction('repeatable read', BOOK_IF_NONE)],
   ]);
 });
 
 describe('flows: a deadline', () => {
-  const AUCTION = `${BID}, closes`;
-  const CLOSER = 'close → read → announce';
-  const BIDDER = 'read → check → write → reply';
+  const AUCTION = [
+    'table item (id primary key, top, open, sold_for)',
+    'insert into item values (1, 0, 1, null)',
+    'finally: item.sold_for = item.top',
+    'bid(amount = 10 | 20):',
+    'update item set top = :amount where id = 1 and open = 1 and top < :amount',
+    'if rows = 0 return 409',
+    'close:',
+  ];
+  const [READ, CLOSE, ANNOUNCE] = [
+    'select top from item where id = 1',
+    'update item set open = 0 where id = 1',
+    'update item set sold_for = :top where id = 1',
+  ];
   cases([
-    ['safe', AUCTION, 'race', `update → reply; closer: ${CLOSER}`],
-    ['lost', AUCTION, 'race', 'update → reply; closer: read → close → announce'],
-    ['safe', AUCTION, 'none', 'update → reply; closer: read → close → announce'],
-    ['safe', AUCTION, 'race', 'update → reply; closer: begin → read for update → close → commit → announce'],
-    ['lost', AUCTION, 'race', `request, single writer: ${BIDDER}; closer: ${CLOSER}`],
-    ['safe', AUCTION, 'race', `request, single writer: ${BIDDER}; closer, single writer: ${CLOSER}`],
-    ['invalid', AUCTION, 'race', 'update → reply'],
+    ['safe', [], 'race', AUCTION, CLOSE, READ, ANNOUNCE],
+    ['unsafe', [], 'race', AUCTION, READ, CLOSE, ANNOUNCE],
+    ['safe', [], 'none', AUCTION, READ, CLOSE, ANNOUNCE],
+    ['safe', [], 'race', AUCTION, transaction('', `${READ} for update`, CLOSE), ANNOUNCE],
   ]);
 });
 
-describe('flows: sequence numbers and offsets', () => {
-  const MESSAGE = 'record message: one per request, ordered';
-  const BY_OFFSET = 'consumer, single writer: begin → claim offset → update → commit';
+describe('flows: sequence numbers', () => {
+  const CHAT = [
+    'table message (seq primary key)',
+    'table chat (id primary key, last)',
+    'insert into chat values (1, 0)',
+    'always: count(message) = coalesce(max(message.seq), 0)',
+    'post x2:',
+  ];
+  const [NUMBER, POST] = ['n = redis incr sequence', 'insert into message values (:n)'];
   cases([
-    ['lost', MESSAGE, 'race', 'number in redis → write → reply'],
-    ['safe', MESSAGE, 'race, crash', 'begin → number → write with key → commit → reply'],
-    ['safe', MESSAGE, 'race', 'lock → number in redis → write → unlock → reply'],
-    ['safe', MESSAGE, 'race, crash, redelivery', 'publish → reply; consumer, single writer: write'],
-    ['invalid', MESSAGE, 'race', 'write → reply'],
-    ['safe', COUNTER, `${NO_RETRY}, redelivery`, `publish → reply; ${BY_OFFSET}`],
-    ['duplicate', COUNTER, RETRY, `publish → reply; ${BY_OFFSET}`],
-    ['duplicate', COUNTER, 'redelivery', `begin → outbox → commit → reply; ${BY_OFFSET}`],
+    ['unsafe', [], 'race', CHAT, NUMBER, POST],
+    [
+      'safe',
+      [],
+      'race, crash',
+      CHAT,
+      transaction('', 'n = update chat set last = last + 1 where id = 1 returning last', POST),
+    ],
+    ['safe', [], 'race', CHAT, 'lock chat in redis', NUMBER, POST, 'unlock chat in redis'],
+    [
+      'safe',
+      [],
+      'race, crash, redelivery',
+      CHAT,
+      IN_ORDER,
+      'n = select count(*) from message',
+      'if n = 2 return',
+      'insert into message values (:n + 1)',
+    ],
   ]);
 });
 
 describe('flows: the intended effect', () => {
   cases([
-    ['stuck', SEAT, 'none', ''],
-    ['lost', SEAT, 'none', 'reply'],
-    ['conflict', SEAT, 'none', 'write → reply'],
-    ['lost', BID, 'none', 'write → reply'],
-    ['stuck', CHARGE, 'none', 'verify → call → reply'],
-    ['leftover', SEAT, RETRY, 'update → reply'],
-    ['safe', SEAT, RETRY, 'update with key → reply'],
-    ['duplicate', ORDER, RETRY, 'write with new ID → reply'],
-    ['conflict', STOCK, 'race', 'read → check → update unconditionally → reply'],
-    ['safe', ['effect email: at least once', ONE], RETRY, 'call → reply'],
-    ['stale copy', `${PRICE}, copied`, 'none', 'write → reply'],
+    ['missing', SEAT, 'none', ''],
+    ['lost', [SEAT, ONE], 'none', OK],
+    ['conflict', SEAT, 'none', WRITE_SEAT],
+    ['lost', BID, 'none', 'update bid set amount = :amount where id = 1'],
+    ['stuck', CHARGE, 'none', "if user = 'Ben' return 409", CALL],
+    ['leftover', SEAT, RETRY, TAKE_SEAT],
+    ['safe', SEAT, RETRY, TAKE_SEAT_ONCE],
+    ['duplicate', ORDER, RETRY, 'insert into order values (uuid(), :request_id)'],
+    ['conflict', STOCK, 'race', CHECK_STOCK, ADD_UNIT],
+    ['safe', ['effect email: at least once', ONE], RETRY, 'call provider email'],
   ]);
 });
 
 describe('flows: locks, replicas and single writers', () => {
+  const TOKEN = ['alter table seat add token default 0', LOCK, 'mine = redis incr token'];
+  const FENCED_WRITE = [
+    'update seat set holder = :user, token = :mine where id = 1 and token <= :mine',
+    'if rows = 0 return 409',
+  ];
+  const FENCED_READ = [
+    'update seat set token = :mine where id = 1 and token <= :mine returning holder',
+    'if rows = 0 return 409',
+  ];
   cases([
-    ['safe', SEAT, 'race', 'lock → read → check → write → unlock → reply'],
-    ['conflict', SEAT, 'race, lock expiry', `lock → read → check → write ${FENCED} → reply`],
-    ['safe', SEAT, 'race, lock expiry', `lock → read ${FENCED} → check → write ${FENCED} → reply`],
-    ['safe', SEAT, 'race', 'begin serializable → read → check → write → commit → reply'],
-    ['conflict', SEAT, 'race', 'lock → read via replica → check → write → reply'],
-    ['safe', SEAT, 'race', 'request, single writer: read → check → write → reply'],
-    ['conflict', SEAT, 'race, lock expiry', 'request, single writer: read → check → write → reply'],
-    ['safe', PRICE, 'race, redelivery', `${OUTBOX}; consumer, single writer: copy to index`],
-    ['safe', STOCK, `race, failover, ${NO_RETRY}`, 'update in redis → update in db → reply'],
-    ['safe', [ORDER, EVENT], NO_RETRY, 'write → stream changes → reply'],
+    ['safe', SEAT, 'race', LOCK, CHECK_THEN_WRITE, 'unlock seat in redis'],
+    ['conflict', SEAT, 'race, lock expiry', TOKEN, READ_SEAT, CHECK_SEAT, FENCED_WRITE],
+    ['safe', SEAT, 'race, lock expiry', TOKEN, FENCED_READ, CHECK_SEAT, FENCED_WRITE],
+    ['safe', SEAT, 'race', transaction('serializable', CHECK_THEN_WRITE)],
+    ['conflict', SEAT, 'race', LOCK, `${READ_SEAT} on replica`, CHECK_SEAT, WRITE_SEAT],
+    ['safe', SEAT, 'race', 'request, single writer:', CHECK_THEN_WRITE],
+    ['conflict', SEAT, 'race, lock expiry', 'request, single writer:', CHECK_THEN_WRITE],
+    ['safe', STOCK, `race, failover, ${NO_RETRY}`, 'n = redis incr sold', 'if n > 2 return 409', TAKE_UNIT],
+    ['safe', [ORDER, EVENT], NO_RETRY, STORE_ORDER, OK, 'consumer of order:', 'publish to queue'],
   ]);
 
   for (const [replication, verdict] of [
@@ -144,117 +273,109 @@ describe('flows: locks, replicas and single writers', () => {
     ['1 replica, synchronous replication', 'safe'],
   ])
     it(`a failover of a database with ${replication} is ${verdict}`, () => {
-      assert.equal(check(SEAT, 'failover', 'update → reply', `${DRAWING}  %% db: ${replication}\n`).verdict, verdict);
+      assert.equal(check(SEAT, 'failover', TAKE_SEAT_ONCE, `${DRAWING}  %% db: ${replication}\n`).verdict, verdict);
     });
 });
 
 describe('flows: a retry that runs into its own first attempt', () => {
   const SLOW = 'race, timeout, lock expiry';
-  const LEASED = 'claim ID with TTL';
+  const ADD_IF_UNCHANGED = `${READ_THEN_ADD} and total = :total`;
+  const LEASED = [
+    'done = redis get done',
+    'if done return 200',
+    'got = redis set claim 1 nx ex 30',
+    'if not got return 202',
+  ];
+  const MARK = 'redis set done 1';
   cases([
-    ['safe', SEAT, SLOW, 'lock or refuse → update with key → reply'],
-    ['leftover', SEAT, SLOW, 'lock or refuse → update → reply'],
-    ['safe', BID, SLOW, 'read → check with key → write if unchanged with key → reply'],
-    ['duplicate', COUNTER, SLOW, 'read → write if unchanged → reply'],
-    ['safe', SEAT, SLOW, `lock → read ${FENCED} → check with key → write ${FENCED} → reply`],
-    ['lost', COUNTER, 'race', `${QUEUED} lock or refuse → update`],
-    ['lost', COUNTER, 'race', `${QUEUED} read → write if unchanged`],
-    ['safe', [COUNTER, ONE], 'redelivery', 'publish → reply pending; consumer: read → write if unchanged with key'],
-    ['safe', [CHARGE, ONE], `${RETRY}, ${SLOW}`, `${LEASED} → call with key → mark done → reply`],
-    ['safe', [CHARGE, ONE], 'timeout', `${LEASED} → call → mark done → reply`],
-    ['duplicate', [CHARGE, ONE], SLOW, `${LEASED} → call → mark done → reply`],
-    ['duplicate', [CHARGE, ONE], RETRY, `${LEASED} → call → mark done → reply`],
-    ['leftover', STOCK, RETRY, 'begin → update → claim ID → commit → reply'],
-    ['safe', STOCK, RETRY, 'begin in dynamo → update in dynamo → claim ID in dynamo → commit → reply'],
+    ['safe', SEAT, SLOW, LOCK, TAKE_SEAT_ONCE],
+    ['leftover', SEAT, SLOW, LOCK, TAKE_SEAT],
+    ['leftover', SEAT, SLOW, TRY_LOCK, TAKE_SEAT_ONCE],
+    ['duplicate', COUNTER, SLOW, ADD_IF_UNCHANGED, 'if rows = 0 retry'],
+    ['lost', COUNTER, 'race', QUEUED, TRY_LOCK, INCREMENT, 'redis del guard'],
+    ['lost', COUNTER, 'race', QUEUED, ADD_IF_UNCHANGED],
+    ['safe', [CHARGE, ONE], SLOW, LEASED, CALL_ONCE, MARK],
+    ['safe', [CHARGE, ONE], 'timeout', LEASED, CALL, MARK],
+    ['duplicate', [CHARGE, ONE], SLOW, LEASED, CALL, MARK],
+    ['lost', [CHARGE, ONE], RETRY, LEASED, CALL, MARK],
+    ['leftover', STOCK, RETRY, SEEN, transaction('', TAKE_UNIT, CLAIM)],
+    ['safe', STOCK, RETRY, SEEN, transaction('', CLAIM, TAKE_UNIT)],
   ]);
 });
 
 describe("flows: a document store's transaction", () => {
   const mongo = 'flowchart LR\n  users[Users] --> api[API] --> db[(MongoDB)]\n';
-  for (const [name, steps, verdict] of [
-    ['starts over if its document has changed', 'begin → read → check → write', 'safe'],
-    ['keeps the isolation that it asks for', 'begin serializable → read over rows → check → write with new ID', 'safe'],
-    ['allows write skew', 'begin → read over rows → check → write with new ID', 'unsafe'],
+  for (const [name, effect, steps, verdict] of [
+    ['aborts if its document has changed', SEAT, transaction('', CHECK_THEN_WRITE), 'safe'],
+    ['keeps the isolation that it asks for', [], [BOOKINGS, transaction('serializable', BOOK_IF_NONE)], 'safe'],
+    ['allows write skew', [], [BOOKINGS, transaction('', BOOK_IF_NONE)], 'unsafe'],
   ])
-    it(name, () => assert.equal(check(STOCK, 'race', `${steps} → commit → reply`, mongo).verdict, verdict));
-
-  it('is the only step that gets the option "snapshot"', () => {
-    const { rows } = check(SEAT, 'none', 'begin → write → commit → reply', mongo).failure.story;
-    const labels = new Set(rows.map(({ label }) => label).filter((label) => label.includes('snapshot')));
-    assert.deepEqual([...labels], ['begin snapshot']);
-  });
+    it(name, () => assert.equal(check(effect, 'race', steps, mongo).verdict, verdict));
 });
 
 describe('flows: what a label says about a box', () => {
-  const LOCKED = 'lock in box → read → check → write → reply';
+  const LOCKED = ['lock seat in box', CHECK_THEN_WRITE];
+  const TAKEN = ['tables in box', TAKE_SEAT_ONCE];
+  const CHECKED = ['tables in box', transaction('', CHECK_THEN_WRITE)];
   for (const [label, faults, steps, verdict] of [
-    ['Aurora, 2 read replicas', 'failover', 'update in box → reply', 'safe'],
-    ['CockroachDB x3', 'failover', 'update in box → reply', 'safe'],
-    ['Spanner', 'race', 'begin in box → read from box → check → write to box → commit → reply', 'safe'],
-    ['Aurora', 'race', 'begin in box → read from box → check → write to box → commit → reply', 'unsafe'],
-    ['OpenSearch, 1 replica', 'failover', 'update → copy to box → reply', 'safe'],
-    ['MySQL x3', 'failover', 'update in box → reply', 'unsafe'],
-    ['Redis quorum', 'failover', 'update in box → reply', 'unsafe'],
+    ['Aurora, 2 read replicas', 'failover', TAKEN, 'safe'],
+    ['CockroachDB x3', 'failover', TAKEN, 'safe'],
+    ['Spanner', 'race', CHECKED, 'safe'],
+    ['Aurora', 'race', CHECKED, 'unsafe'],
+    ['MySQL x3', 'failover', TAKEN, 'unsafe'],
+    ['Redis quorum', 'failover', TAKEN, 'unsafe'],
     ['ZooKeeper', 'race, failover', LOCKED, 'safe'],
     ['ZooKeeper', 'race, lock expiry', LOCKED, 'unsafe'],
     ['Lock service', 'race', LOCKED, 'safe'],
     ['Seat service', 'race', LOCKED, 'invalid'],
-  ])
-    it(`${steps} on "${label}" (${faults}): ${verdict}`, () => {
+  ] as const)
+    it(`${String(steps[0])} on "${label}" (${faults}): ${verdict}`, () => {
       assert.equal(check(SEAT, faults, steps, `${DRAWING}  api --> box["${label}"]\n`).verdict, verdict);
     });
 });
 
 describe('flows: repairs', () => {
+  const PAID_FIRST = [CALL_ONCE, `${WRITE_SEAT} and holder is null`];
   cases([
-    ['safe', CHARGE, 'race', `${QUEUED} lock or refuse → call`],
-    ['eventually right', COUNTER, 'race', 'save ID → reply; reconciler: lock or refuse → update'],
-    ['safe', SEAT, 'race, lock expiry', 'hold → confirm → reply'],
-    ['safe', SEAT, 'race', 'hold → confirm unconditionally → reply'],
-    ['lost', SEAT, 'race, lock expiry', 'hold → confirm unconditionally → reply'],
+    ['safe', CHARGE, 'race', QUEUED, LOCK, CALL],
+    ['leftover', [CHARGE, ORDER], NO_RETRY, CALL_ONCE, STORE_ORDER],
+    ['leftover', [SEAT, CHARGE], 'race', PAID_FIRST, 'if rows = 0 return 409'],
+    ['eventually right', [SEAT, CHARGE], 'race', PAID_FIRST, `if rows = 0: ${REFUND}; return 409`],
+    ['unsafe', [SEAT, CHARGE, 'eventually: no'], 'race', PAID_FIRST, `if rows = 0: ${REFUND}; return 409`],
+    ['leftover', [SEAT, CHARGE], 'decline', TAKE_SEAT, CALL],
     [
-      'eventually right',
+      'safe',
       [SEAT, CHARGE],
-      `race, ${RETRY}, lock expiry`,
-      'hold with key → save ID → reply pending; reconciler: call with key → confirm → otherwise → refund',
+      'decline',
+      TAKE_SEAT,
+      CALL,
+      'if declined: update seat set holder = null where id = 1; return 402',
     ],
-    ['stuck', CHARGE, RETRY, 'claim ID → call with key → mark done → reply'],
-    ['leftover', [CHARGE, ORDER], NO_RETRY, 'call with key → write → reply'],
     [
       'eventually right',
-      [CHARGE, ORDER],
-      'crash',
-      'claim ID → call with key → write → mark done → reply; reconciler: call with key → write',
+      [SEAT, ONE],
+      'none',
+      SEEN,
+      'insert into seen values (1, :user)',
+      'return 202',
+      'sweep, afterward:',
+      'select state from seen where id = 1',
+      'update seat set holder = :state where id = 1',
     ],
-    ['leftover', [SEAT, CHARGE], 'race, lock expiry', `${BOOK} → reply`],
-    ['eventually right', [SEAT, CHARGE], 'race, lock expiry', `${BOOK} → reply → otherwise → refund`],
-    ['leftover', [SEAT, CHARGE], 'decline', 'update → call → reply'],
-    ['safe', [SEAT, CHARGE], 'decline', 'update → call → reply → otherwise → release'],
-    ['eventually right', SEAT, 'crash with retry', 'save ID → reply pending; reconciler: update with key'],
-    ['duplicate', CHARGE, 'crash', 'start workflow → reply; workflow: call'],
-    ['safe', CHARGE, 'crash', 'start workflow → reply; workflow: call with key'],
-    ['stale copy', PRICE, 'race', CACHE_ASIDE],
-    ['eventually right', PRICE, 'race', `${CACHE_ASIDE} with TTL`],
-    ['stale copy', [PRICE, 'eventually: no'], 'race', `${CACHE_ASIDE} with TTL`],
+    ['duplicate', CHARGE, 'crash', QUEUED, CALL],
+    ['safe', CHARGE, 'crash', QUEUED, CALL_ONCE],
   ]);
 });
 
-describe('flows: steps that are impossible', () => {
+describe('flows: statements that are impossible', () => {
   for (const [steps, message] of [
-    ['begin in cdn → commit', /^CDN can't run a transaction\. Use "Postgres"/],
-    ['update → invalidate in redis', /^Nothing puts the seat into Redis\. Add a reader/],
-    ['lock in api', /each of its servers has its own memory/],
-    ['begin in db → begin in dynamo → commit', /^A transaction can't span two boxes, and the one on Postgres/],
-    ['begin in dynamo → update in db → commit', /^DynamoDB runs a transaction as a single request, .* on Postgres/],
-    ['begin → update', /^This transaction is never committed/],
-    ['read for update', /^A row lock lasts only as long as its transaction\. Add "begin" in Postgres/],
-    ['write to index', /^No arrow leads from API to Elasticsearch/],
-    ['write to mysql', /^No box called "mysql" .* Use "Postgres"/],
-    ['write ticket to db', /^There is no record called "ticket"\. Name "seat"/],
-    ['check', /Read the seat first/],
-    ['frobnicate', /^"frobnicate" is no step/],
+    ['lock seat in api', /^No such box can grant this lock/],
+    [['begin', WRITE_SEAT], /never committed/],
+    ['update ticket set holder = 1', /^There is no table "ticket"\. Use "seat"/],
+    [CHECK_SEAT, /^"holder" has no value here\. Select/],
+    ['frobnicate', /^"frobnicate" isn't a statement/],
   ])
-    it(steps, () => {
+    it([steps].flat().join('; '), () => {
       const { verdict, summary } = check(SEAT, 'race', steps);
       assert.equal(verdict, 'invalid');
       assert.match(summary, message);
@@ -263,85 +384,82 @@ describe('flows: steps that are impossible', () => {
 
 describe('flows: the report', () => {
   it('is undecided, and not safe, if the search hits its limit', () => {
-    const { verdict, summary } = check(SEAT, 'race', 'update → reply', DRAWING, { faults: 2, states: 10 });
+    const { verdict, summary } = check(SEAT, 'race', TAKE_SEAT, DRAWING, { faults: 2, states: 10 });
     assert.equal(verdict, 'undecided');
     assert.match(summary, /its limit of 10 states/);
   });
 
   it('says how many faults an undecided search has covered in full', () => {
-    const within = (limits) => check([ORDER, ONE], RETRY, 'write → reply', DRAWING, limits).details;
+    const within = (limits) => check([ORDER, ONE], RETRY, STORE_ORDER, DRAWING, limits).details;
     const states = Number(/\d+/.exec(within({ faults: 0, states: 100 })[0])[0]);
     assert.equal(within({ faults: 2, states: states - 1 }).length, 1);
     assert.equal(within({ faults: 2, states })[0], 'It found no failure for one request without faults.');
   });
 
   it('is on each flow of a drawing, and on the first for a question', () => {
-    const text = drawingWith(SEAT, 'none', 'update → reply', drawingWith(SEAT, 'none', 'reply'));
+    const text = drawingWith(SEAT, 'none', TAKE_SEAT, drawingWith(SEAT, 'none', OK));
     const told = examineFlows(text).map(({ line, report }) => `${line} ${report.verdict}`);
     assert.deepEqual(told, ['5 unsafe', '10 safe']);
     assert.equal(examineTask(text).verdict, 'unsafe');
   });
 
-  it("doesn't call a flow missing that has a step in any handler, or one that can't be read", () => {
+  it("doesn't call a flow missing that has a step in any operation, or one that can't be read", () => {
     const verdictOn = (steps) => examineTask(drawingWith([], 'none', steps), effectOf(SEAT, 'faults: none')).verdict;
-    assert.deepEqual(['reader: read', 'foo'].map(verdictOn), ['unsafe', 'invalid']);
+    assert.deepEqual([READ_SEAT, 'foo'].map(verdictOn), ['unsafe', 'invalid']);
   });
 
   it('asks for an effect at the start of the block, and sums up several problems by the first', () => {
-    const [{ message, line }] = check([], 'none', 'reply').problems;
+    const [{ message, line }] = check([], 'none', OK).problems;
     assert.deepEqual([message.split('.')[0], line], ["The flow doesn't say what it has to achieve", 5]);
-    assert.match(check(SEAT, 'none', 'foo → bar').summary, /^"foo"/);
+    assert.match(check(SEAT, 'none', ['foo', 'bar']).summary, /^"foo"/);
   });
 
   it('says why a drawing is no design', () => {
-    const text = drawingWith(SEAT, 'none', 'reply', 'sequenceDiagram\n');
+    const text = drawingWith(SEAT, 'none', OK, 'sequenceDiagram\n');
     assert.deepEqual(examineTask(text).problems, [{ message: readDesign(text).why, line: 1 }]);
     assert.deepEqual(flowProblemsIn(text, readDesign(text)), []);
   });
 
   it('has no limit on stored values', () => {
-    // An order takes a value for each request, and a named lock takes one.
     const orders = [...'abcdefghijklmno'];
     const effect = orders.map((name) => `record ${name}: one per request`);
-    const reportWith = (locks) =>
-      check([...effect, ONE], 'none', [...orders.map((name) => `write ${name}`), locks, 'reply'].join(' → '));
-    assert.equal(reportWith('lock x → lock y').verdict, 'safe');
+    const inserts = orders.map((name) => `insert into ${name} values (1, :request_id)`);
+    assert.equal(check([...effect, ONE], 'none', [inserts, 'lock x', 'lock y']).verdict, 'safe');
   });
 
   it("finds a kind of damage under a question's effect, and none in a flow that can't be searched", () => {
     const effect = effectOf(SEAT, 'faults: none');
-    const text = drawingWith(PRICE, 'none', 'write → reply');
+    const text = drawingWith(PRICE, 'none', WRITE_SEAT);
     assert.deepEqual([canCause(text, effect, 'conflict'), canCause(text, effect, 'duplicate')], [true, false]);
     for (const other of [DRAWING, drawingWith(SEAT, 'none', 'foo')])
       assert.equal(canCause(other, effect, 'stuck'), false);
   });
 
   it('shows a failure that needs no fault before one that does', () => {
-    const { failure } = check(SEAT, 'all', 'read → check → write → reply');
+    const { failure } = check(SEAT, 'all', CHECK_THEN_WRITE);
     assert.equal(failure.probe, 'Two requests arrive at the same moment. What happens?');
   });
 
   it('explains a refused retry, and no other refusal that way', () => {
-    assert.match(check(SEAT, RETRY, 'update → reply').details[0], /^One attempt took effect and another was refused/);
-    assert.deepEqual(check([SEAT, CHARGE], 'decline', 'update → call → reply').details, []);
+    assert.match(check(SEAT, RETRY, TAKE_SEAT).details[0], /^One attempt took effect and another was refused/);
+    assert.deepEqual(check([SEAT, CHARGE], 'decline', [TAKE_SEAT, CALL]).details, []);
   });
 
   it('says why a failover loses a write', () => {
     const replicated = `${DRAWING}  %% db: 1 replica\n`;
     assert.match(
-      check(SEAT, 'failover', 'update → reply', replicated).details[0],
+      check(SEAT, 'failover', TAKE_SEAT, replicated).details[0],
       /^Postgres .* turn on synchronous replication/,
     );
     assert.match(
-      check(SEAT, 'failover', 'update in redis → reply').details[0],
+      check(SEAT, 'failover', ['tables in redis', TAKE_SEAT]).details[0],
       /^Redis .* only one server has in memory/,
     );
   });
 
-  it('reads numbered steps, capitals and Windows line breaks as it reads clean ones', () => {
-    const untidy = '1. Read the Seat from Postgres.\n2) check\n- write  seat to DB,\nReply';
-    const [{ report }] = examineFlows(drawingWith(SEAT, 'Race', untidy).replaceAll('\n', '\r\n'));
-    assert.deepEqual(report, check(SEAT, 'race', 'read\ncheck\nwrite\nreply'));
+  it('reads capitals and Windows line breaks as it reads clean ones', () => {
+    const [{ report }] = examineFlows(drawingWith(SEAT, 'Race', TAKE_SEAT.toUpperCase()).replaceAll('\n', '\r\n'));
+    assert.deepEqual(report.summary, check(SEAT, 'race', TAKE_SEAT).summary);
   });
 
   it('takes a comment that only begins with "flow" for a comment', () => {

@@ -64,14 +64,23 @@ describe('an edit of a flow', () => {
   });
 
   it('offers only goals that an empty flow misses', () => {
-    for (const goal of Object.keys(GOALS))
-      assert.equal(examineTask(edited(BOXES, { goal, code: 'reply' })).verdict, 'unsafe', goal);
+    for (const goal of Object.keys(GOALS)) {
+      const code = goal.includes('cache') ? 'edit: return\nview: return' : 'return 200';
+      assert.equal(examineTask(edited(`${BOXES}  api --> cache[(Redis)]\n`, { goal, code })).verdict, 'unsafe', goal);
+    }
   });
 });
 
 describe("a question's effect", () => {
   const effect = withEffectLine(withEffectLine(NO_EFFECT, SEAT), 'faults: race');
-  const racy = BOXES + block('faults: none', 'read -> check -> write -> reply');
+  const racy =
+    BOXES +
+    block(
+      'faults: none',
+      'select holder from seat where id = 1',
+      'if holder is not null return 409',
+      'update seat set holder = :user where id = 1',
+    );
 
   it('replaces the one that the flow states', () => {
     assert.equal(examineTask(racy, effect).verdict, 'unsafe');

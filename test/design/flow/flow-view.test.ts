@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { viewOfFlow } from '../../../src/design/flow/flow-view.ts';
 import { GOALS } from '../../../src/design/flow/goals.ts';
-import { VOCABULARY } from '../../../src/design/flow/legacy/vocabulary.ts';
 import { effectOf, readingOf } from './drawn.ts';
 
 const READING = readingOf(
@@ -33,11 +32,8 @@ describe("the view of a drawing's first flow", () => {
     );
   });
 
-  it('says what a shorthand means, and which statements it stands for', () => {
-    const [{ meaning, statements, boxes }] = viewOf([SEAT, 'claim ID']).lines;
-    assert.deepEqual([meaning, boxes], [VOCABULARY['claim ID'].meaning, ['api', 'db']]);
-    assert.match(statements[0], /^insert into .* on conflict do nothing$/);
-  });
+  it('names the boxes that a statement touches', () =>
+    assert.deepEqual(viewOf([SEAT, 'select holder from seat']).lines[0].boxes, ['api', 'db']));
 
   it('offers only snippets that fit the boxes', () =>
     assert.equal(

@@ -241,15 +241,6 @@ describe('a flow of statements', () => {
     assert.equal(examineTask(withEffect(drawingWith([], 'none', RACY), effect)).verdict, 'unsafe');
   });
 
-  it("is the only way to answer a question's tables, which any shorthand is told at once", () => {
-    const task = { ...effectOf('record stock: limited stock', 'faults: race'), given: effect.given };
-    for (const steps of ['update stock with key\nreply', 'update orders -> reply', 'read stock\nwrite stock']) {
-      const { problems } = examineTask(drawingWith([], 'none', steps), task);
-      assert.equal(problems.length, 1);
-      assert.match(problems[0].message, /^This question takes statements on its tables/);
-    }
-  });
-
   it("moves a question's tables, and its transactions with them", () => {
     const given = `${effect.given}\naudit:\n  begin\n  update stock set version = 1 where id = 1\n  commit`;
     const steps = 'buy:\nUpdateItem stock {id: 1} set units = 0 if units > 0';

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { damageIn } from '../../../src/design/flow/rules/oracle.ts';
-import { INITIAL, MISSING, withCount } from '../../../src/design/flow/rules/values.ts';
-import { findSourcesAndCopies } from '../../../src/design/flow/legacy/places.ts';
-import { effectOf, flowOf } from './drawn.ts';
+import { INITIAL, withCount } from '../../../src/design/flow/rules/values.ts';
+import { effectOf } from './drawn.ts';
 
 describe('the rule of a record:', () => {
   for (const [title, rule, answers, [ana, ben], expected, units = 1] of [
@@ -23,31 +22,13 @@ describe('the rule of a record:', () => {
     ['a limit counts every accepted request', 'limited stock, may overcount', 'accepted refused', [0, 0], 'lost'],
   ] as const)
     it(title, () => {
-      const records = [{ sources: [{ box: 'db', value: withCount(withCount(INITIAL, 0, ana), 1, ben) }], copies: [] }];
+      const records = [{ box: 'db', value: withCount(withCount(INITIAL, 0, ana), 1, ben) }];
       const outcome = {
         effect: effectOf(`record row: ${rule}`),
         answers: answers.split(' '),
         units,
         records,
-        announced: MISSING,
       };
       assert.equal(damageIn(outcome, true)?.kind, expected);
-    });
-});
-
-describe('the places of a record:', () => {
-  for (const [title, steps, sources, copies] of [
-    ['every durable store is a source, once', 'write; write to vault; update', ['db', 'vault'], []],
-    ['a read is no change', 'read from vault; write', ['db'], []],
-    ['a conditional change in a cache is a filter if it comes first', 'update in redis; write', ['db'], []],
-    ['and a copy if it comes later', 'write; update in redis', ['db'], ['redis']],
-    ['a cache is the source if there is no other', 'update in redis', ['redis'], []],
-  ] as const)
-    it(title, () => {
-      const { flow } = flowOf(steps, effectOf('record seat: one holder'));
-      assert.deepEqual(
-        findSourcesAndCopies(flow[0].steps, (box) => box !== 'redis'),
-        { sources, copies },
-      );
     });
 });

@@ -44,7 +44,7 @@ describe("a scenario's race", () => {
     ['ride-matching', REDIS, CLAIM, /^Safe .* two faults \(crash with retry\)\.$/],
     ['ride-matching', REDIS, CLAIM.replace('nx', 'nx ex 30'), /both get the nearest driver/],
     ['ride-matching', REDIS, 'if not setnx claim :user return 409', /^Both riders are refused/],
-    ['ride-matching', REDIS, 'update driver with key\nreply', /^This question takes statements/],
+    ['ride-matching', REDIS, 'update driver with key\nreply', /^"update driver with key" isn't a statement/],
     ['login-across-borders', REDIS, CLAIM, /both log in/],
     ['login-across-borders', DURABLE, CLAIM, /^Safe/],
     ['leaderboard', DURABLE, 'redis zincrby score 1 p1', /more points than they earned/],

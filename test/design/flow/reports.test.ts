@@ -8,9 +8,8 @@ const BOXES = `${DRAWING}  api --> replica[(Postgres read replica)] & bus[[Redis
 `;
 
 function reportOn(input) {
-  const [effect, faults, steps] = input.split('\n');
-  return tellFlow(check(effect.split(' + '), faults, steps, BOXES));
+  const [effect, faults, ...steps] = input.split('\n');
+  return tellFlow(check(effect === '-' ? [] : effect.split(' + '), faults, steps, BOXES));
 }
 
 examples(new URL('story.txt', import.meta.url), reportOn);
-examples(new URL('validation.txt', import.meta.url), reportOn);

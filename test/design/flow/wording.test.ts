@@ -1,24 +1,9 @@
 import assert from 'node:assert/strict';
-import { INITIAL, MISSING, withCount, withHold } from '../../../src/design/flow/rules/values.ts';
-import { tellBounds, tellDamage, tellRepairs, tellValue } from '../../../src/design/flow/wording.ts';
+import { INITIAL, withCount } from '../../../src/design/flow/rules/values.ts';
+import { tellBounds, tellDamage, tellRepairs } from '../../../src/design/flow/wording.ts';
 import { SHOP } from './drawn.ts';
 
 const counts = (ana, ben) => withCount(withCount(INITIAL, 0, ana), 1, ben);
-
-describe('a value in words', () => {
-  for (const [rule, value, expected] of [
-    ['counter', MISSING, 'nothing'],
-    ['counter', counts(1, 2), '3'],
-    ['one holder', withHold(counts(0, 1), 1), 'on hold for Ben'],
-    ['one holder', counts(1, 1), 'taken by Ben'],
-    ['limited stock', counts(1, 2), '2 over the limit'],
-    ['last write wins', counts(0, 1), "Ben's value"],
-    ['one per request', INITIAL, 'none'],
-    ['one per request', counts(0, 3), 'stored three times'],
-    ['one per request', counts(4, 0), 'stored 4 times'],
-  ])
-    it(`is "${expected}" under "${rule}"`, () => assert.equal(tellValue(rule, value), expected));
-});
 
 describe('damage in words:', () => {
   const record = (rule, example = undefined) => ({ name: 'row', rule, example });
@@ -41,25 +26,19 @@ describe('damage in words:', () => {
       "Main DB applies Ben's request to row 7 twice.",
     ],
     lost(CALL, 'the charge is missing'),
-    lost({ ...stored('counter'), box: undefined }, 'no step stores the row'),
+    lost({ ...stored('counter'), box: undefined }, 'no statement stores the row'),
     lost(stored('one holder'), 'Main DB has row 7 as taken by Ana'),
     lost(stored('one per request'), 'Main DB has no row for Ben'),
     lost(stored('limited stock'), 'Main DB is missing its update to the row'),
     lost(stored('last write wins'), "Main DB ends up with Ana's value as row 7"),
-    lost(
-      { ...stored('one per request'), kind: 'delivery' },
-      'a reader whose cursor has passed its number never fetches the row',
-    ),
     left(EVENT, 'the "placed" event was published'),
-    left({ ...stored('highest wins'), kind: 'result' }, 'the announced result includes it'),
     left(stored('one holder', counts(0, 1)), 'Main DB has row 7 as taken by Ben'),
     left(stored('highest wins', counts(0, 1)), "Main DB has Ben's 20 as row 7"),
     [
       { kind: 'leftover', request: 1, answer: 'gone', present: CALL },
       "Ben's request stopped halfway: the charge went through.",
     ],
-    [{ kind: 'stale copy', source: stored('counter'), copy: {} }, 'Nothing brings the copy of row 7 up to date.'],
-    [{ kind: 'stuck', request: 1, why: 'no answer' }, 'Ben never gets an answer, because no step replies.'],
+    [{ kind: 'stuck', request: 1, why: 'no answer' }, 'Ben never gets an answer, because no statement replies.'],
     [
       { kind: 'stuck', request: 0, why: 'needless refusal' },
       "Ana's request is refused although nothing stands in its way.",

@@ -99,7 +99,7 @@ describe('the extension in a browser, without Node', () => {
     await design
       .getByRole('textbox', { name: 'Statements' })
       .fill('select holder from seat\nif holder is not null return 409\nupdate seat set holder = :user');
-    await design.getByText('Unsafe. Ana and Ben both hold seat 14C.').waitFor();
+    await design.getByText('Unsafe. Ana and Ben both hold seat 1.').waitFor();
   });
 
   it('checks a scenario against its design, and runs it', async () => {

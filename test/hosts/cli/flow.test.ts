@@ -1,21 +1,19 @@
 import assert from 'node:assert/strict';
 import { expectText } from '../../harness/expected.ts';
-import { DRAWING, drawingWith, SEAT } from '../../design/flow/flows.ts';
+import { CHECK_THEN_WRITE, DRAWING, drawingWith, READ_SEAT, SEAT, TAKE_SEAT_ONCE } from '../../design/flow/flows.ts';
 import { runDsim } from './support.ts';
 
 const flow = (text, file = 'seat.mmd') => runDsim(['flow', file], { readFile: () => text });
 
 describe('dsim flow', () => {
   it('prints the counterexample of an unsafe flow, and exits with 1', async () => {
-    const { exitCode, printed } = await flow(
-      drawingWith(SEAT, 'race, lock expiry', 'lock → read → check → write → reply'),
-    );
+    const { exitCode, printed } = await flow(drawingWith(SEAT, 'race, lock expiry', ['lock seat', CHECK_THEN_WRITE]));
     assert.equal(exitCode, 1);
     await expectText(new URL('./flow.txt', import.meta.url), `${printed}\n`);
   });
 
   it('says what a pass covers, and exits with 0', async () => {
-    const { exitCode, printed } = await flow(drawingWith(SEAT, 'race, crash', 'update with key → reply'));
+    const { exitCode, printed } = await flow(drawingWith(SEAT, 'race, crash', TAKE_SEAT_ONCE));
     assert.equal(exitCode, 0);
     assert.match(
       printed,
@@ -24,10 +22,10 @@ describe('dsim flow', () => {
   });
 
   it('names the line of an impossible step in a Markdown file, and exits with 2', async () => {
-    const markdown = `# Seats\n\`\`\`mermaid\n${drawingWith(SEAT, 'race', 'read\nupdate in cdn')}\`\`\`\n`;
+    const markdown = `# Seats\n\`\`\`mermaid\n${drawingWith(SEAT, 'race', [READ_SEAT, 'lock seat in cdn'])}\`\`\`\n`;
     const { exitCode, complaints } = await flow(markdown, 'seat.md');
     assert.equal(exitCode, 2);
-    assert.match(complaints, /^seat\.md:12: CDN can't check and change a value in one step/);
+    assert.match(complaints, /^seat\.md:12: No such box can grant this lock/);
   });
 
   it('takes statements without a drawing, and names their own lines', async () => {
@@ -45,7 +43,7 @@ describe('dsim flow', () => {
   });
 
   it('says why --sql has nothing to print', async () => {
-    const readFile = () => drawingWith(SEAT, 'race', 'read → check → write → reply');
+    const readFile = () => drawingWith(SEAT, 'race', ['tables in redis', CHECK_THEN_WRITE]);
     assert.match((await runDsim(['flow', 'seat.mmd', '--sql'], { readFile })).printed, /can be typed into terminals/);
   });
 

@@ -40,13 +40,10 @@ export const UNSAFE = report('unsafe', {
 });
 
 function lineOf(text: string, index: number) {
-  const isShorthand = text === 'read';
   return {
     line: 10 + index,
     problem: text === 'oops' ? 'Unknown.' : null,
-    boxes: isShorthand ? ['api'] : [],
-    meaning: isShorthand ? 'Reads the seat.' : '',
-    statements: isShorthand ? ['select 1'] : [],
+    boxes: text === 'read' ? ['api'] : [],
   };
 }
 
@@ -84,7 +81,7 @@ export const flow: typeof design = {
     'press ArrowDown Tab; wait',
     'click if; type x; press Tab',
     ['fill Statements = lost; wait', new UserError('It is read-only.')],
-    'fill Statements = oops\n\nread; wait; click What this shorthand',
+    'fill Statements = oops\n\nread; wait',
     ['then it is changed elsewhere', { flow: { ...BLANK, goals: [], ...codeOf('begin\nread') } }],
     ...['missing', 'invalid', 'undecided', 'eventually right'].map((verdict) => [
       `then it is ${verdict}`,

@@ -14,18 +14,20 @@ function name(description: string) {
 }
 
 const FlowRecord = v.strictObject({
-  name: name('What steps call it, such as "seat".'),
+  name: name('What statements call it, such as "seat".'),
   rule: v.pipe(v.picklist(RULES), v.description('How a request changes it, and when it may.')),
   example: v.exactOptional(text('What a counterexample calls it, such as "seat 14C".', 60)),
   optional: flag('Whether a flow may do without it.'),
-  copied: flag('Whether a cache or an index has to follow it.'),
+  copied: flag('Whether a cache or an index has to follow it. Needs "given".'),
   mayOvercount: flag('Whether it only enforces a limit, so that a failed request or a retry may use up a unit.'),
-  closes: flag('Whether a deadline ends the requests, and the result that is announced has to be final.'),
-  ordered: flag('Whether readers fetch the rows after the last sequence number that they have seen.'),
+  closes: flag(
+    'Whether a deadline ends the requests, and the result that is announced has to be final. Needs "given".',
+  ),
+  ordered: flag('Whether readers fetch the rows after the last sequence number that they have seen. Needs "given".'),
 });
 
 const FlowCall = v.strictObject({
-  name: name('What steps call it, such as "charge".'),
+  name: name('What statements call it, such as "charge".'),
   atLeastOnce: flag('Whether a duplicate does no harm.'),
   atMostOnce: flag('Whether a fault may lose it, or leave its request unresolved.'),
   withoutKeys: flag('Whether the provider lacks idempotency keys.'),
@@ -57,7 +59,7 @@ export const IntendedEffect = v.strictObject({
   ),
 });
 
-export const steps = (description: string) => text(`${description} One step or heading on each line.`, 5_000);
+export const steps = (description: string) => text(`${description} One statement or heading on each line.`, 5_000);
 
 const FlowTests = v.strictObject({
   fail: list(steps('A wrong flow.'), 'Flows that have to be unsafe, such as a stock answer and a tempting one.', 1),

@@ -6,7 +6,7 @@
  * the statement runs again from its start.
  */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
-import { answer, end, nextStepOf, releaseAll, start, unlock } from './attempts.ts';
+import { answer, end, nextStepOf, releaseAll, unlock } from './attempts.ts';
 import { readClock } from './clock.ts';
 import { Evaluator } from './evaluate.ts';
 import type { Environment } from './environment.ts';
@@ -131,9 +131,6 @@ class Turn extends Evaluator {
       case 'nack':
         nack(env, attempt);
         break;
-      case 'spawn':
-        start(env, instruction.operation, attempt.request).variables = attempt.variables.slice();
-        break;
       case 'answer':
         answer(env, attempt, Number(this.valueOf(instruction.status)));
         break;
@@ -242,7 +239,7 @@ class Turn extends Evaluator {
       return 'goes on';
     }
     if (attempt.message >= 0 && TRANSIENT.has(error)) addDeliveries(env.world, attempt.message, 1);
-    else if (attempt.message >= 0 && !env.program.defersAnswers) nack(env, attempt);
+    else if (attempt.message >= 0) nack(env, attempt);
     answer(env, attempt, SERVER_ERROR);
     end(env.world, attempt);
     return 'moved';

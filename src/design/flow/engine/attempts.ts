@@ -3,30 +3,11 @@ import type { FlowFault } from '../../../shared/contract/flow.ts';
 import type { Environment } from './environment.ts';
 import type { Program, StatementStart } from './program.ts';
 import { forgetLock } from './replication.ts';
-import {
-  addDeliveries,
-  GONE,
-  isAwaited,
-  isRetried,
-  PENDING,
-  taskOf,
-  WAITING,
-  withEntry,
-  type Attempt,
-  type Message,
-  type World,
-} from './world.ts';
+import { addDeliveries, GONE, isAwaited, type Attempt, type Message, type World } from './world.ts';
 
 /** The step that an attempt takes next. Between two moves, an attempt is always at the start of a step. */
 export const nextStepOf = ({ operations }: Program, { operation, next }: Attempt): StatementStart =>
   operations[operation]!.instructions[next] as StatementStart;
-
-/** Whether its next step can wait for what another attempt does, other than for a lock. */
-export function isWaitingForResult({ operations }: Program, { operation, next }: Attempt): boolean {
-  const { instructions } = operations[operation]!;
-  const stop = instructions.slice(next + 1).find(({ kind }) => kind === 'wait' || kind === 'lock' || kind === 'step');
-  return stop?.kind === 'wait';
-}
 
 export function start(
   { program, world, events }: Environment,
@@ -45,28 +26,17 @@ export function start(
     locks: [],
     watched: [],
     message: -1,
-    offset: 0,
     isOwner: false,
     isAbandoned: false,
   };
   world.attempts = [...world.attempts, attempt];
-  if (program.facts.has('retried') && !isRetried(world, attempt))
-    world.attempted = withEntry(world.attempted, taskOf(attempt));
   events?.push({ kind: 'start', actor: attempt, fault, message });
   return attempt;
 }
 
-/**
- * Answers an attempt's client. A client keeps the first final answer. Other operations reach it only if the request
- * leaves that to them.
- */
+/** Answers an attempt's client, if one is waiting for it. */
 export function answer({ program, world, events }: Environment, attempt: Attempt, status: number): void {
-  const known = world.answers[attempt.request];
-  const isOwn = program.requests[attempt.request]!.operation === attempt.operation;
-  const isHeard = isOwn
-    ? isAwaited(program, world, attempt)
-    : program.defersAnswers && (known === PENDING || known === WAITING);
-  if (!isHeard || status === known) return;
+  if (!isAwaited(program, world, attempt)) return;
   world.answers = world.answers.with(attempt.request, status);
   events?.push({ kind: 'answer', actor: attempt, status });
 }

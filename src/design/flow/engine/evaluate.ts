@@ -8,7 +8,7 @@ import type { Aggregate, Expression, Fact, Query, SortKey, Table } from './progr
 import type { Row } from './slots.ts';
 import { isTime, parseTime } from './times.ts';
 import { foldCase, isNumeric, isTrue, requireKnown, NotModeled, order, type Value } from './values.ts';
-import { isAwaited, isRetried, taskOf, type Attempt } from './world.ts';
+import type { Attempt } from './world.ts';
 
 export interface Found {
   readonly slot: number;
@@ -268,21 +268,8 @@ export class Evaluator {
   }
 
   private factOf(fact: Fact): Value {
-    const { program, world } = this.env;
-    const attempt = this.actor!;
-    switch (fact) {
-      case 'uuid':
-        return `id-${this.request + 1}-${this.generate(this.request)}`;
-      case 'retried':
-        return isRetried(world, attempt);
-      case 'awaited':
-        return isAwaited(program, world, attempt) || attempt.message >= 0;
-      case 'overtaken':
-        return world.attempts.some((other) => taskOf(other) === taskOf(attempt) && other.next > attempt.next);
-      case 'offset':
-        return attempt.offset;
-      case 'deadlocks':
-        return Number(world.hadDeadlock);
-    }
+    return fact === 'uuid'
+      ? `id-${this.request + 1}-${this.generate(this.request)}`
+      : Number(this.env.world.hadDeadlock);
   }
 }

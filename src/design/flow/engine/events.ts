@@ -57,5 +57,5 @@ export type FlowEvent =
       | { readonly kind: 'lock expires'; readonly actor: Actor; readonly box: string }
       | { readonly kind: 'key expires'; readonly box: string; readonly key: string }
       | { readonly kind: 'failover' | 'lag'; readonly box: string; readonly writes: number }
-      | { readonly kind: 'rewind' | 'republish'; readonly box: string }
+      | { readonly kind: 'rewind'; readonly box: string }
     ));

@@ -116,10 +116,7 @@ export const FUNCTIONS = {
   'beyond rounds'(count): never {
     throw new NotModeled(`a loop goes on after ${count} rounds`, 'Give up after a few, as in "repeat 3 times:".');
   },
-  cardinality: (array) => itemsOf(array).length,
   contains: (array, item) => array === item || itemsOf(array).includes(String(item)),
-  array_cat: (one, other) => (one ? arrayOf([...itemsOf(one), ...itemsOf(other)]) : (other ?? '')),
-  array_remove: (array, item) => arrayOf(itemsOf(array).filter((each) => each !== item)),
 } as const satisfies Record<string, Operator>;
 
 export type FunctionName = keyof typeof FUNCTIONS;

@@ -58,14 +58,14 @@ export function successorsOf(instruction: Instruction, index: number): readonly 
   return ['stop', 'wait', 'fail'].includes(instruction.kind) ? [] : [index + 1];
 }
 
-const HANDING_ON: ReadonlySet<string> = new Set(['publish', 'spawn', 'commit', 'insert', 'update']);
+const HANDING_ON: ReadonlySet<string> = new Set(['publish', 'commit', 'insert', 'update']);
 
 /**
  * The variables that may still be read, for each instruction.
- * @param carried the variables that consumers and workflows read from the operation that starts them
+ * @param carried the variables that consumers read from the operation that starts them
  */
 export function findLiveVariables(
-  { instructions, trigger }: Pick<Operation, 'instructions' | 'trigger'>,
+  { instructions }: Pick<Operation, 'instructions'>,
   carried: readonly number[],
 ): readonly (readonly number[])[] {
   const live = instructions.map((instruction) => {
@@ -84,7 +84,6 @@ export function findLiveVariables(
       };
       for (const successor of successorsOf(instruction, instructionIndex)) inherit(successor, assignedBy(instruction));
       if (instruction.kind === 'step' && instruction.onError) inherit(instruction.onError.at, [ROWS, ERROR]);
-      if (instruction.kind === 'step' && trigger.kind === 'spawn') inherit(0, []);
       hasGrown ||= own.size > size;
     }
   }

@@ -9,7 +9,6 @@ const MAX_COUNTED = 2;
 interface Publication {
   readonly queue: string;
   readonly isDeduplicated: boolean;
-  readonly isRelayed: boolean;
 }
 
 /** Publishes a message. Each consumer of the queue gets a copy, with the variables that it reads. */
@@ -21,12 +20,12 @@ export function publish(
   deduplicationId: Value = null,
 ): void {
   const { program, world } = env;
-  const { queue, isDeduplicated, isRelayed } = publication;
+  const { queue, isDeduplicated } = publication;
   const isEarlier = (each: Message): boolean => each.queue === queue && each.request === request;
   const id = deduplicationId === null ? -1 : program.slots.numberOfValue(`${queue} ${requireKnown(deduplicationId)}`);
   if (isDeduplicated && world.log.some((each) => (id < 0 ? isEarlier(each) : each.id === id))) return;
   const append = (consumer: number, payload: number): void => {
-    world.log = [...world.log, { consumer, queue, request, payload, isRelayed, id, due: 1, failures: 0 }];
+    world.log = [...world.log, { consumer, queue, request, payload, id, due: 1, failures: 0 }];
   };
   for (const [consumer, { trigger, live, isSingleWriter }] of program.operations.entries()) {
     if (trigger.kind !== 'message' || trigger.queue !== queue) continue;

@@ -1,12 +1,11 @@
-/** Everything that can happen next in a world: steps, deliveries, lag, repairs and faults. */
+/** Everything that can happen next in a world: steps, deliveries, lag and faults. */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
 import { advance } from './advance.ts';
-import { crash, isWaitingForResult, nextStepOf, start, unlock } from './attempts.ts';
+import { crash, nextStepOf, start, unlock } from './attempts.ts';
 import { leap, leapsIn } from './clock.ts';
-import { Evaluator } from './evaluate.ts';
 import type { Environment } from './environment.ts';
 import { isBackingOff } from './messages.ts';
-import type { Repair, StepFault } from './program.ts';
+import type { StepFault } from './program.ts';
 import { expire, leasesIn } from './keyspace.ts';
 import { backlogOf, failOver, rowsBehind } from './replication.ts';
 import { addDeliveries, hasDueMessages, isAwaited, ownAttempt, UNSENT, WAITING, type Attempt } from './world.ts';
@@ -30,7 +29,6 @@ type Offer = (move: Move) => void;
 const KINDS_OF_FAULTS: Readonly<Record<StepFault, FlowFault>> = {
   decline: 'decline',
   'no response': 'timeout',
-  'claim expired': 'lock expiry',
 };
 
 /**
@@ -53,7 +51,6 @@ export function faultMoves(env: Environment, faults: ReadonlySet<FlowFault>): re
   offerAttemptFaults(env, offer);
   if (faults.has('lock expiry')) offerExpiries(env, offer);
   if (faults.has('failover')) offerFailovers(env, offer);
-  if (env.program.facts.has('offset')) offerRepublishing(env, offer);
   return moves;
 }
 
@@ -62,7 +59,6 @@ function offerWork(env: Environment, faults: ReadonlySet<FlowFault>, offer: Offe
   // Lag is no fault, so only a first pass leaves it out, if another one follows.
   offerSteps(env, faults.size > 0 || env.program.faults.length === 0, offer);
   offerDeliveries(env, faults.has('race'), offer);
-  offerSweeps(env, offer);
 }
 
 function offerSteps({ program, world }: Environment, mayLag: boolean, offer: Offer): void {
@@ -127,7 +123,6 @@ function deliver(env: Environment, index: number, isDurable: boolean, fault: Flo
   attempt.variables = program.slots.row(payload)!.slice();
   attempt.message = isDurable ? index : -1;
   attempt.isOwner = program.operations[consumer]!.isSingleWriter;
-  attempt.offset = program.facts.has('offset') ? index + 1 : 0;
   // A pause before the first step matters only if a crash loses the message, or if that step can go several ways.
   const { faults, staleIn } = nextStepOf(program, attempt);
   const canVary = staleIn !== undefined || faults.some((each) => program.faults.includes(KINDS_OF_FAULTS[each]));
@@ -161,86 +156,24 @@ function offerRequests(env: Environment, races: boolean, offer: Offer): void {
   const open = unsent(env);
   for (const request of open) {
     const { operation, isLikePrevious } = program.requests[request]!;
-    const { trigger, isSingleWriter } = program.operations[operation]!;
+    const { trigger } = program.operations[operation]!;
     if (isLikePrevious && open.includes(request - 1)) continue;
     if (trigger.kind === 'job') {
       const isOver =
         world.attempts.length === 0 &&
         !hasDueMessages(world) &&
         !open.some((each) => isClient(program.requests[each]!));
-      const isDue = { 'in a race': races, 'at a deadline': races || isOver, last: isOver }[trigger.runs];
-      if (!isDue || (isSingleWriter && world.attempts.some(({ isOwner }) => isOwner))) continue;
+      if (!isOver) continue;
     } else if (!races && world.attempts.some(isClient)) continue;
     offer({
       isRequest: trigger.kind === 'request',
       make: (next) => {
         next.world.answers = world.answers.with(request, WAITING);
-        const wait = trigger.kind === 'job' && trigger.runs === 'last' && leapsIn(next).at(-1);
+        const wait = trigger.kind === 'job' && leapsIn(next).at(-1);
         if (wait) passTime(next, wait);
-        const attempt = start(next, operation, request);
-        // A job of a single writer runs between two of its requests.
-        return trigger.kind !== 'job' || !isSingleWriter || finish(next, attempt);
+        start(next, operation, request);
       },
     });
-  }
-}
-
-function finish(env: Environment, attempt: Attempt): boolean {
-  while (env.world.attempts.includes(attempt)) if (!advance(env, attempt)) return false;
-  return true;
-}
-
-/** A relay can publish an event twice. Only a consumer that goes by offsets can tell that from a second delivery. */
-function offerRepublishing({ program, world }: Environment, offer: Offer): void {
-  for (const message of world.log.filter(({ isRelayed }) => isRelayed))
-    offer({
-      fault: 'redelivery',
-      make: (env) => {
-        env.world.log = [...world.log, { ...message, due: 1 }];
-        env.events?.push({ kind: 'republish', box: program.queues.get(message.queue)!, fault: 'redelivery' });
-      },
-    });
-}
-
-interface Sweep {
-  readonly operation: number;
-  readonly request: number;
-  readonly isTimer: boolean;
-  readonly repair: Repair | undefined;
-}
-
-/** The sweeps and timers whose conditions hold. */
-export function dueSweeps(env: Environment): readonly Sweep[] {
-  const { operations, requests } = env.program;
-  const due: Sweep[] = [];
-  for (const [operation, { trigger }] of operations.entries()) {
-    if (trigger.kind !== 'sweep' && trigger.kind !== 'timer') continue;
-    for (const [request, sent] of requests.entries())
-      if (operations[sent.operation]!.trigger.kind === 'request' && new Evaluator(env, request).holds(trigger.when))
-        due.push({ operation, request, isTimer: trigger.kind === 'timer', repair: trigger.repair });
-  }
-  return due;
-}
-
-/** Timers and sweeps wait long enough for healthy work to finish, so they overtake it only as a fault. */
-function offerSweeps(env: Environment, offer: Offer): void {
-  const { attempts, log } = env.world;
-  const due = dueSweeps(env);
-  for (const { operation, request, isTimer, repair } of due) {
-    const own = attempts.filter((each) => each.request === request);
-    if (isTimer) {
-      const isWorkedOn =
-        own.length > 0 ||
-        due.some((each) => each.request === request && !each.isTimer) ||
-        log.some((each) => each.request === request && each.consumer >= 0 && each.due > 0);
-      const fault = isWorkedOn || !repair ? 'lock expiry' : undefined;
-      offer({ fault, make: (next) => advance(next, start(next, operation, request), fault) });
-    } else {
-      const isBusy = (each: Attempt): boolean =>
-        each.operation === operation || (each.next > 0 && !isWaitingForResult(env.program, each));
-      const fault = own.some(isBusy) ? 'timeout' : undefined;
-      offer({ fault, isProgress: !fault, make: (next) => void start(next, operation, request, fault) });
-    }
   }
 }
 
@@ -256,8 +189,8 @@ function offerAttemptFaults({ program, world }: Environment, offer: Offer): void
       });
     // Before its first step, only a consumer has something to lose.
     if (kind !== 'job' && (attempt.next > 0 || kind === 'message')) {
-      withAttempt('crash with retry', kind === 'spawn' ? recover : crash);
-      withAttempt('crash without retry', kind === 'spawn' ? recover : crash);
+      withAttempt('crash with retry', crash);
+      withAttempt('crash without retry', crash);
     }
     if (isAwaited(program, world, attempt)) withAttempt('timeout', timeOut);
     if (attempt.isOwner) withAttempt('lock expiry', replaceOwner);
@@ -302,13 +235,6 @@ function offerFailovers({ program, world }: Environment, offer: Offer): void {
     if (kept < world.log.length && world.attempts.every(({ message }) => message < kept))
       offerLoss(1, (env) => void (env.world.log = world.log.slice(0, kept)));
   }
-}
-
-function recover(env: Environment, attempt: Attempt, fault: FlowFault): void {
-  env.events?.push({ kind: 'crash', actor: attempt, fault });
-  attempt.transactions = [];
-  attempt.next = 0;
-  advance(env, attempt);
 }
 
 function timeOut(env: Environment, attempt: Attempt): void {

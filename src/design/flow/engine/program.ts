@@ -7,7 +7,7 @@ import type { Row, Slots } from './slots.ts';
 import type { Value } from './values.ts';
 
 /** What a running attempt can ask about itself, and an invariant about the run. */
-export type Fact = 'uuid' | 'retried' | 'awaited' | 'overtaken' | 'offset' | 'deadlocks';
+export type Fact = 'uuid' | 'deadlocks';
 
 export type Aggregate = 'count' | 'count distinct' | 'sum' | 'min' | 'max' | 'array_agg';
 
@@ -159,7 +159,7 @@ export interface Store {
 }
 
 /** A fault that strikes in the middle of a step. */
-export type StepFault = 'decline' | 'no response' | 'claim expired';
+export type StepFault = 'decline' | 'no response';
 
 /** An index into an operation's instructions. */
 export interface Label {
@@ -253,12 +253,10 @@ export type Instruction =
       readonly isDeduplicated: boolean;
       /** Without a deduplication id, a request's messages count as duplicates. */
       readonly deduplicationId?: Expression | undefined;
-      readonly isRelayed: boolean;
     }
   /** Redis's WATCH, of the key. `unwatch` sets the count of rows to whether no watched key has been touched. */
   | { readonly kind: 'watch'; readonly table: Table; readonly key: Expression }
   | { readonly kind: 'unwatch' }
-  | { readonly kind: 'spawn'; readonly operation: number }
   | { readonly kind: 'answer'; readonly status: Expression }
   | { readonly kind: 'fail'; readonly error: Failure };
 
@@ -287,17 +285,13 @@ export type Failure = (typeof FAILURES)[number];
 export const ROWS = 0;
 export const ERROR = 1;
 
-export type Repair = 'reconciler' | 'hold expiry' | 'cache expiry' | 'refund';
+export type Repair = 'reconciler' | 'cache expiry' | 'refund';
 
 export type Trigger =
   | { readonly kind: 'request' }
-  /** Another operation starts it. It's durable: after a crash, it starts over with the variables that it had. */
-  | { readonly kind: 'spawn' }
   | { readonly kind: 'message'; readonly queue: string }
-  /** Runs once, has no client, and doesn't crash. */
-  | { readonly kind: 'job'; readonly runs: 'in a race' | 'at a deadline' | 'last' }
-  /** Sweeps and timers start for each request for which the condition holds. A timer takes a single move. */
-  | { readonly kind: 'sweep' | 'timer'; readonly when: Expression; readonly repair?: Repair };
+  /** Runs once after everything else, has no client, and doesn't crash. */
+  | { readonly kind: 'job' };
 
 export interface Operation {
   readonly name: string;
@@ -339,6 +333,4 @@ export interface Program {
   readonly timed: ReadonlySet<Instruction>;
   /** The durations that the search has met so far, each with whether it can pass during a run. */
   readonly durations: Map<number, boolean>;
-  /** Whether a client that is still waiting takes its answer from a later operation. */
-  readonly defersAnswers: boolean;
 }

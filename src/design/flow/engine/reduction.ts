@@ -32,14 +32,8 @@ const PRIVATE: ReadonlySet<Instruction['kind']> = new Set([
 ] as const);
 
 /** Whether steps affect each other only through tables, locks and messages. */
-export function isReducible({ operations, facts, faults, defersAnswers }: Program): boolean {
-  const hasPlainTriggers = operations.every(
-    ({ trigger }) =>
-      trigger.kind === 'request' || trigger.kind === 'message' || (trigger.kind === 'job' && trigger.runs === 'last'),
-  );
-  return (
-    faults.includes('race') && hasPlainTriggers && !defersAnswers && [...facts].every((fact) => fact === 'published')
-  );
+export function isReducible({ facts, faults }: Program): boolean {
+  return faults.includes('race') && [...facts].every((fact) => fact === 'published');
 }
 
 export class Reduction {

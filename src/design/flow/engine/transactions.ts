@@ -108,5 +108,5 @@ function streamChange(env: Environment, attempt: Attempt, write: Version): void 
   const row = slots.row(write.row);
   if (!feed || !row) return;
   const variables = attempt.variables.map((value, index) => (feed.includes(index) ? row[feed.indexOf(index)]! : value));
-  publish(env, { queue: name, isDeduplicated: false, isRelayed: true }, attempt.request, variables);
+  publish(env, { queue: name, isDeduplicated: false }, attempt.request, variables);
 }

@@ -106,7 +106,6 @@ export interface Attempt {
   watched: readonly number[];
   /** The log index of the message that the attempt hasn't acknowledged yet, or -1. */
   message: number;
-  offset: number;
   /** Whether the attempt is the single writer of its key. */
   isOwner: boolean;
   /** Whether the attempt's client has timed out, and ignores its answer. */
@@ -120,7 +119,6 @@ export interface Message {
   readonly request: number;
   /** The number of the row of variables that it carries. */
   readonly payload: number;
-  readonly isRelayed: boolean;
   /** The deliveries that are still due. */
   readonly due: number;
   /** How often a consumer has failed on it. */
@@ -153,8 +151,6 @@ export interface World {
   generated: readonly number[];
   /** The rows whose entries in a unique index were deleted. InnoDB keeps those until it purges them. */
   unpurged: readonly Version[];
-  /** One entry for each of the first two attempts of an operation at a request. Sorted. */
-  attempted: readonly number[];
   /** The time, in ticks since the start. */
   clock: number;
   hadDeadlock: boolean;
@@ -184,7 +180,6 @@ export function firstWorld({ tables, slots, requests }: Program): World {
     answers: requests.map(() => UNSENT),
     generated: [],
     unpurged: [],
-    attempted: [],
     clock: 0,
     hadDeadlock: false,
     victim: -1,
@@ -204,11 +199,7 @@ const ascending = (one: number, other: number): number => one - other;
 export const withEntry = (sorted: readonly number[], entry: number): readonly number[] =>
   [...sorted, entry].toSorted(ascending);
 
-export const taskOf = ({ operation, request }: Attempt): number => (operation << 4) | request;
-
-/** Whether its operation has had another attempt at the same request. */
-export const isRetried = ({ attempted }: World, attempt: Attempt): boolean =>
-  attempted.indexOf(taskOf(attempt)) !== attempted.lastIndexOf(taskOf(attempt));
+const taskOf = ({ operation, request }: Attempt): number => (operation << 4) | request;
 
 /** Whether a client is waiting for this attempt's answer. */
 export function isAwaited({ operations }: Program, { answers }: World, attempt: Attempt): boolean {
@@ -246,7 +237,6 @@ export function encode(program: Program, world: World, into: Fingerprints): void
   for (const answer of world.answers) into.push(answer);
   pushAll(world.generated, into);
   pushVersions(world.unpurged, into);
-  pushAll(world.attempted, into);
   for (const { before, lock } of unreplicated) {
     into.push(lock);
     pushVersions(before, into);
@@ -261,11 +251,9 @@ export function encode(program: Program, world: World, into: Fingerprints): void
 }
 
 function encodeAttempt({ operations, slots }: Program, attempt: Attempt, into: Fingerprints): void {
-  const { message, offset, locks, watched, transactions, variables } = attempt;
+  const { message, locks, watched, transactions, variables } = attempt;
   into.push(rankOf(attempt));
-  into.push(
-    ((message + 1) << 24) | (offset << 16) | (locks.length << 10) | (watched.length << 4) | transactions.length,
-  );
+  into.push(((message + 1) << 24) | (locks.length << 10) | (watched.length << 4) | transactions.length);
   for (const index of operations[attempt.operation]!.live[attempt.next]!)
     into.push(slots.numberOfValue(variables[index]!));
   for (const { name, lasts } of locks) into.push(2 * name + Number(lasts === 'transaction'));

@@ -195,9 +195,9 @@ export class Assembly {
     return this.table(name);
   }
 
-  finish(faults: readonly FlowFault[], defersAnswers: boolean): Program {
+  finish(faults: readonly FlowFault[]): Program {
     const { tables, requests, queues, variables, facts, boxes } = this;
-    const followers = this.operations.filter(({ trigger }) => trigger.kind === 'message' || trigger.kind === 'spawn');
+    const followers = this.operations.filter(({ trigger }) => trigger.kind === 'message');
     const carried = followers.flatMap((each) => findLiveVariables(each, [])[0]!);
     const operations = this.operations.map((each) => ({ ...each, live: findLiveVariables(each, carried) }));
     const stores = new Map(boxes.all.map((box) => [box.id, storeOf(box)])).set(OUTSIDE, PERFECT);
@@ -214,7 +214,6 @@ export class Assembly {
       variables,
       faults,
       facts,
-      defersAnswers,
     };
   }
 }

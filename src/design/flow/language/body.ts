@@ -662,21 +662,16 @@ export class Body {
     this.answer('return', '503');
   }
 
-  /** What only the expansions of commands and shorthand steps use. */
+  /** What only the expansions of commands use. */
   private internal(text: string): boolean {
     const { out } = this;
     const [verb, rest = ''] = splitAt(text, / /);
     if (verb === 'goto') out.emit({ kind: 'jump', to: out.label(rest) });
     else if (verb === 'fail') out.emit({ kind: 'fail', error: rest.slice(1, -1) as Failure });
-    else if (verb === 'reply') out.emit({ kind: 'answer', status: constant(Number(rest)) });
     else if (verb === 'note') {
       const parser = out.parser(rest);
       out.emit({ kind: 'note', values: parser.tokens.list(() => parser.expression()) });
-    } else {
-      const kind = (['wait', 'stop', 'restart', 'rollback', 'commit', 'ack'] as const).find((each) => each === text);
-      if (kind) out.emit({ kind });
-      return kind !== undefined;
-    }
+    } else return false;
     return true;
   }
 }

@@ -17,7 +17,7 @@ import {
   typeOf,
 } from './typing.ts';
 
-export const AGGREGATES = ['count', 'sum', 'min', 'max', 'array_agg'] as const;
+export const AGGREGATES = ['count', 'sum', 'min', 'max'] as const;
 
 /** These functions take any number of operands. */
 const FOLDS = new Map<string, FunctionName>([
@@ -71,9 +71,6 @@ export const plainFunctionName = (name: string): string =>
 export const isBuiltIn = (name: string): boolean =>
   FOLDS.has(plainFunctionName(name)) || Object.hasOwn(ARITIES, plainFunctionName(name));
 
-/** Only the statements that the checker writes itself have arrays. */
-const ON_ARRAYS = ['cardinality', 'contains', 'array_cat', 'array_remove'] as const;
-
 /** Reads what is between the parentheses of an aggregate. */
 export function readAggregate(parser: ExpressionReader, name: Aggregate): Expression {
   const { tokens, scopes, server } = parser;
@@ -93,11 +90,10 @@ export function readAggregate(parser: ExpressionReader, name: Aggregate): Expres
 }
 
 /** Reads what is between the parentheses of any other function. */
-export function readCall(parser: ExpressionReader, name: string, hasArrays: boolean): Expression {
+export function readCall(parser: ExpressionReader, name: string): Expression {
   const { tokens, server } = parser;
-  const onArrays = hasArrays ? ON_ARRAYS.find((each) => each === name) : undefined;
   const fold = FOLDS.get(name);
-  if (!fold && !onArrays && !Object.hasOwn(ARITIES, name)) {
+  if (!fold && !Object.hasOwn(ARITIES, name)) {
     tokens.refuseUnsupported();
     throw new UserError(
       `The checker doesn't have the function "${name}".`,
@@ -109,7 +105,6 @@ export function readCall(parser: ExpressionReader, name: string, hasArrays: bool
   if (name === 'int' && operands[1]?.kind === 'value' && operands[1].value === 10) operands.pop();
   const [first, second] = operands as [Expression, Expression];
   if (name === 'if' || name === 'ifnull') parser.use('if, ifnull, div');
-  if (onArrays) return apply(onArrays, ...operands);
   if (fold === 'concat' && server) operands.forEach(requireSpelling);
   if (fold) {
     const known = (server === 'MySQL' && STRICT_IN_MYSQL[fold]) || fold;

@@ -115,7 +115,7 @@ function compileWith(columns: readonly MissingColumn[], source: Source, boxes: B
       problems: problems.toSorted((one, other) => one.line - other.line),
       program: undefined,
     };
-  return { assembly, invariants, problems, program: assembly.finish(source.effect.faults, false) };
+  return { assembly, invariants, problems, program: assembly.finish(source.effect.faults) };
 }
 
 /** Another store for the tables, if every heading names a service and none of them reaches the likeliest one. */
@@ -179,7 +179,7 @@ function readDrafts(
 }
 
 function compileTrigger({ assembly, service }: Emitter, { source, isLast, isSingleWriter }: Draft): Trigger {
-  if (source === undefined) return isLast ? { kind: 'job', runs: 'last' } : { kind: 'request' };
+  if (source === undefined) return isLast ? { kind: 'job' } : { kind: 'request' };
   const box = assembly.boxes.named(source);
   const table = box && can(box.kind, 'publish') ? undefined : assembly.findTable(source.toLowerCase());
   if (table) {

@@ -311,11 +311,9 @@ export class Emitter implements Names {
       return this.lookUp(`${list}.length`);
     if (tokens.take('_error')) return LAST_ERROR;
     if (tokens.take('row_count ( )')) return ROW_COUNT;
-    if (!this.isExpanding) return undefined;
-    if (tokens.take('_fault')) return { kind: 'fault', name: tokens.next().value as StepFault };
-    const fact = (['retried', 'awaited', 'overtaken', 'offset'] as const).find((name) => tokens.take(`${name} ( )`));
-    if (fact) this.assembly.facts.add(fact);
-    return fact && { kind: 'fact', name: fact };
+    return this.isExpanding && tokens.take('_fault')
+      ? { kind: 'fault', name: tokens.next().value as StepFault }
+      : undefined;
   }
 
   /** A query in a condition is a round trip of its own. */

@@ -567,7 +567,7 @@ export class Parser implements ExpressionReader {
     }
     const aggregate = AGGREGATES.find((each) => each === name);
     if (!aggregate || !this.isSql || tokens.find(',') !== undefined)
-      return readCall(this, this.server ? name : plainFunctionName(name), this.names.isExpanding === true);
+      return readCall(this, this.server ? name : plainFunctionName(name));
     if (this.scopes.length === 0 || !/\bfrom\b/i.test(tokens.rest)) tokens.fail();
     return readAggregate(this, aggregate);
   }

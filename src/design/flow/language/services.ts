@@ -159,7 +159,6 @@ export function compilePublish(out: Emitter, text: string): void {
     queue,
     isDeduplicated,
     deduplicationId: isDeduplicated ? id : undefined,
-    isRelayed: false,
   });
 }
 

@@ -24,7 +24,6 @@ const OF_VARIANT: Readonly<Record<NonNullable<StepEvent['variant']>, Words>> = {
   'other reply': ['Get another reply'],
   decline: ['Decline', 'The provider refuses the call.'],
   'no response': ['Lose the response', 'The provider does the work, but the service never hears of it.'],
-  'claim expired': ['Expire the claim'],
 };
 
 export function moveView({ move, events }: Position, threads: Threads, runnable: Runnable): ScheduleMove {

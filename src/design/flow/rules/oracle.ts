@@ -3,17 +3,7 @@
  * in some order that the records' rules allow. A request without an answer may count or not, but all or nothing.
  */
 import type { FlowCall, FlowRecord, IntendedEffect } from '../../../shared/contract/flow.ts';
-import {
-  allows,
-  applyRequest,
-  countOf,
-  INITIAL,
-  MISSING,
-  REQUESTS,
-  withCount,
-  type Request,
-  type Value,
-} from './values.ts';
+import { allows, applyRequest, countOf, INITIAL, REQUESTS, withCount, type Request, type Value } from './values.ts';
 
 /**
  * What a client has been told. "pending" is a promise to do it later. A client that is "gone" got no answer, and won't
@@ -25,18 +15,14 @@ export type Answer = 'unsent' | 'waiting' | 'pending' | 'accepted' | 'refused' |
 export interface Kept {
   readonly box: string | undefined;
   readonly value: Value;
-  readonly expires?: boolean;
 }
 
 /** What the boxes have, in the order of the effect's records and calls. */
 export interface Holdings {
-  readonly records: readonly { readonly sources: readonly Kept[]; readonly copies: readonly Kept[] }[];
+  /** A record that no statement writes has nothing. */
+  readonly records: readonly (Kept | undefined)[];
   readonly calls: readonly Kept[];
-  /** The result that the closer has announced, or `MISSING`. */
-  readonly announced: Value;
   readonly hasRefunded: boolean;
-  /** The requests whose rows appeared behind a reader's cursor. */
-  readonly skipped?: readonly number[];
 }
 
 /** How a run has ended. */
@@ -50,10 +36,6 @@ export interface FlowOutcome extends Holdings {
 /** Something that a request has to bring about, and where the flow does that, if anywhere. */
 export type Part = { readonly box: string | undefined } & (
   | { readonly kind: 'record'; readonly record: FlowRecord; readonly value: Value }
-  /** What the closer announced. */
-  | { readonly kind: 'result'; readonly record: FlowRecord; readonly value: Value }
-  /** The fact that a reader with a cursor gets to see the row. */
-  | { readonly kind: 'delivery'; readonly record: FlowRecord }
   | { readonly kind: 'call'; readonly call: FlowCall }
   | { readonly kind: 'event'; readonly name: string }
 );
@@ -70,11 +52,6 @@ export type Damage =
       readonly answer: Answer;
       readonly present: Part;
       readonly missing?: Part | undefined;
-    }
-  | {
-      readonly kind: 'stale copy';
-      readonly source: Part & { readonly kind: 'record' };
-      readonly copy: Part & { readonly kind: 'record' };
     }
   | {
       readonly kind: 'stuck';
@@ -111,32 +88,6 @@ export function damageIn(outcome: FlowOutcome, hadFault: boolean): Damage | unde
     .toSorted((one, other) => one.length - other.length);
   const mismatch = closest!.find(({ actual }) => actual > 1) ?? closest![0];
   return mismatch && damageOf(mismatch, observations, outcome.answers[mismatch.request]!);
-}
-
-export function skippedRowIn({ effect, answers, skipped }: FlowOutcome): Damage | undefined {
-  const request = answers.findIndex((answer, each) => isPromised(answer) && skipped?.includes(each));
-  const record = effect.records.find(({ ordered }) => ordered);
-  return record && request >= 0
-    ? { kind: 'lost', request, missing: { kind: 'delivery', record, box: undefined } }
-    : undefined;
-}
-
-/**
- * Finds a copy that is out of date at the end of a run.
- * @param expiring whether to look at the copies that have a TTL, or at the others
- */
-export function staleCopyIn(outcome: FlowOutcome, expiring: boolean): Damage | undefined {
-  for (const [index, record] of outcome.effect.records.entries()) {
-    const { sources, copies } = outcome.records[index]!;
-    const partAt = (place: Kept | undefined): Part & { kind: 'record' } => recordAt(record, place);
-    const source = partAt(sources[0]);
-    const absent = record.copied && copies.length === 0 && !expiring ? [undefined] : [];
-    const copy = [...copies.filter(({ expires }) => expires === expiring), ...absent]
-      .map(partAt)
-      .find(({ value }) => value !== MISSING && value !== source.value);
-    if (copy) return { kind: 'stale copy', source, copy };
-  }
-  return undefined;
 }
 
 /**
@@ -177,11 +128,10 @@ function ruleAgainst({ effect, units }: FlowOutcome, order: readonly Request[]):
   });
 }
 
-function collectObservations({ effect, records, calls, events, announced }: FlowOutcome): readonly Observation[] {
+function collectObservations({ effect, records, calls, events }: FlowOutcome): readonly Observation[] {
   const stored = effect.records.flatMap((record, index) => {
-    const { sources } = records[index]!;
-    const places = sources.length > 0 || record.optional ? sources : [undefined];
-    return places.map((place) => recordAt(record, place)).map((part) => ({ part, value: part.value }));
+    const { box, value = INITIAL } = records[index] ?? {};
+    return box === undefined && record.optional ? [] : { part: { kind: 'record', record, box, value } as const, value };
   });
   const made = effect.calls.map((call, index): Observation => {
     const { box, value } = calls[index]!;
@@ -196,17 +146,7 @@ function collectObservations({ effect, records, calls, events, announced }: Flow
     name === undefined
       ? []
       : events.map(({ box, value }): Observation => ({ part: { kind: 'event', name, box }, value }));
-  const results = effect.records
-    .filter(({ closes }) => closes && announced !== MISSING)
-    .map((record): Observation => ({
-      part: { kind: 'result', record, value: announced, box: undefined },
-      value: announced,
-    }));
-  return [...stored, ...made, ...published, ...results.slice(0, 1)];
-}
-
-function recordAt(record: FlowRecord, place: Kept | undefined): Part & { kind: 'record' } {
-  return { kind: 'record', record, box: place?.box, value: place?.value ?? INITIAL };
+  return [...stored, ...made, ...published];
 }
 
 function findMismatches(
@@ -218,7 +158,7 @@ function findMismatches(
     const keepsLast = 'record' in part && ['highest wins', 'last write wins'].includes(part.record.rule);
     const counting = keepsLast ? order.slice(-1) : order;
     return answers.flatMap((_, request) => {
-      const [expected, actual] = [Number(counting.includes(request)), value === MISSING ? 0 : countOf(value, request)];
+      const [expected, actual] = [Number(counting.includes(request)), countOf(value, request)];
       return expected === actual ? [] : { request, part, expected, actual };
     });
   });

@@ -1,4 +1,4 @@
-/** The tables that a record's rule stands for when a flow is written in statements, and what they hold in the end. */
+/** The tables that a record's rule stands for, and what they hold in the end. */
 import type { FlowRecord, IntendedEffect, Rule } from '../../../shared/contract/flow.ts';
 import { Evaluator } from '../engine/evaluate.ts';
 import type { Environment } from '../engine/environment.ts';
@@ -7,7 +7,7 @@ import type { Row } from '../engine/slots.ts';
 import type { Assembly } from '../language/assembly.ts';
 import { amountOf } from '../wording.ts';
 import type { Holdings } from './oracle.ts';
-import { accumulates, INITIAL, MISSING, REQUESTS, withCount, type Value } from './values.ts';
+import { accumulates, INITIAL, REQUESTS, withCount, type Value } from './values.ts';
 
 /** The columns of each rule's table. The first column after the key is the one that is judged. */
 const COLUMNS: Readonly<Record<Rule, string>> = {
@@ -26,10 +26,6 @@ function initialValues(rule: Rule, units: number): string {
 }
 
 const identifierOf = (name: string): string => name.toLowerCase().replace(/\W+/g, '_');
-
-/** Whether only shorthand steps can meet a rule of the effect. */
-export const needsShorthand = ({ records }: IntendedEffect): boolean =>
-  records.some(({ closes, ordered, copied }) => closes || ordered || copied);
 
 /**
  * Declares the tables for the records of an effect.
@@ -73,10 +69,7 @@ export function possibleHoldings(
         ? sharesOf(Number(field), requests.length)
         : [counted([[field]], ['user', 'request_id', 'amount'])];
     const values = rule === 'one per request' ? [counted(rows, ['user', 'request_id'])] : valuesOf(rows[0]?.[1]);
-    return values.map((value) => ({
-      sources: isWritten(assembly, identifierOf(name)) ? [{ box, value }] : [],
-      copies: [],
-    }));
+    return values.map((value) => (isWritten(assembly, identifierOf(name)) ? { box, value } : undefined));
   };
   const made = calls.map(({ name }) => {
     const rows = rowsOf('_calls').filter(([call, , , state]) => call === identifierOf(name) && state === 'made');
@@ -94,7 +87,7 @@ export function possibleHoldings(
       (all, record) => readingsOf(record).flatMap((reading) => all.map((before) => [...before, reading])),
       [[]],
     )
-    .map((readings) => ({ records: readings, calls: made, announced: MISSING, hasRefunded }));
+    .map((readings) => ({ records: readings, calls: made, hasRefunded }));
 }
 
 function isWritten({ operations }: Assembly, table: string): boolean {

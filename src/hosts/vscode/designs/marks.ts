@@ -44,9 +44,8 @@ export function computeCompletions(
   const drawing = findDrawings(file).findLast(({ firstLine }) => firstLine <= line);
   if (!drawing) return [];
   const completions = completionsAt(drawing.text, line - drawing.firstLine, character - drawing.indent.length);
-  return completions.map(({ text, meaning, replaces }, rank) => ({
+  return completions.map(({ text, replaces }, rank) => ({
     label: text,
-    detail: meaning,
     range: new Range(line, character - replaces, line, character),
     sortText: String(rank).padStart(3, '0'),
   }));

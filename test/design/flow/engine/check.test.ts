@@ -6,7 +6,7 @@ import { Environment } from '../../../../src/design/flow/engine/environment.ts';
 import { ordinaryMoves } from '../../../../src/design/flow/engine/moves.ts';
 import { firstWorld } from '../../../../src/design/flow/engine/world.ts';
 import { runnablesIn } from '../../../../src/design/flow/examine.ts';
-import { CHARGE, COUNTER, drawingWith, ONE, ORDER, PRICE, SEAT } from '../flows.ts';
+import { CHARGE, COUNTER, drawingWith, INCREMENT, READ_THEN_ADD, SEAT, TAKE_SEAT_ONCE, WRITE_SEAT } from '../flows.ts';
 
 function resultOf(effect, faults, steps, limits = {}) {
   const [{ program, judge }] = runnablesIn(drawingWith(effect, faults, steps));
@@ -15,40 +15,41 @@ function resultOf(effect, faults, steps, limits = {}) {
 
 describe('the search of a flow', () => {
   it('injects no more faults than its limit', () => {
-    const verdicts = [0, 1].map(
-      (faults) => resultOf(COUNTER, 'crash with retry', 'update → reply', { faults }).verdict,
-    );
+    const verdicts = [0, 1].map((faults) => resultOf(COUNTER, 'crash with retry', INCREMENT, { faults }).verdict);
     assert.deepEqual(verdicts, ['safe', 'unsafe']);
   });
 
   it('is safe only if it has seen every state', () => {
-    const within = (limits) => resultOf(COUNTER, 'race', 'update → reply', limits);
+    const within = (limits) => resultOf(COUNTER, 'race', INCREMENT, limits);
     const { states } = within({});
     assert.deepEqual([within({ states }).verdict, within({ states: states - 1 }).verdict], ['safe', 'undecided']);
   });
 
   it('blames a race only if the failure needs neither a fault nor wrong logic', () => {
-    assert.equal(resultOf(COUNTER, 'race', 'read → write → reply').counterexample.needsRace, true);
-    assert.equal(resultOf(SEAT, 'race', 'write → reply').counterexample.needsRace, false);
-    assert.equal(resultOf(COUNTER, 'crash with retry', 'update → reply').counterexample.needsRace, false);
+    assert.equal(resultOf(COUNTER, 'race', READ_THEN_ADD).counterexample.needsRace, true);
+    assert.equal(resultOf(SEAT, 'race', WRITE_SEAT).counterexample.needsRace, false);
+    assert.equal(resultOf(COUNTER, 'crash with retry', INCREMENT).counterexample.needsRace, false);
   });
 
   it('names the repair that a run needs', () => {
-    assert.deepEqual(resultOf([ORDER, ONE], 'none', 'save ID → reply; reconciler: write').repairs, ['reconciler']);
-    assert.deepEqual(resultOf([SEAT, CHARGE, ONE], 'decline', 'hold → call → confirm → reply').repairs, [
-      'hold expiry',
-    ]);
-    assert.deepEqual(resultOf(PRICE, 'race', 'write → copy to redis with TTL → reply').repairs, ['cache expiry']);
+    const refunded = [
+      'call Stripe charge',
+      `${WRITE_SEAT} and holder is null`,
+      'if rows = 0: call Stripe refund; return 409',
+    ];
+    assert.deepEqual(resultOf([SEAT, CHARGE], 'none', refunded).repairs, ['refund']);
+    const cached = ['finally: get(price) is null', 'view:', 'redis set price 5 ex 60'];
+    assert.deepEqual(resultOf([], 'none', cached).repairs, ['cache expiry']);
   });
 
   it('knows which faults could strike', () => {
-    const { applied } = resultOf(SEAT, 'race, timeout, failover, redelivery', 'update with key → reply');
+    const { applied } = resultOf(SEAT, 'race, timeout, failover, redelivery', TAKE_SEAT_ONCE);
     assert.deepEqual([...applied], ['race', 'timeout']);
   });
 
   it('reaches the same ends as a walk that merges no states', () => {
-    for (const level of ['', 'snapshot', 'serializable']) {
-      const [{ program }] = runnablesIn(drawingWith(COUNTER, 'race', `begin ${level} → read → write → commit → reply`));
+    for (const level of ['', 'repeatable read', 'serializable']) {
+      const [{ program }] = runnablesIn(drawingWith(COUNTER, 'race', [`begin ${level}`, READ_THEN_ADD, 'commit']));
       const endOf = ({ attempts, rows, answers }) => (attempts.length === 0 ? [JSON.stringify([rows, answers])] : []);
       const walk = (world) => {
         const next = [];

@@ -174,8 +174,16 @@ describe('the design panel', () => {
     const { changeTo, edit } = await open();
     await changeTo(`${SHOP}  %% flow\n  %% record seat: one holder\n  %% faults: race\n  %% end flow\n`);
     const verdictOn = async (code: string) => (await edit({ action: 'flow', code })).flowReport.verdict;
-    assert.equal(await verdictOn('read seat\ncheck seat\nwrite seat\nreply'), 'unsafe');
-    assert.equal(await verdictOn('update seat\nreply'), 'safe');
+    assert.equal(
+      await verdictOn(
+        'select holder from seat where id = 1\nif holder is not null return 409\nupdate seat set holder = :user where id = 1',
+      ),
+      'unsafe',
+    );
+    assert.equal(
+      await verdictOn('update seat set holder = :user where id = 1 and holder is null\nif rows = 0 return 409'),
+      'safe',
+    );
   });
 
   it('saves pictures beside the drawing', async () => {

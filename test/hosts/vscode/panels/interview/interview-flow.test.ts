@@ -28,21 +28,25 @@ const flowQuestion = (id: string, fault: string, ...broken: string[]): string =>
     prompt: Fix it.
     drawing: ${JSON.stringify(DESIGN)}
     effect: { records: [{ name: seat, rule: one holder }], faults: [${fault}] }
-    broken: ${JSON.stringify([...broken, 'write seat to db', 'reply'].join('\n'))}
-    steps: "update seat in db\\nreply"
+    broken: ${JSON.stringify([...broken, 'update seat set holder = :user where id = 1'].join('\n'))}
+    steps: "update seat set holder = :user where id = 1 and holder is null\\nif rows = 0 return 409"
     solution: Like this.
 `;
 const DESIGN = 'flowchart LR\n  users --> api[Booking service x4] --> db[(PostgreSQL)]';
 const withFlow = (...steps: string[]): string =>
   [DESIGN, '%% flow', ...steps.map((step) => `%%   ${step}`), '%% end flow'].join('\n');
-const RACY = withFlow('read seat from db', 'check seat', 'write seat to db', 'reply');
-const CHECK = ['read seat from db', 'check seat'];
+const RACY = withFlow(
+  'select holder from seat where id = 1',
+  'if holder is not null return 409',
+  'update seat set holder = :user where id = 1',
+);
+const CHECK = ['select holder from seat where id = 1', 'if holder is not null return 409'];
 const FLOW_QUESTIONS = [
   flowQuestion('blind-write', 'race'),
   flowQuestion('failover', 'failover', ...CHECK),
   flowQuestion('check-then-act', 'race', ...CHECK),
 ];
-const SAFE = withFlow('update seat in db', 'reply');
+const SAFE = withFlow('update seat set holder = :user where id = 1 and holder is null', 'if rows = 0 return 409');
 
 /** @param flows the flows that the candidate hands in, one after another */
 async function play(...flows: string[]) {

@@ -10,7 +10,14 @@ describe('an attempt at a flow question', () => {
 
   it('is judged by the learner’s own steps', async () => {
     assert.equal((await check({})).report.verdict, 'unsafe');
-    assert.equal((await check({ design: design.replace('write seat', 'update seat') })).report.verdict, 'safe');
+    assert.equal(
+      (
+        await check({
+          design: design.replace(/set holder = :user where id = 1/, '$& and holder is null\n%% if rows = 0 return 409'),
+        })
+      ).report.verdict,
+      'safe',
+    );
   });
 
   it('tells a right prediction from a wrong one', async () => {
