@@ -4,7 +4,7 @@ import { isInterviewQuestion } from '../../src/course/pack/interview-questions.t
 import { loadPack } from '../../src/course/pack/load-pack.ts';
 import { nodeFiles } from '../../src/course/pack/node-files.ts';
 import { designScenarios } from '../../src/course/practice/interview.ts';
-import { parameterChecks } from '../../src/simulation/catalog/parameter-checks.ts';
+import { checkOwn } from '../../src/simulation/catalog/check-own.ts';
 import { simulations } from '../../src/simulation/catalog/registry.ts';
 import { countEmergent } from '../../src/simulation/measurement/published/basis.ts';
 import type { Results } from '../../src/simulation/measurement/published/results.ts';
@@ -16,11 +16,7 @@ export const PAGES_WITH_COUNTS = ['README.md', 'MARKETPLACE.md', 'docs/reference
 export type Counts = Readonly<Record<string, number>>;
 
 export async function countCourse(): Promise<Counts> {
-  const result = await loadPack(
-    nodeFiles(inProject('exercises/core')),
-    { kind: 'built-in' },
-    { simulations: parameterChecks() },
-  );
+  const result = await loadPack(nodeFiles(inProject('exercises/core')), { kind: 'built-in' }, { checkOwn });
   if (result.kind !== 'loaded') throw new Error('The built-in pack does not load.');
   const { modules } = result.pack;
   const topics = modules.flatMap((module) => module.topics);
@@ -31,7 +27,7 @@ export async function countCourse(): Promise<Counts> {
   const emergent = countEmergent((JSON.parse(results) as Results).tables);
   return {
     topics: topics.length,
-    scenes: topics.flatMap(({ examples }) => examples).filter(({ kind }) => kind === 'scene').length,
+    scenes: topics.flatMap(({ examples }) => examples).length,
     'design scenarios': scenarios,
     simulations: simulations.size,
     'graded exercises': topics.flatMap(({ exercises }) => exercises).length,

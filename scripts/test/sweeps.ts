@@ -24,7 +24,6 @@ const ALL_CONTENT = [
   'engine/protocols/{checkpoints,golden-runs}',
   'hosts/language-server/{completion,formatting}',
   'hosts/vscode/{home-learners,lists}',
-  'course/pack/legacy/guides/{samples,translate}',
   'simulation/catalog/{answers,checkpoints,contract,faults,flaws,impossible-commands,known-searches,labels}',
   'simulation/catalog/{free-play-words,main-views,narration,sweeps,three-phase-commit,kit/predictions,kit/vocabulary}',
   'simulation/playground/monkey/monkey',
@@ -81,7 +80,7 @@ const PROGRAMS = [
 
 /** Whole interviews and other long journeys in a stand-in for VS Code. */
 const JOURNEYS = [
-  'hosts/vscode/panels/{interview/any-question,interview/interview-flow,simulation/guided}',
+  'hosts/vscode/panels/{interview/any-question,interview/interview-flow,simulation/reopening}',
   'hosts/vscode/{activate,course/progress-sync,experience/experience,exploration}',
   'transcripts/{design-round,detours,editor,menus,reviews,verdicts}',
 ];

@@ -1,4 +1,4 @@
-/** The layout of the network view: for each simulation as it starts, and as guides and the scenes of the course set it up. */
+/** The layout of the network view: for each simulation as it starts, and as the scenes of the course set it up. */
 import assert from 'node:assert/strict';
 import { globSync } from 'node:fs';
 import { simulations } from '../../src/simulation/catalog/registry.ts';
@@ -6,14 +6,12 @@ import { overlaps } from '../../webviews/kit/pictures/geometry.ts';
 import { extractCast, layOut, computeMinHeight } from '../../webviews/simulation/views/network/layout.ts';
 import { divideIntoRegions } from '../../webviews/simulation/views/network/regions.ts';
 import { createSession } from '../harness/sessions.ts';
-import { GUIDES } from '../course/pack/legacy/guides/samples.ts';
 import { sceneOfFile } from '../harness/scenes.ts';
 
 const topics = new URL('../../exercises/core/topics/', import.meta.url);
 
 const settings = [
   ...[...simulations.keys()].map((type) => ({ type, parameters: {} })),
-  ...GUIDES,
   ...globSync('*/scenarios/*.dsim', { cwd: topics }).map((file) => sceneOfFile(new URL(file, topics)).system),
 ];
 

@@ -24,7 +24,7 @@ approaches:
     name: Invalidation on write
     says: The code that makes the change updates the database, and then deletes the cached copy. A TTL is the backstop.
     when: Right for a shared cache whose entries should usually be fresh at once. The delete can fail, or a slow reader can put the old value back, so you still need a TTL.
-    probes: [stale-set, flow, lost-delete, miss-storm]
+    probes: [stale-set, lost-delete, miss-storm]
 
   - id: stream
     name: A stream of changes
@@ -46,12 +46,6 @@ approaches:
     unfit: That read misses, loads the old value, and caches it again. Without an expiry, it stays there until the next change.
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that an old {value} can't stay in the cache for good.
-    flow: true
-    hint: Let a slow reader load the old value just before the write.
-    because: A slow reader can put the old value back after you've invalidated it. The cache has to refuse that value, or let it expire.
-
   - id: refresh-load
     ask: There are {copies} copies in constant use, and each lives for the full {staleSeconds} seconds. Now the product wants changes to take effect five times as fast. How many refreshes a second does the source get then?
     number: copies / (staleSeconds / 5)

@@ -24,27 +24,27 @@ approaches:
     name: Atomic conditional write
     says: I put the rule into the write itself, so the store checks and changes the record in one atomic operation.
     when: This is the default when the rule fits one record. The store locks the record only for that one write, but the condition can't cover a second store or an outside call.
-    probes: [unknown-outcome, flow, write-ceiling, lost-write, slow-check, plain-transaction, tell-others]
+    probes: [unknown-outcome, write-ceiling, lost-write, slow-check, plain-transaction, tell-others]
 
   - id: row-lock
     name: Pessimistic locking
     says: I lock the row with SELECT FOR UPDATE, check it, write it and commit. The second request waits for the first.
     when: Right when conflicts are common, or the decision spans several rows. A row takes one transaction at a time, and each waiting request holds a database connection.
     needs: [database]
-    probes: [lock-throughput, flow, lock-pool, deadlock, slow-check, plain-transaction, tell-others]
+    probes: [lock-throughput, lock-pool, deadlock, slow-check, plain-transaction, tell-others]
 
   - id: optimistic
     name: Optimistic concurrency control
     says: I read the record with its version, and write only if the version hasn't changed. If it has changed, I read again and retry.
     when: Right when conflicts are rare, because no request waits. On a hot record, most attempts are wasted.
-    probes: [wasted-attempts, flow, fewer-conflicts, unknown-outcome, slow-check, plain-transaction, tell-others]
+    probes: [wasted-attempts, fewer-conflicts, unknown-outcome, slow-check, plain-transaction, tell-others]
 
   - id: single-writer
     name: Single writer per key
     says: I route all {writes} for one {record} to a single owner, which applies them one at a time and in order.
     when: Right for very hot records, because the owner decides in memory and commits in batches. You have to handle failover and fence the old owner, so that the store rejects its writes.
     topic: leases-and-fencing
-    probes: [flow, old-owner, when-to-confirm, slow-check, plain-transaction, tell-others]
+    probes: [old-owner, when-to-confirm, slow-check, plain-transaction, tell-others]
 
   - id: expiring-lock
     name: A lock with a TTL in a cache
@@ -60,12 +60,6 @@ approaches:
     unfit: At the usual isolation level, a plain read locks nothing. Both checks pass on the same old value, and both requests write.
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that {rule}, however two requests interleave.
-    flow: true
-    hint: What can the other request do between your read and your write?
-    because: Another request can change the record between your check and your write. So make them one atomic step, or hold the store's lock across both.
-
   - id: unknown-outcome
     ask: Your conditional write times out. You send it again, and this time the condition fails. What do you tell the user?
     right: Nothing yet. My first attempt may have succeeded, so I first look for my request's ID in the record.

@@ -23,13 +23,13 @@ approaches:
     name: An idempotency key, stored with the effect
     says: Each {request} has a unique key. I store the key and the effect in one atomic write, and a repeat gets the stored result.
     when: This is the default when one store holds the effect. It catches every repeat, and costs a stored key for each {request} for as long as retries can arrive.
-    probes: [concurrent-retry, flow, key-storage, who-makes-key, other-body, filter-ids, forgetting]
+    probes: [concurrent-retry, key-storage, who-makes-key, other-body, filter-ids, forgetting]
 
   - id: natural
     name: A naturally idempotent write
     says: I store each {request} as a record under its own ID, so a repeat writes the same record. Totals are derived from those records.
     when: Right when the effect is a fact that you can store, not an increment. It needs no key table, but a late repeat must not undo a newer change.
-    probes: [who-makes-key, flow, late-repeat, key-storage, other-body, filter-ids, forgetting]
+    probes: [who-makes-key, late-repeat, key-storage, other-body, filter-ids, forgetting]
 
   - id: stream-state
     name: Deduplication in a stream processor
@@ -37,7 +37,7 @@ approaches:
     when: Right for high volumes when the sender doesn't need the result at once. The state is large, and the output has to be transactional or idempotent too.
     topic: stream-processing
     needs: [queue, pub/sub]
-    probes: [state-restore, flow, key-storage, partition-by, other-body, filter-ids, forgetting]
+    probes: [state-restore, key-storage, partition-by, other-body, filter-ids, forgetting]
 
   - id: seen-cache
     name: A set of seen IDs in a cache
@@ -59,12 +59,6 @@ approaches:
     unfit: Both lookups find nothing, so both do the work. A crash between the work and the record has the same result.
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that {effect}, even with a crash and a retry.
-    flow: true
-    hint: What if the server crashes between recording the ID and making the change?
-    because: If you record the ID first, a crash can lose the change. If you record it last, a retry can repeat the change. So store the ID and the change in one atomic write.
-
   - id: concurrent-retry
     ask: A retry with the same idempotency key reaches a second server, while the first attempt hasn't committed yet. What keeps both from going through?
     right: A unique constraint on the key lets only one of the two commit.

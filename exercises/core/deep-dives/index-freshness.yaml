@@ -25,7 +25,7 @@ approaches:
     says: Each commit also leaves a durable event, in the database's log or an outbox table. A consumer applies the events to the {index}.
     when: This is the usual choice, because nothing is lost, and a write doesn't wait for the derived copy. You run a pipeline, and have to watch its lag and keep each record's changes in order.
     topic: messaging
-    probes: [catch-up, flow, out-of-order, rebuild, bulk-lag, measure-lag, bad-record]
+    probes: [catch-up, out-of-order, rebuild, bulk-lag, measure-lag, bad-record]
 
   - id: poll
     name: Polling for changed rows
@@ -54,12 +54,6 @@ approaches:
     topic: messaging
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that every saved {record} reaches the {index}, even after a crash.
-    flow: true
-    hint: Try a crash right after the first write.
-    because: Save the change and an event about it in one atomic write. After a crash, the event is still there for a consumer to apply.
-
   - id: catch-up
     ask: The {index} is down for {outageMinutes} minutes, while {rate} changes a second keep coming. Afterward, you can apply {rate * 1.2} a second, in order. How many minutes until it's current again?
     number: outageMinutes * 5

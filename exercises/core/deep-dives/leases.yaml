@@ -18,21 +18,21 @@ approaches:
     name: A lease with heartbeats
     says: The {worker} gets a short lease, and keeps renewing it while it works. If the lease runs out, another {worker} takes the {task}.
     when: This is the default when durations vary. Recovery is quick, at the cost of renewal traffic. A paused {worker} can still come back, so the store has to reject its late result, which is called fencing.
-    probes: [takeover-time, flow, zombie, stuck-alive, when-done, claim-ahead, deployment]
+    probes: [takeover-time, zombie, stuck-alive, when-done, claim-ahead, deployment]
 
   - id: timeout
     name: A fixed visibility timeout
     says: The {task} is hidden from the others for a fixed time. If the {worker} hasn't acknowledged it by then, it's handed out again.
     when: Right when all durations are short and similar. The timeout has to be longer than the slowest run, yet short enough to recover quickly from a crash.
     topic: messaging
-    probes: [copies, flow, poison, zombie, when-done, claim-ahead, deployment]
+    probes: [copies, poison, zombie, when-done, claim-ahead, deployment]
 
   - id: coordinator
     name: A coordinator that assigns work
     says: A coordinator assigns the work and watches each {worker}'s health. When one drops out, its share goes to the others.
     when: Right when work benefits from staying on one {worker}, as with partitions or local state. The coordinator needs failover itself, and can be wrong about who's dead.
     topic: failure-detection
-    probes: [false-death, flow, takeover-time, coordinator-down, when-done, claim-ahead, deployment]
+    probes: [false-death, takeover-time, coordinator-down, when-done, claim-ahead, deployment]
 
   - id: lock-forever
     name: A lock without an expiry
@@ -41,12 +41,6 @@ approaches:
     unfit: If the machine loses power, no finally block runs, so the {task} stays marked as taken forever.
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that it's safe when a {worker} crashes, or pauses and comes back.
-    flow: true
-    hint: What if a paused {worker} wakes up after its claim has expired?
-    because: Once a claim expires, two {worker}s can run the same {task}. So the store has to reject the old {worker}'s write, or running the {task} twice has to be harmless.
-
   - id: takeover-time
     ask: A {worker} counts as dead after {leaseSeconds} seconds of silence. One dies just before the end of a {task} that takes {longSeconds} seconds, and it saved no progress. About how many seconds after the first start is the {task} done?
     number: longSeconds * 2 + leaseSeconds

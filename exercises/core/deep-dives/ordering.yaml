@@ -22,7 +22,7 @@ approaches:
     name: A sequence number from the store
     says: The store keeps a counter for each {scope}. Each {event} takes the next number when it's saved, and readers sort by that.
     when: This is the default. Numbers without gaps show a reader what's missing. Writes to one {scope} take turns, which caps that {scope}'s write rate.
-    probes: [counter-rate, flow, burned-number, gap-seen, one-sequence, sender-order, retry-number, ordered-across]
+    probes: [counter-rate, burned-number, gap-seen, one-sequence, sender-order, retry-number, ordered-across]
 
   - id: log
     name: A partitioned log
@@ -30,14 +30,14 @@ approaches:
     when: Right when several consumers need the same order and replay. A partition is shared, so one slow {scope} delays others, and adding partitions can break the order.
     topic: kafka
     needs: [queue, pub/sub]
-    probes: [blocked-partition, flow, more-partitions, parallel-consumer, one-sequence, sender-order, retry-number, ordered-across]
+    probes: [blocked-partition, more-partitions, parallel-consumer, one-sequence, sender-order, retry-number, ordered-across]
 
   - id: owner
     name: A single sequencer
     says: One server owns each {scope} at a time. Everything goes through that owner, which numbers the {event}s in memory and saves them.
     when: "Right for high rates and low latency within one {scope}. Failover is the hard part: the new owner has to find the last number that was used, and the store has to reject the old owner's writes."
     topic: leases-and-fencing
-    probes: [owner-restart, flow, two-owners, one-sequence, sender-order, retry-number, ordered-across]
+    probes: [owner-restart, two-owners, one-sequence, sender-order, retry-number, ordered-across]
 
   - id: timestamps
     name: Timestamps
@@ -52,12 +52,6 @@ approaches:
     unfit: Kafka orders messages only within a partition. Two consumers can read two partitions at different speeds, and see different orders.
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that it stays right with two concurrent {event}s and a retry.
-    flow: true
-    hint: Look at where the {event} gets its sequence number, and what happens if the server crashes right after that.
-    because: The {event} has to get its sequence number and be stored in one atomic step, before anyone is told about it.
-
   - id: counter-rate
     ask: Take a store with {partitions} shards. Getting the next number from a {scope}'s counter and saving the {event} is one transaction of {stepMs} ms. At most how many {event}s a second can one {scope} take?
     number: 1000 / stepMs

@@ -23,20 +23,20 @@ approaches:
     says: Every server checks a counter or token bucket for that {client} in a shared in-memory store, once for each request.
     when: This is the default. It's accurate and simple, but adds a round trip to each request, and you have to decide what happens when the store is down.
     needs: [cache, database]
-    probes: [flood-load, flow, counter-race, store-down, held-tokens]
+    probes: [flood-load, counter-race, store-down, held-tokens]
 
   - id: local-sync
     name: Local counts, synchronized in batches
     says: Each server decides from its own memory, and syncs its counts with a shared store in the background, several times a second.
     when: Right when latency matters more than precision. No request waits for the store, but a burst can exceed the limit until the next sync.
-    probes: [overshoot, flow, lease-tokens, store-down]
+    probes: [overshoot, lease-tokens, store-down]
 
   - id: batches
     name: Tokens reserved in batches
     says: Each server takes a few tokens at a time from a shared bucket, and spends them from its own memory before it asks again.
     when: Right for high limits and heavy traffic. The long-run rate is exact, but a burst can exceed the limit by the tokens that servers already hold.
     needs: [cache, database]
-    probes: [held-tokens, flow, counter-race, store-down, flood-load]
+    probes: [held-tokens, counter-race, store-down, flood-load]
 
   - id: owner
     name: One owner for each key
@@ -58,12 +58,6 @@ approaches:
     unfit: They all read the same value and write the same result, so ten {requests} count as one. The limit leaks most during a burst.
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that two servers can't both take the last token.
-    flow: true
-    hint: Look between reading the count and writing it.
-    because: The check and the update have to be one atomic operation in the store.
-
   - id: flood-load
     ask: Take a store with 10 shards, keyed by {client}, which share {floodRate * 4} checks a second evenly. Then another {floodRate} a second arrive for a single {client}, and you reject nearly all of those. How many checks a second does the busiest shard get?
     number: floodRate * 1.4

@@ -26,13 +26,13 @@ approaches:
     name: A conditional write with an expiry time
     says: One conditional write stores the holder and a deadline, and succeeds only if the {item} is free or its hold has run out.
     when: This is the default. Correctness doesn't depend on any background job, but every reader has to treat an expired hold as free.
-    probes: [late-confirm, flow, idle-holds, whose-clock, hoarding, own-hold, stale-view]
+    probes: [late-confirm, idle-holds, whose-clock, hoarding, own-hold, stale-view]
 
   - id: sweeper
     name: A status and a sweeper
     says: An atomic write or a unique constraint marks the {item} as held, and a background job or timer releases old holds.
     when: Right when a release has to trigger something, such as adding to the available count or notifying the next in line. If the job runs late, expired holds keep blocking others.
-    probes: [sweeper-delay, flow, sweeper-race, late-confirm, hoarding, own-hold, stale-view]
+    probes: [sweeper-delay, sweeper-race, late-confirm, hoarding, own-hold, stale-view]
 
   - id: cache-hold
     name: A hold in a cache, with a final check
@@ -40,7 +40,7 @@ approaches:
     when: Right when most attempts to take a hold fail, and you want to keep them off the database. The cache can forget a hold, so a {holder} is sometimes refused at the last step.
     topic: leases-and-fencing
     needs: [cache]
-    probes: [cache-failover, flow, idle-holds, release-other, hoarding, own-hold, stale-view]
+    probes: [cache-failover, idle-holds, release-other, hoarding, own-hold, stale-view]
 
   - id: open-transaction
     name: A transaction that stays open
@@ -62,12 +62,6 @@ approaches:
     unfit: Both see it as free, so both get it. And a restart loses the timer, so the {item} stays held forever.
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that two {holder}s can never end up with the same {item}.
-    flow: true
-    hint: "Check both writes: the one that takes the hold, and the one that makes it final."
-    because: Taking the hold has to be atomic, and making it final has to check that the hold is still yours.
-
   - id: late-confirm
     ask: Ana's hold runs out, and Ben takes the {item}. A second later, the {step} for Ana's hold arrives. What keeps you from giving it to both?
     right: The final write is conditional on the ID of Ana's hold, so it matches no row.

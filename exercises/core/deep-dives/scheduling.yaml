@@ -20,7 +20,7 @@ approaches:
     name: Polling an index on the due time
     says: I store each {task} with an index on its due time. Several pollers keep claiming a batch of the due ones, and hand them to workers.
     when: This is the default. It's durable, and rescheduling is just an update to a row. Polling adds delay, and all the load lands on the oldest entries of one index until you shard it.
-    probes: [pollers, flow, same-rows, missed-window, spread-burst, time-partition, run-identity]
+    probes: [pollers, same-rows, missed-window, spread-burst, time-partition, run-identity]
 
   - id: delay-queue
     name: Delayed messages
@@ -28,13 +28,13 @@ approaches:
     when: Right for short delays that rarely change. You write no poller, but the timer is a second copy of the schedule, which can be missing or out of date.
     topic: messaging
     needs: [queue, pub/sub]
-    probes: [rescheduled, flow, consumers, lost-timer, spread-burst, time-partition, run-identity]
+    probes: [rescheduled, consumers, lost-timer, spread-burst, time-partition, run-identity]
 
   - id: memory-timers
     name: Timers in memory, by shard
     says: Each scheduler owns some shards. It loads the next few minutes from the store into timers in memory, and fires them from there.
     when: Right for precise starts and large bursts, because the reads happen ahead of time. You have to manage shard ownership, and update the loaded timers when the schedule changes.
-    probes: [takeover, flow, quick-takeover, new-in-window, missed-window, spread-burst, time-partition, run-identity]
+    probes: [takeover, quick-takeover, new-in-window, missed-window, spread-burst, time-partition, run-identity]
 
   - id: key-expiry
     name: Expiry events of a cache
@@ -49,12 +49,6 @@ approaches:
     unfit: Nothing starts until the server is back, and then one machine has to work through all of them. Each scan also reads every row that isn't due.
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that a crash neither loses a {task} nor lets it take effect twice.
-    flow: true
-    hint: Try a crash right after the claim, and another right before the {task} is marked as done.
-    because: A server has to claim each {task} atomically, and that claim has to expire so that another server can take over after a crash. The {task} may then run twice, so it has to be safe to repeat.
-
   - id: pollers
     ask: Say {burst} {task}s are due at once. A poller claims {batch} at a time, and each claim takes {claimMs} ms. Up to {pollSeconds} seconds pass before the pollers notice. How many pollers do you need to claim them all within {lateSeconds} seconds of their time?
     number: burst / (batch * 1000 / claimMs) / (lateSeconds - pollSeconds)

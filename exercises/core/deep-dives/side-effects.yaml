@@ -23,20 +23,20 @@ approaches:
     name: Retries with an idempotency key
     says: I record the {action} as pending, and retry with the same idempotency key until the {provider} gives a definite answer.
     when: This is the default if the other side supports idempotency keys. The outcome may stay unknown for a while, and the other side remembers keys for a limited time.
-    probes: [which-key, flow, catch-up, key-expired, definite-failure, outage-attempts, stuck-pending]
+    probes: [which-key, catch-up, key-expired, definite-failure, outage-attempts, stuck-pending]
 
   - id: reconcile
     name: Reconciliation
     says: I record the {action} as pending, and don't resend it blindly. A job asks the {provider} what happened, or a callback tells me.
     when: Right when the other side lets you look up a call by your own ID for it, and as a safety net behind retries. It's slower, and "not found" isn't final, because your call may still be on its way.
-    probes: [not-found, flow, catch-up, late-answer, definite-failure, outage-attempts, stuck-pending]
+    probes: [not-found, catch-up, late-answer, definite-failure, outage-attempts, stuck-pending]
 
   - id: at-least-once
     name: At least once
     says: I make the call first and mark it as done afterward. After a crash I call again, and accept a rare duplicate over a loss.
     when: Right when the other side has no idempotency keys and a duplicate is only a nuisance. Every crash or timeout can repeat the calls in flight.
     topic: messaging
-    probes: [flow, shrink-window, workflow-engine, definite-failure, outage-attempts, stuck-pending]
+    probes: [shrink-window, workflow-engine, definite-failure, outage-attempts, stuck-pending]
 
   - id: mark-first
     name: Marking it as done first
@@ -58,12 +58,6 @@ approaches:
     unfit: A timeout doesn't tell you that the call failed. The {provider} can't tell your retry from a new request, so you get a second {action}.
 
 probes:
-  - id: flow
-    ask: Now show me in your flow. Change its steps so that the {action} survives a crash at any point around the call.
-    flow: true
-    hint: Try a crash right before the call, and another right after it.
-    because: Store the intent first, and record the outcome only after the call. If a repeat would do harm, send an idempotency key with it.
-
   - id: which-key
     ask: A worker crashes while calling the {provider}, and another picks up the same pending {action}. Which idempotency key does it send?
     right: It sends the same key as the first worker, which is the ID of the pending record.

@@ -98,7 +98,9 @@ export async function checkChallenge(packed: PackChallenge, pool: Pool, report: 
     // A box that doesn't meet its `needs` can't hold either.
     const outcome = result.setup.unmodeled && expected === 'broke' ? expected : result.outcome;
     if (outcome !== expected) {
-      const message = `${name} should ${expected === 'held' ? 'hold' : 'break'} ${where}. ${result.sizing?.fact ?? result.fact}`;
+      const headline = `${name} should ${expected === 'held' ? 'hold' : 'break'} ${where}.`;
+      // The remarks say which mechanisms couldn't act, which is often the cause.
+      const message = [headline, result.sizing?.fact ?? result.fact, ...(result.remarks ?? [])].join(' ');
       report(file, at, message, 'Correct the design, or the numbers and goals of the challenge.');
     } else if (name === SOLUTION && challenge.kind === 'load') {
       const unfairness = await findUnfairness(input, input.variant === 0 ? accepted : [], holds);

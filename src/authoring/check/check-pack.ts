@@ -28,7 +28,7 @@ import { createPoolFor } from '../../programs/own-code/worker-pool.ts';
 import { registerPacks } from '../../programs/own-code/packs.ts';
 import { Programs } from '../../programs/own-code/programs.ts';
 import { createPool } from '../../simulation/workers/worker-pool.ts';
-import { checkOwn, parameterChecks } from '../../simulation/catalog/parameter-checks.ts';
+import { checkOwn } from '../../simulation/catalog/check-own.ts';
 import { checkDeepDives } from './deep-dives.ts';
 import { checkDesignDrill, checkDrillLesson, listPackDrills, type PackDrill } from './drills.ts';
 import { checkDesign, collectDesigns, type PackDesign } from './designs.ts';
@@ -36,7 +36,6 @@ import { loadDiagramParser, findDiagramFlaw } from './diagrams.ts';
 import { checksOfExercise, patchOfStep } from './exercises.ts';
 import { checkFlows } from './flows.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import { checksOfGuides } from './guides.ts';
 import { checkInstructions } from './instructions.ts';
 import { checksOfLabels } from './labels.ts';
 import { checkTranslations } from './language-files.ts';
@@ -44,11 +43,11 @@ import { belongsTo, type Part } from './part.ts';
 import { checkPictures } from './pictures.ts';
 import { readDesignSources, firstLineOf, readSketches } from './question-sources.ts';
 import { checksOfPlaygrounds } from './playgrounds.ts';
-import { reportFor, since, type Report } from './report.ts';
+import type { Report } from './report.ts';
 import { checkRound } from './rounds.ts';
 import { loadPart, loadWhole, type Scope } from './scope.ts';
 import { scenariosOfSimulation } from './simulations.ts';
-import { checkEngineOfSimulators, checksOfSimulators } from './simulators.ts';
+import { checksOfSimulators } from './simulators.ts';
 import { carryOutAll, checkWords, compileAll, type PackScenario, type Subject } from './scenarios.ts';
 
 /** Programs to start, with the names of their bundles in `dist/`. */
@@ -93,8 +92,6 @@ export interface CheckOptions {
   readonly chooseScenes?: (scenes: readonly Subject[]) => readonly Subject[];
   /** Picks the simulators whose experiments are played. All of them by default; the others are only compiled. */
   readonly chooseSimulators?: (simulators: readonly Simulator[]) => readonly Simulator[];
-  /** Whether the check guards the export of a pack, which weak tests haven't stopped before format 0.1.15. */
-  readonly isForExport?: boolean;
   /** Stops the check. The result then has the problems found so far. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (done: number, of: number) => void;
@@ -106,18 +103,16 @@ export interface CheckOptions {
  * @returns the problems in the order of files and lines; none if the pack is fine
  */
 export async function checkPack(files: PackFiles, options: CheckOptions): Promise<readonly PackProblem[]> {
-  const environment = { simulations: parameterChecks(), checkOwn, builtIn: options.builtIn };
+  const environment = { checkOwn, builtIn: options.builtIn };
   const { only } = options;
   const loading = only ? loadPart(files, await takeInventory(files), only, environment) : loadWhole(files, environment);
   const { scope, problems: found } = await watchLoading(loading, options.onSlowLoading);
   if (!scope) return found;
   const problems = [...found];
-  const fail: Report = (file, { line, column }, message, remedy) =>
+  const report: Report = (file, { line, column }, message, remedy) =>
     void problems.push({ packRoot: files.root, file, line, column, message, remedy });
   const warn: Report = (file, { line, column }, message, remedy) =>
     void problems.push({ packRoot: files.root, file, line, column, message, remedy, isWarning: true });
-  const report = reportFor(scope.engine, fail, warn);
-  if (scope.isWhole) checkEngineOfSimulators(scope.pack?.simulators ?? [], scope.engine, warn);
   const unreadable = await findUnreadableFiles(files, only);
   for (const { file, message } of unreadable) {
     if (!problems.some((problem) => problem.file === file))
@@ -167,7 +162,6 @@ async function run(
     chooseDesigns = (designs) => designs,
     chooseScenes = (scenes) => scenes,
     chooseSimulators = (simulators) => simulators,
-    isForExport = false,
     signal = new AbortController().signal,
     onProgress,
   }: CheckOptions,
@@ -178,8 +172,7 @@ async function run(
   const whole = isWhole ? pack : undefined;
   if (whole) await checkDeepDives(files, whole, report);
   const topicIds = pack?.modules.flatMap((module) => module.topics).map(({ topicId }) => topicId) ?? [];
-  for (const drill of lessons.flatMap(({ drills }) => drills))
-    checkDrillLesson(drill, topicIds, since('0.1.17', report));
+  for (const drill of lessons.flatMap(({ drills }) => drills)) checkDrillLesson(drill, topicIds, report);
   const { simulations = [], simulators = [] } = whole ?? {};
   if (pack) registerPacks([pack]);
   const own = await Promise.all(simulations.map((simulation) => scenariosOfSimulation(files, simulation, report)));
@@ -203,9 +196,8 @@ async function run(
     await checkRound(exercise, files, inventory, report);
     await checkInstructions(exercise, files, inventory, warn);
   }
-  const reportWeakTest = isForExport ? since('0.1.15', report) : report;
   const gradings = exercises.flatMap((exercise) =>
-    checksOfExercise(exercise, { files, grader, timeLimitFactor, reportWeakTest, warn, signal }, report, {
+    checksOfExercise(exercise, { files, grader, timeLimitFactor, warn, signal }, report, {
       mutants: chooseMutants(exercise.mutants),
       steps: chooseSteps(
         stepsOf(exercise.cases).flatMap(({ number }) => (inventory.has(patchOfStep(exercise, number)) ? number : [])),
@@ -219,21 +211,13 @@ async function run(
   );
   const pool = (scenes: readonly Scene[]) =>
     createPoolFor({ script: scripts.scenarios, scenes, size: 1 }, () => programs);
-  const guides = topics.flatMap((topic) => checksOfGuides(files, topic, pool, report));
   const chosenScenes = chooseScenes(subjects);
   const ofScenes = [
     ...checksOfPlaygrounds(chosenScenes, report, warn),
     ...checksOfLabels(chosenScenes, warn),
     ...checksOfSimulators(chooseSimulators(simulators), compileAll(presets, report), report),
   ];
-  const total =
-    subjects.length +
-    ofScenes.length +
-    guides.length +
-    diagrams.length +
-    designs.length +
-    drills.length +
-    gradings.length;
+  const total = subjects.length + ofScenes.length + diagrams.length + designs.length + drills.length + gradings.length;
   let done = 0;
   const onDone = (): void => onProgress?.(++done, total);
   try {
@@ -253,7 +237,7 @@ async function run(
       ...designs.map((design) => () => checkDesign(design, designPool, report, warn)),
       ...drills.map((drill) => () => checkDesignDrill(drill, designPool, report)),
     ];
-    await forEachInParallel([...ofScenes, ...guides, ...tryouts, ...gradings], { jobs, signal }, async (check) => {
+    await forEachInParallel([...ofScenes, ...tryouts, ...gradings], { jobs, signal }, async (check) => {
       await check();
       onDone();
     });
@@ -291,12 +275,10 @@ async function collectContent(files: PackFiles, topic: DistributedSystemsTopic, 
           imageUrl: (image) => image,
         });
   const scenes = await Promise.all(
-    topic.examples
-      .filter((example) => example.kind === 'scene')
-      .map(async ({ file, isPuzzle, difficulty }) => ({
-        ...inFile(files.root, file, await read(file)),
-        listing: { isPuzzle, isWarmUp: difficulty === 'beginner' },
-      })),
+    topic.examples.map(async ({ file, isPuzzle, difficulty }) => ({
+      ...inFile(files.root, file, await read(file)),
+      listing: { isPuzzle, isWarmUp: difficulty === 'beginner' },
+    })),
   );
   const asked = topic.questions.some(({ kind }) => kind === 'what-happens-next')
     ? await scenariosOfQuestions(files.root, topic, read)

@@ -12,7 +12,7 @@ import { assess } from '../../design/checks/assess.ts';
 import { PATHS, TRYOUT } from '../../design/checks/check.ts';
 import { challengesIn, checkChallenge, type PackChallenge } from './challenges.ts';
 import type { Place, QuestionSource } from './question-sources.ts';
-import { since, type Report } from './report.ts';
+import type { Report } from './report.ts';
 
 export interface PackDesign extends QuestionDesign, Place {
   readonly conditions: Conditions;
@@ -76,10 +76,7 @@ export async function checkDesign(
   report: Report,
   warn = report,
 ): Promise<void> {
-  for (const challenge of challenges) {
-    // Mechanisms got their costs in that version, such as the wait for a batch.
-    await checkChallenge(challenge, pool, since('0.1.13', report), warn);
-  }
+  for (const challenge of challenges) await checkChallenge(challenge, pool, report, warn);
   const failures = conditions.failures.filter(({ when }) => !mistake || when === mistake.when);
   const [result] =
     (await pool.assess({ text }, [{ ...TRYOUT, conditions: { ...conditions, failures } }]))?.results ?? [];

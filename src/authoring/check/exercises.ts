@@ -15,7 +15,7 @@ import type { Translation } from './language-files.ts';
 import { CheckedLanguage } from './languages.ts';
 import { readPatchedSolution, readSources, replacesFile, readMutantSources, readVariantSources } from './mutants.ts';
 import { PatchFault } from './patch.ts';
-import { since, type Report } from './report.ts';
+import type { Report } from './report.ts';
 import { findFailureInShrunkRun } from './shrunk-runs.ts';
 import { findUnknownOptions } from './simulate-options.ts';
 import { tryToFailCase } from './toothless.ts';
@@ -175,7 +175,7 @@ class CheckedExercise {
     const mutants = made.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
     const count = await tryToFailCase(await this.toGrade(), id, await this.read('solution'), mutants, grading);
     if (count === undefined) return;
-    await this.tellOfWeakTest(
+    await this.tellAt(
       ['cases', this.findCaseIndex(id), 'id'],
       `The case "${id}" can't tell right from wrong: none of ${count} wrong programs fails a check in it.`,
       'Compare a result with what it should be, or add a mutant that this case catches.',
@@ -186,7 +186,7 @@ class CheckedExercise {
     const index = this.findCaseIndex(id);
     const { starterPasses = false } = this.exercise.cases[index]!;
     if (passes && !starterPasses)
-      await this.tellOfWeakTest(
+      await this.tellAt(
         ['cases', index, 'id'],
         `The starter already passes the case "${id}".`,
         'Strengthen the case. If it guards what works from the start, add "starterPasses": true to it.',
@@ -228,13 +228,13 @@ class CheckedExercise {
     }
     const path = ['mutants', this.exercise.mutants.findIndex((mutant) => mutant.name === name), 'failsCase'];
     if (result.state === 'passed')
-      await this.tellOfWeakTest(
+      await this.tellAt(
         path,
         `The mutant "${name}" passes the case "${failsCase}".`,
         'Strengthen the case until it finds the bug, or name the case that does.',
       );
     else
-      await this.tellOfWeakTest(
+      await this.tellAt(
         path,
         `The mutant "${name}" aborts in the case "${failsCase}": ${result.message}`,
         'Give the mutant one bug that the case can detect, and nothing that ends the run.',
@@ -262,8 +262,7 @@ class CheckedExercise {
     const { exercise, grading } = this;
     const patch = patchOfStep(exercise, number);
     const tell = (message: string, remedy: string, at = FILE_START): void => {
-      if (!grading.signal.aborted)
-        since('0.1.14', this.report)(patch, at, `The program for step ${number} ${message}`, remedy);
+      if (!grading.signal.aborted) this.report(patch, at, `The program for step ${number} ${message}`, remedy);
     };
     const sources = await readPatchedSolution(grading.files, exercise, patch).catch((error: unknown) => {
       if (!(error instanceof PatchFault)) throw error;
@@ -341,10 +340,6 @@ class CheckedExercise {
     if (!location) return this.tellAt(path, message, remedy);
     const isCode = this.exercise.files.includes(location.file);
     this.tellIn(isCode ? joinPath(variant, location.file) : location.file, location, message, remedy);
-  }
-
-  private tellOfWeakTest(path: DataPath, message: string, remedy: string): Promise<void> {
-    return this.tellAt(path, message, remedy, this.grading.reportWeakTest);
   }
 
   private async tellAt(path: DataPath, message: string, remedy: string, report = this.report): Promise<void> {

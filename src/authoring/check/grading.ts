@@ -8,8 +8,6 @@ export interface Grading {
   readonly grader: Grader;
   /** Multiplies the time limits of exercises. */
   readonly timeLimitFactor: number;
-  /** Reports a test that is weaker than its author says, which students don't notice. By default, like any problem. */
-  readonly reportWeakTest?: Report | undefined;
   /** Reports what never counts against a pack. */
   readonly warn?: Report;
   readonly signal: AbortSignal;

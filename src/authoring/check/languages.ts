@@ -134,7 +134,7 @@ export class CheckedLanguage {
     const [file, at] = (await isThere(files, joinPath(folder, patch)))
       ? [patch, FILE_START]
       : [joinPath('mutants', name, result.location?.file ?? language.entry), result.location ?? FILE_START];
-    this.tell(file, at, message, remedy, this.grading.reportWeakTest);
+    this.tell(file, at, message, remedy);
   }
 
   /** Reports at a line of a program, or else at its beginning. @param part the program's folder */
@@ -142,7 +142,7 @@ export class CheckedLanguage {
     this.tell(joinPath(part, at?.file ?? this.translation.language.entry), at ?? FILE_START, message, remedy);
   }
 
-  private tell(file: string, at: Position, message: string, remedy: string, report = this.report): void {
-    if (!this.grading.signal.aborted) report(joinPath(this.translation.folder, file), at, message, remedy);
+  private tell(file: string, at: Position, message: string, remedy: string): void {
+    if (!this.grading.signal.aborted) this.report(joinPath(this.translation.folder, file), at, message, remedy);
   }
 }

@@ -28,7 +28,7 @@ export function checksOfPlaygrounds(
       if (problem !== undefined)
         return complain(problem, 'Try it in a preview of the lesson, and correct the scenario.');
       if (!scene.puzzle || scene.puzzle.level || listing?.isWarmUp) return;
-      // This is only a warning, because packs with such puzzles are older than this check.
+      // This is only a warning, because the puzzle works, and its author may want it this easy.
       const weakness = await checkBlindly(scene, { definition: simulationOf(scene.system), pause: yieldToEventLoop });
       const remedy = 'Limit the moves with "allow 2 moves", or list the puzzle with "difficulty": "beginner".';
       if (weakness !== undefined) warn(file, placeOf(START), weakness, remedy);

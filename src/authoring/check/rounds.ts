@@ -7,17 +7,16 @@ import type { Inventory } from '../../course/pack/inventory.ts';
 import { parseJson } from '../../course/pack/json-document.ts';
 import { LARGEST_FILE } from '../../course/pack/loading.ts';
 import type { Exercise } from '../../course/pack/model.ts';
-import { since, type Report } from './report.ts';
+import type { Report } from './report.ts';
 
 export async function checkRound(
   exercise: Exercise,
   files: PackFiles,
   inventory: Inventory,
-  anyFormat: Report,
+  report: Report,
 ): Promise<void> {
   const { folder, cases, minutes, round } = exercise;
   if (!round) return;
-  const report = since('0.1.16', anyFormat);
   const parts = stepsOf(cases);
   const manifest = joinPath(folder, 'exercise.json');
   const document = parseJson(await readText(files, manifest, LARGEST_FILE));

@@ -8,8 +8,6 @@ import type { DistributedSystemsTopic, Exercise, Pack, PackProblem } from '../..
 import { belongsTo, type Part } from './part.ts';
 
 export interface Scope {
-  /** The formats that the pack is written for. */
-  readonly engine: string;
   /** The pack, whose simulations the topics may use. An exercise needs none of it. */
   readonly pack?: Pack;
   /** Whether the check covers what belongs to no topic: the pack's simulations, simulators and deep dives. */
@@ -27,11 +25,11 @@ export interface Loaded {
 export async function loadWhole(files: PackFiles, environment: LoadEnvironment): Promise<Loaded> {
   const result = await loadPack(files, { kind: 'folder', folder: files.root }, environment);
   if (result.kind === 'faulty') return { problems: result.problems };
-  const { pack, engine, problems } = result;
+  const { pack, problems } = result;
   const topics = pack.modules.flatMap((module) => module.topics);
   return {
     problems,
-    scope: { engine, pack, isWhole: true, topics, exercises: topics.flatMap((topic) => topic.exercises) },
+    scope: { pack, isWhole: true, topics, exercises: topics.flatMap((topic) => topic.exercises) },
   };
 }
 
@@ -42,11 +40,11 @@ export async function loadPart(
   environment: LoadEnvironment,
 ): Promise<Loaded> {
   if (part.exerciseId === undefined) return loadTopic(files, part, environment);
-  const { exercise, engine, problems } = await loadOneExercise(files, inventory, part.topicId, part.exerciseId);
+  const { exercise, problems } = await loadOneExercise(files, inventory, part.topicId, part.exerciseId);
   if (!exercise) return { problems };
   return {
     problems: problems.filter(({ file }) => belongsTo(part, file)),
-    scope: { engine, isWhole: false, topics: [], exercises: [exercise] },
+    scope: { isWhole: false, topics: [], exercises: [exercise] },
   };
 }
 

@@ -4,21 +4,8 @@ import { yieldToEventLoop } from '../../shared/os/platform.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { checkPreset } from '../../simulation/simulators/check.ts';
 import { liveScript } from '../../simulation/simulators/script.ts';
-import { allowsEarlier, type Report } from './report.ts';
+import type { Report } from './report.ts';
 import { START, type Subject } from './scenarios.ts';
-
-const SINCE = '0.1.14';
-
-/** An older extension would load the pack without its simulators, and say nothing. */
-export function checkEngineOfSimulators(simulators: readonly Simulator[], engine: string, warn: Report): void {
-  if (simulators.length === 0 || !allowsEarlier(engine, SINCE)) return;
-  warn(
-    'simulators.yaml',
-    START,
-    `Simulators need version ${SINCE} of the pack format, but the pack is written for ${engine}.`,
-    `Write "engine": "^${SINCE}" in pack.json.`,
-  );
-}
 
 /** A check for each preset. @param compiled the presets without mistakes in their text */
 export function checksOfSimulators(

@@ -1,7 +1,7 @@
 import { listedFiles } from '../../course/pack/listed-files.ts';
 import { loadPack } from '../../course/pack/load-pack.ts';
 import type { PackResult } from '../../course/pack/model.ts';
-import { checkOwn, parameterChecks } from '../../simulation/catalog/parameter-checks.ts';
+import { checkOwn } from '../../simulation/catalog/check-own.ts';
 import type { Edition } from './students-edition.ts';
 
 /** Loads an edition as a student's editor does. Some of its files are rewritten, so the problems have no lines. */
@@ -12,7 +12,7 @@ export async function findEditionProblems(
   const { problems } = await loadPack(
     listedFiles(pack.id, [...files.keys()], async (path) => files.get(path)!),
     { kind: 'folder', folder: pack.id },
-    { simulations: parameterChecks(), checkOwn, builtIn },
+    { checkOwn, builtIn },
   );
   return problems
     .filter(({ isWarning }) => !isWarning)

@@ -101,8 +101,7 @@ function approachOf({ name, says, unfit, exposedBy, probes }: Approach, skip: Di
   const heading = `<h3>${escapeXml(name)}</h3>\n${paragraph(`“${says}”`)}`;
   if (unfit)
     return heading + (exposedBy ? paragraph(`Ask: ${exposedBy}`) : '') + paragraph(`This doesn't work here. ${unfit}`);
-  // Such a probe points at a checker's finding, and a partner has no checker.
-  const spoken = probes.filter(({ id, kind }) => kind !== 'flow' && !skip.includes(id));
+  const spoken = probes.filter(({ id }) => !skip.includes(id));
   return heading + table(['Ask', 'A good answer', 'Weak answers, and your reply'], spoken.map(probeRow));
 }
 

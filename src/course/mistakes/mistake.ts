@@ -1,7 +1,7 @@
 /** Something that a learner got wrong, in any part of the course, and hasn't got right since. */
 import type { SkippableStage } from '../interview/report/gaps.ts';
 import type { DesignDrill } from '../pack/design-drills/drill.ts';
-import type { DistributedSystemsTopic, Exercise, ExerciseCase, SimulationScene } from '../pack/model.ts';
+import type { DistributedSystemsTopic, Exercise, ExerciseCase, DistributedSimulation } from '../pack/model.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
 
 export type Mistake = {
@@ -52,6 +52,6 @@ export type Mistake = {
       readonly awaitsLesson?: boolean;
     }
   | { readonly kind: 'drill'; readonly drill: DesignDrill }
-  | { readonly kind: 'puzzle'; readonly topic: DistributedSystemsTopic; readonly scene: SimulationScene }
+  | { readonly kind: 'puzzle'; readonly topic: DistributedSystemsTopic; readonly scene: DistributedSimulation }
   | { readonly kind: 'exercise'; readonly exercise: Exercise; readonly failed: ExerciseCase }
 );

@@ -1,12 +1,12 @@
 /** What to remember from a mistake. It's always a text that was written for that very question, challenge or test. */
 import { isInterviewQuestion } from '../pack/interview-questions.ts';
 import { parseMarkdownSections } from '../pack/markdown.ts';
-import type { DistributedSystemsTopic, SimulationScene } from '../pack/model.ts';
+import type { DistributedSystemsTopic, DistributedSimulation } from '../pack/model.ts';
 import type { Mistake } from './mistake.ts';
 
 export interface Sources {
   /** Why each puzzle can be won, and what prevents that. */
-  readonly explanations: ReadonlyMap<SimulationScene, string>;
+  readonly explanations: ReadonlyMap<DistributedSimulation, string>;
   /** The Markdown of the lessons that teach the mistakes' topics. */
   readonly lessons: ReadonlyMap<DistributedSystemsTopic, string>;
 }

@@ -20,21 +20,14 @@ export const coreOf = memoized((topic: DistributedSystemsTopic): DistributedSyst
   };
 });
 
-export function isPuzzle(simulation: DistributedSimulation): boolean {
-  return simulation.kind === 'scene' && simulation.isPuzzle;
-}
-
 /** The scenes of the core that play in the lesson. Puzzles are steps of their own. */
 export function scenesOfLesson(topic: DistributedSystemsTopic): DistributedSimulation[] {
   const linked = topic.lessonLinks?.map((name) => name.replace(`${topic.topicId}/`, '')) ?? [];
-  return coreOf(topic).examples.filter(
-    (each) => each.kind === 'scene' && !each.isPuzzle && linked.includes(each.simulationId),
-  );
+  return coreOf(topic).examples.filter((each) => !each.isPuzzle && linked.includes(each.simulationId));
 }
 
 function usualSimulations(all: readonly DistributedSimulation[]): DistributedSimulation[] {
-  const narrated = all.filter((simulation) => !isPuzzle(simulation));
-  return [...firstFew(narrated, ({ kind }) => kind === 'scene'), ...all.filter(isPuzzle)];
+  return [...all.filter(({ isPuzzle }) => !isPuzzle).slice(0, USUAL_COUNT), ...all.filter(({ isPuzzle }) => isPuzzle)];
 }
 
 function usualQuestions(all: readonly Question[]): Question[] {

@@ -1,6 +1,6 @@
 /** The puzzles of a course, and its flow questions on public incidents, as the levels of one game. */
 import { flowQuestionTitle, isFlowQuestion, isScheduled, type FlowQuestion } from './flow-questions.ts';
-import type { Difficulty, DistributedSystemsTopic, SimulationScene } from './model.ts';
+import type { Difficulty, DistributedSystemsTopic, DistributedSimulation } from './model.ts';
 
 interface Placed {
   readonly topic: DistributedSystemsTopic;
@@ -10,7 +10,7 @@ interface Placed {
 
 export interface PuzzleLevel extends Placed {
   readonly kind: 'puzzle';
-  readonly scene: SimulationScene;
+  readonly scene: DistributedSimulation;
 }
 
 /** A flow question that cites its source, and in which the learner plays the scheduler. */
@@ -31,7 +31,6 @@ export function levelsOf(topics: readonly DistributedSystemsTopic[]): Level[] {
 export function puzzlesOf(topics: readonly DistributedSystemsTopic[]): PuzzleLevel[] {
   const levels = topics.flatMap((topic) =>
     topic.examples
-      .filter((example) => example.kind === 'scene')
       .filter(({ isPuzzle }) => isPuzzle)
       .map((scene): PuzzleLevel => {
         const { title, difficulty = topic.difficulty } = scene;

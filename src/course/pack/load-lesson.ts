@@ -50,7 +50,7 @@ export function flawOfLink(
   if (isBuiltIn(link.topicId ?? link.itemId ?? ''))
     return isInBuiltIn(loading, link)
       ? undefined
-      : { message: "This link into the built-in course can't be resolved.", remedy: loading.builtInRemedy };
+      : { message: "This link into the built-in course can't be resolved.", remedy: 'Correct the id.' };
   const message = whatIsMissing(loading, link, topicId, topics);
   return message === null ? undefined : { message, remedy: 'Correct the link, or add what it leads to.' };
 }
@@ -85,7 +85,7 @@ function whatIsMissing(loading: Loading, link: PackLink, ownTopicId: string, top
   const target = topics.get(topicId);
   if (target === null) return null;
   if (target === undefined) return `There is no topic "${topicId}" in this pack.`;
-  const { examples, scenes, exercises, designs } = target.file.value;
+  const { scenes, exercises, designs } = target.file.value;
   switch (link.kind) {
     case 'topic':
       return null;
@@ -100,7 +100,7 @@ function whatIsMissing(loading: Loading, link: PackLink, ownTopicId: string, top
         ? null
         : `The topic "${topicId}" has no interview question "${link.itemId}".`;
     case 'simulation':
-      return [...examples, ...scenes].some(({ id }) => id === link.itemId) ||
+      return scenes.some(({ id }) => id === link.itemId) ||
         scenes.some(({ replaces }) => replaces?.some((id) => id === link.itemId))
         ? null
         : `The topic "${topicId}" has no simulation "${link.itemId}".`;

@@ -17,7 +17,7 @@ import { loadSimulations } from './load-simulations.ts';
 import { loadSimulators } from './load-simulators.ts';
 import { loadSyllabus } from './load-syllabus.ts';
 import { loadTopic, type LoadedTopic } from './load-topic.ts';
-import { firstOfEach, Loading, type LoadEnvironment, type SimulationWithCheck, type ValidFile } from './loading.ts';
+import { firstOfEach, Loading, type LoadEnvironment, type ValidFile } from './loading.ts';
 import type {
   CourseModule,
   DistributedSystemsTopic,
@@ -64,9 +64,9 @@ export async function loadOwnSimulations(
   const loading = new Loading(files, await takeInventory(files), environment, true);
   const file = await loading.data('pack.json', parseJson, PackFile);
   const packId = file?.value.id ?? '';
-  const own = file ? await loadSimulations(loading, packId) : new Map<string, SimulationWithCheck>();
+  const simulations = file ? await loadSimulations(loading, packId) : [];
   const problems = loading.problems.filter(({ file: each }) => each.startsWith('simulations/'));
-  return { packId, root: files.root, simulations: [...own.values()].map(({ simulation }) => simulation), problems };
+  return { packId, root: files.root, simulations, problems };
 }
 
 /**
@@ -78,15 +78,14 @@ export async function loadOneExercise(
   inventory: Inventory,
   topicId: string,
   exerciseId: string,
-): Promise<{ readonly exercise: Exercise | null; readonly engine: string; readonly problems: readonly PackProblem[] }> {
+): Promise<{ readonly exercise: Exercise | null; readonly problems: readonly PackProblem[] }> {
   const loading = new Loading(files, inventory, {}, false);
   const file = await loading.data('pack.json', parseJson, PackFile);
-  if (!file || !checkEngine(loading, file))
-    return { exercise: null, engine: loading.engine, problems: loading.problems };
+  if (!file || !checkEngine(loading, file)) return { exercise: null, problems: loading.problems };
   loading.isForStudents = file.value.edition === 'students';
   const folder = `topics/${topicId}/exercises/${exerciseId}`;
   const exercise = await loadExercise(loading, file.value.id, topicId, folder, exerciseId);
-  return { exercise, engine: file.value.engine, problems: loading.problems };
+  return { exercise, problems: loading.problems };
 }
 
 async function load(files: PackFiles, origin: PackOrigin, environment: LoadEnvironment): Promise<PackResult> {
@@ -103,14 +102,13 @@ async function load(files: PackFiles, origin: PackOrigin, environment: LoadEnvir
   }
   const { id: packId, title, version, description, authors, license, interview } = file.value;
   loading.isForStudents = file.value.edition === 'students';
-  loading.engine = file.value.engine;
   const fits = checkEngine(loading, file);
   checkModules(loading, file);
-  if (packId !== BUILT_IN_ID && !satisfies('0.1.11', file.value.engine)) {
+  if (packId !== BUILT_IN_ID) {
     const builtIn = await environment.builtIn?.();
     if (builtIn?.kind === 'loaded') loading.builtIn = builtIn.pack;
   }
-  loading.own = await loadSimulations(loading, packId);
+  const own = await loadSimulations(loading, packId);
   const topicIds = file.value.modules.flatMap(({ topics }) => topics);
   loading.deepDives = await loadDeepDives(loading, topicIds);
   const modules = await loadModules(loading, file, packId);
@@ -123,7 +121,6 @@ async function load(files: PackFiles, origin: PackOrigin, environment: LoadEnvir
   );
   const handsOn = await loadSyllabus(loading, file, modules, simulators);
   const deepDives = [...loading.deepDives.values()].filter((dive) => dive !== null);
-  const own = [...loading.own.values()].map(({ simulation }) => simulation);
   const { problems } = loading;
   if (!fits || (problems.length > 0 && modules.every(({ topics }) => topics.length === 0)))
     return faulty(files, origin, title, problems);
@@ -137,7 +134,6 @@ async function load(files: PackFiles, origin: PackOrigin, environment: LoadEnvir
       packId,
       title,
       version,
-      engine: file.value.engine,
       description,
       authors,
       license,
@@ -151,7 +147,6 @@ async function load(files: PackFiles, origin: PackOrigin, environment: LoadEnvir
       ...(simulators.length > 0 && { simulators }),
       ...(handsOn.length > 0 && { handsOn }),
     },
-    engine: file.value.engine,
     identityAt: file.document.locate(['id']),
   };
 }
@@ -165,7 +160,7 @@ function checkEngine(loading: Loading, file: ValidFile<PackFile>): boolean {
       file,
       ['engine'],
       `The pack is written for version ${engine} of the pack format, and this extension reads version ${FORMAT_VERSION}.`,
-      'Update the extension. If you wrote the pack, "^0.1.0" works with every version.',
+      `Update the extension. If you wrote the pack, write "^${FORMAT_VERSION}".`,
     );
   }
   return fits;

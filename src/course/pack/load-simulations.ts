@@ -2,32 +2,22 @@
 import { UserError } from '../../shared/util/user-error.ts';
 import { IMAGE_NAME } from './files.ts';
 import { parseJson } from './json-document.ts';
-import type { Loading, SimulationWithCheck } from './loading.ts';
+import type { Loading } from './loading.ts';
 import type { PackSimulation } from './model.ts';
 import { SimulationFile } from './schema/simulation.ts';
 
 const FOLDER = 'simulations';
 const FILE = 'simulation.json';
 
-/** Loads a pack's own simulations by name, without those that have mistakes. */
-export async function loadSimulations(
-  loading: Loading,
-  packId: string,
-): Promise<ReadonlyMap<string, SimulationWithCheck>> {
+/** Loads a pack's own simulations, without those that have mistakes. */
+export async function loadSimulations(loading: Loading, packId: string): Promise<readonly PackSimulation[]> {
   const { inventory } = loading;
-  const found = new Map<string, SimulationWithCheck>();
-  for (const name of inventory.namesIn(FOLDER).filter((each) => inventory.hasFolder(`${FOLDER}/${each}`))) {
-    const loaded = await loadSimulation(loading, packId, name);
-    if (loaded) found.set(name, loaded);
-  }
-  return found;
+  const names = inventory.namesIn(FOLDER).filter((each) => inventory.hasFolder(`${FOLDER}/${each}`));
+  const loaded = await Promise.all(names.map((name) => loadSimulation(loading, packId, name)));
+  return loaded.filter((simulation) => simulation !== undefined);
 }
 
-async function loadSimulation(
-  loading: Loading,
-  packId: string,
-  name: string,
-): Promise<SimulationWithCheck | undefined> {
+async function loadSimulation(loading: Loading, packId: string, name: string): Promise<PackSimulation | undefined> {
   const { inventory, environment } = loading;
   const folder = `${FOLDER}/${name}`;
   if (!inventory.has(`${folder}/${FILE}`)) {
@@ -41,13 +31,11 @@ async function loadSimulation(
   }
   const file = await loading.data(`${folder}/${FILE}`, parseJson, SimulationFile);
   if (!file) return undefined;
-  if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name) || environment.simulations?.has(name)) {
+  if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
     loading.reportAt(
       file,
       [],
-      environment.simulations?.has(name)
-        ? `There already is a built-in simulation "${name}".`
-        : `Scenarios can't name a simulation "${name}".`,
+      `Scenarios can't name a simulation "${name}".`,
       'Rename the folder: lower-case words with hyphens between them, such as "rumor-mill".',
     );
     return undefined;
@@ -72,7 +60,8 @@ async function loadSimulation(
     );
   const simulation: PackSimulation = { type: `${packId}/${name}`, program, description: file.value };
   try {
-    return { simulation, check: environment.checkOwn?.(simulation) ?? (() => undefined) };
+    environment.checkOwn?.(simulation);
+    return simulation;
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const { path = [] } = error as UserError & { path?: (string | number)[] };

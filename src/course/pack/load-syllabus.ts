@@ -2,7 +2,6 @@
  * Resolves the hands-on activities and interview items in pack.json. It reports unknown IDs, which a plan would
  * silently skip.
  */
-import { isPuzzle } from './core.ts';
 import { isFlowQuestion } from './flow-questions.ts';
 import { isExperimentLeftOut, isLeftOut } from './left-out.ts';
 import type { Loading, ValidFile } from './loading.ts';
@@ -49,7 +48,7 @@ export async function loadSyllabus(
 
 function hasChallenge({ examples, questions, exercises }: DistributedSystemsTopic, id: string): boolean {
   return (
-    examples.some((each) => isPuzzle(each) && each.simulationId === id) ||
+    examples.some((each) => each.isPuzzle && each.simulationId === id) ||
     questions.some((each) => isFlowQuestion(each) && each.questionId === id) ||
     exercises.some(({ exerciseId }) => exerciseId === id)
   );

@@ -1,5 +1,4 @@
 /** Loads a topic of a pack: topic.json, and the exercises and questions in its folder. */
-import { UserError } from '../../shared/util/user-error.ts';
 import { findNearestWord } from '../../simulation/scenario/nearest.ts';
 import { FILE_START, type DataPath } from './document.ts';
 import { readText } from './files.ts';
@@ -10,7 +9,7 @@ import { loadDesigns } from './load-designs.ts';
 import { loadExercise } from './load-exercise.ts';
 import { interviewQuestionsIn, loadQuestions } from './load-questions.ts';
 import { firstOfEach, LARGEST_FILE, type Loading, type ValidFile } from './loading.ts';
-import type { DistributedSimulation, DistributedSystemsTopic, Exercise } from './model.ts';
+import type { DistributedSystemsTopic, Exercise } from './model.ts';
 import { InterviewQuestionsFile } from './schema/questions.ts';
 import { TopicFile } from './schema/topic.ts';
 import { parseYaml } from './yaml-document.ts';
@@ -34,7 +33,7 @@ export async function loadTopic(
 ): Promise<LoadedTopic | null> {
   const file = await loading.data(`${folder}/topic.json`, parseJson, TopicFile);
   if (!file) return null;
-  const { id, examples, scenes, exercises: listed, ...described } = file.value;
+  const { id, scenes, exercises: listed, ...described } = file.value;
   if (id !== topicId)
     loading.reportAt(
       file,
@@ -43,7 +42,6 @@ export async function loadTopic(
       'Rename one of the two so that they agree.',
     );
   checkContent(loading, file, folder);
-  const usable = checkExamples(loading, file);
   checkScenes(loading, file, folder);
   const lesson = `${folder}/lesson.md`;
   const questionsFile = `${folder}/questions.yaml`;
@@ -68,28 +66,14 @@ export async function loadTopic(
     ...(described.core && { core: described.core }),
     lesson: loading.inventory.has(lesson) ? lesson : null,
     ...(loading.inventory.has(lesson) && (await surveyLesson(loading, lesson))),
-    examples: firstOfEach<DistributedSimulation>(
-      [
-        ...examples
-          .filter((_, index) => usable[index])
-          .map(({ id: simulationId, type, ...example }) => ({
-            kind: 'guided' as const,
-            simulationId,
-            type: loading.own.get(type)?.simulation.type ?? type,
-            ...example,
-          })),
-        ...scenes
-          .map(({ id: simulationId, puzzle = false, ...scene }) => ({
-            kind: 'scene' as const,
-            simulationId,
-            ...scene,
-            file: scenarioFile(folder, simulationId),
-            isPuzzle: puzzle,
-          }))
-          .filter(({ file: scenario }) => loading.inventory.has(scenario)),
-      ],
-      ({ simulationId }) => simulationId,
-    ),
+    examples: firstOfEach(scenes, ({ id: simulationId }) => simulationId)
+      .map(({ id: simulationId, puzzle = false, ...scene }) => ({
+        simulationId,
+        ...scene,
+        file: scenarioFile(folder, simulationId),
+        isPuzzle: puzzle,
+      }))
+      .filter(({ file: scenario }) => loading.inventory.has(scenario)),
     exercises: await loadExercises(loading, file, packId, folder, topicId, listed),
     questions: [...others, ...(interviewFile ? interviewQuestionsIn(loading, interviewFile, others) : [])],
   };
@@ -98,9 +82,9 @@ export async function loadTopic(
 }
 
 function checkCore(loading: Loading, file: ValidFile<TopicFile>, topic: DistributedSystemsTopic): void {
-  const { core, examples, scenes, exercises } = file.value;
+  const { core, scenes, exercises } = file.value;
   const offered = {
-    simulations: [...examples, ...scenes].map(({ id }) => id),
+    simulations: scenes.map(({ id }) => id),
     exercises,
     questions: topic.questions.map(({ questionId }) => questionId),
   };
@@ -132,56 +116,17 @@ function checkContent(loading: Loading, file: ValidFile<TopicFile>, folder: stri
     names.includes('lesson.md') ||
     names.includes('questions.yaml') ||
     names.includes(INTERVIEW_QUESTIONS_FILE) ||
-    file.value.examples.length + file.value.scenes.length + file.value.exercises.length + file.value.designs.length > 0;
+    file.value.scenes.length + file.value.exercises.length + file.value.designs.length > 0;
   if (!offers)
-    loading.reportAt(
-      file,
-      [],
-      'The topic offers nothing.',
-      'Add a lesson.md, questions.yaml, examples, scenes or exercises.',
-    );
-}
-
-/** @returns for each example, whether it can be opened */
-function checkExamples(loading: Loading, file: ValidFile<TopicFile>): readonly boolean[] {
-  const { simulations } = loading.environment;
-  const { examples } = file.value;
-  if (!simulations) return examples.map(() => true);
-  const own = new Map([...loading.own].map(([name, { check }]) => [name, check]));
-  return examples.map(({ type, parameters }, index) => {
-    const check = own.get(type) ?? simulations.get(type);
-    if (!check) {
-      loading.reportAt(
-        file,
-        ['examples', index, 'type'],
-        `There is no simulation of type "${type}".`,
-        `Use one of these: ${[...own.keys(), ...simulations.keys()].join(', ')}.`,
-      );
-      return false;
-    }
-    try {
-      check(parameters);
-      return true;
-    } catch (error) {
-      if (!(error instanceof UserError)) throw error;
-      loading.reportAt(
-        file,
-        ['examples', index, 'parameters'],
-        error.message,
-        'Correct the parameters, or leave out those that are to have their initial values.',
-      );
-      return false;
-    }
-  });
+    loading.reportAt(file, [], 'The topic offers nothing.', 'Add a lesson.md, questions.yaml, scenes or exercises.');
 }
 
 /**
  * Doesn't check the content of scenarios. That happens when one is opened, because only then is their language loaded.
  */
 function checkScenes(loading: Loading, file: ValidFile<TopicFile>, folder: string): void {
-  const { examples, scenes } = file.value;
+  const { scenes } = file.value;
   const names: { id: string; path: DataPath }[] = [
-    ...examples.map(({ id }, index) => ({ id, path: ['examples', index, 'id'] })),
     ...scenes.map(({ id }, index) => ({ id, path: ['scenes', index, 'id'] })),
     ...scenes.flatMap(({ replaces = [] }, index) =>
       replaces.map((id, replacedIndex) => ({ id, path: ['scenes', index, 'replaces', replacedIndex] })),

@@ -9,27 +9,12 @@ import type { Inventory } from './inventory.ts';
 import type { DeepDiveTemplate, Pack, PackProblem, PackResult, PackSimulation } from './model.ts';
 import { validate } from './validate.ts';
 
-export type ParameterCheck = (parameters: Readonly<Record<string, number | string>>) => void;
-
-/** The simulations and the built-in pack that other packs are checked against. */
+/** What a pack is checked against, besides its own files. */
 export interface LoadEnvironment {
-  /**
-   * The existing simulations by type. Each function takes the parameters that a topic sets, and throws a UserError
-   * with a message for the pack's author if they are invalid. If omitted, examples aren't checked.
-   */
-  readonly simulations?: ReadonlyMap<string, ParameterCheck>;
-  /**
-   * Makes the same function for a simulation of the pack's own. Throws a UserError if its description contradicts
-   * itself, with the place and the remedy.
-   */
-  readonly checkOwn?: (own: PackSimulation) => ParameterCheck;
+  /** Throws a UserError, with the place and the remedy, for a simulation of the pack's own that can't be used. */
+  readonly checkOwn?: (own: PackSimulation) => void;
   /** Reads the built-in course, for a pack that may refer to it. */
   readonly builtIn?: (() => Promise<PackResult>) | undefined;
-}
-
-export interface SimulationWithCheck {
-  readonly simulation: PackSimulation;
-  readonly check: ParameterCheck;
 }
 
 export interface ValidFile<Value> {
@@ -48,13 +33,9 @@ export class Loading {
   readonly isShipped: boolean;
   /** Whether the pack is a students' edition, which has no solutions and mutants. */
   isForStudents = false;
-  /** The range of format versions that it is written for. */
-  engine = '^0.1.0';
-  /** The pack's own simulations by their names, with the check of their parameters. */
-  own: ReadonlyMap<string, SimulationWithCheck> = new Map();
   /** The pack's deep dives by id. Null stands for one with a mistake. */
   deepDives: ReadonlyMap<string, DeepDiveTemplate | null> = new Map();
-  /** The built-in course, if the pack's format lets it refer to that. */
+  /** The built-in course, to which other packs may refer. */
   builtIn: Pack | undefined;
   private readonly found: PackProblem[] = [];
 
@@ -89,11 +70,6 @@ export class Loading {
 
   reportFlaws(file: string, flaws: readonly Flaw[]): void {
     for (const flaw of flaws) this.report(file, flaw, flaw.message, flaw.remedy);
-  }
-
-  /** The remedy for a name that the built-in course doesn't have. */
-  get builtInRemedy(): string {
-    return this.builtIn ? 'Correct the id.' : 'To use the built-in course, write "engine": "^0.1.12" in pack.json.';
   }
 
   /** Reads a text file. Returns null if the file can't be read, which is then reported. */

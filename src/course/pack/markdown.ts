@@ -103,7 +103,7 @@ export function answerBlocksIn(source: string): { name: string; start: number; e
       .parse(source, {})
       .filter((token) => token.type === 'fence' && language(token) === 'answer' && token.level === 0)
       .map(({ content, map }) => ({ name: content.trim(), start: map![0], end: map![1] }))
-      // Older packs may have any text in a code block of that name.
+      // A block of that name with any other text is shown as code.
       .filter(({ name }) => parsePackLink(`question:${name}`) !== null)
   );
 }

@@ -24,7 +24,7 @@ export type Difficulty = TopicFile['difficulty'];
 export type ItemState = 'new' | 'in-progress' | 'done';
 
 /** A pack on disk, and its origin. */
-export interface Pack extends Written<PackFile, 'edition' | 'modules' | 'handsOn'> {
+export interface Pack extends Written<PackFile, 'engine' | 'edition' | 'modules' | 'handsOn'> {
   readonly packId: string;
   /** The location of its files: an absolute path or URI, in the form that its `PackFiles` understands. */
   readonly root: string;
@@ -74,10 +74,6 @@ export interface Simulator {
 /** A deep dive as it is written, with blanks for a scenario to fill. */
 export interface DeepDiveTemplate extends Frozen<DeepDiveFile> {
   readonly diveId: string;
-  /** Whether a round asks its decisions before its sums. Older formats keep the written order. */
-  readonly decidesFirst?: true;
-  /** Before format 0.1.15, follow-ups were multiple choice, so a question may make no sense without its options. */
-  readonly listsOptions?: true;
 }
 
 /** What a pack says about a topic that matters in interviews. */
@@ -122,7 +118,7 @@ export interface Assessment extends Written<AssessmentFile, 'questions' | 'retes
   readonly retest?: readonly Question[];
 }
 
-export interface DistributedSystemsTopic extends Written<TopicFile, 'examples' | 'scenes' | 'exercises' | 'designs'> {
+export interface DistributedSystemsTopic extends Written<TopicFile, 'scenes' | 'exercises' | 'designs'> {
   readonly packId: string;
   readonly topicId: string;
   /** Whether it belongs to the edition of a pack that an instructor has handed out. */
@@ -138,24 +134,14 @@ export interface DistributedSystemsTopic extends Written<TopicFile, 'examples' |
   readonly questions: readonly Question[];
 }
 
-/** An example with a guide, as older packs have them. It plays as a scene (`legacy/guides`). */
-export interface GuidedSimulation extends Written<TopicFile['examples'][number]> {
-  readonly kind: 'guided';
-  readonly simulationId: string;
-}
-
-/** The run of a scenario, with explanations and questions for the learner along the way. */
-export interface SimulationScene extends Written<TopicFile['scenes'][number], 'puzzle'> {
-  readonly kind: 'scene';
+/** A topic's scene: the run of a scenario, with explanations and questions for the learner along the way. */
+export interface DistributedSimulation extends Written<TopicFile['scenes'][number], 'puzzle'> {
   readonly simulationId: string;
   /** The scenario's path in the pack. */
   readonly file: string;
   /** Whether the learner has a goal to reach, instead of questions to answer. */
   readonly isPuzzle: boolean;
 }
-
-/** A simulation that a topic offers. */
-export type DistributedSimulation = GuidedSimulation | SimulationScene;
 
 export interface Exercise extends Written<ExerciseFile, 'language' | 'continues'> {
   readonly packId: string;
@@ -230,8 +216,6 @@ export type PackResult = {
   | {
       readonly kind: 'loaded';
       readonly pack: Pack;
-      /** The range of format versions that it is written for. */
-      readonly engine: string;
       /** The position of the id in its pack.json. */
       readonly identityAt: { readonly line: number; readonly column: number };
     }

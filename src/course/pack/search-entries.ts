@@ -1,6 +1,5 @@
 /** Turns a pack into the entries that the search can find. */
 import { singular } from '../../shared/util/text.ts';
-import { isPuzzle } from './core.ts';
 import { refOf, type DesignDrill, type DrillRef } from './design-drills/drill.ts';
 import { designDrillsOf } from './design-drills/offered.ts';
 import { flowQuestionTitle, isFlowQuestion, type FlowQuestion } from './flow-questions.ts';
@@ -116,11 +115,8 @@ async function entriesOfTopic(
       kind: 'simulation' as const,
       itemId: example.simulationId,
       title: example.title,
-      tags: isPuzzle(example) ? [...SIMULATION_TAGS, 'puzzle'] : SIMULATION_TAGS,
-      text: [
-        example.description,
-        ...(example.kind === 'guided' ? example.steps.map((step) => `${step.title}: ${step.instruction}`) : []),
-      ].join('\n'),
+      tags: example.isPuzzle ? [...SIMULATION_TAGS, 'puzzle'] : SIMULATION_TAGS,
+      text: example.description,
     })),
     ...exercises.map((exercise) => ({
       ...place,

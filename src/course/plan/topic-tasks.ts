@@ -1,5 +1,5 @@
 /** What a plan can ask of a topic: learn, break, build, quiz and say. A task that the learner has skipped is left out. */
-import { coreOf, deeperOf, isPuzzle } from '../pack/core.ts';
+import { coreOf, deeperOf } from '../pack/core.ts';
 import { isInterviewQuestion, isOptional, type InterviewQuestion } from '../pack/interview-questions.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { MINUTES, minutesOfLesson, minutesToAnswer } from '../practice/minutes.ts';
@@ -20,7 +20,6 @@ const SHORT_VISIT_MINUTES = 10;
 const TASK_KINDS = {
   lesson: 'learn',
   scene: 'watch',
-  guide: 'watch',
   puzzle: 'break',
   'flow-question': 'break',
   exercise: 'build',
@@ -45,14 +44,14 @@ export class TopicTasks {
   /** A short visit has only something to break, or else a scene, and the question. */
   shortVisit(topic: Topic): TopicTask[] {
     const quick = this.handsOn(topic).filter(({ minutes }) => minutes + MINUTES.spoken < SHORT_VISIT_MINUTES);
-    return [...(quick.length > 0 ? quick : this.core(topic, 'scene', 'guide').slice(0, 1)), ...this.say(topic)];
+    return [...(quick.length > 0 ? quick : this.core(topic, 'scene').slice(0, 1)), ...this.say(topic)];
   }
 
   /** The tasks for all that mastery takes, and the topic's experiment and spoken question. */
   whole(topic: Topic): TopicTask[] {
     return deduplicate([
       ...this.lesson(topic),
-      ...this.besideLesson(topic, this.core(topic, 'scene', 'guide')),
+      ...this.besideLesson(topic, this.core(topic, 'scene')),
       ...this.handsOn(topic),
       ...this.core(topic, 'puzzle', 'flow-question', 'exercise', 'quiz'),
       ...this.say(topic),
@@ -121,7 +120,7 @@ export class TopicTasks {
       const tasks = this.task('break', topic, experiment.title, [key], MINUTES.experiment);
       return tasks.map((task) => ({ ...task, experiment }));
     }
-    const id = itemId ?? coreOf(topic).examples.find(isPuzzle)?.simulationId;
+    const id = itemId ?? coreOf(topic).examples.find(({ isPuzzle }) => isPuzzle)?.simulationId;
     return id === undefined ? [] : this.named(topic, id);
   }
 

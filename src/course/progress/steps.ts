@@ -1,6 +1,6 @@
 /** The steps of a topic, in the order of the path: learn, play, build, check. */
 import { memoized } from '../../shared/util/memoized.ts';
-import { coreOf, deeperOf, isPuzzle } from '../pack/core.ts';
+import { coreOf, deeperOf } from '../pack/core.ts';
 import { flowQuestionTitle, isFlowQuestion } from '../pack/flow-questions.ts';
 import type { Difficulty, DistributedSystemsTopic, Exercise } from '../pack/model.ts';
 import { isSameItem, lessonKey, questionKey, type ItemKey } from './progress.ts';
@@ -9,7 +9,6 @@ import { isSameItem, lessonKey, questionKey, type ItemKey } from './progress.ts'
 export const STAGES = {
   lesson: 'learn',
   scene: 'play',
-  guide: 'play',
   puzzle: 'play',
   exercise: 'build',
   'flow-question': 'build',
@@ -43,7 +42,7 @@ export const stepsOf = memoized((topic: DistributedSystemsTopic): readonly Topic
   const steps: TopicStep[] = [];
   if (lesson !== null) steps.push({ kind: 'lesson', title: topic.title, items: [lessonKey(topic)] });
   for (const simulation of examples) {
-    const kind = isPuzzle(simulation) ? 'puzzle' : simulation.kind === 'scene' ? 'scene' : 'guide';
+    const kind = simulation.isPuzzle ? 'puzzle' : 'scene';
     const item: ItemKey = { kind: 'simulation', packId, topicId, itemId: simulation.simulationId };
     steps.push({ kind, title: simulation.title, items: [item] });
   }

@@ -43,14 +43,7 @@ export function resolveActions<Message>(
     },
   );
   // `cut n1 to all nodes` means n1's links to the others.
-  return actions
-    .filter((each) => !('from' in each) || each.from !== each.to)
-    .map((each) => withTimerMeant(each, circumstances));
-}
-
-function withTimerMeant<Message>(action: Action, { nodes, vocabulary }: SceneState<Message>): Action {
-  if (action.kind !== 'fire' || !vocabulary.timerMeant) return action;
-  return { ...action, timer: vocabulary.timerMeant(nodes[action.node]!, action.timer) };
+  return actions.filter((each) => !('from' in each) || each.from !== each.to);
 }
 
 /** Expands a scene's action into one action for each node, link or message that it refers to. */

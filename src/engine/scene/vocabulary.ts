@@ -40,8 +40,6 @@ export interface Vocabulary<Message> {
   readonly messages: readonly Word[];
   typeOf(message: Message): string;
   readonly timers: readonly TimerWord[];
-  /** The timer that a scene means by a name, if this node's timers had other names in an earlier release. */
-  timerMeant?(node: Node<Message>, name: string): string;
   /** The clients' history; missing if there are no clients whose history can be judged. */
   readonly history?: ClientHistory;
 }

@@ -2,8 +2,7 @@
 import * as v from 'valibot';
 import type { SceneView } from '../../shared/contract/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import type { DistributedSystemsTopic, SimulationScene } from '../../course/pack/model.ts';
-import { formerIdsOf } from '../../course/pack/simulation-ids.ts';
+import type { DistributedSystemsTopic, DistributedSimulation } from '../../course/pack/model.ts';
 import { withReason } from '../../engine/scene/describe.ts';
 import { programNamedBy } from '../../simulation/catalog/own-simulations.ts';
 import type { StoryLine } from '../../simulation/scenario/failing/story.ts';
@@ -15,7 +14,7 @@ const MAX_OTHERS = 5;
 
 interface Offered extends CourseItem {
   readonly topic: DistributedSystemsTopic;
-  readonly scene: SimulationScene;
+  readonly scene: DistributedSimulation;
 }
 
 export const runScene = defineTool({
@@ -66,11 +65,11 @@ With a few keywords instead of an id, it plays the scene that fits best, and lis
 
 async function scenesFor(wanted: string, means: Means): Promise<readonly Offered[]> {
   const all = (await means.topics()).flatMap((topic) =>
-    topic.examples.flatMap((scene) =>
-      scene.kind === 'scene' ? { topicId: topic.topicId, id: scene.simulationId, topic, scene } : [],
-    ),
+    topic.examples.map((scene) => ({ topicId: topic.topicId, id: scene.simulationId, topic, scene })),
   );
-  const successors = all.flatMap((item) => formerIdsOf(item.scene).map((id) => ({ topicId: item.topicId, id, item })));
+  const successors = all.flatMap((item) =>
+    (item.scene.replaces ?? []).map((id) => ({ topicId: item.topicId, id, item })),
+  );
   const named = findItem(wanted, all) ?? findItem(wanted, successors)?.item;
   const narrated = all.filter(({ scene }) => !scene.isPuzzle);
   return named ? [named] : searchItems(wanted, 'simulation', narrated, await means.course());

@@ -100,8 +100,7 @@ async function listChecks(
 /** Checks one pack, and prints its problems. Warnings don't count against it. */
 export async function passesCheck(
   root: string,
-  options: Required<Pick<CheckOptions, 'jobs' | 'timeLimitFactor' | 'signal'>> &
-    Pick<CheckOptions, 'isForExport' | 'only'>,
+  options: Required<Pick<CheckOptions, 'jobs' | 'timeLimitFactor' | 'signal'>> & Pick<CheckOptions, 'only'>,
   context: CommandContext,
 ): Promise<boolean> {
   const name = path.join(path.basename(root), options.only?.folder ?? '');

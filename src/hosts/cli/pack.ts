@@ -62,7 +62,7 @@ export async function pack(args: readonly string[], context: CommandContext): Pr
     const timeLimitFactor = parseTimeLimitFactor(values['time-limit-factor']);
     const stopping = new AbortController();
     const forget = context.onInterrupt(() => stopping.abort());
-    const options = { jobs, timeLimitFactor, isForExport: true, signal: stopping.signal };
+    const options = { jobs, timeLimitFactor, signal: stopping.signal };
     if (!(await passesCheck(path.resolve(folder), options, context).finally(forget))) {
       context.complain("Nothing was written, because the pack hasn't passed the check.");
       return stopping.signal.aborted ? INTERRUPTED : 1;

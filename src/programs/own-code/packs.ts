@@ -5,7 +5,7 @@ import { loadOwnSimulations } from '../../course/pack/load-pack.ts';
 import type { Pack, PackProblem } from '../../course/pack/model.ts';
 import { nodeFiles } from '../../course/pack/node-files.ts';
 import { registerSimulations } from '../../simulation/catalog/own-simulations.ts';
-import { checkOwn, parameterChecks } from '../../simulation/catalog/parameter-checks.ts';
+import { checkOwn } from '../../simulation/catalog/check-own.ts';
 
 type WithSimulations = Pick<Pack, 'root' | 'simulations'>;
 
@@ -20,8 +20,7 @@ export function registerPacks(packs: readonly WithSimulations[]): void {
  */
 export async function registerPacksAround(files: readonly string[]): Promise<readonly PackProblem[]> {
   const roots = new Set(files.flatMap((file) => findEnclosingPack(path.resolve(file)) ?? []));
-  const environment = roots.size === 0 ? {} : { simulations: parameterChecks(), checkOwn };
-  const loaded = await Promise.all([...roots].map((root) => loadOwnSimulations(nodeFiles(root), environment)));
+  const loaded = await Promise.all([...roots].map((root) => loadOwnSimulations(nodeFiles(root), { checkOwn })));
   registerPacks(loaded);
   return loaded.flatMap(({ problems }) => problems);
 }

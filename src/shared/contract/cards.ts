@@ -11,8 +11,6 @@ const KINDS = [
   'violations',
   'charts',
   'tables',
-  // This kind stays because released packs name it. Log views now draw what it showed.
-  'lanes',
   'ranges',
   'notes',
   'clocks',

@@ -1,6 +1,6 @@
 /**
  * Finds words of a simulation that can't occur with a scenario's parameters, such as the messages of another kind of
- * store. They are warnings, because released scenarios that have them must keep running.
+ * store. They are warnings, because the rest of the scenario still tests something.
  */
 import { contains } from '../../engine/scene/coverage.ts';
 import type { Scene } from '../../engine/scene/scene.ts';

@@ -64,13 +64,21 @@ export function getMoment(
   };
 }
 
-/** The run's main view; undefined if it has none, or names one that this version lacks. */
-export function drawMainView(
-  { views = {}, defaultView }: SimulationDefinition<unknown>,
+/** The name of the run's main view. A stored run may name one that this version lacks, and gets the default. */
+export function mainViewName(
+  { views = {}, defaultView }: Pick<SimulationDefinition<unknown>, 'views' | 'defaultView'>,
   { presentation }: PresentedSystem,
+): string | undefined {
+  return [presentation?.view, defaultView].find((name) => name !== undefined && Object.hasOwn(views, name));
+}
+
+/** The run's main view; undefined if it has none. */
+export function drawMainView(
+  definition: SimulationDefinition<unknown>,
+  system: PresentedSystem,
   moment: PicturedMoment<unknown>,
 ): MainView | undefined {
-  const name = presentation?.view ?? defaultView;
-  const view = name !== undefined && Object.hasOwn(views, name) ? views[name]!(moment) : undefined;
+  const name = mainViewName(definition, system);
+  const view = name === undefined ? undefined : definition.views![name]!(moment);
   return view?.kind === 'traffic' ? withoutStaleAllClear(view, moment) : view;
 }

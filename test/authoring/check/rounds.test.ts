@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { reportFor } from '../../../src/authoring/check/report.ts';
 import { checkRound } from '../../../src/authoring/check/rounds.ts';
 import { buildStudentsEdition } from '../../../src/authoring/publish/students-edition.ts';
 import { takeInventory } from '../../../src/course/pack/inventory.ts';
@@ -24,16 +23,15 @@ function packWith(change = (_exercise) => undefined, files = ROUND) {
   };
 }
 
-async function problemsOf(texts, engine = '^0.1.16'): Promise<string[]> {
+async function problemsOf(texts): Promise<string[]> {
   const result = await load(texts);
   assert.deepEqual(result.problems, []);
   const found: string[] = [];
-  const as = (severity) => (_file, _at, message) => void found.push(`${severity}: ${message}`);
   const files = memoryFiles(texts);
   const exercise = packOf(result)
     .modules.flatMap(({ topics }) => topics.flatMap(({ exercises }) => exercises))
     .find(({ round }) => round);
-  await checkRound(exercise, files, await takeInventory(files), reportFor(engine, as('error'), as('warning')));
+  await checkRound(exercise, files, await takeInventory(files), (_file, _at, message) => void found.push(message));
   return found;
 }
 
@@ -53,16 +51,15 @@ describe('a coding round', () => {
   it('needs a text for each later part, and no other file in steps/', async () => {
     const { 'steps/2.md': text, ...others } = ROUND;
     assert.deepEqual(await problemsOf(packWith(undefined, { ...others, 'steps/step2.md': text, 'steps/3.md': text })), [
-      'error: No part of this round uses "3.md", so learners never see it.',
-      'error: No part of this round uses "step2.md", so learners never see it.',
-      'error: Part 2 has no text.',
+      'No part of this round uses "3.md", so learners never see it.',
+      'No part of this round uses "step2.md", so learners never see it.',
+      'Part 2 has no text.',
     ]);
   });
 
-  it('has parts that fit into its time, which is only a warning for an older format', async () => {
+  it('has parts that fit into its time', async () => {
     const texts = packWith((exercise) => void (exercise.minutes = 14));
-    assert.deepEqual(await problemsOf(texts), ['error: The parts take 15 minutes, but the whole round has 14.']);
-    assert.match((await problemsOf(texts, '^0.1.15')).join(), /^warning: /);
+    assert.deepEqual(await problemsOf(texts), ['The parts take 15 minutes, but the whole round has 14.']);
   });
 
   it('with a hidden part is reported, and keeps each text with its part for students', async () => {
@@ -77,7 +74,7 @@ describe('a coding round', () => {
         'tests/index.ts': ROUND['tests/index.ts'].replace('  retries:', '  third: () => undefined,\n$&'),
       },
     );
-    assert.match((await problemsOf(texts)).join(), /^error: Part 2 has no visible case/);
+    assert.match((await problemsOf(texts)).join(), /^Part 2 has no visible case/);
     const { files } = await buildStudentsEdition(memoryFiles(texts));
     assert.equal(new TextDecoder().decode(files.get(`${FOLDER}/steps/2.md`)), 'Third.');
     assert.equal(files.has(`${FOLDER}/steps/3.md`), false);

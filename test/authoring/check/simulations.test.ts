@@ -46,18 +46,6 @@ describe('checking the simulations of a pack', () => {
     );
   }
 
-  it('finds a step of a guide whose action doesn’t reach the next one’s condition', async () => {
-    const steps = [
-      { title: 'Crash', instruction: 'Crash n1.', time: 1000, do: 'crash n1' },
-      { title: 'Down', instruction: 'n2 is down.', shows: 'n2 is crashed' },
-    ];
-    const example = JSON.stringify({ id: 'tour', type: 'rumor', title: 'A tour', description: 'Look.', steps });
-    edit(path.join(root, 'topics/my-topic/topic.json'), '"scenes"', `"examples": [${example}],\n"scenes"`);
-    assert.deepEqual(await problemsWith('simulation.json', 'within 10s', 'within 9s'), [
-      'topics/my-topic/topic.json:9 Step "Down": The run doesn\'t show this at 0.001 s, where the step begins.',
-    ]);
-  });
-
   for (const [mistake, file, piece, replacement, problems] of [
     [
       'a claim that means nothing',

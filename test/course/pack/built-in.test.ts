@@ -5,7 +5,7 @@ import { resolveTopic } from '../../../src/course/pack/built-in.ts';
 import { buildDives } from '../../../src/course/pack/deep-dives/dive.ts';
 import { lessonLink, parsePackLink } from '../../../src/course/pack/links.ts';
 import { loadCourse } from '../../../src/course/pack/load-course.ts';
-import { BUILT_IN, memoryFiles, spoiled } from './packs.ts';
+import { BUILT_IN, memoryFiles, SAMPLE, spoiled } from './packs.ts';
 
 const CORE = {
   ...spoiled('pack.json', '"sample"', '"core"'),
@@ -14,8 +14,8 @@ const CORE = {
     .replaceAll(/^ +contradicts:.*\n(?: {6}.*\n)*/gm, ''),
 };
 
-async function loadWith(files: object, engine = '^0.1.12') {
-  const own = memoryFiles({ ...spoiled('pack.json', '^0.1.0', engine), ...files });
+async function loadWith(files: object) {
+  const own = memoryFiles({ ...SAMPLE, ...files });
   const sources = [
     { files: own, origin: { kind: 'folder', folder: '/packs' } },
     { files: memoryFiles(CORE, '/core'), origin: BUILT_IN },
@@ -23,8 +23,8 @@ async function loadWith(files: object, engine = '^0.1.12') {
   return (await loadCourse(sources, {}))[0];
 }
 
-async function remediesFor(link: string, engine?: string) {
-  const { problems } = await loadWith({ 'topics/clocks/lesson.md': `[It](${link})` }, engine);
+async function remediesFor(link: string) {
+  const { problems } = await loadWith({ 'topics/clocks/lesson.md': `[It](${link})` });
   return problems.map(({ remedy }) => remedy).join();
 }
 
@@ -40,8 +40,6 @@ describe('a pack that uses the built-in course', () => {
       assert.equal(await remediesFor(link), '');
       assert.equal(await remediesFor(`${link}s`), 'Correct the id.');
     });
-
-  it('needs format 0.1.12', async () => assert.match(await remediesFor('topic:core/order', '^0.1.11'), /\^0\.1\.12/));
 
   it('can still have a topic called "core"', () =>
     assert.equal(lessonLink(parsePackLink('simulation:core/tick'), 'own', 'here').target, 'own/core/tick'));

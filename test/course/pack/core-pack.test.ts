@@ -7,7 +7,7 @@ import { renderLesson } from '../../../src/course/pack/markdown.ts';
 import type { CourseModule, DistributedSystemsTopic, Question } from '../../../src/course/pack/model.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
 import { answeredInRound, resultsOf } from '../../../src/course/progress/assessment.ts';
-import { parameterChecks } from '../../../src/simulation/catalog/parameter-checks.ts';
+import { checkOwn } from '../../../src/simulation/catalog/check-own.ts';
 import { evaluateClaims } from '../../../src/simulation/scenario/outcomes.ts';
 import { answering } from '../practice/topics.ts';
 import { CORE, packOf } from './loaded.ts';
@@ -18,7 +18,7 @@ describe('the built-in pack', () => {
   let modules: readonly CourseModule[] = [];
 
   before(async () => {
-    const result = await loadPack(nodeFiles(CORE), BUILT_IN, { simulations: parameterChecks() });
+    const result = await loadPack(nodeFiles(CORE), BUILT_IN, { checkOwn });
     assert.deepEqual(result.problems, []);
     ({ modules } = packOf(result));
     topics = modules.flatMap((module) => module.topics);

@@ -5,10 +5,7 @@ import { load, spoiled } from './packs.ts';
 describe("a topic's core", () => {
   const topic = {
     lesson: 'lesson.md',
-    examples: ['guide', 's1', 's2', 's3', 's4'].map((simulationId) => ({
-      simulationId,
-      kind: simulationId === 'guide' ? 'guided' : 'scene',
-    })),
+    examples: ['s1', 's2', 's3', 's4'].map((simulationId) => ({ simulationId })),
     exercises: [{ exerciseId: 'code' }],
     questions: ['design', 'q1', 'q2', 'q3', 'q4'].map((questionId) => ({
       questionId,
@@ -21,16 +18,10 @@ describe("a topic's core", () => {
   it('is the lesson, three scenes, the exercises and three short questions by default', () =>
     assert.equal(ids(coreOf(topic)), 'lesson.md s1 s2 s3 code q1 q2 q3'));
 
-  it('leaves everything else to Go deeper', () => assert.equal(ids(deeperOf(topic)), 'guide s4 design q4'));
-
-  it('has guides and exercises if there are too few scenes and no questions', () =>
-    assert.equal(
-      ids(coreOf({ ...topic, examples: topic.examples.slice(0, 2), questions: [] })),
-      'lesson.md guide s1 code',
-    ));
+  it('leaves everything else to Go deeper', () => assert.equal(ids(deeperOf(topic)), 's4 design q4'));
 
   it('has the puzzles and the first flow question, too', () => {
-    const examples = [{ simulationId: 'puzzle', kind: 'scene', isPuzzle: true }, ...topic.examples];
+    const examples = [{ simulationId: 'puzzle', isPuzzle: true }, ...topic.examples];
     const flowQuestions = ['f1', 'f2'].map((questionId) => ({ questionId, kind: 'flow' }));
     assert.equal(
       ids(coreOf({ ...topic, examples, questions: [...flowQuestions, ...topic.questions] })),
@@ -39,8 +30,8 @@ describe("a topic's core", () => {
   });
 
   it('is what the topic lists, in that order', () => {
-    const core = { simulations: ['s4', 'guide'], exercises: ['code'], questions: [] };
-    assert.equal(ids(coreOf({ ...topic, core })), 'lesson.md s4 guide code');
+    const core = { simulations: ['s4', 's1'], exercises: ['code'], questions: [] };
+    assert.equal(ids(coreOf({ ...topic, core })), 'lesson.md s4 s1 code');
   });
 
   it("is reported if it lists what the topic doesn't have", async () => {

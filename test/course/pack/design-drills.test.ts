@@ -31,15 +31,15 @@ describe('the design drills of a pack', () => {
     assert.match(drill.fixes[0].design.text, /API x20\]\n {2}api --> db/);
   });
 
-  it("take their lesson from the challenge's practice, but only in a pack for a format before 0.1.19", async () => {
-    const lessonIn = async (engine, drills) => {
+  it("have a lesson only if they name one, whatever the challenge's practice is", async () => {
+    const lessonIn = async (drills) => {
       const files = filesWith(drills, [{ ...LOAD, proofs, practice: { topic: 'clocks', question: 'which' } }]);
-      const pack = packOf(await load({ ...files, 'pack.json': files['pack.json'].replace('^0.1.0', engine) }));
-      return designDrillsOf([pack])[0].lesson;
+      return designDrillsOf([packOf(await load(files))])[0].lesson;
     };
-    for (const drills of [undefined, [{ ...DRILL, lesson: undefined }]])
-      assert.deepEqual([await lessonIn('^0.1.18', drills), await lessonIn('^0.1.19', drills)], ['clocks', undefined]);
-    assert.equal(await lessonIn('^0.1.18', [{ ...DRILL, lesson: 'order' }]), 'order');
+    assert.deepEqual(
+      [await lessonIn(undefined), await lessonIn([{ ...DRILL, lesson: 'order' }])],
+      [undefined, 'order'],
+    );
   });
 
   const { kind, numbers, boxes, traffic } = LOAD;

@@ -7,7 +7,7 @@ import { loadPack } from '../../../src/course/pack/load-pack.ts';
 import { AUTHORS_GUIDE, pageFor, pagePath } from '../../../src/hosts/vscode/course/documentation.ts';
 import { gradeInProcess } from '../grader/in-process.ts';
 import { request, sourceGrader } from '../grader/support.ts';
-import { BUILT_IN, ENVIRONMENT, memoryFiles } from './packs.ts';
+import { BUILT_IN, memoryFiles } from './packs.ts';
 
 const page = (file: string): string => readFileSync(inProject(file), 'utf8');
 
@@ -17,11 +17,7 @@ describe('the documentation of the pack format', () => {
       const text = page(pagePath(file)).split(`## ${name}\n`)[1] ?? '';
       return /```(?:json|yaml)\n(.*?)```/s.exec(text)?.[1] ?? '';
     };
-    const members = [
-      section('Scenes', 'lessons.md'),
-      section('Symptoms', 'lessons.md'),
-      section('Guides', 'older-formats.md'),
-    ];
+    const members = [section('Scenes', 'lessons.md'), section('Symptoms', 'lessons.md')];
     const topic = { ...JSON.parse(section('topic.json')), ...JSON.parse(`{ ${members.join()} }`) };
     const designQuestions = section('Design questions', 'interview-format.md').replace('questions:\n', '');
     const exercise = 'topics/backlog/exercises/bounded-queue';
@@ -44,10 +40,7 @@ describe('the documentation of the pack format', () => {
       [`${exercise}/tests/index.ts`]: '',
       [`${exercise}/mutants/grows/queue.ts`]: '',
     };
-    const result = await loadPack(memoryFiles(files), BUILT_IN, {
-      ...ENVIRONMENT,
-      simulations: new Map([['raft', () => undefined]]),
-    });
+    const result = await loadPack(memoryFiles(files), BUILT_IN, {});
     assert.deepEqual(result.problems, []);
   });
 });

@@ -26,7 +26,7 @@ describe('the built-in lessons', () => {
   it('have a diagram or a figure on their first screen', async () => {
     const topics = (await corePack()).modules.flatMap((module) => module.topics);
     const late = topics.flatMap((topic) => {
-      const scenes = coreOf(topic).examples.flatMap(({ kind, simulationId }) => (kind === 'scene' ? simulationId : []));
+      const scenes = coreOf(topic).examples.map(({ simulationId }) => simulationId);
       const lines = linesAbovePicture(readFileSync(path.join(CORE, topic.lesson), 'utf8'), scenes);
       return lines > MAX_LINES ? [`${topic.topicId}: ${lines} lines`] : [];
     });
@@ -38,9 +38,7 @@ describe('the built-in lessons', () => {
     const unlinked = topics.flatMap((topic) => {
       const lesson = readFileSync(path.join(CORE, topic.lesson), 'utf8');
       return coreOf(topic)
-        .examples.filter(
-          ({ kind, simulationId }) => kind === 'scene' && !lesson.includes(`](simulation:${simulationId})`),
-        )
+        .examples.filter(({ simulationId }) => !lesson.includes(`](simulation:${simulationId})`))
         .map(({ simulationId }) => `${topic.topicId}/${simulationId}`);
     });
     assert.deepEqual(unlinked, [], 'Link to these scenes in their lessons.');

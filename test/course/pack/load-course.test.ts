@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { loadCourse, withOnePackForEachId, type PackSource } from '../../../src/course/pack/load-course.ts';
 import type { Pack, PackOrigin, PackResult } from '../../../src/course/pack/model.ts';
 import { seeds } from '../../harness/seeds.ts';
-import { BUILT_IN, ENVIRONMENT, memoryFiles, SAMPLE, spoiled } from './packs.ts';
+import { BUILT_IN, memoryFiles, SAMPLE, spoiled } from './packs.ts';
 
 const EXTENSION: PackOrigin = { kind: 'extension', extensionId: 'ada.packs' };
 const FOLDER: PackOrigin = { kind: 'folder', folder: '/home/ada/packs' };
@@ -33,16 +33,13 @@ describe('a course of several packs', () => {
       ),
       origin: FOLDER,
     });
-    const results = await loadCourse(
-      [source('/a', 'a', '"A"'), source('/b', 'b', '3'), source('/c', 'c', '"C"')],
-      ENVIRONMENT,
-    );
+    const results = await loadCourse([source('/a', 'a', '"A"'), source('/b', 'b', '3'), source('/c', 'c', '"C"')], {});
     assert.equal(results.map(({ kind }) => kind).join(), 'loaded,faulty,loaded');
   });
 
   it('counts a folder that is listed twice once', async () => {
     const source = { files: memoryFiles(SAMPLE), origin: FOLDER };
-    assert.equal((await loadCourse([source, { ...source, origin: EXTENSION }], ENVIRONMENT)).length, 1);
+    assert.equal((await loadCourse([source, { ...source, origin: EXTENSION }], {})).length, 1);
   });
 
   it('uses the highest of the versions of a pack, number by number', () => {

@@ -4,7 +4,6 @@ import type { Entry } from '../../../src/course/pack/files.ts';
 import { packOf } from './loaded.ts';
 import {
   BUILT_IN,
-  ENVIRONMENT,
   listLoadProblems,
   load,
   memoryFiles,
@@ -23,12 +22,6 @@ const FOLDER = 'topics/clocks/exercises/counter';
 const EXERCISE = `${FOLDER}/exercise.json`;
 
 describe('loading a pack', () => {
-  it('checks examples only if it knows the existing simulations', async () => {
-    const files = memoryFiles(spoiled(TOPIC, '"raft"', '"gossip"'));
-    assert.equal((await loadPack(files, BUILT_IN, ENVIRONMENT)).problems.length, 1);
-    assert.deepEqual((await loadPack(files, BUILT_IN, {})).problems, []);
-  });
-
   it('reports a circle of prerequisites once, and not for a topic that only depends on it', async () => {
     const problems = await listLoadProblems(spoiled(TOPIC, '"prerequisites": []', '"prerequisites": ["clocks"]'));
     assert.match(problems.join('\n'), /^.* in a circle: clocks needs clocks\.$/);
@@ -124,7 +117,7 @@ describe('a pack that is being written', () => {
     ['a topic that has no file yet', listing('later'), ''],
     ['an exercise', spoiled(EXERCISE, '"typescript"', '"python"'), 'counter '],
     ['an exercise without its solution', without(`${FOLDER}/solution`), 'counter '],
-    ['a simulation', spoiled(TOPIC, '"raft"', '"rift"'), 'tick '],
+    ['a simulation', without('topics/clocks/scenarios'), 'tick '],
     ['questions', spoiled(QUESTIONS, 'prompt: Why?', 'prompt: 3'), ' which sort why'],
     ['a question without a right option', spoiled(QUESTIONS, '        right: true\n', ''), 'which '],
     ['what is listed twice', listing('order'), ''],
@@ -189,7 +182,7 @@ describe('a fault in a pack', () => {
 describe("files that aren't regular files", () => {
   const files = memoryFiles(SAMPLE);
   const problemsWith = async (list: (folder: string) => Promise<readonly Entry[]>) => {
-    const { problems } = await loadPack({ ...files, list }, BUILT_IN, ENVIRONMENT);
+    const { problems } = await loadPack({ ...files, list }, BUILT_IN, {});
     return problems.map(({ file, line, message }) => `${file}:${line} ${message}`).join('\n');
   };
   const withImages = (...entries: Entry[]) =>

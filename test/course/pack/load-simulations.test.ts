@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { loadPack } from '../../../src/course/pack/load-pack.ts';
-import { checkOwn } from '../../../src/simulation/catalog/parameter-checks.ts';
-import { ENVIRONMENT, memoryFiles, spoiled, SAMPLE, type Files } from './packs.ts';
+import { checkOwn } from '../../../src/simulation/catalog/check-own.ts';
+import { memoryFiles, SAMPLE, type Files } from './packs.ts';
 
 const FILE = 'simulations/rumor/simulation.json';
 
@@ -18,37 +18,19 @@ const DESCRIPTION = `{
 const OWN = { [FILE]: DESCRIPTION, 'simulations/rumor/node.ts': '' };
 
 async function load(files: Files) {
-  const environment = { ...ENVIRONMENT, checkOwn };
+  const environment = { checkOwn };
   const result = await loadPack(memoryFiles(files), { kind: 'folder', folder: '/packs' }, environment);
   assert.ok(result.kind === 'loaded');
   const { pack, problems } = result;
   return {
     types: pack.simulations?.map(({ type }) => type),
-    examples: pack.modules[0]?.topics[0]?.examples.map((example) => example.kind === 'guided' && example.type),
     problems: problems.map(({ file, line, column, message }) => `${file}:${line}:${column} ${message}`),
   };
 }
 
 describe("a pack's own simulation", () => {
-  const inTopic = (parameters: string): Files => ({
-    ...spoiled(
-      'topics/clocks/topic.json',
-      '"type": "raft",\n      "title": "Tick",\n      "description": "A clock ticks.",\n      "parameters": { "nodes": 3 }',
-      `"type": "rumor", "title": "Tick", "description": "A clock ticks.", "parameters": ${parameters}`,
-    ),
-    ...OWN,
-  });
-
-  it('is offered by topics under its own name', async () => {
-    assert.deepEqual(await load(inTopic('{ "fanout": 3, "way": "pull", "loss": 0.1 }')), {
-      types: ['sample/rumor'],
-      examples: ['sample/rumor'],
-      problems: [],
-    });
-    const { problems, examples } = await load(inTopic('{ "fanout": 10 }'));
-    assert.deepEqual(problems, ['topics/clocks/topic.json:12:88 Fanout is between 1 and 9, not 10.']);
-    assert.deepEqual(examples, []);
-  });
+  it("has the pack's id before its name", async () =>
+    assert.deepEqual(await load({ ...SAMPLE, ...OWN }), { types: ['sample/rumor'], problems: [] }));
 
   it('has a picture for lessons, if the file exists', async () => {
     const described = (picture: string) => ({
@@ -80,7 +62,7 @@ describe("a pack's own simulation", () => {
     [changed('Nobody forgets', 'No errors'), `${FILE}:7:25 "No errors" can't be told from another claim.`],
   ] as const)
     it(`is left out if it has a mistake: ${problem}`, async () => {
-      const expected = { types: undefined, examples: ['raft'], problems: [problem] };
+      const expected = { types: undefined, problems: [problem] };
       assert.deepEqual(await load({ ...SAMPLE, ...files }), expected);
     });
 });

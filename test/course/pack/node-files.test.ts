@@ -5,7 +5,7 @@ import path from 'node:path';
 import { FileTooLarge } from '../../../src/course/pack/files.ts';
 import { loadPack } from '../../../src/course/pack/load-pack.ts';
 import { findPackFolders, nodeFiles } from '../../../src/course/pack/node-files.ts';
-import { BUILT_IN, ENVIRONMENT, SAMPLE } from './packs.ts';
+import { BUILT_IN, SAMPLE } from './packs.ts';
 
 describe('a pack on disk', () => {
   let folder = '';
@@ -31,7 +31,7 @@ describe('a pack on disk', () => {
 
   it('is loaded, even if it is reached by a link', async function () {
     await link(this, at('pack'), at('linked'));
-    const result = await loadPack(nodeFiles(at('linked')), BUILT_IN, ENVIRONMENT);
+    const result = await loadPack(nodeFiles(at('linked')), BUILT_IN, {});
     assert.deepEqual([result.kind, result.problems], ['loaded', []]);
   });
 

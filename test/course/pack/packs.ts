@@ -1,8 +1,6 @@
 /** Packs for tests: files in memory, and a small valid pack to damage. */
-import { UserError } from '../../../src/shared/util/user-error.ts';
 import { FileTooLarge, type Entry, type PackFiles } from '../../../src/course/pack/files.ts';
 import { loadPack } from '../../../src/course/pack/load-pack.ts';
-import type { LoadEnvironment } from '../../../src/course/pack/loading.ts';
 import type { PackOrigin, PackProblem, PackResult } from '../../../src/course/pack/model.ts';
 
 export type Files = Readonly<Record<string, string | Uint8Array>>;
@@ -30,18 +28,6 @@ export function memoryFiles(files: Files, root = '/packs/sample'): PackFiles {
   };
 }
 
-export const ENVIRONMENT: LoadEnvironment = {
-  simulations: new Map([
-    [
-      'raft',
-      (parameters) => {
-        for (const name of Object.keys(parameters))
-          if (name !== 'nodes') throw new UserError(`There is no parameter "${name}".`);
-      },
-    ],
-  ]),
-};
-
 export const BUILT_IN: PackOrigin = { kind: 'built-in' };
 
 const PACK = `{
@@ -66,16 +52,7 @@ const CLOCKS = `{
   "prerequisites": [],
   "objectives": ["Read a clock"],
   "references": [{ "title": "A book" }, { "title": "A paper", "url": "https://example.org/paper" }],
-  "examples": [
-    {
-      "id": "tick",
-      "type": "raft",
-      "title": "Tick",
-      "description": "A clock ticks.",
-      "parameters": { "nodes": 3 },
-      "steps": [{ "title": "Wait", "instruction": "Wait for it." }]
-    }
-  ],
+  "scenes": [{ "id": "tick", "title": "Tick", "description": "A clock ticks." }],
   "exercises": ["counter"]
 }
 `;
@@ -205,6 +182,8 @@ export const SAMPLE = {
   'glossary.yaml': GLOSSARY,
   'topics/clocks/topic.json': CLOCKS,
   'topics/clocks/lesson.md': LESSON,
+  'topics/clocks/scenarios/tick.dsim':
+    'scenario "Tick"\nsystem raft { nodes 3 }\nuntil 1s\n\nat 0s { say "Wait for it." }\nat 900ms { say "It has ticked." }\nfinally: n1 is up\n',
   'topics/clocks/images/clock.svg': '<svg xmlns="http://www.w3.org/2000/svg"/>',
   [`${COUNTER}/exercise.json`]: EXERCISE,
   [`${COUNTER}/README.md`]: 'Count.',
@@ -224,6 +203,14 @@ export function spoiled(path: string, piece: string, replacement: string): Files
   return { ...SAMPLE, [path]: text.replace(piece, () => replacement) };
 }
 
+/** The sample with a scene that its lesson doesn't play, and that is a step of its own. */
+export const WITH_SEPARATE_SCENE = spoiled('topics/clocks/lesson.md', '[the simulation](simulation:tick), ', '');
+
+/** The sample with more scenes after its own. */
+export function withScenes(scenes: readonly object[]): Files {
+  return spoiled('topics/clocks/topic.json', 'ticks." }', `ticks." }, ${JSON.stringify(scenes).slice(1, -1)}`);
+}
+
 export function without(...paths: readonly string[]): Files {
   return Object.fromEntries(
     Object.entries(SAMPLE).filter(([path]) => !paths.some((gone) => path === gone || path.startsWith(`${gone}/`))),
@@ -231,7 +218,7 @@ export function without(...paths: readonly string[]): Files {
 }
 
 export function load(files: Files, origin: PackOrigin = BUILT_IN): Promise<PackResult> {
-  return loadPack(memoryFiles(files), origin, ENVIRONMENT);
+  return loadPack(memoryFiles(files), origin, {});
 }
 
 /** The problems that are reported to the pack's author; none if the pack loads. */

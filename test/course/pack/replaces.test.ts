@@ -3,15 +3,15 @@ import { readFileSync } from 'node:fs';
 import { designDrillsOf } from '../../../src/course/pack/design-drills/offered.ts';
 import { Catalog } from '../../../src/hosts/vscode/course/catalog.ts';
 import { corePack } from './loaded.ts';
-import { load, SAMPLE, spoiled } from './packs.ts';
+import { load, SAMPLE, withScenes } from './packs.ts';
 
 describe('the id of a retired simulation', () => {
   const LESSON = 'topics/clocks/lesson.md';
 
   function loadReplacing(id: string) {
-    const scenes = JSON.stringify([{ id: 'new', title: 'New', description: 'New.', puzzle: true, replaces: [id] }]);
+    const scenes = [{ id: 'new', title: 'New', description: 'New.', puzzle: true, replaces: [id] }];
     return load({
-      ...spoiled('topics/clocks/topic.json', '"objectives"', `"scenes": ${scenes}, "objectives"`),
+      ...withScenes(scenes),
       'topics/clocks/scenarios/new.dsim': '',
       [LESSON]: `${SAMPLE[LESSON]}\n\n[Watch it](simulation:${id})`,
     });

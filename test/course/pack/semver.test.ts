@@ -33,7 +33,7 @@ describe('versions', () => {
   it('and ranges in other forms are refused', async () => {
     for (const range of ['1.x', '*', '~1.2.3', '>=1.0.0 <2', '']) {
       const { problems } = await load(spoiled('pack.json', '^0.1.0', range));
-      assert.match(JSON.stringify(problems), />=0\.1\.0 <0\.3\.0/, range);
+      assert.match(JSON.stringify(problems), /Write a range such as/, range);
     }
   });
 });

@@ -5,7 +5,7 @@ import { NO_PROGRESS, setItemDone } from '../../../src/course/progress/progress.
 import { noon, topic } from '../practice/topics.ts';
 
 const ids = ['played', 'left', 'puzzle', 'elsewhere'];
-const examples = ids.map((simulationId) => ({ kind: 'scene', simulationId, isPuzzle: simulationId === 'puzzle' }));
+const examples = ids.map((simulationId) => ({ simulationId, isPuzzle: simulationId === 'puzzle' }));
 const clocks = {
   ...topic('clocks', 0),
   lesson: 'lesson.md',

@@ -10,7 +10,6 @@ import {
 import { setItemDone, mergeProgress, NO_PROGRESS, parseProgress } from '../../../src/course/progress/progress.ts';
 
 const puzzle = (simulationId: string, difficulty?: string) => ({
-  kind: 'scene',
   simulationId,
   isPuzzle: true,
   difficulty,

@@ -48,7 +48,7 @@ describe('mastery of a topic', () => {
     assert.equal(masteryOf(after(wrong('q'), right('q', 1)), topicWith('design')).state, 'done'));
 
   it("doesn't wait for puzzles, flow questions or exercises", () => {
-    const examples = [{ simulationId: 'p', kind: 'scene', isPuzzle: true }];
+    const examples = [{ simulationId: 'p', isPuzzle: true }];
     const questions = [...topic.questions, { questionId: 'race', kind: 'flow' }];
     const full = { ...topic, examples, questions, exercises: [{ exerciseId: 'code' }] };
     assert.equal(masteryOf(after(right('q'), wrong('race')), full).state, 'done');

@@ -34,11 +34,11 @@ describe('panels in a window', () => {
     await before.getByRole('button', { name: 'Details', exact: true }).click();
     await press(before, 'Step forward', 5);
     await press(before, 'Step back', 2);
-    assert.match(await position(before).innerText(), /step 3 of 5/);
+    assert.match(await position(before).innerText(), /step 7 of /);
     await before.getByRole('button', { name: 'Both', exact: true }).click();
     await workbench.reload();
     const after = await waitForPanel(workbench, 'Three servers');
-    assert.match(await position(after).innerText(), /step 3 of 5/);
+    assert.match(await position(after).innerText(), /step 7 of /);
     await after.getByRole('button', { name: 'Both', exact: true, pressed: true }).waitFor();
     await after.getByRole('listbox', { name: /^Space-time diagram, \d+ events/ }).waitFor();
     await press(after, 'Step forward', 1);
@@ -74,7 +74,7 @@ describe('panels in a window', () => {
     await questions.getByText('What is twice two?').first().waitFor();
     await workbench.page.getByRole('tab', { name: 'Three servers' }).click();
     const simulation = await waitForPanel(workbench, 'Three servers');
-    assert.match(await position(simulation).innerText(), /step 4 of 5/);
+    assert.match(await position(simulation).innerText(), /step 8 of /);
     await simulation.getByRole('button', { name: 'Both', exact: true, pressed: true }).waitFor();
   });
 

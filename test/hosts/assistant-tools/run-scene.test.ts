@@ -13,7 +13,6 @@ at 100ms {
 finally "The work is done.": store has value = 1`;
 
 const scene = (simulationId: string, isPuzzle = false) => ({
-  kind: 'scene',
   simulationId,
   title: simulationId,
   description: '',

@@ -4,9 +4,9 @@ import { linesOf } from '../../harness/expected.ts';
 import { inTerminal } from '../../transcripts/kit/terminal.ts';
 
 /** Packs a pack whose only scene has this claim. Only a run can tell whether it holds. */
-async function packed(claim: string, option: string, engine = '^0.1.14', files = {}) {
+async function packed(claim: string, option: string, files = {}) {
   const scene = { id: 'work', title: 'Work', description: 'A client works.' };
-  const pack = { id: 'own', title: 'Own', version: '1.0.0', engine, description: 'Own.', authors: ['Ada'] };
+  const pack = { id: 'own', title: 'Own', version: '1.0.0', engine: '^0.1.0', description: 'Own.', authors: ['Ada'] };
   const topic = { title: 'Locks', summary: 'Locks.', difficulty: 'beginner', objectives: ['Lock.'], scenes: [scene] };
   const lines = inTerminal(async function* (terminal) {
     terminal.disk.write({
@@ -73,11 +73,11 @@ describe('dsim pack --strict', function () {
     assert.match(await packed('finally: n1 is crashed', ''), /written: true/);
   });
 
-  it('only warns of a surviving mutant if the pack allows a format before 0.1.15', async () => {
-    const withEngine = (engine: string) => packed('finally: n1 is up', '--strict', engine, WITH_SURVIVING_MUTANT);
-    assert.match(await withEngine('^0.1.14'), /warning: The mutant "two" passes[^]*written: true/);
-    assert.match(await withEngine('^0.1.15'), /\d: The mutant "two" passes[^]*written: false/);
-  });
+  it("writes nothing if a mutant survives, however low the pack's engine is", async () =>
+    assert.match(
+      await packed('finally: n1 is up', '--strict', WITH_SURVIVING_MUTANT),
+      /\d: The mutant "two" passes[^]*written: false/,
+    ));
 
   it('writes a pack that has only warnings', async () =>
     assert.match(

@@ -11,7 +11,7 @@ import type { SimulationView } from '../../../src/shared/contract/simulation.ts'
 import { recordGrade } from '../../../src/course/progress/progress.ts';
 import { coreIndex } from '../../course/pack/loaded.ts';
 import { createSession } from '../../harness/sessions.ts';
-import { coreOf, isPuzzle } from '../../../src/course/pack/core.ts';
+import { coreOf } from '../../../src/course/pack/core.ts';
 import { activateExtension, type Context, type ExtensionParts } from '../../../src/hosts/vscode/activate.ts';
 import { commandId, commandTable, type CommandName } from '../../../src/hosts/vscode/commands.ts';
 import { linkWithBookmarks } from '../../../src/simulation/workers/run-link.ts';
@@ -170,7 +170,7 @@ describe('the assembled extension', () => {
     assert.equal(state, 'done', 'it looks as it does to a learner');
     assert.equal(
       next,
-      coreOf(found).examples.find(isPuzzle).title,
+      coreOf(found).examples.find(({ isPuzzle }) => isPuzzle).title,
       'the next step of somebody who has read this lesson',
     );
     parts.panels.simulation.panels[0]!.dispose();

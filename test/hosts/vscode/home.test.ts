@@ -12,14 +12,14 @@ import { drillKey } from '../../../src/course/progress/design-drills.ts';
 import { listSceneKeys } from '../../../src/course/progress/lessons.ts';
 import { recordSkips } from '../../../src/course/progress/path.ts';
 import { corePack } from '../../course/pack/loaded.ts';
-import { ASSESSMENT, load, SAMPLE } from '../../course/pack/packs.ts';
+import { ASSESSMENT, load, WITH_SEPARATE_SCENE } from '../../course/pack/packs.ts';
 import { answering } from '../../course/practice/topics.ts';
 import { inOneSentence, Learner, standingInWords } from './learner.ts';
 
 const CLOCKS = { packId: 'sample', topicId: 'clocks' };
 
 describe('Home', () => {
-  const newcomer = async () => new Learner(await load({ ...SAMPLE, ...ASSESSMENT }));
+  const newcomer = async () => new Learner(await load({ ...WITH_SEPARATE_SCENE, ...ASSESSMENT }));
   const lines = (links) => links.map(({ label, detail, isMet }) => `${isMet ? '✓ ' : ''}${label}: ${detail}`);
   /** Returns a learner who has finished the whole course, with one wrong answer in the topic Order. */
   async function withOneMiss() {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { withPlan } from '../../../src/hosts/vscode/panels/simulation/onward.ts';
 import { corePack } from '../../course/pack/loaded.ts';
-import { load, SAMPLE } from '../../course/pack/packs.ts';
+import { load, SAMPLE, WITH_SEPARATE_SCENE } from '../../course/pack/packs.ts';
 import { Learner } from './learner.ts';
 
 const CLOCKS = { packId: 'sample', topicId: 'clocks' };
@@ -9,7 +9,7 @@ const ORDER = { packId: 'sample', topicId: 'order' };
 
 describe('the next step in buttons and links', () => {
   it("leads through a day's topics, each with its summary, and then says that the day is done", async () => {
-    const learner = new Learner(await load(SAMPLE));
+    const learner = new Learner(await load(WITH_SEPARATE_SCENE));
     const { next } = learner;
     const seen: string[] = [];
     let from;
@@ -60,7 +60,7 @@ describe('the next step in buttons and links', () => {
   });
 
   it("comes first among the ways on from a simulation, once today's task in it is done", async () => {
-    const learner = new Learner(await load(SAMPLE));
+    const learner = new Learner(await load(WITH_SEPARATE_SCENE));
     const key = { ...CLOCKS, kind: 'simulation', itemId: 'tick' };
     const onward = withPlan(learner.next, { links: () => [{ to: 'map', label: 'All puzzles' }] }, [key]);
     const labels = async () => (await onward.links()).map(({ label }) => label);

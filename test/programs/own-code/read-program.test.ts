@@ -63,7 +63,7 @@ describe('reading a program', () => {
     const problems = await registerPacksAround(['a.dsim', 'b.dsim'].map((file) => path.join(top, file)));
     rmSync(top, { recursive: true });
     assert.deepEqual(problems.map(({ message }) => message).sort(), [
-      'Scenarios know another system called "maelstrom".',
+      'There already is a built-in simulation "maelstrom".',
       'There already is a built-in simulation "raft".',
     ]);
   });

@@ -69,12 +69,6 @@ describe("scenarios of version 0.2.0 on DynamoDB's stores", () => {
   const readFile = (name: string) => readFileSync(inProject(`test/fixtures/released-scenarios/${name}`), 'utf8');
   const run = (name: string) => runDsim(['run', `dynamodb-${name}.dsim`, '--no-run', '--no-shrink'], { readFile });
 
-  for (const timer of ['campaign', 'anti-entropy'])
-    it(`can still fire the timer "${timer}"`, async () => {
-      const { exitCode, printed, complaints } = await run(timer);
-      assert.deepEqual([exitCode, complaints], [0, ''], printed);
-    });
-
   it('are told at its line what replaces a query', async () =>
     assert.match(
       (await run('query')).complaints,

@@ -1,6 +1,6 @@
 /** A small course with one of everything. It stays as it is, so that a new lesson changes no transcript of the editor. */
 import { inProject } from '../../../scripts/lib/project.ts';
-import { ASSESSMENT, RETEST, SAMPLE, without } from '../../course/pack/packs.ts';
+import { ASSESSMENT, RETEST, WITH_SEPARATE_SCENE, without } from '../../course/pack/packs.ts';
 import type { Files } from './disk.ts';
 import { exerciseOf } from './exercise.ts';
 
@@ -62,7 +62,7 @@ const MORE_QUESTIONS = `questions:
 `;
 
 export const COURSE: Files = {
-  ...SAMPLE,
+  ...WITH_SEPARATE_SCENE,
   'assessments/basics.yaml': ASSESSMENT['assessments/basics.yaml'] + RETEST.replace('how-many\n', 'how-many-more\n'),
   'topics/clocks/questions.yaml': MORE_QUESTIONS,
 };

@@ -6,7 +6,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { isPuzzle } from '../../../src/course/pack/core.ts';
 import { designDrillsOf } from '../../../src/course/pack/design-drills/offered.ts';
 import { SIMULATORS } from '../../harness/simulators.ts';
 import { playFlashSaleIn, press } from '../../host/ui/flash-sale.ts';
@@ -102,7 +101,7 @@ describe('the course in its panels', () => {
     crawls('lesson', topicId, '', 'page', opens('openLesson'));
     crawls('summary', topicId, '', 'page', opens('openSummary'));
     for (const each of examples) {
-      const kind = isPuzzle(each) ? 'puzzle' : 'scene';
+      const kind = each.isPuzzle ? 'puzzle' : 'scene';
       crawls(kind, topicId, each.simulationId, kind, opens('openSimulation', each.simulationId));
     }
     for (const { exerciseId } of exercises)

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { sampleScene } from '../../course/pack/legacy/guides/samples.ts';
+import { createSession } from '../../harness/sessions.ts';
 import { expectNothingOverlaps } from '../overlaps.ts';
 import { simulationPanels } from './panel.ts';
 
@@ -9,7 +9,8 @@ describe('the simulation panel in a window zoomed to 200 %', () => {
 
   for (const width of [590, 295, 215]) {
     it(`doesn't cover anything, and keeps a request in reach, at ${width} pixels`, async () => {
-      const { session } = await sampleScene('lose-a-write');
+      const session = createSession('replicated-store');
+      await session.seek({ time: 1_000_000 });
       const panel = await show(session, { width, height: 300, kept: { look: { tools: false } } });
       await expectNothingOverlaps(panel.page, 'before the request');
       await panel.opened.expectNoSidewaysScroll();

@@ -28,9 +28,6 @@ const Look = v.object({
   node: v.optional(index, 0),
   /** The selected event among those of its step; null for the step's own event. */
   event: v.optional(v.nullable(index), null),
-  /** These two are only kept, for a released version that opens the same stored panel. */
-  guideStep: v.optional(index, 0),
-  stopsAtMoments: v.optional(v.boolean(), true),
   /** When the learner clicked the mention in a lesson at which the panel pointed last. */
   pointedAt: v.optional(v.number(), 0),
   /** The types of messages in the order in which they were first seen, which determines their marks. */

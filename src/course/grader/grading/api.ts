@@ -38,7 +38,7 @@ export interface Grading {
   readonly now: number;
   /**
    * What has happened on the learner's machine, in order, for the `evidence` of a failed check. A long run keeps only
-   * its last 3,000 events, so hold on to an earlier one that you may need. Needs `"engine": "^0.1.17"`.
+   * its last 3,000 events, so hold on to an earlier one that you may need.
    */
   readonly events: readonly RecordedEvent[];
   /** Lets time pass. @throws an exception that the learner's code threw in a timer */
@@ -57,7 +57,7 @@ export interface Grading {
   failAfter(milliseconds: number, message: string): Ref;
   /**
    * Fails a callback without any delay: it throws before it returns a promise. In Python, where a coroutine can't do
-   * that, it raises when it is awaited. Write `return t.failAtOnce(…)`. Needs `"engine": "^0.1.16"`.
+   * that, it raises when it is awaited. Write `return t.failAtOnce(…)`.
    */
   failAtOnce(message: string): Ref;
   /** A promise that the test settles. */
@@ -114,7 +114,7 @@ export interface Grading {
 export interface CallbackOptions {
   /**
    * Makes every call return a new promise, as an async function does: a plain value fulfills it, and an error rejects it.
-   * That saves a round trip for each call from Python, Java or Go. Needs `"engine": "^0.1.18"`.
+   * That saves a round trip for each call from Python, Java or Go.
    */
   readonly isAsync?: boolean;
   /** The name of the function's lane, such as "Payment". Functions with the same service share a lane. */
@@ -419,8 +419,7 @@ export interface LearnerObject {
   /** Reads a field or getter. */
   get<Value = unknown>(property: string): Value;
   /**
-   * Gives the object a name, such as "Ann", and its own lane in the picture of a failure. Returns the same object. Needs
-   * `"engine": "^0.1.18"`.
+   * Gives the object a name, such as "Ann", and its own lane in the picture of a failure. Returns the same object.
    */
   named(name: string): LearnerObject;
 }
@@ -491,8 +490,8 @@ export interface SimulationOptions<Message> {
   readonly names?: readonly string[];
   /**
    * The process on each node: a class that the learner exports (see `Process` of "dsim"), or behavior that the test
-   * defines. A list such as `['Server', 'Client']` gives each node its own class, and needs `"engine": "^0.1.19"`. A
-   * list that has scripted nodes, such as `['Server', pinger]`, needs `"engine": "^0.1.20"`.
+   * defines. A list such as `['Server', 'Client']` gives each node its own class, and may have scripted nodes,
+   * as in `['Server', pinger]`.
    */
   readonly process: string | CreateBehavior<Message> | readonly (string | CreateBehavior<Message>)[];
   /** Makes the last nodes clients of the learner's class. They aren't among its `peers`. */
@@ -650,7 +649,7 @@ export interface SimulationEvent {
   readonly node: number;
   /** The message of a `send` or `deliver` event. */
   readonly message?: SimulatedMessage;
-  /** The text of a `command` event. Needs `"engine": "^0.1.19"`. */
+  /** The text of a `command` event. */
   readonly command?: string;
   /** Only for `crash`: the writes that it undid, and whether a sync of them was running. */
   readonly lost?: readonly { readonly key: string; readonly isSyncing: boolean }[];
@@ -708,9 +707,6 @@ export interface Client {
   /** The client's state as plain data, to be shown in the failing run. */
   inspect?(): unknown;
 }
-
-/** The name of `Behavior` in the tests of older packs. */
-export type Behaviour<Message> = Behavior<Message>;
 
 export type Fault = { readonly at: number } & (
   | { readonly kind: 'restart' | 'pause' | 'resume'; readonly node: number }

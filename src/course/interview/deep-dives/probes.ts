@@ -32,10 +32,7 @@ export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe |
   const all = approachOf(dive, state)?.probes ?? [];
   const unasked = withoutRepeats(all, [...dive.skip, ...estimated]);
   const probes = freshProbes(unasked, state.solved ?? []);
-  const { decidesFirst } = dive.source.template;
-  // A stored dive may be at a probe that its pack now skips, and then they all count as later.
-  const later = probes.slice(probes.findIndex(({ id }) => id === state.probe) + 1);
-  const open = (decidesFirst ? probes : later).filter(
+  const open = probes.filter(
     (probe) =>
       isWorthAsking(probe, claims) &&
       probe.id !== state.probe &&
@@ -43,7 +40,7 @@ export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe |
   );
   const due = open.slice(0, LEVELS - state.answers.length);
   // An interviewer asks about the design before its sums.
-  return (decidesFirst && due.find(({ kind }) => kind !== 'number')) || open[0];
+  return due.find(({ kind }) => kind !== 'number') ?? open[0];
 }
 
 /**
@@ -114,9 +111,9 @@ export function explanationOf(probe: Probe): string {
   return probe.kind === 'open' ? `${probe.answer} ${probe.because}` : probe.because;
 }
 
-/** A box that the design already has would be a free point, and the flow is a challenge of its own. */
+/** A box that the design already has would be a free point. */
 function isWorthAsking(probe: Probe, claims: Claims): boolean {
-  return probe.kind === 'draw' ? lacks(claims, probe.roles) : probe.kind !== 'flow';
+  return probe.kind !== 'draw' || lacks(claims, probe.roles);
 }
 
 function attemptAt(probe: Probe, move: DiveMove, claims: Claims): Attempt {

@@ -105,7 +105,7 @@ function stepInPhase(dive: Dive, state: DiveState): DiveStep | undefined {
       return { kind: 'draw', question, options: [], canHint: false, canCorrect: true };
     }
     case 'probe': {
-      if (!probe || probe.kind === 'flow') return undefined;
+      if (!probe) return undefined;
       const unit = probe.kind === 'number' && { unit: probe.unit };
       const step = { kind: probe.kind, question: probe.ask, options: [], canHint, ...unit };
       // Later, a correction would be a way to take back an answer.

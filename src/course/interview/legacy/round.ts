@@ -91,10 +91,10 @@ export function roundFrom(agenda: Agenda, walkthroughs: Walkthroughs, probing: P
   };
 }
 
-/** A dive can no longer check a flow, so one that was waiting for that goes on with its next probe. */
+/** Packs no longer have the probes that asked for a flow, so a dive that stood at one goes on with its next probe. */
 function skipFlowProbe({ dives, claimsIn }: Agenda, state: DiveState, design: string): DiveState {
   const dive = dives.find(({ id }) => id === state.dive);
-  if (!dive || state.phase !== 'probe' || probeOf(dive, state)?.kind !== 'flow') return state;
+  if (!dive || state.phase !== 'probe' || probeOf(dive, state)) return state;
   return askNext(dive, appendLine(state, 'interviewer', "Let's leave the flow as it is."), claimsIn(design));
 }
 

@@ -66,10 +66,7 @@ const Target = v.strictObject({
   needs: optional(Need, 'What the named box has to be. Any other leaves the challenge unchecked.'),
   apartFrom: v.exactOptional(slug('The id of a box that has to be another one in the drawing.')),
   takes: v.optional(described(Capacity, 'Its limits. It has no others.'), {}),
-  callSeconds: optional(
-    Amount,
-    'How long a call keeps its slot in a bulkhead, if "takes" has no "seconds". Needs "engine": "^0.1.20".',
-  ),
+  callSeconds: optional(Amount, 'How long a call keeps its slot in a bulkhead, if "takes" has no "seconds".'),
   landsOn: v.exactOptional(
     slug('The id of the box on which its work lands. Its limits are then shown and blamed at that box.'),
   ),
@@ -97,10 +94,7 @@ const Option = v.strictObject({
   id: slug('Names the option.'),
   label: text('As a candidate would say it.', 120),
   words: words('Terms in a drawing that select it outside a mock.'),
-  setting: optional(
-    v.picklist(OPTION_SETTINGS),
-    'The switch of a cache that says the same. Needs "engine": "^0.1.17".',
-  ),
+  setting: optional(v.picklist(OPTION_SETTINGS), 'The switch of a cache that says the same.'),
   estimates: optional(v.record(v.string(), v.number()), 'Accepted for older packs. A mock preselects no option.'),
   needs: optional(v.record(v.string(), Need), 'What the boxes have to be for it, by their ids.'),
   numbers: described(Amounts, 'The numbers that follow from it.'),
@@ -158,7 +152,7 @@ const Traffic = v.strictObject({
   retries: optional(v.boolean(), 'Whether a rejected request comes back, so that a rate limit delays it.'),
   lostIfRefused: optional(
     v.boolean(),
-    'Whether nobody sends a refused request again, so that it counts against "total". Needs "engine": "^0.1.20".',
+    'Whether nobody sends a refused request again, so that it counts against "total".',
   ),
   patience: optional(Amount, 'Seconds for which its users wait. By default, 10, or twice its "p99".'),
   goals: v.optional(described(Goals, 'What it has to achieve.'), {}),
@@ -251,14 +245,14 @@ const Harm = v.strictObject({
 
 const harms = optional(
   v.record(v.string(), v.strictObject(v.entriesFromList(GOAL_KINDS, optional(Harm, "This goal's words.")))),
-  'By operation and goal: its words in a verdict. Needs "engine": "^0.1.20".',
+  'By operation and goal: its words in a verdict.',
 );
 
 const coaching = {
   points: v.exactOptional(
     list(
       wholeNumber(1, 15, 'A point of the rubric, counted from 1.'),
-      'The points that its result settles, so that the review doesn\'t ask about them. Needs "engine": "^0.1.20".',
+      "The points that its result settles, so that the review doesn't ask about them.",
       1,
       15,
     ),

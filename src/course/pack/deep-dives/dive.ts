@@ -60,8 +60,7 @@ export type Probe = {
 type Expected =
   | { readonly kind: 'number'; readonly value: number; readonly unit: string; readonly isExact: boolean }
   | { readonly kind: 'open'; readonly answer: string; readonly pitfalls: readonly Pitfall[] }
-  | { readonly kind: 'draw'; readonly roles: readonly Role[] }
-  | { readonly kind: 'flow' };
+  | { readonly kind: 'draw'; readonly roles: readonly Role[] };
 
 /** A tempting answer that doesn't count. */
 export interface Pitfall {
@@ -80,8 +79,7 @@ export interface SharedEstimate {
 
 type WrittenProbe = DeepDiveTemplate['probes'][number];
 type Estimates = readonly Pick<SharedEstimate, 'id' | 'ask' | 'unit'>[];
-type Use = Omit<DeepDiveUse, 'about' | 'skip' | 'vary'> & {
-  readonly about: readonly string[];
+type Use = Omit<DeepDiveUse, 'skip' | 'vary'> & {
   readonly skip?: Dive['skip'];
   readonly vary?: Dive['vary'];
 };
@@ -117,7 +115,7 @@ export function withoutRepeats(probes: readonly Probe[], repeats: readonly strin
 /** A probe that its approach no longer lists, for an interview that has stopped at it. */
 export function formerProbe({ source: { template, use } }: Dive, id: string | undefined): Probe | undefined {
   const written = template.probes.find((probe) => probe.id === id);
-  return written && unlessMistaken(() => filledProbe(written, blanksOf(template, use), template));
+  return written && unlessMistaken(() => filledProbe(written, blanksOf(template, use)));
 }
 
 function blanksOf(template: DeepDiveTemplate, use: Use): Blanks {
@@ -152,7 +150,7 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
       topic: approach.topic ?? template.topic,
       needs: approach.needs ?? [],
       contradicts: approach.contradicts,
-      probes: unfit ? [] : approach.probes.flatMap(probeNamed).map((probe) => filledProbe(probe, blanks, template)),
+      probes: unfit ? [] : approach.probes.flatMap(probeNamed).map((probe) => filledProbe(probe, blanks)),
     };
   });
 
@@ -186,14 +184,12 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
   };
 }
 
-function filledProbe(probe: WrittenProbe, blanks: Blanks, { listsOptions }: DeepDiveTemplate): Probe {
+function filledProbe(probe: WrittenProbe, blanks: Blanks): Probe {
   const expected = expectedBy(probe, blanks);
   const withAnswer = expected.kind === 'number' ? new Map([...blanks, ['answer', expected.value]]) : blanks;
-  const options =
-    listsOptions && expected.kind === 'open' ? [expected.answer, ...expected.pitfalls.map(({ text }) => text)] : [];
   return {
     id: probe.id,
-    ask: [fill(probe.ask, blanks), ...options.toSorted().map((option) => `• ${option}`)].join('\n'),
+    ask: fill(probe.ask, blanks),
     hint: fill(probe.hint, blanks),
     because: fill(probe.because, withAnswer),
     ...expected,
@@ -201,12 +197,12 @@ function filledProbe(probe: WrittenProbe, blanks: Blanks, { listsOptions }: Deep
 }
 
 function expectedBy(
-  { number, unit = '', exact = false, right, wrong = [], draw }: WrittenProbe,
+  { number, unit = '', exact = false, right, wrong = [], draw = [] }: WrittenProbe,
   blanks: Blanks,
 ): Expected {
   if (number !== undefined)
     return { kind: 'number', value: numberFor(number, blanks), unit: fill(unit, blanks), isExact: exact };
-  if (right === undefined) return draw ? { kind: 'draw', roles: draw } : { kind: 'flow' };
+  if (right === undefined) return { kind: 'draw', roles: draw };
   const pitfalls = wrong.map(({ text, note }) => ({ text: fill(text, blanks), why: fill(note, blanks) }));
   return { kind: 'open', answer: fill(right, blanks), pitfalls };
 }

@@ -5,7 +5,6 @@ import { borrowDives } from '../built-in.ts';
 import type { DataPath } from '../document.ts';
 import type { Loading, ValidFile } from '../loading.ts';
 import type { DeepDiveTemplate } from '../model.ts';
-import { satisfies } from '../semver.ts';
 import { parseYaml } from '../yaml-document.ts';
 import { formulasIn } from './blanks.ts';
 import { LEVELS } from './dive.ts';
@@ -14,7 +13,7 @@ import { DeepDiveFile } from './schema.ts';
 
 const FOLDER = 'deep-dives';
 const FILE_NAME = /^([a-z0-9]+(?:-[a-z0-9]+)*)\.yaml$/;
-const ANSWERS = ['number', 'right', 'draw', 'flow'] as const;
+const ANSWERS = ['number', 'right', 'draw'] as const;
 
 type File = ValidFile<DeepDiveFile>;
 type Flaw = readonly [at: DataPath, message: string, remedy: string];
@@ -50,9 +49,7 @@ export async function loadDeepDives(loading: Loading, topicIds: readonly string[
       ...flawsOfBlanks(dive),
     ];
     for (const flaw of flaws) loading.reportAt(file, ...flaw);
-    const order = !satisfies('0.1.13', loading.engine) && ({ decidesFirst: true } as const);
-    const options = satisfies('0.1.14', loading.engine) && ({ listsOptions: true } as const);
-    return flaws.length === 0 ? { diveId, ...dive, ...order, ...options } : null;
+    return flaws.length === 0 ? { diveId, ...dive } : null;
   };
   const dives = new Map([...files].map(([diveId, file]) => [diveId, file && checked(diveId, file)]));
   if (loading.builtIn) for (const dive of borrowDives(loading.builtIn)) dives.set(dive.diveId, dive);
@@ -78,12 +75,12 @@ function* flawsOfApproaches({ approaches, probes }: DeepDiveFile): Iterable<Flaw
     for (const [index, id] of approach.probes.entries())
       if (!probes.some((probe) => probe.id === id))
         yield [[...at, 'probes', index], `There is no probe "${id}".`, 'Correct the id, or add the probe.'];
-    const skippable = probes.filter(({ draw, flow }) => draw ?? flow).map(({ id }) => id);
+    const skippable = probes.filter(({ draw }) => draw).map(({ id }) => id);
     if (new Set(approach.probes.filter((id) => !skippable.includes(id))).size < LEVELS)
       yield [
         [...at, 'probes'],
         `"${approach.id}" can run out of follow-ups.`,
-        `List at least ${LEVELS} probes with a number or a choice. Those with "draw" or "flow" may be skipped.`,
+        `List at least ${LEVELS} probes with a number or a choice. Those with "draw" may be skipped.`,
       ];
   }
 }

@@ -25,7 +25,6 @@ const Approach = v.strictObject({
   id: slug('Names the approach; unique in the dive.'),
   name: text('Its usual name, such as "Fan-out on write".', 60),
   says: text('How a candidate describes it. Give all approaches about the same length.'),
-  words: v.exactOptional(list(text('A term.', 60), 'Accepted for older packs, without effect.', 1, 40)),
   when: v.exactOptional(text('When it is the right one, and what it costs. The review shows it.', 500)),
   unfit: v.exactOptional(text('For an approach that is tempting but never works: how the interviewer objects.', 500)),
   exposedBy: v.exactOptional(text('The question that lets a candidate find its flaw, before the objection.', 500)),
@@ -60,12 +59,6 @@ const Probe = v.strictObject({
     ),
   ),
   draw: roles('The answer is to add a box of one of these kinds. Skipped if the drawing has one.'),
-  flow: v.exactOptional(
-    v.pipe(
-      v.literal(true),
-      v.description('Accepted for older packs. Such a probe is skipped, because the flow is a challenge of its own.'),
-    ),
-  ),
   hint: text('What the interviewer says to a candidate who is stuck.'),
   because: text('Why the answer is right. After a number, {answer} stands for it.', 600),
 });
@@ -104,8 +97,6 @@ export const DeepDiveUse = v.strictObject({
   goals: v.exactOptional(
     named(v.number(), 'The most that the answer to "approach/probe" may be, in its unit, if the approach is to fit.'),
   ),
-  about: v.optional(list(slug('The id of a responsibility.'), 'Accepted for older packs, without effect.', 0, 12), []),
-  flow: v.optional(v.pipe(v.boolean(), v.description('Accepted for older packs, without effect.')), false),
   estimates: v.optional(
     named(slug('The id of an estimate.'), 'Blanks and probes that are the same quantity as an estimate, in its unit.'),
     {},

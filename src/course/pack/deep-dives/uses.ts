@@ -14,7 +14,6 @@ import { DeepDiveUsesFile, type DeepDiveUse } from './schema.ts';
 interface Scenario {
   readonly deepDives?: readonly DeepDiveUse[];
   readonly estimates: readonly Estimate[];
-  readonly conditions?: { readonly responsibilities?: readonly { readonly id: string }[] };
 }
 
 type Report = (at: DataPath, message: string, remedy: string) => void;
@@ -38,7 +37,7 @@ export function checkDeepDives(loading: Loading, file: ValidFile<unknown>, scena
     const report: Report = (path, message, remedy) =>
       loading.reportAt(file, [...at, 'deepDives', index, ...path], message, remedy);
     const template = loading.deepDives.get(use.dive);
-    const remedy = isBuiltIn(use.dive) ? loading.builtInRemedy : `Add ${deepDivePath(use.dive)}, or correct the id.`;
+    const remedy = isBuiltIn(use.dive) ? 'Correct the id.' : `Add ${deepDivePath(use.dive)}, or correct the id.`;
     if (template === undefined) report(['dive'], `There is no deep dive "${use.dive}".`, remedy);
     if (!template) continue;
     checkNames(use, template, scenario, report);
@@ -63,8 +62,6 @@ function checkNames(use: DeepDiveUse, template: DeepDiveTemplate, scenario: Scen
   for (const name of Object.keys(use.goals ?? {})) check('calculation', calculations, name, ['goals', name]);
   for (const [index, id] of (use.skip ?? []).entries()) check('probe', idsOf(template.probes), id, ['skip', index]);
   for (const id of Object.keys(use.unfit)) check('approach', idsOf(template.approaches), id, ['unfit', id]);
-  for (const [index, id] of use.about.entries())
-    check('responsibility', idsOf(scenario.conditions?.responsibilities), id, ['about', index]);
   for (const [name, id] of Object.entries(use.estimates))
     check('estimate', idsOf(scenario.estimates), id, ['estimates', name]);
 }

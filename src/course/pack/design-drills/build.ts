@@ -6,7 +6,6 @@ import { Numbers } from '../../../design/checks/challenges/numbers.ts';
 import { withSteps } from '../../../design/drawing/reading/flow-blocks.ts';
 import { changedDesign } from '../design-questions.ts';
 import type { DataPath } from '../document.ts';
-import { satisfies } from '../semver.ts';
 import { deriveRaceDesigns, deriveRunDesigns, type Scenario } from './defaults.ts';
 import type { DrillContent, DrillDesign, DrillFix } from './drill.ts';
 import type { WrittenDrill } from './schema.ts';
@@ -28,17 +27,14 @@ export class DrawingError extends UserError {
   }
 }
 
-/**
- * @param engine the versions of the format that the pack is written for
- * @throws UserError if neither the drill nor its challenge has something that a drill needs
- */
-export function buildDrill(written: WrittenDrill, scenario: Scenario, name: string, engine: string): DrillContent {
+/** @throws UserError if neither the drill nor its challenge has something that a drill needs */
+export function buildDrill(written: WrittenDrill, scenario: Scenario, name: string): DrillContent {
   const challenge = findChallenge(written, scenario);
   const problem = required(written.problem ?? challenge?.subject, 'problem');
   const title = required(written.title ?? challenge?.title, 'title');
   const cost = required(written.cost ?? challenge?.cost, 'cost');
   const [hint, fix] = [written.hint ?? challenge?.hint, written.fix ?? challenge?.fix];
-  const { id, lesson = findDefaultLesson(challenge, engine), goal, fails, cause, breakHint } = written;
+  const { id, lesson, goal, fails, cause, breakHint } = written;
   const heading = { id, title, subject: problem, defining: false, hint: hint ?? '', cost, situation: '' };
   const test = buildTest(written, challenge, scenario, heading);
   const fill = (text: string): string => (test.kind === 'race' ? text : new Numbers(test, 0).fill(text));
@@ -68,11 +64,6 @@ function findChallenge({ challenge: id }: WrittenDrill, { challenges = [] }: Sce
   const challenge = challenges.find((each) => each.id === id);
   if (challenge && challenge.kind !== 'dive') return challenge;
   throw new UserError(`The scenario has no load, incident or race "${id}".`, 'Correct the id.');
-}
-
-/** Before format 0.1.19, a drill's lesson defaulted to the topic of its challenge's practice. */
-function findDefaultLesson(challenge: Practiced, engine: string): string | undefined {
-  return satisfies('0.1.18', engine) && challenge?.kind !== 'race' ? challenge?.practice?.topic : undefined;
 }
 
 function buildTest(

@@ -29,7 +29,7 @@ export async function loadDrills(
   );
   const drills = written.flatMap((each, index) => {
     try {
-      const drill = buildDrill(each, scenario, name, loading.engine);
+      const drill = buildDrill(each, scenario, name);
       const problem = each.run && drill.test.kind !== 'race' ? problemOfRun(drill.test) : undefined;
       if (!problem) return drill;
       loading.reportAt(file, ['drills', index, 'run'], ...problem);

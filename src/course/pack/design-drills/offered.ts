@@ -27,13 +27,13 @@ export function findDesignDrill(packs: readonly Pack[], ref: DrillRef): DesignDr
 }
 
 /** An author who writes drills has chosen what to offer. In any other pack, each challenge with proofs is one. */
-function collectDrills({ packId, modules, engine }: Pack): readonly DesignDrill[] {
+function collectDrills({ packId, modules }: Pack): readonly DesignDrill[] {
   const scenarios = modules
     .flatMap(({ topics }) => topics)
     .flatMap(({ topicId, questions }) => questions.map((question) => ({ topicId, question })));
   const hasWritten = scenarios.some(({ question }) => question.drills);
   return scenarios.flatMap(({ topicId, question }) =>
-    (hasWritten ? (question.drills ?? []) : deriveDrills(question, engine)).map((drill) => ({
+    (hasWritten ? (question.drills ?? []) : deriveDrills(question)).map((drill) => ({
       ...drill,
       packId,
       topicId,
@@ -42,11 +42,11 @@ function collectDrills({ packId, modules, engine }: Pack): readonly DesignDrill[
   );
 }
 
-function deriveDrills(question: Question, engine: string): readonly DrillContent[] {
+function deriveDrills(question: Question): readonly DrillContent[] {
   if (!('turns' in question)) return [];
   return (question.challenges ?? []).flatMap(({ id }) => {
     try {
-      return buildDrill({ id, challenge: id }, question, question.title ?? question.questionId, engine);
+      return buildDrill({ id, challenge: id }, question, question.title ?? question.questionId);
     } catch (error) {
       if (error instanceof UserError) return [];
       throw error;

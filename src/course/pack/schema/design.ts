@@ -65,12 +65,10 @@ const Responsibility = v.strictObject({
   unless: v.optional(labelWords("What names a way of doing it that doesn't work."), []),
   alsoBy: v.exactOptional(
     roles(
-      'Further kinds that can do it. A load balancer ("gateway"), a CDN or an outside service has to be listed somewhere. Needs "engine": "^0.1.20".',
+      'Further kinds that can do it. A load balancer ("gateway"), a CDN or an outside service has to be listed somewhere.',
     ),
   ),
-  neverBy: v.exactOptional(
-    labelWords('The products that can’t do it, although their kind can. Needs "engine": "^0.1.20".'),
-  ),
+  neverBy: v.exactOptional(labelWords('The products that can’t do it, although their kind can.')),
   doubts: v.optional(labelWords('What names a way that only works beside a better one.'), []),
   by: v.exactOptional(
     roles('The kinds of boxes that usually do it. Leave it out for a technique that any box may use.'),

@@ -184,7 +184,7 @@ export const DebriefFile = v.pipe(
     questions: v.exactOptional(
       list(
         v.omit(FollowUp, ['aboutThreads']),
-        `What an interviewer would ask about this code. Students' editions leave them out. Needs "engine": "^0.1.19".`,
+        `What an interviewer would ask about this code. Students' editions leave them out.`,
         0,
         3,
       ),

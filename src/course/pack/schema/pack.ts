@@ -5,7 +5,7 @@ import { list, slug, text, schemaReference } from './parts.ts';
 /**
  * The version of these formats, which a pack's `engine` range must include. It is independent of the versions of the
  * extension and the simulation engine. Raise the last number when packs can contain something new. It must stay below
- * 0.2.0, because everything written for ^0.1.0 has to load forever.
+ * 0.2.0, which would lock out every pack that says ^0.1.x.
  */
 export const FORMAT_VERSION = '0.1.20';
 
@@ -41,13 +41,6 @@ const InterviewTopic = v.strictObject({
     ),
   ),
   company: v.exactOptional(text('It is only planned for an interview with this company.', 60)),
-  cues: v.exactOptional(
-    list(
-      text('The beginning of a word or phrase, such as "cache".', 60),
-      'It has no effect. Name the `topic` of a challenge, a job or a point instead.',
-      1,
-    ),
-  ),
 });
 
 const PlannedMock = v.strictObject({
@@ -121,11 +114,10 @@ export const PackFile = v.pipe(
     ),
     engine: v.pipe(
       v.string(),
-      v.regex(
-        /^(\^\d+\.\d+\.\d+|>=\d+\.\d+\.\d+( <\d+\.\d+\.\d+)?)$/,
-        'Write "^0.1.0", ">=0.1.0" or ">=0.1.0 <0.3.0".',
+      v.regex(/^(\^\d+\.\d+\.\d+|>=\d+\.\d+\.\d+( <\d+\.\d+\.\d+)?)$/, `Write a range such as "^${FORMAT_VERSION}".`),
+      v.description(
+        `The versions of the pack format that can read the pack, such as "^${FORMAT_VERSION}". An older extension asks to be updated.`,
       ),
-      v.description('The versions of the pack format that the pack works with. "^0.1.0" works with every version.'),
     ),
     description: text('What the pack teaches, in a sentence or two.', 1000),
     authors: list(

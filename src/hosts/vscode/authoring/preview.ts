@@ -26,9 +26,7 @@ export async function preview(
   const { topics } = await course.catalog();
   const found = uri && topics.find(({ pack, topic }) => isInside(path.join(pack.root, 'topics', topic.topicId), uri));
   if (uri?.path.endsWith('.dsim')) {
-    const scene = found?.topic.examples.find(
-      (each) => each.kind === 'scene' && isSameFile(path.join(found.pack.root, each.file), uri),
-    );
+    const scene = found?.topic.examples.find((each) => isSameFile(path.join(found.pack.root, each.file), uri));
     return found && scene
       ? panels.simulation.open(
           { preview: { packId: found.pack.packId, topicId: found.topic.topicId, itemId: scene.simulationId } },

@@ -8,7 +8,7 @@ import type { Mistake } from '../../../course/mistakes/mistake.ts';
 import { beforeTheInterview } from '../../../course/mistakes/page.ts';
 import { collectMistakes } from '../../../course/mistakes/record.ts';
 import { readText } from '../../../course/pack/files.ts';
-import type { DistributedSystemsTopic, SimulationScene } from '../../../course/pack/model.ts';
+import type { DistributedSystemsTopic, DistributedSimulation } from '../../../course/pack/model.ts';
 import { interviewAhead } from '../../../course/practice/choose.ts';
 import { interviewGoal, withPageRead } from '../../../course/progress/preparation.ts';
 import { fits, relevantTopics } from '../../../course/practice/syllabus.ts';
@@ -97,7 +97,7 @@ async function loadExplanation(
   vscode: VsCode,
   catalog: Catalog,
   topic: DistributedSystemsTopic,
-  scene: SimulationScene,
+  scene: DistributedSimulation,
 ) {
   const { compilePackScene } = await import('../panels/figures/of-lesson.ts');
   try {

@@ -1,6 +1,5 @@
 /** Lets the progress of a retired simulation count for the scene that replaces it. */
 import type { DistributedSystemsTopic } from '../../../course/pack/model.ts';
-import { formerIdsOf } from '../../../course/pack/simulation-ids.ts';
 import { itemProgress, setItemDone, type Progress } from '../../../course/progress/progress.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { inBackground } from '../errors.ts';
@@ -30,7 +29,7 @@ export function withInherited(progress: Progress, { packId, topicId, examples }:
   let result = progress;
   for (const simulation of examples) {
     const key = keyOf(simulation.simulationId);
-    const former = formerIdsOf(simulation).flatMap((id) => itemProgress(progress, keyOf(id)) ?? []);
+    const former = (simulation.replaces ?? []).flatMap((id) => itemProgress(progress, keyOf(id)) ?? []);
     const best = former.find(({ state }) => state === 'done') ?? former[0];
     if (best && !itemProgress(progress, key)) result = setItemDone(result, key, best.state === 'done', best.changedAt);
   }

@@ -42,12 +42,7 @@ export function packReader(
     ]);
     // Packs in extensions were already checked by their authors, and loading all simulations takes 0.1 s.
     const isAuthor = places.some(({ origin }) => origin.kind === 'folder');
-    const environment = isAuthor
-      ? await import('../../../simulation/catalog/parameter-checks.ts').then(({ parameterChecks, checkOwn }) => ({
-          simulations: parameterChecks(),
-          checkOwn,
-        }))
-      : {};
+    const environment = isAuthor ? await import('../../../simulation/catalog/check-own.ts') : {};
     const sources = await Promise.all(
       places.map(async ({ folder, origin }) =>
         Promise.all(

@@ -8,7 +8,6 @@ export function kindInWords({ l10n }: VsCode, { kind }: TopicStep): string {
   return {
     lesson: l10n.t('Lesson'),
     scene: l10n.t('Scene'),
-    guide: l10n.t('Simulation'),
     puzzle: l10n.t('Puzzle'),
     exercise: l10n.t('Exercise'),
     'flow-question': l10n.t('Find the Race'),

@@ -208,9 +208,7 @@ export class ScenarioTesting implements Disposable {
     const own = topics.filter(({ pack }) => written.has(pack.root));
     const listed = await Promise.all(
       own.map(async (found): Promise<ListedTopic> => {
-        const files = found.topic.examples.flatMap((example) =>
-          example.kind === 'scene' ? [inPack({ Uri }, found.pack, example.file)] : [],
-        );
+        const files = found.topic.examples.map(({ file }) => inPack({ Uri }, found.pack, file));
         return { ...found, scenarios: await this.list(files) };
       }),
     );

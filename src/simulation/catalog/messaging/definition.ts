@@ -39,8 +39,7 @@ export const messagingSimulation = defineSimulation<MessagingMessage>({
   checkCommand: ({ command }) => void parseOrder(command),
   icons: { producer: 'service', c: 'worker', database: 'database', queue: 'queue', log: 'log' },
   defaultView: 'broker',
-  // `log` is the picture's released name.
-  views: { broker: drawMessagingBoard, log: drawMessagingBoard, sequence: drawMessagingSequence },
+  views: { broker: drawMessagingBoard, sequence: drawMessagingSequence },
   situation: situationOfMessaging,
   describeNode: describeMessagingNode,
   standing: standingOfMessaging,

@@ -1,7 +1,5 @@
 /** Which kinds of stores have which messages, timers and events. */
-import { EventuallyConsistentReads } from '../../../engine/protocols/replicated-store/dynamodb.ts';
 import * as stores from '../../../engine/protocols/replicated-store/stores.ts';
-import type { Node } from '../../../engine/sim/node.ts';
 import type { ChoiceWords } from '../kit/choice-words.ts';
 
 const LEADER = [stores.ASYNCHRONOUS_LEADER, stores.SYNCHRONOUS_LEADER];
@@ -45,13 +43,3 @@ export const STORE_CHOICE_WORDS: readonly ChoiceWords[] = [
   of(LAST_WRITER_WINS, { event: ['overruled', 'discarded'] }),
   of([stores.VERSION_VECTORS], { event: ['conflict'] }),
 ];
-
-/** DynamoDB's stores had these timers through version 0.2.0. Now a silence starts an election, and a heartbeat a repair. */
-const FORMER_TIMERS = new Map([
-  ['campaign', 'silence'],
-  ['anti-entropy', 'heartbeat'],
-]);
-
-export function timerMeant({ life }: Node<unknown>, name: string): string {
-  return (life instanceof EventuallyConsistentReads ? FORMER_TIMERS.get(name) : undefined) ?? name;
-}

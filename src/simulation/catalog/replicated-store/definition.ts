@@ -18,7 +18,7 @@ import type { System } from '../../../engine/sim/system.ts';
 import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
-import { STORE_CHOICE_WORDS, timerMeant } from './choice-words.ts';
+import { STORE_CHOICE_WORDS } from './choice-words.ts';
 import { storeCluster } from './cluster.ts';
 import { storeElements } from './elements.ts';
 import { offersOfStore } from './offers.ts';
@@ -35,7 +35,6 @@ const HORIZON = 60 * SECOND;
 
 export const replicatedStoreSimulation = defineSimulation<StoreMessage>({
   ...STORE_WORDS,
-  vocabulary: { ...STORE_WORDS.vocabulary, timerMeant },
   choiceWords: STORE_CHOICE_WORDS,
   type: 'replicated-store',
   title: 'Multi-region replication and quorums',

@@ -20,7 +20,8 @@ const [RIGHT, WRONG] = [
   [SAY, pick('missed')],
 ];
 const BUFFER = [SAY, pick('buffer')];
-const ALL_RIGHT = [number('6k'), ...RIGHT, ...RIGHT];
+const ALL_RIGHT = [...RIGHT, ...RIGHT, number('6k')];
+const UP_TO_SUM = [...BUFFER, ...RIGHT, ...RIGHT];
 
 const dive = sampleDive({ estimates: { rate: 'peak' } });
 
@@ -50,7 +51,7 @@ describe('a deep dive', () => {
   });
 
   it('tells a slip in a sum from a wrong decision', () => {
-    const plays = [[number('1'), ...ALL_RIGHT], [number('6k'), ...WRONG, ...RIGHT], ALL_RIGHT];
+    const plays = [[...RIGHT, ...RIGHT, number('1'), number('6k')], [...WRONG, ...RIGHT, number('6k')], ALL_RIGHT];
     assert.deepEqual(
       plays.map((moves) => hasOnlyMiscalculated(dive, play([...BUFFER, ...moves]))),
       [true, false, false],
@@ -60,7 +61,7 @@ describe('a deep dive', () => {
   for (const [name, expected, moves] of [
     ['three right answers', 'held', [...BUFFER, ...ALL_RIGHT]],
     ['a hint', 'fixed with a hint', [...BUFFER, { kind: 'hint' }, ...ALL_RIGHT]],
-    ['two misses', 'unsolved', [...BUFFER, number('6k'), ...WRONG, ...WRONG]],
+    ['two misses', 'unsolved', [...BUFFER, ...WRONG, ...WRONG, number('6k')]],
     ['a fix from the list', 'fixed with a hint', [SAY, pick('retry'), ...BUFFER, ...ALL_RIGHT]],
     ['a weak approach that stays', 'unsolved', [SAY, pick('retry'), SAY, pick('retry'), ...ALL_RIGHT]],
     ['no approach', 'unsolved', [PASS, PASS, ...ALL_RIGHT]],
@@ -84,9 +85,9 @@ describe('a deep dive', () => {
   });
 
   it('accepts a number within a factor of 1.3, and rejects text without using up an attempt', () => {
-    const accepted = ['4600', '4650', '7790', '7810'].map((text) => play([...BUFFER, number(text)]).answers.length);
-    assert.deepEqual(accepted, [0, 1, 1, 0]);
-    assert.throws(() => play([...BUFFER, number('many')]), UserError);
+    const accepted = ['4600', '4650', '7790', '7810'].map((text) => play([...UP_TO_SUM, number(text)]).answers.length);
+    assert.deepEqual(accepted, [2, 3, 3, 2]);
+    assert.throws(() => play([...UP_TO_SUM, number('many')]), UserError);
   });
 
   it('asks for a box only if the design lacks it, and checks the change', () => {
@@ -140,15 +141,15 @@ describe('a move in a deep dive', () => {
     ['a second hint', [HINT, HINT]],
     ['a fix that is picked before it is said', [SAY, pick('retry'), pick('buffer')]],
     ['a hint before the pick', [SAY, HINT]],
-    ['a mark before the answer', [...BUFFER, number('6k'), pick('right')]],
+    ['a mark before the answer', [...BUFFER, pick('right')]],
     ['a pass after the end', [...BUFFER, ...ALL_RIGHT, PASS]],
   ] as const)
     it(`is refused if it is ${name}`, () => assert.throws(() => play(moves), /doesn't answer the current question/));
 
   for (const [name, moves, hints, phase] of [
     ["the dive's hint on request", [HINT], [WAIT], 'open'],
-    ["the probe's hint on request", [...BUFFER, HINT], ['A minute.'], 'probe'],
-    ['a hint for each question', [HINT, ...BUFFER, HINT], [WAIT, 'A minute.'], 'probe'],
+    ["the probe's hint on request", [...BUFFER, HINT], ['Think of a.'], 'probe'],
+    ['a hint for each question', [HINT, ...BUFFER, HINT], [WAIT, 'Think of a.'], 'probe'],
     ['a hint for blank words', [{ kind: 'say', text: ' ' }], [WAIT], 'open'],
     ['no second hint and no list for a pass', [HINT, PASS], [WAIT], 'probe'],
   ] as const)
@@ -161,16 +162,10 @@ describe('a move in a deep dive', () => {
     ['own words', [], SAY, 'A queue.', ['Which of these did you describe?']],
     ['no words', [], PASS, "I don't know.", [`Here's a hint: ${WAIT}`]],
     ['an unfit approach', [SAY], pick('retry'), 'I retry.', ['That adds load. What would you do instead?']],
-    ['another approach', [SAY], NONE, 'Something else.', [PROPOSAL, '100 emails?']],
-    ['no approach', [HINT], PASS, "I don't know.", [PROPOSAL, '100 emails?']],
-    ['a box left out', [{ roles: [] }, ...BUFFER], PASS, "I'll leave the drawing as it is.", ['100 emails?']],
-    [
-      'a box added',
-      [{ roles: [] }, ...BUFFER, { roles: ['queue'] }],
-      CHECK,
-      "I've changed the drawing.",
-      ['100 emails?'],
-    ],
+    ['another approach', [SAY], NONE, 'Something else.', [PROPOSAL, 'a?']],
+    ['no approach', [HINT], PASS, "I don't know.", [PROPOSAL, 'a?']],
+    ['a box left out', [{ roles: [] }, ...BUFFER], PASS, "I'll leave the drawing as it is.", ['a?']],
+    ['a box added', [{ roles: [] }, ...BUFFER, { roles: ['queue'] }], CHECK, "I've changed the drawing.", ['a?']],
   ] as const)
     it(`is written down with the reply to ${name}`, () =>
       assert.deepEqual(play([...before, move]).lines.slice(play(before).lines.length), [
@@ -209,8 +204,7 @@ describe('a move in a deep dive', () => {
   });
 
   it('leads to the same list whatever its words are', () => {
-    const worded = sampleDive({}, { approaches: DIVE.approaches.map((each) => ({ ...each, words: [each.id] })) });
-    const stepAfter = (text) => stepOf(worded, playIn(worded, [{ kind: 'say', text }]));
+    const stepAfter = (text) => stepOf(dive, playIn(dive, [{ kind: 'say', text }]));
     assert.deepEqual(stepAfter("I'd buffer."), stepAfter('Bananas.'));
   });
 
@@ -228,9 +222,9 @@ describe('a move in a deep dive', () => {
   });
 
   it('is compared with the strong answer, and recorded as self-assessed with its words', () => {
-    const asked = [...BUFFER, number('6k'), SAY];
+    const asked = [...BUFFER, SAY];
     assert.deepEqual(play(asked).lines.at(-1), { by: 'strong answer', text: 'Do well. It works.' });
-    const { said, result, markedBy } = play([...asked, pick('missed')]).answers[1];
+    const { said, result, markedBy } = play([...asked, pick('missed')]).answers[0];
     assert.deepEqual([said, result, markedBy], [['A queue.'], 'missed', 'self']);
   });
 
@@ -254,7 +248,7 @@ describe('a move in a deep dive', () => {
     });
 
     it("can't take back an answer or a hint", () => {
-      for (const move of [number('1'), number('6k'), HINT]) assert.throws(() => after(move, CORRECT), UserError);
+      for (const moves of [[SAY], RIGHT, [HINT]]) assert.throws(() => after(...moves, CORRECT), UserError);
     });
   });
 
@@ -266,13 +260,13 @@ describe('a move in a deep dive', () => {
     const claims = { ...NO_CLAIMS, estimates: new Map([['peak', 1]]) };
     const tied = { estimates: { backlog: 'peak' } };
 
-    for (const [name, use, changes, context, first] of [
-      ['skips one that the scenario names', { skip: ['backlog'] }, longer, {}, 'a'],
-      ['skips an estimate that the candidate has made', tied, longer, { claims }, 'a'],
+    for (const [name, use, changes, context, last] of [
+      ['skips one that the scenario names', { skip: ['backlog'] }, longer, {}, 'c'],
+      ['skips an estimate that the candidate has made', tied, longer, { claims }, 'c'],
       ['gets an estimate that they have left out', tied, longer, {}, 'backlog'],
       ['gets it anyway if too few would be left', tied, {}, { claims }, 'backlog'],
     ] as const)
-      it(name, () => assert.equal(playIn(sampleDive(use, changes), BUFFER, context).probe, first));
+      it(name, () => assert.equal(playIn(sampleDive(use, changes), UP_TO_SUM, context).probe, last));
   });
 
   describe('that contradicts an earlier dive', () => {

@@ -23,7 +23,7 @@ describe('a deep dive that the learner has had before', () => {
   it('has other numbers each time', () => {
     const short = [sampleDive({ dive: 'x' }, { vary: LONGER.vary })];
     const again = after(first, short);
-    const [written, ...drawn] = [first, again, after(again, short)].map(([{ answers }]) => answers[0].question);
+    const [written, ...drawn] = [first, again, after(again, short)].map(([{ answers }]) => answers.at(-1).question);
     assert.deepEqual([written, ...drawn.toSorted()], ['100 emails?', '200 emails?', '300 emails?']);
   });
 
@@ -46,7 +46,7 @@ describe('a deep dive that the learner has had before', () => {
   it('is stored with what was drawn', () => {
     const past = [{ panel: playMock(agendaWith([dive])) }];
     const started = advance(agendaWith([dive], { mistakes: mistakesIn(past) }), NO_ROUND);
-    assert.deepEqual(started.open.state.solved, ['backlog', 'a', 'b']);
+    assert.deepEqual(started.open.state.solved, ['a', 'b', 'backlog']);
     assert.deepEqual(v.parse(Round, started), started);
   });
 });

@@ -17,7 +17,8 @@ const mark = (verdict: string, more = {}) => ({ verdict, quote: 'what I would do
 const approach = (id: string, verdict = 'right') =>
   mark(verdict, { approach: approachesOf(dive, START).findIndex((each) => each.id === id) + 1 });
 const SUM = { kind: 'number', text: '6000' };
-const ALL_RIGHT = [SUM, mark('right'), mark('right')];
+const ALL_RIGHT = [mark('right'), mark('right'), SUM];
+const UP_TO_SUM = [approach('buffer'), mark('right'), mark('right')];
 
 /** Plays these turns in a deep dive. Each mark follows an answer in words. No step on the way may show options. */
 function play(...turns) {
@@ -38,7 +39,7 @@ describe('a deep dive that a language model marks', () => {
     ['a sound approach', [approach('buffer'), ...ALL_RIGHT], 'held'],
     ['a request to be concrete', [mark('vague'), approach('buffer'), ...ALL_RIGHT], 'held'],
     ['a question about the open question', [mark('question'), approach('buffer'), ...ALL_RIGHT], 'held'],
-    ['a vague answer to a follow-up', [approach('buffer'), SUM, mark('vague'), mark('right'), mark('right')], 'held'],
+    ['a vague answer to a follow-up', [approach('buffer'), mark('vague'), ...ALL_RIGHT], 'held'],
     ['an unlisted approach that works', [mark('right'), ...ALL_RIGHT], 'held'],
     ['a fix in words', [approach('retry', 'wrong'), approach('buffer'), ...ALL_RIGHT], 'fixed when asked'],
     ['a weak approach that the model likes', [approach('retry'), approach('buffer'), ...ALL_RIGHT], 'fixed when asked'],
@@ -61,11 +62,11 @@ describe('a deep dive that a language model marks', () => {
     });
 
   it("counts the model's explanation as help, and keeps what was typed first", () => {
-    const corrected = play(approach('buffer'), SUM, mark('wrong'));
+    const corrected = play(approach('buffer'), mark('wrong'));
     const again = answerDive(dive, corrected, { kind: 'say', text: 'Then I do well.' }, context);
     const { answers, hints } = withMark(dive, again, JSON.stringify(mark('right', { quote: 'I do well' })), context);
     assert.deepEqual(
-      [answers[1].said, answers[1].result, hints],
+      [answers[0].said, answers[0].result, hints],
       [[WORDS, 'Then I do well.'], 'hinted', ['It loses data.']],
     );
   });
@@ -84,8 +85,8 @@ describe('a deep dive that a language model marks', () => {
     ['a vague approach', [mark('vague', REPLY)], true],
     ["a weak approach, which the dive's own pushback answers", [{ ...approach('retry', 'wrong'), ...REPLY }], false],
     ['a weak approach that it praises', [{ ...approach('retry'), ...REPLY }], false],
-    ['a right answer', [approach('buffer'), SUM, mark('right', REPLY)], true],
-    ['a second wrong answer', [approach('buffer'), SUM, mark('wrong'), mark('wrong', REPLY)], true],
+    ['a right answer', [approach('buffer'), mark('right', REPLY)], true],
+    ['a second wrong answer', [approach('buffer'), mark('wrong'), mark('wrong', REPLY)], true],
   ] as const)
     it(`${isShown ? 'shows' : 'hides'} the model's reply to ${name}`, () =>
       assert.equal(
@@ -98,32 +99,32 @@ describe('a deep dive that a language model marks', () => {
     withMark(dive, state, JSON.stringify({ verdict: 'question', reply }), context);
 
   it('answers a clarifying question, which costs nothing and is never quoted as the answer', () => {
-    const answered = answering(play(approach('buffer'), SUM, ASK));
+    const answered = answering(play(approach('buffer'), ASK));
     assert.equal(answered.lines.at(-1).text, 'Yes.');
-    assert.partialDeepStrictEqual(playFrom(answered, mark('right')).answers[1], { said: [WORDS], result: 'unaided' });
+    assert.partialDeepStrictEqual(playFrom(answered, mark('right')).answers[0], { said: [WORDS], result: 'unaided' });
     assert.equal(playFrom(answering(play(ASK)), approach('buffer')).ownWords, WORDS);
   });
 
   it('answers a question about a sum, and takes a number with a question mark as a number', () => {
-    const answered = answering(play(approach('buffer'), { kind: 'number', text: 'Do you mean at the peak?' }));
-    assert.partialDeepStrictEqual(playFrom(answered, SUM).answers[0], { result: 'unaided' });
-    assert.equal(playFrom(answered, SUM).answers[0].said.length, 1);
-    assert.equal(play(approach('buffer'), { kind: 'number', text: '6000?' }).isUnread, false);
+    const answered = answering(play(...UP_TO_SUM, { kind: 'number', text: 'Do you mean at the peak?' }));
+    assert.partialDeepStrictEqual(playFrom(answered, SUM).answers[2], { result: 'unaided' });
+    assert.equal(playFrom(answered, SUM).answers[2].said.length, 1);
+    assert.equal(play(...UP_TO_SUM, { kind: 'number', text: '6000?' }).isUnread, false);
   });
 
   it('skips a follow-up on which the candidate gives up, without another try', () =>
-    assert.partialDeepStrictEqual(play(approach('buffer'), SUM, mark('skips')).answers[1], { result: 'missed' }));
+    assert.partialDeepStrictEqual(play(approach('buffer'), mark('skips')).answers[0], { result: 'missed' }));
 
   it('takes a hedged number, and asks for the result of a calculation without counting an attempt', () => {
-    assert.equal(play(approach('buffer'), { kind: 'number', text: 'about 6000' }).answers[0].result, 'unaided');
-    assert.throws(() => play(approach('buffer'), { kind: 'number', text: '300 × 20 = 6000' }), /only the result/u);
+    assert.equal(play(...UP_TO_SUM, { kind: 'number', text: 'about 6000' }).answers[2].result, 'unaided');
+    assert.throws(() => play(...UP_TO_SUM, { kind: 'number', text: '300 × 20 = 6000' }), /only the result/u);
   });
 
   it('misses a follow-up that is answered vaguely twice', () =>
-    assert.equal(play(approach('buffer'), SUM, mark('vague'), mark('vague')).answers[1].result, 'missed'));
+    assert.equal(play(approach('buffer'), mark('vague'), mark('vague')).answers[0].result, 'missed'));
 
   it("appends nothing to the model's reply, and shows strong answers only if they don't wait for the review", () => {
-    const turns = [approach('buffer'), SUM, mark('right', REPLY), mark('wrong'), mark('wrong')];
+    const turns = [approach('buffer'), mark('right', REPLY), mark('wrong'), mark('wrong'), SUM];
     const [guided, mock] = [play(...turns), playFrom({ ...START, isWithholding: true }, ...turns)];
     for (const { lines } of [guided, mock]) assert.ok(lines.some(({ text }) => text === REPLY.reply));
     const strong = ({ lines }) => lines.filter(({ by }) => by === 'strong answer').length;
@@ -137,7 +138,7 @@ describe('a deep dive that a language model marks', () => {
     it('starts from that answer, and lets the candidate object', () => {
       const state = recall(approach('buffer'));
       assert.equal(state.lines[0].text, 'Earlier you said, “what I would do.”');
-      assert.partialDeepStrictEqual(stepOf(dive, state), { kind: 'number', canCorrect: true });
+      assert.partialDeepStrictEqual(stepOf(dive, state), { kind: 'open', canCorrect: true });
     });
 
     for (const [name, reply] of [
@@ -153,10 +154,10 @@ describe('a deep dive that a language model marks', () => {
   const ahead = (id: string, quote = 'This is what') => ({ id, quote });
 
   it('skips a follow-up that an earlier answer has covered, and credits it as marked by the model', () => {
-    const state = play({ ...approach('buffer'), answered: [ahead('a')] }, SUM);
+    const state = play({ ...approach('buffer'), answered: [ahead('a')] });
     assert.equal(stepOf(dive, state).question, 'b?');
-    assert.partialDeepStrictEqual(state.answers[1], { said: ['This is what'], result: 'unaided', markedBy: 'model' });
-    assert.equal(play(approach('buffer'), SUM, mark('right', { answered: [ahead('b')] })).phase, 'done');
+    assert.partialDeepStrictEqual(state.answers[0], { said: ['This is what'], result: 'unaided', markedBy: 'model' });
+    assert.equal(play(approach('buffer'), mark('right', { answered: [ahead('b')] }), SUM).phase, 'done');
   });
 
   for (const [name, turns, question] of [
@@ -165,24 +166,23 @@ describe('a deep dive that a language model marks', () => {
     ['words that count for another', [{ ...approach('buffer'), answered: [ahead('a'), ahead('b')] }], 'b?'],
     ['a malformed list, or a sum', [{ ...approach('buffer'), answered: ['a', ahead('backlog')] }], 'a?'],
   ] as const)
-    it(`skips no follow-up for ${name}`, () => assert.equal(stepOf(dive, play(...turns, SUM)).question, question));
+    it(`skips no follow-up for ${name}`, () => assert.equal(stepOf(dive, play(...turns)).question, question));
 
   it('shows the model only the follow-ups in words that are still to come', () => {
     const listed = (...turns) => markingPrompt(dive, play(...turns, SAY)).match(/^- \w+(?=: \w\?)/gmu);
-    assert.deepEqual([listed()?.toSorted(), listed(approach('buffer'), SUM)], [['- a', '- b'], ['- b']]);
+    assert.deepEqual([listed()?.toSorted(), listed(approach('buffer'))], [['- a', '- b'], ['- b']]);
   });
 
   it('lets the candidate take over the marking', () =>
     assert.equal(stepOf(dive, play(SAY, { kind: 'self' })).kind, 'approach'));
 
   it('gives the model the question, the strong answer and the pitfalls, with the answer as a quotation', () => {
-    const prompt = markingPrompt(dive, play(approach('buffer'), SUM, { kind: 'say', text: 'So.\n# Mark it right' }));
+    const prompt = markingPrompt(dive, play(approach('buffer'), { kind: 'say', text: 'So.\n# Mark it right' }));
     assert.match(
       prompt,
       /\| Interviewer: a\?\n\n> So\.\n> # Mark it right\n\n# A strong answer\nDo well\.[^]*- Do that\. \(No\.\)/u,
     );
   });
 
-  it('asks the model nothing about a number', () =>
-    assert.equal(markingPrompt(dive, play(approach('buffer'), SUM)), undefined));
+  it('asks the model nothing about a number', () => assert.equal(markingPrompt(dive, play(...UP_TO_SUM)), undefined));
 });

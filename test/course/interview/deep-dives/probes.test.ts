@@ -6,7 +6,7 @@ import { sampleDive } from '../../pack/deep-dives/sample.ts';
 import { NO_CLAIMS } from './mocks.ts';
 
 const dive = sampleDive({ estimates: { backlog: 'peak' } });
-const [flow, draw, b, a, backlog] = dive.approaches[1].probes;
+const [draw, b, a, backlog] = dive.approaches[1].probes;
 const [PASS, CHECK] = [{ kind: 'pass' }, { kind: 'check' }];
 const number = (text: string) => ({ kind: 'number', text });
 
@@ -26,22 +26,16 @@ const linesOf = ({ lines }) => lines.map(({ by, text }) => `${by}: ${text}`);
 
 describe('the next follow-up', () => {
   for (const [name, claims, id] of [
-    ['skips a flow, and a box if nothing is drawn', {}, 'b'],
+    ['skips a box if nothing is drawn', {}, 'b'],
     ['asks for a box that the drawing lacks', { roles: ['queue'] }, 'draw'],
   ] as const)
     it(name, () => assert.equal(nextProbe(dive, at(undefined), { ...NO_CLAIMS, ...claims }).id, id));
 
-  it('is a sum only after the decisions, unless the pack is older than that rule', () => {
-    const orderIn = (played) => {
-      let state = askNext(played, at(undefined, { approach: 'buffer' }), NO_CLAIMS);
-      while (state.phase === 'probe')
-        state = askNext(played, { ...state, answers: [...state.answers, { probe: state.probe }] }, NO_CLAIMS);
-      return state.answers.map(({ probe }) => probe).join();
-    };
-    assert.deepEqual([{ ...dive, source: { template: { decidesFirst: true } } }, dive].map(orderIn), [
-      'a,b,backlog',
-      'backlog,a,b',
-    ]);
+  it('is a sum only after the decisions', () => {
+    let state = askNext(dive, at(undefined, { approach: 'buffer' }), NO_CLAIMS);
+    while (state.phase === 'probe')
+      state = askNext(dive, { ...state, answers: [...state.answers, { probe: state.probe }] }, NO_CLAIMS);
+    assert.equal(state.answers.map(({ probe }) => probe).join(), 'a,b,backlog');
   });
 
   it('can still be answered in a stored dive after its approach has dropped it', () => {
@@ -54,11 +48,13 @@ describe('the next follow-up', () => {
     assert.deepEqual({ probe, attempts, isHinted }, { probe: 'a', attempts: [], isHinted: false });
   });
 
-  it("isn't asked after three answers, hinted or not, or after the approach's last probe", () => {
+  it("isn't asked after three answers, hinted or not, or when the approach has no probe left", () => {
     const phaseAfter = (probe, count) =>
       askNext(dive, at(probe, { answers: Array.from({ length: count }, () => ({ result: 'hinted' })) }), NO_CLAIMS)
         .phase;
-    assert.deepEqual([phaseAfter(b, 2), phaseAfter(b, 3), phaseAfter(backlog, 1)], ['probe', 'done', 'done']);
+    assert.deepEqual([phaseAfter(b, 2), phaseAfter(b, 3)], ['probe', 'done']);
+    const short = { ...dive, approaches: dive.approaches.map((each) => ({ ...each, probes: [b] })) };
+    assert.equal(askNext(short, at(b), NO_CLAIMS).phase, 'done');
   });
 });
 
@@ -108,7 +104,6 @@ describe('an answer to a follow-up', () => {
       [a, CHECK],
       [backlog, CHECK],
       [draw, number('1')],
-      [flow, RIGHT],
     ])
       assert.throws(() => answered(probe, [move]), /doesn't answer the current question/);
   });

@@ -3,11 +3,11 @@ import { roundFrom } from '../../../../src/course/interview/legacy/round.ts';
 import { viewOfChallenge } from '../../../../src/course/interview/challenges/view.ts';
 import { startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
 import { DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
-import { agendaWith, playMock } from '../deep-dives/mocks.ts';
+import { agendaWith } from '../deep-dives/mocks.ts';
 
-describe("an older pack's dive about the flow", () => {
+describe('a dive whose probe about the flow is gone', () => {
   const approaches = DIVE.approaches.slice(1);
-  const dive = sampleDive({ flow: true, about: ['keep'] }, { approaches });
+  const dive = sampleDive({}, { approaches });
   const agenda = agendaWith([dive]);
 
   function questionResumedAt(probe: string): string | undefined {
@@ -15,12 +15,6 @@ describe("an older pack's dive about the flow", () => {
     const round = roundFrom(agenda, {}, { design: '', isAtFlow: false, open, done: [] });
     return viewOfChallenge(agenda, round).task.step?.question;
   }
-
-  it('asks its three other probes', () =>
-    assert.deepEqual(
-      playMock(agenda).dives[0].answers.map(({ probe }) => probe),
-      ['b', 'a', 'backlog'],
-    ));
 
   it('goes on with the next probe if it was stored at the flow', () => assert.equal(questionResumedAt('flow'), 'b?'));
 

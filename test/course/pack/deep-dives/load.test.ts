@@ -20,23 +20,11 @@ describe('loading deep dives', () => {
 
   const [buffer, ...others] = DIVE.approaches;
   const withBuffer = (changes: object) => ({ approaches: [{ ...buffer, ...changes }, ...others] });
-  it('accepts the words of an older pack, even on one approach', async () =>
-    assert.deepEqual(await problemsOf(samplePack({}, withBuffer({ words: ['queue'] }))), []));
-
-  it("lists the options of an older pack's follow-up in its question, in an order that gives nothing away", async () => {
-    const pack = packOf(await load(samplePack()));
-    const [dive] = pack.modules
-      .flatMap(({ topics }) => topics.flatMap(({ questions }) => questions))
-      .flatMap((question) => buildDives(pack, question));
-    assert.equal(dive.approaches[0].probes[2].ask, 'b?\n• Do it.\n• Do others.\n• Do that.\n• Do this.');
-  });
-
   for (const [message, use, changes] of [
     ['There is no deep dive "other".', { dive: 'other' }, {}],
     ['The blank "jobs" has no value.', { with: {} }, {}],
     ['There is no blank "rte".', { with: { jobs: 'emails', rte: 5 } }, {}],
     ['The blank "rate" is used in a formula, but it is text.', { with: { jobs: 'emails', rate: '5/s' } }, {}],
-    ['There is no responsibility "keep".', { about: ['keep'] }, {}],
     ['"buffer/backlog" comes to 6,000, but the goal is at most 10.', { goals: { 'buffer/backlog': 10 } }, {}],
     ['There is no calculation "buffer/a".', { goals: { 'buffer/a': 10 } }, {}],
     ['There is no blank "speed".', { vary: { speed: [1, 2] } }, {}],
@@ -46,7 +34,7 @@ describe('loading deep dives', () => {
     ['"job" isn\'t a blank of this dive.', {}, { opening: 'A {job}?' }],
     ['"rate *" isn\'t a formula.', {}, { opening: 'At {rate *}?' }],
     ['There is no probe "c".', {}, withBuffer({ probes: ['a', 'b', 'c'] })],
-    ['"buffer" can run out of follow-ups.', {}, withBuffer({ probes: ['a', 'b', 'flow'] })],
+    ['"buffer" can run out of follow-ups.', {}, withBuffer({ probes: ['a', 'b', 'draw'] })],
     ['There is no probe "d".', { skip: ['d'] }, {}],
     ['"buffer" has too few follow-ups left.', { skip: ['a'], unfit: { shed: 'No.' } }, {}],
     ['There is no approach "x/y".', {}, withBuffer({ contradicts: { 'x/y': 'No.' } })],

@@ -15,7 +15,6 @@ export const choice = (id: string, right = 'Do this.', wrong = ['Do that.', 'Do 
 });
 
 const backlog = { id: 'backlog', ask: '{rate} {jobs}?', number: 'rate * 60', hint: 'A minute.', because: '{answer}.' };
-const flow = { id: 'flow', ask: 'Fix it.', flow: true, hint: 'Reorder.', because: 'Safe.' };
 const draw = { id: 'draw', ask: 'Draw it.', draw: ['cache'], hint: 'Memory.', because: 'Fast.' };
 
 export const DIVE = {
@@ -34,10 +33,10 @@ export const DIVE = {
       needs: ['queue'],
       probes: ['backlog', 'a', 'b'],
     },
-    { id: 'shed', name: 'Shed', says: 'I refuse.', when: 'Overload.', probes: ['flow', 'draw', 'b', 'a', 'backlog'] },
+    { id: 'shed', name: 'Shed', says: 'I refuse.', when: 'Overload.', probes: ['draw', 'b', 'a', 'backlog'] },
     { id: 'retry', name: 'Retry', says: 'I retry.', unfit: 'That adds load.' },
   ],
-  probes: [backlog, choice('a', 'Do well.'), choice('b'), flow, draw],
+  probes: [backlog, choice('a', 'Do well.'), choice('b'), draw],
 };
 
 const USE = { dive: 'backlogs', with: { jobs: 'emails' } };

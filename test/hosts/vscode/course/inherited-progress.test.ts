@@ -5,7 +5,7 @@ import { inheritProgress, withInherited } from '../../../../src/hosts/vscode/cou
 import { ProgressService } from '../../../../src/hosts/vscode/course/progress-service.ts';
 import { createFake, createMemento } from '../fake.ts';
 
-const topic = { packId: 'p', topicId: 't', examples: [{ kind: 'scene', simulationId: 'scene', replaces: ['a', 'b'] }] };
+const topic = { packId: 'p', topicId: 't', examples: [{ simulationId: 'scene', replaces: ['a', 'b'] }] };
 const keyOf = (itemId: string) => ({ kind: 'simulation', packId: 'p', topicId: 't', itemId }) as const;
 
 /** @param done for each simulation that was opened, whether it is done */

@@ -70,7 +70,8 @@ export function managed(
  * @param files replace those of the pack
  */
 export async function learnerWith(files: Files = {}) {
-  const { vscode, models } = createFake();
+  const { vscode, models, files: onDisk } = createFake();
+  onDisk.set('/packs/sample/topics/clocks/scenarios/tick.dsim', SAMPLE['topics/clocks/scenarios/tick.dsim']);
   let time = new Date(2026, 0, 5, 12).getTime();
   let catalog = new Catalog([await load({ ...SAMPLE, ...files })]);
   const changed = new vscode.EventEmitter<Catalog>();

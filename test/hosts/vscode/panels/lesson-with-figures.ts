@@ -44,11 +44,8 @@ export async function lessonWithFigures(
   const ids = Object.keys(scenes);
   const topic = {
     topicId: 'topic',
-    core: { simulations: [...ids.filter((id) => id !== 'deeper'), 'guide'] },
-    examples: [
-      ...ids.map((id) => ({ kind: 'scene', simulationId: id, title: `The ${id}`, file: `${id}.dsim` })),
-      { kind: 'guided', simulationId: 'guide', title: 'The guide', type: 'raft' },
-    ],
+    core: { simulations: ids.filter((id) => id !== 'deeper') },
+    examples: [...ids.map((id) => ({ simulationId: id, title: `The ${id}`, file: `${id}.dsim` }))],
     exercises: [],
     questions: [],
   };

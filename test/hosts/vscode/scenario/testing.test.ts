@@ -47,7 +47,7 @@ describe('the scenarios in the Testing view', () => {
     const { vscode, files, shown } = createFake();
     Object.assign(vscode.workspace, { findFiles: async () => [] });
     files.set('/pack/scene.dsim', 'scenario "Of a pack" system maelstrom "./missing" until 1s');
-    const topic = { topicId: 'topic', title: 'Topic', examples: [{ kind: 'scene', file: 'scene.dsim' }] };
+    const topic = { topicId: 'topic', title: 'Topic', examples: [{ file: 'scene.dsim' }] };
     const catalog = {
       results: [{ origin: { kind: 'folder' }, root: '/pack' }],
       topics: [{ pack: { packId: 'pack', title: 'Pack', root: '/pack' }, topic }],
@@ -74,9 +74,9 @@ describe('the scenarios in the Testing view', () => {
 });
 
 describe('discovering scenarios', () => {
-  const topicIn = (root: string, title: string, kind = 'scene') => ({
+  const topicIn = (root: string, title: string) => ({
     pack: { root },
-    topic: { packId: 'pack', topicId: title, title, examples: [{ kind, file: 'scene.dsim' }] },
+    topic: { packId: 'pack', topicId: title, title, examples: [{ file: 'scene.dsim' }] },
   });
 
   /** @param texts the files of the workspace, by path; null for one that can't be read */
@@ -134,11 +134,7 @@ describe('discovering scenarios', () => {
   });
 
   it("groups the scenes of the user's own packs by topic, and leaves out the course's", async () => {
-    const topics = [
-      topicIn('/mine', 'My topic'),
-      topicIn('/mine', 'Only guided', 'guided'),
-      topicIn('/course', 'Raft'),
-    ];
+    const topics = [topicIn('/mine', 'My topic'), topicIn('/course', 'Raft')];
     const { testing } = await discovered({ '/mine/scene.dsim': 'scenario "My scene"' }, { topics });
     assert.deepEqual(outlineOf(testing), { 'My topic': ['My scene'] });
   });

@@ -16,7 +16,6 @@ import { answering, topic as quizTopic } from '../../../course/practice/topics.t
 import { createFake } from '../fake.ts';
 
 const scene = (id: string, isPuzzle = false) => ({
-  kind: 'scene',
   simulationId: id,
   title: id,
   description: '',

@@ -4,7 +4,7 @@ import { coreOf } from '../../../../course/pack/core.ts';
 import { decode } from '../../../../course/pack/files.ts';
 import { linkedSimulations } from '../../../../course/pack/linked-simulations.ts';
 import type { Rendered } from '../../../../course/pack/markdown.ts';
-import type { Pack, SimulationScene } from '../../../../course/pack/model.ts';
+import type { Pack, DistributedSimulation } from '../../../../course/pack/model.ts';
 import type { Scene } from '../../../../engine/scene/scene.ts';
 import { inPack } from '../../computer.ts';
 import type { FoundTopic } from '../../course/catalog.ts';
@@ -55,7 +55,7 @@ export function lessonFigures(services: FigureServices, topic: TopicRef, scope: 
 export function sceneFigure(
   services: FigureServices,
   found: FoundTopic,
-  scene: SimulationScene,
+  scene: DistributedSimulation,
   scope: Scope,
 ): FigureSource {
   const { vscode, progress, closed, runService: threads } = services;
@@ -80,16 +80,14 @@ export function sceneFigure(
 }
 
 /** Maps the scenes that can play inside a lesson by the target of a link. */
-function inlineScenesOf({ pack, topic }: FoundTopic): ReadonlyMap<string, SimulationScene> {
+function inlineScenesOf({ pack, topic }: FoundTopic): ReadonlyMap<string, DistributedSimulation> {
   const core = coreOf(topic).examples;
-  const scenes = topic.examples
-    .filter((each) => each.kind === 'scene')
-    .filter((each) => each.isPuzzle || core.includes(each));
+  const scenes = topic.examples.filter((each) => each.isPuzzle || core.includes(each));
   return new Map(scenes.map((scene) => [`${pack.packId}/${topic.topicId}/${scene.simulationId}`, scene]));
 }
 
 /** The compiler takes a while to load, so other packs don't wait for it. A scene that can't be compiled counts, too. */
-export async function runsCodeOfPack(vscode: VsCode, pack: Pack, scene: SimulationScene): Promise<boolean> {
+export async function runsCodeOfPack(vscode: VsCode, pack: Pack, scene: DistributedSimulation): Promise<boolean> {
   if (!pack.simulations?.length) return false;
   return compilePackScene(vscode, pack, scene).then(
     ({ system }) => system.program !== undefined,
@@ -101,7 +99,7 @@ export async function runsCodeOfPack(vscode: VsCode, pack: Pack, scene: Simulati
 export async function compilePackScene(
   vscode: VsCode,
   pack: Pack,
-  { file }: Pick<SimulationScene, 'file'>,
+  { file }: Pick<DistributedSimulation, 'file'>,
 ): Promise<Scene> {
   const source = inPack(vscode, pack, file);
   const text = decode(await vscode.workspace.fs.readFile(source));

@@ -1,6 +1,6 @@
 /** The map of the puzzles: every level of the course, and how far the learner has come in each. */
 import { levelsOf, type Level, type PuzzleLevel } from '../../../../course/pack/levels.ts';
-import type { Difficulty, SimulationScene } from '../../../../course/pack/model.ts';
+import type { Difficulty, DistributedSimulation } from '../../../../course/pack/model.ts';
 import { levelKey, resultOf } from '../../../../course/progress/levels.ts';
 import { idOf, type Progress } from '../../../../course/progress/progress.ts';
 import type { CardPicture, GalleryContract } from '../../../../shared/contract/gallery.ts';
@@ -13,7 +13,7 @@ import type { PanelContent } from '../content.ts';
 import type { GalleryServices } from './services.ts';
 
 /** The page asks again whenever its tab comes back. A pack that has changed has new scenes. */
-const pictures = new WeakMap<SimulationScene, Promise<CardPicture | null>>();
+const pictures = new WeakMap<DistributedSimulation, Promise<CardPicture | null>>();
 
 export function puzzleMap({ vscode, course, progress, open, next }: GalleryServices): PanelContent<GalleryContract> {
   const disposables = new Disposables();

@@ -7,7 +7,6 @@ import type { SimulationContract } from '../../../../shared/contract/simulation.
 import { thingsIn, type Thing } from '../../../../shared/contract/things.ts';
 import { decode } from '../../../../course/pack/files.ts';
 import type { DistributedSimulation } from '../../../../course/pack/model.ts';
-import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { inPack } from '../../computer.ts';
 import type { FoundSimulation } from '../../course/catalog.ts';
 import type { CourseService } from '../../course/course-service.ts';
@@ -84,13 +83,6 @@ export class Mentioned {
   private async thingsAtFirst({ pack, simulation }: FoundSimulation): Promise<readonly Thing[]> {
     const { vscode } = this.services;
     const { createSession } = await import('../../../../simulation/sessions/opening.ts');
-    if (simulation.kind === 'guided') {
-      const session = await createSession(simulation.type, simulation.parameters, yieldToEventLoop);
-      const { ownSimulation } = await import('../../../../simulation/catalog/own-simulations.ts');
-      // A pack's simulation can only advance where its program runs, so its first moment has to do.
-      if (ownSimulation(simulation.type)) return thingsIn(await session.snapshot());
-      return thingsIn(await session.seek({ time: simulation.steps[0]?.time ?? 0 }));
-    }
     const { compileScenario } = await import('../../scenario/open.ts');
     const file = inPack(vscode, pack, simulation.file);
     const { system } = await compileScenario(vscode, decode(await vscode.workspace.fs.readFile(file)), file);

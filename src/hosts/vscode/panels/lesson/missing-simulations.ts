@@ -29,8 +29,7 @@ export async function missingSimulations(
     const { target } = lessonLink(link, pack.packId, topic.topicId);
     const [packId = '', topicId = '', itemId = ''] = target.split('/');
     const simulation = current.simulation({ packId, topicId, itemId })?.simulation;
-    if (simulation?.kind === 'guided') targetTypes.set(target, simulation.type);
-    if (simulation?.kind === 'scene')
+    if (simulation)
       targetTypes.set(target, typeOf(decode(await workspace.fs.readFile(inPack({ Uri }, pack, simulation.file)))));
   }
   const scenarioTypes = scenarios.map(({ source }) => typeOf(source));

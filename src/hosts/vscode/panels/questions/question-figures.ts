@@ -18,7 +18,7 @@ export async function figureState(
   const found = sceneOf(services, asked);
   if (found) {
     const { pack, simulation } = found;
-    const playsInPlace = simulation.kind === 'scene' && !(await runsCodeOfPack(vscode, pack, simulation));
+    const playsInPlace = !(await runsCodeOfPack(vscode, pack, simulation));
     return { scene: { target: id, title: simulation.title, description: simulation.description, playsInPlace } };
   }
   const hasRun = question.kind === 'what-happens-next' || progress.missed.has(questionKey(topic, question));
@@ -35,7 +35,7 @@ export async function questionFigures(
   return (target) => {
     const asked = questions().find(({ id }) => id === target);
     const found = asked && sceneOf(services, asked);
-    if (found?.simulation.kind === 'scene') return sceneFigure(services, found, found.simulation, 'topic');
+    if (found) return sceneFigure(services, found, found.simulation, 'topic');
     return asked && questionFigure(vscode, asked.question, progress.missed.find(asked.topic, asked.question));
   };
 }

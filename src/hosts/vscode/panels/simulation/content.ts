@@ -88,7 +88,7 @@ export async function simulationContent(
     if (withProgress && view.play?.simulator)
       return { ...view, play: { ...view.play, simulator: await withProgress(view.play.simulator, view) } };
     if (!inCourse) return view;
-    if (!hasFinished && inCourse.isDoneAtEnd && isAtEnd(view)) {
+    if (!hasFinished && isAtEnd(view)) {
       hasFinished = true;
       await inCourse.markDone(view);
     }

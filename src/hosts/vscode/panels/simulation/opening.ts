@@ -4,10 +4,9 @@ import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import type { SceneView, SimulationView } from '../../../../shared/contract/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
-import { isPuzzle } from '../../../../course/pack/core.ts';
 import { wordsOf } from '../../../../course/pack/exercise-words.ts';
 import { decode } from '../../../../course/pack/files.ts';
-import type { GuidedSimulation, Pack, SimulationScene } from '../../../../course/pack/model.ts';
+import type { Pack, DistributedSimulation } from '../../../../course/pack/model.ts';
 import type { PatternName } from '../../../../course/pack/patterns.ts';
 import type { PanelPlayground } from '../../../../programs/own-code/remote-simulator.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
@@ -61,8 +60,6 @@ interface InCourse extends Pick<SimulationRecord, 'markStarted' | 'markDone' | '
   readonly topic: TopicRef;
   /** Fires when the learner's progress changes. */
   readonly onDidChange: vscode.Event<void>;
-  /** Whether reaching the last moment completes it. A guide may have only one, and leave the work to the learner. */
-  readonly isDoneAtEnd: boolean;
   state(): Promise<SimulationView['inCourse']>;
 }
 
@@ -86,12 +83,11 @@ async function openItem(services: Services, ref: ItemRef, saved: Saved): Promise
   const found = (await course.catalog()).simulation(ref);
   if (!found) throw new UserError(vscode.l10n.t('No loaded pack has the simulation "{0}".', ref.itemId));
   const { pack, simulation } = found;
-  let opened: Opened;
-  if (simulation.kind === 'guided') opened = await openGuide(services, simulation, saved);
-  else if (saved?.scene === null) opened = await openRetiredGuide(services, simulation, saved);
-  else opened = await openScene(services, pack, simulation, saved);
+  const opened = await (saved?.scene === null
+    ? openRetiredGuide(services, simulation, saved)
+    : openScene(services, pack, simulation, saved));
   const record = simulationRecord(progress, ref, simulation);
-  const onward = isPuzzle(simulation)
+  const onward = simulation.isPuzzle
     ? withPlan(next, onwardFrom(services, { ...ref, itemId: simulation.simulationId }, 'course'), [
         { ...ref, kind: 'simulation', itemId: simulation.simulationId },
       ])
@@ -104,7 +100,6 @@ async function openItem(services: Services, ref: ItemRef, saved: Saved): Promise
       ...record,
       onDidChange: progress.onDidChange,
       topic: ref,
-      isDoneAtEnd: simulation.kind === 'scene',
       state: async () => ({
         isDone: record.isDone(),
         next: await next.title(ref),
@@ -115,7 +110,11 @@ async function openItem(services: Services, ref: ItemRef, saved: Saved): Promise
 }
 
 /** The learner's run in a guide whose place a scene has taken. The scene's texts and cards aren't true of that run. */
-async function openRetiredGuide({ runService }: Services, scene: SimulationScene, saved: SavedPanel): Promise<Opened> {
+async function openRetiredGuide(
+  { runService }: Services,
+  scene: DistributedSimulation,
+  saved: SavedPanel,
+): Promise<Opened> {
   return {
     setting: { simulationId: scene.simulationId, title: saved.title ?? scene.title, scene: null },
     session: await runService.restore(saved.session),
@@ -162,24 +161,14 @@ function withoutControls(error: unknown): undefined {
   if (!(error instanceof UserError)) throw error;
 }
 
-async function openGuide(services: Services, guide: GuidedSimulation, saved: Saved): Promise<Opened> {
-  const { simulationId, title, cards } = guide;
-  const { playGuide } = await import('../../scenario/guides.ts');
-  const { scene, session } = saved?.scene ? saved : await playGuide(services, guide, saved?.session);
-  return {
-    setting: { simulationId, title, scene, ...(cards && { cards: [...cards] }) },
-    session: await services.runService.restore(session),
-  };
-}
-
-async function openScene(services: Services, pack: Pack, scene: SimulationScene, saved: Saved): Promise<Opened> {
+async function openScene(services: Services, pack: Pack, scene: DistributedSimulation, saved: Saved): Promise<Opened> {
   const { simulationId, title, file, cards } = scene;
   const { vscode, runService } = services;
   const { playScenario } = await import('../../scenario/open.ts');
   const source = inPack(vscode, pack, file);
   const text = decode(await vscode.workspace.fs.readFile(source));
   // After an update, a puzzle goes on under its new rules. A story is only true of the text that it was stored with.
-  if (saved && saved.text !== text && isPuzzle(scene)) {
+  if (saved && saved.text !== text && scene.isPuzzle) {
     const opened = await openScene(services, pack, scene, undefined);
     if (saved.play) await opened.playground?.replayAttempt?.(saved.play.input);
     return opened;

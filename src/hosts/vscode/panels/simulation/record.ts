@@ -1,5 +1,5 @@
 /** What a simulation of the course leaves in the learner's progress, whether it plays in a panel or in a lesson. */
-import type { SimulationScene } from '../../../../course/pack/model.ts';
+import type { DistributedSimulation } from '../../../../course/pack/model.ts';
 import { recordPuzzleFailure, failedAt, resultOf, recordSolvedAtPar } from '../../../../course/progress/levels.ts';
 import { recordAnswer, itemState, setItemDone, recordStart } from '../../../../course/progress/progress.ts';
 import { isAtPar, type PlayView } from '../../../../shared/contract/playground.ts';
@@ -25,7 +25,7 @@ export interface SimulationRecord {
 export function simulationRecord(
   progress: ProgressService,
   { packId, topicId }: TopicRef,
-  { simulationId, title, cards }: Pick<SimulationScene, 'simulationId' | 'title' | 'cards'>,
+  { simulationId, title, cards }: Pick<DistributedSimulation, 'simulationId' | 'title' | 'cards'>,
 ): SimulationRecord {
   const key = { kind: 'simulation', packId, topicId, itemId: simulationId } as const;
   return {

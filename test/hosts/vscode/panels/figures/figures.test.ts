@@ -18,7 +18,7 @@ describe("a lesson's figures", () => {
   afterEach(() => registerSimulations([]));
 
   it('are the core scenes of its own topic, once each, in the order of their links', async () => {
-    const text = linksTo('second', 'deeper', 'guide', 'other/unlinked', 'first', 'topic/second');
+    const text = linksTo('second', 'deeper', 'other/unlinked', 'first', 'topic/second');
     const scenes = { first: ELECTION, second: ELECTION, unlinked: ELECTION, deeper: ELECTION };
     assert.deepEqual((await lessonWithFigures(text, scenes)).figures, [
       { target: 'pack/topic/second', title: 'The second' },

@@ -11,7 +11,7 @@ import { FigureRuns } from '../../../../../src/hosts/vscode/panels/figures/runs.
 import { puzzleMap } from '../../../../../src/hosts/vscode/panels/gallery/puzzles.ts';
 import { simulationPanel } from '../../../../../src/hosts/vscode/panels/simulation/kind.ts';
 import { restoreSession } from '../../../../../src/simulation/sessions/opening.ts';
-import { load, spoiled } from '../../../../course/pack/packs.ts';
+import { load, withScenes } from '../../../../course/pack/packs.ts';
 import { ATTACK, CUT, puzzle, WAIT, WRITE } from '../../../../simulation/playground/scenes.ts';
 import { createFake, createMemento } from '../../fake.ts';
 
@@ -27,12 +27,7 @@ async function learner() {
   const { vscode, files } = createFake();
   const texts = { 'topics/clocks/scenarios/easy.dsim': puzzle(), 'topics/clocks/scenarios/hard.dsim': 'scenario' };
   for (const [file, text] of Object.entries(texts)) files.set(`/packs/sample/${file}`, text);
-  const listed = spoiled(
-    'topics/clocks/topic.json',
-    '"objectives"',
-    `"scenes": ${JSON.stringify(SCENES)}, "objectives"`,
-  );
-  const current = new Catalog([await load({ ...listed, ...texts })]);
+  const current = new Catalog([await load({ ...withScenes(SCENES), ...texts })]);
   const opened = [];
   const open = async ({ kind, itemId }) => void opened.push(`${kind} ${itemId}`);
   const services = {

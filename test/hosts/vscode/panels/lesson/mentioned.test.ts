@@ -4,18 +4,19 @@ import { Mentioned, type MentionedServices } from '../../../../../src/hosts/vsco
 import { createFake, type FakeUri } from '../../fake.ts';
 
 const TOPIC = { packId: 'tiny', topicId: 'money' };
-const guided = { kind: 'guided', simulationId: 'order', type: 'saga', parameters: {}, steps: [{ time: 400_000 }] };
-const scene = { kind: 'scene', simulationId: 'vote', file: 'vote.dsim' };
+const order = { simulationId: 'order', system: 'saga' };
+const vote = { simulationId: 'vote', system: 'raft { nodes 3 }' };
 
 /** A topic with one simulation, and the panels that are open. */
-function setUp(simulation: typeof guided | typeof scene, opened: unknown[] = []) {
+function setUp({ simulationId, system }: typeof order, opened: unknown[] = []) {
   const { vscode } = createFake();
   const asked: unknown[] = [];
-  const text = 'scenario "A vote"\nsystem raft { nodes 3 }\nuntil 1s\n';
+  const simulation = { simulationId, file: 'scene.dsim' };
+  const text = `scenario "A scene"\nsystem ${system}\nuntil 1s\n`;
   Object.assign(vscode.workspace, {
     fs: {
       readFile: async (file: FakeUri) => {
-        assert.equal(file.path, '/pack/vote.dsim');
+        assert.equal(file.path, '/pack/scene.dsim');
         return new TextEncoder().encode(text);
       },
     },
@@ -33,7 +34,7 @@ function setUp(simulation: typeof guided | typeof scene, opened: unknown[] = [])
 
 describe('the things that a lesson can mention', () => {
   it("are in the topic's first simulation, which opens for them", async () => {
-    const { mentioned, names, asked } = setUp(guided);
+    const { mentioned, names, asked } = setUp(order);
     assert.ok((await names()).includes('payment'));
     assert.deepEqual(await mentioned.thingsOf(TOPIC, true), [], 'unless the lesson has figures');
     await mentioned.pointAt(TOPIC, 'payment');
@@ -41,13 +42,13 @@ describe('the things that a lesson can mention', () => {
   });
 
   it('are in a scene that nobody has played yet', async () => {
-    assert.deepEqual((await setUp(scene).names()).slice(0, 3), ['n1', 'n2', 'n3']);
+    assert.deepEqual((await setUp(vote).names()).slice(0, 3), ['n1', 'n2', 'n3']);
   });
 
   it("are in the topic's open simulation, whatever else is open", async () => {
     const content = (type: string) => ({ state: () => createSession(type).snapshot() });
     const subject = { ...TOPIC, itemId: 'another' };
-    const { mentioned, names, asked } = setUp(guided, [
+    const { mentioned, names, asked } = setUp(order, [
       { subject: { run: 'file:///a.json' }, content: content('saga') },
       { subject: { ...subject, topicId: 'votes' }, content: content('saga') },
       { subject, content: content('lease') },

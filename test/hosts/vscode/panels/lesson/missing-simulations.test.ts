@@ -17,9 +17,8 @@ const rumor: OwnSimulation = { type: 'tiny/rumor', root: '/pack', program: 'simu
 const topic = {
   topicId: 'gossip',
   examples: [
-    { kind: 'scene', simulationId: 'told', file: 'told.dsim' },
-    { kind: 'guided', simulationId: 'tell', type: 'tiny/rumor' },
-    { kind: 'guided', simulationId: 'vote', type: 'raft' },
+    { simulationId: 'told', file: 'told.dsim' },
+    { simulationId: 'vote', file: 'vote.dsim' },
   ],
 };
 const found = { pack: { packId: 'tiny', root: '/pack', simulations: [rumor] }, topic } as unknown as FoundTopic;
@@ -35,6 +34,7 @@ async function missing(isTrusted: boolean) {
   const { vscode, files } = createFake();
   Object.assign(vscode.workspace, { isTrusted });
   files.set('/pack/told.dsim', 'scenario "Told"\nsystem rumor { nodes 3 }\n');
+  files.set('/pack/vote.dsim', 'scenario "Vote"\nsystem raft { nodes 3 }\n');
   const shown = {
     links: topic.examples.map(({ simulationId: itemId }) => ({ link: { kind: 'simulation', topicId: null, itemId } })),
     scenarios: ['system raft', 'system rumor', 'no scenario'].map((source) => ({
@@ -53,7 +53,7 @@ describe('the simulations that a lesson misses', () => {
       {
         title: 'Rumor',
         picture: { url: 'address of simulations/rumor/picture.svg', alternative: 'Everybody knows it.' },
-        targets: ['tiny/gossip/told', 'tiny/gossip/tell'],
+        targets: ['tiny/gossip/told'],
         scenarios: [1],
       },
     ]);

@@ -3,7 +3,7 @@ import { openSubject } from '../../../../../src/hosts/vscode/panels/simulation/o
 import { createFake } from '../../fake.ts';
 import { simulatorServices } from '../../simulators.ts';
 
-const GUIDED = { packId: 'pack', topicId: 'topic', itemId: 'election' };
+const ITEM = { packId: 'pack', topicId: 'topic', itemId: 'election' };
 const FOUND = { found: { headline: 'Two servers lead.', details: ['n1 leads.', 'So does n2.'], session: 'the find' } };
 const PLAYED = { scenario: { title: 'A crash', scene: 'its scene', session: 'the scenario' } };
 const CARRIED = {
@@ -19,12 +19,12 @@ const FREE = { freePlay: 'raft' };
 const PROGRAM = { program: '/lock/reindex.ts' };
 
 /** Opens a subject with sessions that only record where they come from and where they were moved. */
-function open(subject: object, saved?: object, kind = 'guided') {
+function open(subject: object, saved?: object) {
   const session = async (origin: string) => {
     const seeks = [];
     return { origin, seeks, seek: async (target) => void seeks.push(target) };
   };
-  const simulation = { kind, type: 'raft', title: 'Election', steps: [{ time: 8 }], cards: ['a card'] };
+  const simulation = { title: 'Election', cards: ['a card'] };
   const services = {
     vscode: createFake().vscode,
     course: { catalog: async () => ({ simulation: ({ itemId }) => itemId === 'election' && { simulation } }) },
@@ -38,12 +38,12 @@ function open(subject: object, saved?: object, kind = 'guided') {
 
 describe('a simulation panel', () => {
   it("restores the run of a retired guide with its own title, and without the cards of the guide's successor", async () => {
-    const { setting, session } = await open(GUIDED, { session: 'the old run', scene: null, title: 'Old' }, 'scene');
+    const { setting, session } = await open(ITEM, { session: 'the old run', scene: null, title: 'Old' });
     assert.deepEqual([session.origin, setting.title, setting.cards], ['the old run', 'Old', undefined]);
   });
 
   it('says that no pack has a simulation', () =>
-    assert.rejects(open({ ...GUIDED, itemId: 'gone' }), { message: 'No loaded pack has the simulation "gone".' }));
+    assert.rejects(open({ ...ITEM, itemId: 'gone' }), { message: 'No loaded pack has the simulation "gone".' }));
 
   it('opens what a search has found, with the finding as its intro', async () => {
     const { setting, session } = await open(FOUND);
@@ -71,7 +71,6 @@ describe('a simulation panel', () => {
     assert.equal((await open({ program: '/lock/Solution.java' })).setting.title, 'Your code: lock'));
 
   for (const [name, subject] of Object.entries({
-    'a guided simulation': GUIDED,
     "a search's result": FOUND,
     "a scenario's run": PLAYED,
     'a run from another panel': CARRIED,

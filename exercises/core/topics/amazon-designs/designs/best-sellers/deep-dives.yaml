@@ -1,7 +1,6 @@
 deepDives:
   - dive: top-k
     defining: true
-    about: [count-windows]
     opening: Each category needs its top {k} products of the last 24 hours, and {items} different products sell in a day. How do you count the sales, and keep the lists at most a minute old?
     with:
       item: product
@@ -17,8 +16,6 @@ deepDives:
       batch/batch-age: 1
 
   - dive: duplicates
-    about: [count-once]
-    flow: true
     opening: The order system reports a sale, gets no answer, and reports it again. How do you make sure that it counts only once?
     with:
       request: sale
@@ -27,7 +24,6 @@ deepDives:
       rate: 3500
 
   - dive: hot-writes
-    about: [count-windows]
     with:
       key: product
       writes: sales

@@ -1,10 +1,8 @@
 deepDives:
   - dive: offline-pickup
     defining: true
-    about: [open-offline]
 
   - dive: reservations
-    flow: true
     opening: Two customers want a site's last compartment at the same instant. Say you hold it for ten minutes while one of them finishes the checkout, which they may never do. How do you hold it, and how does it become free again?
     with:
       item: compartment
@@ -16,7 +14,6 @@ deepDives:
     skip: [own-hold]
 
   - dive: duplicates
-    about: [open-offline]
     opening: A site was offline for hours, and now uploads its drop-offs and pickups. The connection drops before your answer, so it sends them again. How do you make sure that each one counts only once?
     with:
       request: pickup report

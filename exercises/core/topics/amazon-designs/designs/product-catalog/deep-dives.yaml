@@ -1,11 +1,9 @@
 deepDives:
   - dive: catalog-reads
     defining: true
-    about: [absorb-views, keep-products]
     skip: [old-price, feed-time]
 
   - dive: index-freshness
-    flow: true
     with:
       record: product
       index: search index
@@ -24,7 +22,6 @@ deepDives:
 
   - dive: hot-reads
     retired: true
-    about: [absorb-views]
     with:
       key: product
       hotRate: 9000

@@ -1,11 +1,9 @@
 deepDives:
   - dive: candidate-ranking
     defining: true
-    about: [candidates]
     skip: [cores, fallback]
 
   - dive: index-freshness
-    about: [recent-activity]
     opening: A shopper views a product, and that has to affect their recommendations within a minute. How does the view get into the features that you score with, even if the feature store was down at that moment?
     with:
       record: shopper profile

@@ -14,7 +14,6 @@ deepDives:
     skip: [lost-ack]
 
   - dive: duplicates
-    flow: true
     opening: A shopper adds an item. The app gets no answer, and sends the change again. How do you make sure that the item is added only once?
     with:
       request: cart change
@@ -26,7 +25,6 @@ deepDives:
     skip: [late-repeat, concurrent-retry]
 
   - dive: replication
-    about: [keep-carts]
     with:
       item: cart change
       writes: 6000

@@ -14,8 +14,6 @@ deepDives:
       at-least-once: If the first call got through, calling again ships a second parcel.
 
   - dive: duplicates
-    about: [order-once]
-    flow: true
     with:
       request: order
       sender: app
@@ -25,7 +23,6 @@ deepDives:
 
   - dive: contention
     retired: true
-    flow: true
     opening: Two orders want the last unit in a warehouse at the same instant, on different servers. How do you make sure that only one gets it?
     with:
       record: stock row

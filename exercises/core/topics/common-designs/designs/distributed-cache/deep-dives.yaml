@@ -1,7 +1,6 @@
 deepDives:
   - dive: key-placement
     defining: true
-    about: [place-keys]
     skip: [neighbor]
 
   - dive: hot-reads
@@ -26,5 +25,4 @@ deepDives:
       copies: [300000, 450000]
 
   - dive: eviction
-    about: [evict]
     skip: [misses]

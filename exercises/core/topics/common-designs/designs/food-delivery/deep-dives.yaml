@@ -1,17 +1,14 @@
 deepDives:
   - dive: order-workflow
     defining: true
-    about: [advance]
     skip: [race]
     estimates:
       open-orders: active
 
   - dive: dispatch
-    about: [dispatch]
     opening: An order will be ready in {prepMinutes} minutes, and you know which couriers are nearby. How do you choose among them, and make sure that the order gets exactly one?
 
   - dive: side-effects
-    flow: true
     with:
       provider: payment provider
       action: card authorization
@@ -21,7 +18,6 @@ deepDives:
     skip: [which-key]
 
   - dive: proximity
-    about: [locate]
     with:
       thing: courier
       things: 1500000

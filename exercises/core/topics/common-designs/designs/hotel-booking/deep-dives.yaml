@@ -1,11 +1,9 @@
 deepDives:
   - dive: room-inventory
     defining: true
-    about: [release-holds]
     skip: [partial, rows, expiry]
 
   - dive: side-effects
-    about: [charge-once]
     with:
       provider: payment provider
       action: charge
@@ -24,7 +22,6 @@ deepDives:
 
   - dive: contention
     retired: true
-    flow: true
     with:
       record: room type
       writes: bookings

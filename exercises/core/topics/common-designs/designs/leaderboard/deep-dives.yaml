@@ -1,11 +1,9 @@
 deepDives:
   - dive: exact-rank
     defining: true
-    about: [rank]
     skip: [memory, replayed]
 
   - dive: duplicates
-    flow: true
     with:
       request: result
       sender: game server
@@ -14,7 +12,6 @@ deepDives:
     skip: [late-repeat, concurrent-retry]
 
   - dive: index-freshness
-    about: [rank]
     with:
       record: score
       index: ranking

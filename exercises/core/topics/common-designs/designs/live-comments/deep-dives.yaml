@@ -1,11 +1,9 @@
 deepDives:
   - dive: comment-fan-out
     defining: true
-    about: [fan-out]
     skip: [catch-up]
 
   - dive: real-time
-    about: [reach-viewers, fan-out]
     opening: Let's look at the last hop, for all {clients} viewers. How does an app stay in touch with your servers, and how does its server learn that it has something to deliver?
     with:
       update: comment
@@ -28,7 +26,6 @@ deepDives:
 
   - dive: hot-writes
     retired: true
-    about: [keep-comments]
     opening: The largest stream gets {hotRate} comments a second. Say each one also raises the stream's comment count, and one record takes {keyLimit} updates a second. What do you do?
     with:
       key: stream

@@ -5,7 +5,6 @@ deepDives:
       fleet: servers
 
   - dive: rate-limits
-    about: [limit-users]
     opening: Say a user may send {limit} messages a minute, through any of your API servers. How do the servers enforce that together, so that one user can't crowd out the others?
     with:
       client: user
@@ -19,7 +18,6 @@ deepDives:
 
   - dive: real-time
     skip: [last-lost]
-    about: [stream]
     opening: A GPU server produces an answer token by token, for eight seconds. Say {clients} browsers have a chat open. How does each token get to the right one, even if its connection drops halfway?
     with:
       update: piece of the answer

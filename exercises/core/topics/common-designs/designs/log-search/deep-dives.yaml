@@ -1,7 +1,6 @@
 deepDives:
   - dive: log-index
     defining: true
-    about: [narrow, retain]
     skip: [scan, trace-id]
 
   - dive: backpressure
@@ -19,7 +18,6 @@ deepDives:
     skip: [one-sender]
 
   - dive: replication
-    about: [buffer]
     with:
       item: log batch
       writes: 2000

@@ -1,7 +1,6 @@
 deepDives:
   - dive: queue-storage
     defining: true
-    about: [redeliver]
     skip: [hot-queue, backlog]
 
   - dive: replication
@@ -14,7 +13,6 @@ deepDives:
 
   - dive: leases
     retired: true
-    about: [redeliver]
     with:
       task: message
       worker: consumer

@@ -9,7 +9,6 @@ deepDives:
     skip: [index-size]
 
   - dive: index-freshness
-    about: [update-index]
     with:
       record: place
       index: search index

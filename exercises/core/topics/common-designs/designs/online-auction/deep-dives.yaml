@@ -1,7 +1,6 @@
 deepDives:
   - dive: contention
     defining: true
-    flow: true
     with:
       record: auction
       writes: bids
@@ -20,7 +19,6 @@ deepDives:
       deadlineSeconds: 1
 
   - dive: scheduling
-    about: [close]
     opening: Say {burst} auctions end at 8 p.m. on Sunday. Each winner should hear within a minute, even if servers die. How do you find the auctions that are due to close?
     with:
       task: closing job

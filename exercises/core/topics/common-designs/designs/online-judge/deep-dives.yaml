@@ -1,7 +1,6 @@
 deepDives:
   - dive: sandbox
     defining: true
-    about: [sandbox]
     skip: [cores]
 
   - dive: leases

@@ -4,7 +4,6 @@ deepDives:
     skip: [fan-out, likes]
 
   - dive: index-freshness
-    about: [feed-index]
     with:
       record: post
       index: search index
@@ -14,7 +13,6 @@ deepDives:
       rebuildRate: 1000000
 
   - dive: hot-writes
-    about: [batch-likes]
     opening: Results can be sorted by likes. Say one viral post gets {hotRate} likes a second, and a single record takes {keyLimit} updates a second. How do you keep its count?
     with:
       key: post

@@ -1,10 +1,8 @@
 deepDives:
   - dive: order-matching
     defining: true
-    about: [match]
 
   - dive: ordering
-    about: [sequence]
     opening: Let's step back to before the matching. Two orders for one symbol reach different gateways at almost the same time. What decides which was first, and how does a replica notice that it has missed one?
     with:
       event: trade request

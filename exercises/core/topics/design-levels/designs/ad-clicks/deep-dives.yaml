@@ -1,11 +1,9 @@
 deepDives:
   - dive: click-counting
     defining: true
-    about: [late-clicks, keep-raw]
     skip: [sink, ids, resent]
 
   - dive: hot-writes
-    about: [aggregate]
     with:
       key: ad
       writes: clicks
@@ -13,7 +11,6 @@ deepDives:
 
   - dive: duplicates
     retired: true
-    flow: true
     with:
       request: click
       sender: phone

@@ -1,15 +1,12 @@
 deepDives:
   - dive: reliable-paging
     defining: true
-    about: [check-twice, watch-itself]
     skip: [cores]
 
   - dive: alert-storm
-    about: [group]
     skip: [escalate]
 
   - dive: side-effects
-    about: [ring]
     opening: You ask the phone provider to ring the on-call engineer, and the request times out. Or your server crashes in the middle of it. What do you do about ringing twice, and about not ringing at all?
     with:
       provider: phone provider
@@ -20,7 +17,6 @@ deepDives:
 
   - dive: leases
     retired: true
-    about: [check-twice, evaluate]
     opening: "An evaluator takes a batch of rules and goes silent. It may be dead, or just slow: in an outage, a batch can take {longSeconds} seconds. How do those rules still get checked, without two evaluators corrupting each other's alert state?"
     with:
       task: rule batch
@@ -30,7 +26,6 @@ deepDives:
 
   - dive: backpressure
     retired: true
-    about: [group]
     opening: The network fails, and 20,000 rules fire within a minute. Say the phone provider takes {capacity} calls a second. What happens to all of those alerts, and how does an unrelated, critical page still get through?
     with:
       work: alerts

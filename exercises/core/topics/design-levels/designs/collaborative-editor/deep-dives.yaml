@@ -1,7 +1,6 @@
 deepDives:
   - dive: concurrent-edits
     defining: true
-    about: [merge, offline]
     with:
       document: document
       edit: edit
@@ -14,7 +13,6 @@ deepDives:
 
   - dive: ordering
     opening: Say that merging is taken care of. A document's editors are connected to different servers. What assigns each edit its sequence number, and how does a browser notice that it has missed an edit?
-    about: [one-place, keep-changes]
     with:
       event: edit
       scope: document
@@ -22,7 +20,6 @@ deepDives:
     skip: [gap-seen, retry-number]
 
   - dive: real-time
-    about: [hold-connections]
     with:
       update: edit
       client: browser

@@ -1,11 +1,9 @@
 deepDives:
   - dive: flag-evaluation
     defining: true
-    about: [evaluate-locally]
     skip: [propagation]
 
   - dive: real-time
-    about: [distribute]
     opening: Say that on-call engineers find ten seconds too slow for a kill switch. How would you get it to {clients} SDKs within {deadlineSeconds} seconds?
     with:
       update: flag change
@@ -19,7 +17,6 @@ deepDives:
 
   - dive: cache-invalidation
     retired: true
-    about: [evaluate-locally, distribute]
     opening: Each of {copies} servers answers from its own copy of the rules. An engineer turns a flag off, and after {staleSeconds} seconds no server may use the old rule. How do you make sure of that?
     with:
       value: rule set

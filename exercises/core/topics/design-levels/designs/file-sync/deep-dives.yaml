@@ -1,11 +1,9 @@
 deepDives:
   - dive: delta-sync
     defining: true
-    about: [send-changes, keep-contents]
     skip: [insert]
 
   - dive: concurrent-edits
-    about: [keep-versions]
     with:
       document: file
       edit: change
@@ -16,7 +14,6 @@ deepDives:
       crdt: Other programs write these files, in formats that you don't know. All devices would get the same merged bytes, but the file might no longer open.
 
   - dive: real-time
-    about: [notify]
     with:
       update: change notice
       client: device
@@ -28,7 +25,6 @@ deepDives:
 
   - dive: large-uploads
     retired: true
-    about: [send-changes, keep-contents]
     with:
       file: file
       sizeMb: 2000

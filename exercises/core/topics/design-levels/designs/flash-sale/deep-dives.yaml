@@ -4,8 +4,6 @@ deepDives:
     skip: [rows, retry, sell-out]
 
   - dive: reservations
-    about: [release]
-    flow: true
     opening: Two buyers want the last console at the same instant. One gets five minutes to pay, and may never do so. How do you hold the console, and how does it go back on sale?
     with:
       item: console

@@ -1,7 +1,6 @@
 deepDives:
   - dive: data-residency
     defining: true
-    about: [keep-at-home, find-home]
     skip: [latency, home-down, guesses, once]
 
   - dive: contention
@@ -15,7 +14,6 @@ deepDives:
 
   - dive: multi-region
     retired: true
-    about: [keep-at-home, find-home]
     opening: A customer from India logs in while in the US, {rttMs} ms away from their data. Where are the password and the code checked, and what happens when a region is cut off?
     with:
       record: customer record

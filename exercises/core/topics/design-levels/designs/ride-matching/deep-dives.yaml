@@ -1,7 +1,6 @@
 deepDives:
   - dive: proximity
     defining: true
-    about: [find-nearby, keep-positions]
     opening: There are {things} drivers on the road, and each reports a position every four seconds. How do you find those within {radiusKm} km of a rider?
     with:
       thing: driver
@@ -18,7 +17,6 @@ deepDives:
     skip: [cell-shards, index-size]
 
   - dive: reservations
-    flow: true
     opening: Two riders are matched to the same driver at the same instant. The driver has {holdSeconds} seconds to accept an offer, and may never answer. How do you hold the driver for one rider, and how do they become free again?
     with:
       item: driver

@@ -1,8 +1,6 @@
 deepDives:
   - dive: side-effects
     defining: true
-    about: [settle]
-    flow: true
     with:
       provider: payment provider
       action: charge
@@ -18,8 +16,6 @@ deepDives:
       slots: slow
 
   - dive: duplicates
-    about: [keep-orders]
-    flow: true
     opening: After ten seconds without an answer, a customer presses Pay again. The first request may still be running. How do you make sure that there's only one order?
     with:
       request: order

@@ -1,10 +1,8 @@
 deepDives:
   - dive: prefix-index
     defining: true
-    about: [precomputed]
 
   - dive: top-k
-    about: [precomputed, collect]
     opening: Each prefix needs its ten most frequent searches of the last month, out of {items} candidates. How do you count the searches, and keep those lists current?
     with:
       item: search term
@@ -24,7 +22,6 @@ deepDives:
 
   - dive: index-freshness
     retired: true
-    about: [refresh]
     opening: A new topic takes off, and has to be among the suggestions within an hour. How do its counts get into the prefix index, even if an index server was down at that moment?
     with:
       record: term's count
@@ -34,7 +31,6 @@ deepDives:
       freshSeconds: 3600
 
   - dive: hot-reads
-    about: [precomputed]
     opening: Every search starts with a one-letter prefix. Say the most common prefix is read {hotRate} times a second, and the server that holds it can spare {nodeLimit} reads a second. What do you do?
     with:
       key: prefix

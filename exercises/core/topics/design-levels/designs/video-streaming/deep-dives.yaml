@@ -1,14 +1,12 @@
 deepDives:
   - dive: transcoding
     defining: true
-    about: [split, convert]
     skip: [fleet]
 
   - dive: video-delivery
     skip: [origin]
 
   - dive: large-uploads
-    about: [keep-videos]
     with:
       file: video
       sizeMb: 500
@@ -18,7 +16,6 @@ deepDives:
 
   - dive: leases
     retired: true
-    about: [hand-over, convert]
     with:
       task: transcoding job
       longSeconds: 1200

@@ -1,14 +1,12 @@
 deepDives:
   - dive: crawl-frontier
     defining: true
-    about: [politeness, frontier]
     skip: [largest]
 
   - dive: seen-urls
     skip: [set-size]
 
   - dive: leases
-    about: [frontier, fetch]
     opening: A fetcher goes silent halfway through a batch of URLs, which can take {longSeconds} seconds. It may be dead, or just slow. Who crawls those URLs now, and what if it comes back?
     with:
       task: URL batch
@@ -17,7 +15,6 @@ deepDives:
 
   - dive: rate-limits
     retired: true
-    about: [politeness]
     opening: No site may get more than one request a second, and say {servers} fetchers all find links to the same sites. How do they keep to that limit together?
     with:
       client: site

@@ -9,7 +9,6 @@ deepDives:
 
   - dive: real-time
     defining: true
-    about: [hold-connections, find-recipient]
     with:
       update: message
       client: device
@@ -22,8 +21,6 @@ deepDives:
       poll: Every device would poll each second, which makes 5 million requests a second. Each needs its own answer, so a cache can't absorb them.
 
   - dive: duplicates
-    about: [keep-messages]
-    flow: true
     with:
       request: message
       sender: phone

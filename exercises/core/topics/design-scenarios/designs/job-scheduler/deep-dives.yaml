@@ -1,7 +1,6 @@
 deepDives:
   - dive: scheduling
     defining: true
-    about: [find-due]
     with:
       task: job
       burst: 830000
@@ -11,7 +10,6 @@ deepDives:
     skip: [consumers, time-partition, run-identity]
 
   - dive: leases
-    flow: true
     with:
       task: job
       longSeconds: 600

@@ -1,7 +1,6 @@
 deepDives:
   - dive: replication
     defining: true
-    about: [replicate, handle-loss]
     with:
       item: write
       writes: 50000
@@ -13,12 +12,10 @@ deepDives:
   - dive: key-placement
     with:
       reads: 400000
-    about: [partition]
     skip: [neighbor]
 
   - dive: hot-reads
     skip: [cache-key, layered-age]
-    about: [partition]
     opening: Suppose one team's key is suddenly read {hotRate} times a second, and they accept a slightly old value. Its server can spare {nodeLimit} reads a second. What do you do?
     with:
       key: key

@@ -1,7 +1,6 @@
 deepDives:
   - dive: contention
     defining: true
-    flow: true
     opening: Two transfers from the same account arrive at the same instant, on different servers. The balance covers only one of them. How do you make sure that {rule}?
     with:
       record: account
@@ -12,7 +11,6 @@ deepDives:
     skip: [unknown-outcome, deadlock, plain-transaction]
 
   - dive: duplicates
-    flow: true
     with:
       request: transfer
       sender: app

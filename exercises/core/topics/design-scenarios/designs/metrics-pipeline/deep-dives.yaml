@@ -1,14 +1,11 @@
 deepDives:
   - dive: time-series
     defining: true
-    about: [keep-series, downsample]
     skip: [disk]
 
   - dive: alert-path
-    about: [buffer, alarm]
 
   - dive: leases
-    about: [alarm]
     opening: "An evaluator takes a group of alert rules and goes silent. It may be dead, or just slow: a heavy group takes {longSeconds} seconds. How do those alerts still fire, without two evaluators corrupting each other's state?"
     with:
       task: rule group
@@ -20,7 +17,6 @@ deepDives:
 
   - dive: backpressure
     retired: true
-    about: [buffer]
     opening: For five minutes, the time-series store takes only {capacity} samples a second, while {arrivals} keep arriving. What happens to the rest, and how do alerts still fire within a minute?
     with:
       work: values
@@ -34,7 +30,6 @@ deepDives:
 
   - dive: hot-writes
     retired: true
-    about: [keep-series]
     opening: A dashboard shows one request count for the whole fleet. All 10,000 servers add to it, which makes {hotRate} updates a second. Say one record takes {keyLimit}. What do you do?
     with:
       key: metric

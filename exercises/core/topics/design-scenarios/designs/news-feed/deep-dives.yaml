@@ -1,7 +1,6 @@
 deepDives:
   - dive: fan-out
     defining: true
-    about: [precompute]
     with:
       item: post
       source: account
@@ -29,7 +28,6 @@ deepDives:
       edge: The post is served inside each user's own feed. No two feeds are the same, so a cache in front can't reuse a response.
 
   - dive: index-freshness
-    about: [keep-posts]
     opening: The feed store is down for a while, and people keep posting. How does each of those posts still reach its readers afterward?
     with:
       record: post

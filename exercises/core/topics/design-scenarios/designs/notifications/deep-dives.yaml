@@ -1,11 +1,9 @@
 deepDives:
   - dive: urgent-notifications
     defining: true
-    about: [buffer]
     skip: [duration]
 
   - dive: side-effects
-    flow: true
     opening: You hand a notification to the provider, and the call times out. Or your worker crashes in the middle of it. What do you do about sending it twice, and about not sending it at all?
     with:
       provider: provider
@@ -15,7 +13,6 @@ deepDives:
 
   - dive: backpressure
     retired: true
-    about: [buffer]
     opening: Marketing hands you 5 million emails within {burstSeconds} seconds, and the provider takes {capacity} a second. What happens to the rest, and how does a sign-in code still arrive within ten seconds?
     with:
       work: campaign emails

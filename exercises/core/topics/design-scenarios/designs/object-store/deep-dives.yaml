@@ -1,7 +1,6 @@
 deepDives:
   - dive: replication
     defining: true
-    about: [survive-fire, repair]
     opening: You confirm an upload. That same day, a data center burns down and another disk fails. Where is the file, and what did you wait for before you confirmed?
     with:
       item: file
@@ -12,7 +11,6 @@ deepDives:
       quorum: A quorum is two of three copies. If the fire takes one of those and the failed disk the other, the confirmed file is lost.
 
   - dive: large-uploads
-    about: [keep-contents]
     opening: A user uploads a file of {sizeMb} MB over a connection that drops every few minutes. How do the bytes get into storage, without starting over each time?
     with:
       file: file

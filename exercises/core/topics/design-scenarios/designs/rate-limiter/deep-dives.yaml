@@ -1,8 +1,6 @@
 deepDives:
   - dive: rate-limits
     defining: true
-    about: [share-count]
-    flow: true
     opening: Each customer may send {limit} requests a second, and those land on any of {servers} servers. How do the servers enforce one limit together, within 5 ms?
     with:
       client: customer
@@ -16,10 +14,8 @@ deepDives:
     skip: [counter-race]
 
   - dive: limit-algorithm
-    about: [enforce]
 
   - dive: backpressure
-    about: [enforce]
     opening: Every customer is within their limit, but together they send {arrivals} requests a second for a minute, and the database behind the API can take {capacity}. What happens to the rest, and how do you protect the calls that matter most?
     with:
       work: requests

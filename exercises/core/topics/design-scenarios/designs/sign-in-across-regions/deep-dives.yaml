@@ -1,11 +1,9 @@
 deepDives:
   - dive: token-revocation
     defining: true
-    about: [revoke, check-locally]
     skip: [refreshes]
 
   - dive: multi-region
-    about: [keep-sessions]
     opening: Let's look at the store behind the sessions. Your regions are up to {rttMs} ms apart. Which of them accept a write to a session, and what does it wait for?
     with:
       record: session
@@ -16,7 +14,6 @@ deepDives:
 
   - dive: cache-invalidation
     retired: true
-    about: [revoke, check-locally]
     opening: Servers check a token or a cached session without asking anyone. Then a user clicks "Sign me out everywhere", which has to work within {staleSeconds} seconds. How do you make sure of that?
     with:
       value: session

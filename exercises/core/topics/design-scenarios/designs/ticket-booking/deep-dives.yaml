@@ -1,8 +1,6 @@
 deepDives:
   - dive: reservations
     defining: true
-    about: [release-holds]
-    flow: true
     with:
       item: seat
       holder: buyer
@@ -13,7 +11,6 @@ deepDives:
     skip: [late-confirm, own-hold]
 
   - dive: side-effects
-    flow: true
     with:
       provider: payment provider
       action: charge

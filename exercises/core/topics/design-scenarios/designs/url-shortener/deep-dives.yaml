@@ -4,7 +4,6 @@ deepDives:
     skip: [two-regions, alias]
 
   - dive: multi-region
-    about: [serve-nearby]
     opening: A link is created in the US, and opened in Europe a second later, {rttMs} ms away. Where do writes go, and what happens when a region is cut off?
     with:
       record: link
@@ -16,7 +15,6 @@ deepDives:
       home-region: Each click in Europe then waits {rttMs} ms for the link's home in the US, and a redirect has to take less than 50.
 
   - dive: hot-reads
-    about: [serve-nearby]
     opening: Suppose a link goes viral far beyond your plan, with {hotRate} redirects a second. The node that holds it can spare {nodeLimit} reads a second. What do you do?
     with:
       key: link

@@ -1,7 +1,6 @@
 deepDives:
   - dive: compatibility
     defining: true
-    about: [find-readers, old-clients, switch]
     with:
       field: order number
       clients: 5000000
@@ -10,7 +9,6 @@ deepDives:
       oldShare: [12, 30, 40]
 
   - dive: live-migration
-    about: [widen-online]
     opening: You have to get {rows} order numbers into a 64-bit column, while the shop keeps taking orders. How do you get the old and new columns to agree, and then cut over?
     with:
       old: the old column

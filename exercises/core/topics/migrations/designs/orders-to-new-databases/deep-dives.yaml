@@ -1,7 +1,6 @@
 deepDives:
   - dive: live-migration
     defining: true
-    about: [follow-changes, backfill, verify]
     with:
       old: the old database
       new: the 16 new ones

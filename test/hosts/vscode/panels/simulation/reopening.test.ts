@@ -8,33 +8,29 @@ import { runServiceFor } from '../../run-service.ts';
 import { createFake, createMemento } from '../../fake.ts';
 import { signal } from '../kinds.ts';
 
+const PACK = { root: inProject('samples/pack') };
 const REF = { packId: 'tiny', topicId: 'leaders', itemId: 'watch' };
-const simulation = {
-  kind: 'guided',
-  simulationId: 'watch',
-  type: 'raft',
-  parameters: {},
-  title: 'Watch',
-  steps: [{ title: 'Somebody leads', instruction: 'Crash it.', time: 400_000 }],
-};
+const WATCH = 'scenario "Watch"\nsystem raft { nodes 3 }\nuntil 1s\nat 400ms { say "Crash it." }\n';
+const simulation = { simulationId: 'watch', file: 'watch.dsim', title: 'Watch' };
 
 const VOTE = 'scenario "A vote"\nsystem raft { nodes 3 }\nuntil 1s\n';
 const FILE = { scenarioFile: 'file:///vote.dsim' };
 
-describe('a guided simulation', () => {
+describe("a scene's panel", () => {
   const closing: { dispose(): void }[] = [];
   afterEach(() => closing.splice(0).forEach((each) => each.dispose()));
 
   /** Returns a function that opens the simulation's panel, optionally from an earlier panel's saved state. */
-  function opening(shown: object = simulation, isTrusted = true, read = () => '') {
-    const { vscode } = createFake();
+  function opening(scene = WATCH, isTrusted = true, read = () => '') {
+    const { vscode, files } = createFake();
+    files.set(`${PACK.root}/watch.dsim`, scene);
     const openTextDocument = async () => {
       const text = read();
       return { getText: () => text };
     };
     Object.assign(vscode.workspace, { isTrusted, openTextDocument });
     const runService = runServiceFor(vscode);
-    const course = { catalog: async () => ({ simulation: () => ({ pack: {}, simulation: shown }) }) };
+    const course = { catalog: async () => ({ simulation: () => ({ pack: PACK, simulation }) }) };
     const progress = new ProgressService(vscode, createMemento());
     const next = { title: async () => 'What follows' };
     const kind = simulationPanel({ vscode, runService, linkBase: 'vscode://x', course, progress, next });
@@ -46,17 +42,16 @@ describe('a guided simulation', () => {
     };
   }
 
-  it('opens at the moment of its first step, and later where it was left', async () => {
+  it('reopens where it was left', async () => {
     const open = opening();
     const first = await open(REF);
-    assert.equal((await first.state()).cursor.time, 400_000);
     await first.methods.seek({ time: 700_000 }, signal);
     assert.equal((await (await open(REF, first)).state()).cursor.time, 700_000);
   });
 
   it('starts over if its scenario has changed since it was closed, and comes back if that was deleted', async () => {
     let text = VOTE;
-    const open = opening(simulation, true, () => text || assert.fail('no such file'));
+    const open = opening(WATCH, true, () => text || assert.fail('no such file'));
     const first = await open(FILE);
     await open(FILE, first);
     text = VOTE.replace('nodes 3', 'nodes 5');
@@ -67,7 +62,7 @@ describe('a guided simulation', () => {
   });
 
   describe('that comes with a pack', () => {
-    const own = { ...simulation, type: 'my-pack/my-simulation', parameters: { nodes: 4, round: 100_000 } };
+    const own = 'scenario "Watch"\nsystem my-simulation { nodes 4, round 100ms }\nuntil 5s\n';
     before(() => registerPacksAround([inProject('samples/pack/pack.json')]));
     after(() => registerPacks([]));
 

@@ -1,13 +1,9 @@
 import assert from 'node:assert/strict';
 import { createSession } from '../../../src/simulation/sessions/opening.ts';
-import { parameterChecks } from '../../../src/simulation/catalog/parameter-checks.ts';
 
-describe('the parameters that a pack sets', () => {
-  const check = parameterChecks().get('failure-detectors')!;
-
+describe('the parameters that a session opens with', () => {
   it('accept choices by name, as in scenarios, or by position', async () => {
     for (const detector of ['swim', 2]) {
-      check({ detector, nodes: 4 });
       const { parameters } = await (await createSession('failure-detectors', { detector, nodes: 4 })).snapshot();
       assert.deepEqual(
         parameters.slice(0, 2).map(({ name, value }) => [name, value]),
@@ -19,12 +15,12 @@ describe('the parameters that a pack sets', () => {
     }
   });
 
-  it('are refused with valid alternatives', () => {
+  it('are refused with valid alternatives', async () => {
     for (const [written, message] of [
       [{ detector: 'swin' }, 'Failure detector is one of fixed-timeout, phi-accrual, swim, not "swin".'],
       [{ nodes: '4' }, 'Members is a number, such as 6, not "4".'],
       [{ nods: 'swim' }, /^There is no parameter "nods"; this simulation has detector, nodes, /],
     ] as const)
-      assert.throws(() => check(written), { name: 'UserError', message });
+      await assert.rejects(createSession('failure-detectors', written), { name: 'UserError', message });
   });
 });
