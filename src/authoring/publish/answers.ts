@@ -1,8 +1,9 @@
 /** The answers to questions in a students' edition: takes out those that the author withholds, and lists the others. */
 import * as v from 'valibot';
 import { stringify } from 'yaml';
+import { decode } from '../../shared/util/decode.ts';
 import { DESIGN_FILES } from '../../course/pack/design-folders.ts';
-import { decode, folderOf, joinPath } from '../../course/pack/files.ts';
+import { folderOf, joinPath } from '../../course/pack/files.ts';
 import { findAccess } from '../../course/pack/layout.ts';
 import { GUIDE_SECTIONS } from '../../course/pack/solution-sections.ts';
 import { validate } from '../../course/pack/validate.ts';
@@ -119,7 +120,7 @@ function withoutAnswers({ turns, operations, interview, ...question }: Question)
 }
 
 function read<Schema extends v.GenericSchema>(files: Files, file: string, schema: Schema): v.InferOutput<Schema> {
-  const { value, flaws } = validate(schema, parseYaml(decode(files.get(file)!)));
+  const { value, flaws } = validate(schema, parseYaml(decode(files.get(file)!, file)));
   const [flaw] = flaws;
   if (value === null) throw new UserError(`${file}:${flaw?.line}: ${flaw?.message} ${flaw?.remedy}`);
   return value;

@@ -1,11 +1,12 @@
 /** The students' edition of a pack: without exercises' solutions, mutants, and cases that only the instructor runs. */
+import { decode } from '../../shared/util/decode.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { readTests } from '../../course/grader/exercise-files.ts';
 import type { Flaw } from '../../course/pack/document.ts';
 import { DESIGNS } from '../../course/pack/design-folders.ts';
 import { keepSteps, stepsOf } from '../../course/pack/exercise-steps.ts';
 import { DEBRIEF_FILE, LANGUAGES, STEPS } from '../../course/pack/exercise-folders.ts';
-import { decode, folderOf, joinPath, readText, type PackFiles } from '../../course/pack/files.ts';
+import { folderOf, joinPath, readText, type PackFiles } from '../../course/pack/files.ts';
 import { HAND_IN_FILE, type HandIn } from '../../course/pack/hand-in.ts';
 import { inspectInstructions, isInstructions } from '../../course/pack/instructions.ts';
 import { takeInventory, type Inventory } from '../../course/pack/inventory.ts';
@@ -60,7 +61,7 @@ export async function buildStudentsEdition(files: PackFiles): Promise<Edition> {
   for (const path of [...inventory.filesBelow('').filter(isShipped), ...(await findImages(files, inventory, topics))])
     edition.set(path, await files.read(path, LARGEST_FILE));
   const textsOf = (isWanted: (path: string) => boolean): readonly CodeFile[] =>
-    [...edition].filter(([path]) => isWanted(path)).map(([path, bytes]) => ({ path, text: decode(bytes) }));
+    [...edition].filter(([path]) => isWanted(path)).map(([path, bytes]) => ({ path, text: decode(bytes, path) }));
   const placeholders = findPlaceholders(textsOf((path) => /\.(json|yaml|md|dsim)$/.test(path)));
   const write = (path: string, text: string): void => void edition.set(path, new TextEncoder().encode(text));
   write('pack.json', jsonOf({ ...pack, edition: 'students' }));
@@ -192,7 +193,7 @@ async function readSecret(
     Promise.all(
       given.filter(isSolved).map(async (name) => {
         const path = joinPath(folder, part, name);
-        return { path, text: decode(await files.read(path, LARGEST_FILE)) };
+        return { path, text: decode(await files.read(path, LARGEST_FILE), path) };
       }),
     );
   return {

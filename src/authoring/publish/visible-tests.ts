@@ -72,12 +72,19 @@ export async function extractVisibleTests({
   // A spread may hold visible cases. A case that exercise.json doesn't list may be next year's hidden one.
   const shown = cases.filter(({ key }) => key === undefined || visible.includes(key));
   const usage = new Usage(files, shown, (name) => mentioned.has(name) && !words.has(name) && !IMPLICIT.test(name));
-  const entangled = findEntanglements([...files.values()], { visible: usage, all, hidden, solution: words });
+  const withheld = new Usage(
+    files,
+    cases.filter((each) => !shown.includes(each)),
+    () => false,
+  );
+  const entangled = findEntanglements([...files.values()], { visible: usage, all, withheld, hidden, solution: words });
   if (entangled)
     throw refusal(
       entangled.file,
       entangled.node.loc?.start.line,
-      `Only hidden cases use "${entangled.word}", but it can't be separated from what visible cases need. Move it into the hidden case, or into a constant of its own.`,
+      entangled.isTable
+        ? `Hidden cases share "${entangled.word}" with visible ones that take only some of its rows, but students would get all of them. Give the hidden cases a constant of their own.`
+        : `Only hidden cases use "${entangled.word}", but it can't be separated from what visible cases need. Move it into the hidden case, or into a constant of its own.`,
     );
   const said = new Set([...usage.words.map(({ text }) => text), ...[...usage.pieces].map(({ key }) => key)]);
   const shapes = findResultShapes(files, (name) => mentioned.has(name) && !said.has(name) && !IMPLICIT.test(name));

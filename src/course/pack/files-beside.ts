@@ -1,10 +1,10 @@
 /** Reads the files that a scenario names, such as its design. A scenario in a pack reads nothing outside that pack. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { decode } from '../../shared/util/decode.ts';
 import { staysInside } from '../../shared/os/same-file.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { missing, readNamedFile, relativePath, requireSmall } from './beside-rules.ts';
-import { decodeExactly } from './files.ts';
 
 /**
  * The origin of a scenario that is in a file.
@@ -31,7 +31,7 @@ function readSmallFile(file: string): string {
   const stats = statSync(file);
   if (!stats.isFile()) throw new UserError("It isn't a file.");
   requireSmall(stats.size);
-  return decodeExactly(readFileSync(file));
+  return decode(readFileSync(file));
 }
 
 export const exists: (place: string) => boolean = existsSync;

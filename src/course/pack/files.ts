@@ -1,4 +1,5 @@
 /** Read access to a pack's files, wherever they are: on a disk, in a workspace or an archive, or in a test's memory. */
+import { decode } from '../../shared/util/decode.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 
 /**
@@ -33,36 +34,7 @@ export class FileTooLarge extends UserError {
   }
 }
 
-/**
- * Decodes UTF-8, or UTF-16 with a byte order mark, which some Windows programs write. The mark itself is removed.
- * @param fatal whether to throw for any other encoding
- */
-export function decode(bytes: Uint8Array, fatal = false): string {
-  return new TextDecoder(encodingOf(bytes), { fatal }).decode(bytes);
-}
-
-function encodingOf([first, second]: Uint8Array): string {
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  if (first === 0xfe && second === 0xff) return 'utf-16be';
-  // Without a mark, one of the first two bytes is 0.
-  if (first !== 0 && second === 0) return 'utf-16le';
-  return first === 0 && second !== undefined && second !== 0 ? 'utf-16be' : 'utf-8';
-}
-
-/**
- * Decodes a text that is graded or stored, and refuses invalid bytes. Replacing them would make "Zürich" and "Zérich"
- * the same in an old Windows encoding.
- * @throws UserError that says what to do
- */
-export function decodeExactly(bytes: Uint8Array): string {
-  try {
-    return decode(bytes, true);
-  } catch (error) {
-    throw new UserError("It isn't saved in UTF-8.", 'Save it with the encoding UTF-8, and try again.', {
-      cause: error,
-    });
-  }
-}
+export { decode };
 
 /**
  * Reads a pack's file as UTF-8 text.
@@ -71,7 +43,7 @@ export function decodeExactly(bytes: Uint8Array): string {
 export async function readText(files: PackFiles, path: string, limit: number): Promise<string> {
   const bytes = await files.read(path, limit);
   try {
-    return decode(bytes, true);
+    return decode(bytes);
   } catch (error) {
     throw new UserError(`"${path}" is not UTF-8 text.`, { cause: error });
   }

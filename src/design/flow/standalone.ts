@@ -13,7 +13,7 @@ export const isStandalone = (text: string): boolean =>
  * @throws UserError if no line names a store
  */
 export function drawingFor(text: string): { readonly text: string; readonly offset: number } {
-  const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
+  const lines = text.split(/\r?\n/);
   const labels = lines
     .flatMap((line) => STORES.exec(line)?.[1]!.split(/,(?! *(?:read|repeatable|serializable)\b)| and /i) ?? [])
     .flatMap((label) => label.replace(/[;"]/g, '').trim() || []);

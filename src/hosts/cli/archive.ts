@@ -1,8 +1,9 @@
 /** The files of a zip or tar archive, read in memory: nothing is unpacked to the disk. */
 import { ReadableStream } from 'node:stream/web';
 import { createGunzip } from 'node:zlib';
-import { unzipSync } from 'fflate';
+import { unzipSync, type Unzipped, type UnzipFileFilter } from 'fflate';
 import { unpackTar, type ParsedTarEntryWithData, type TarHeader } from 'modern-tar';
+import { decode } from '../../shared/util/decode.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { FileTooLarge, type Entry, type PackFiles } from '../../course/pack/files.ts';
 
@@ -19,6 +20,8 @@ const OTHER = /\.(7z|rar|gz|bz2|tbz2?|xz|txz|zst)$/i;
 export interface DatedFiles extends PackFiles {
   /** When a file was last changed, in milliseconds since 1970; undefined if that isn't known. */
   modifiedAt(path: string): Promise<number | undefined>;
+  /** Whether some names are in an encoding that the archive doesn't state. */
+  readonly hasGuessedNames?: boolean;
 }
 
 /** Whether a file's name is that of a supported kind of archive. */
@@ -58,17 +61,34 @@ type IsNeeded = (file: { readonly name: string; readonly size: number }) => bool
 
 export function zipFiles(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE): DatedFiles {
   const members: Member[] = [];
-  extractZip(name, bytes, ({ name: storedAs, originalSize, mtime }) => {
+  let hasGuessedNames = false;
+  // macOS writes names in UTF-8 without saying so.
+  const filenameDecoder = (stored: Uint8Array): string => {
+    try {
+      return decode(stored);
+    } catch {
+      hasGuessedNames = true;
+      return guessName(stored);
+    }
+  };
+  const extract = (filter: UnzipFileFilter): Unzipped => {
+    try {
+      return unzipSync(bytes, { filenameDecoder, filter });
+    } catch (error) {
+      throw damaged(name, error);
+    }
+  };
+  extract(({ name: storedAs, originalSize, mtime }) => {
     members.push({
       storedAs,
       kind: /[\\/]$/.test(storedAs) ? 'folder' : 'file',
       size: originalSize,
       modifiedAt: mtime.getTime(),
-      read: () => extractZip(name, bytes, (file) => file.name === storedAs)[storedAs] ?? new Uint8Array(),
+      read: () => extract((file) => file.name === storedAs)[storedAs] ?? new Uint8Array(),
     });
     return false;
   });
-  return indexMembers(name, members, most);
+  return { ...indexMembers(name, members, most), hasGuessedNames };
 }
 
 /** An entry of an archive. */
@@ -183,33 +203,14 @@ function damaged(name: string, cause: unknown): Error {
   return new UserError(`${name} can't be unpacked. It may be damaged or encrypted.`, { cause });
 }
 
-function extractZip(
-  name: string,
-  bytes: Uint8Array,
-  filter: NonNullable<NonNullable<Parameters<typeof unzipSync>[1]>['filter']>,
-): Readonly<Record<string, Uint8Array>> {
-  try {
-    return unzipSync(bytes, { filenameDecoder: decodeName, filter });
-  } catch (error) {
-    throw damaged(name, error);
-  }
-}
-
 /** The characters from 0x80 in code page 850, which Western Windows uses in archives, and TextDecoder lacks. */
 const CP850 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐' +
   '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0';
 
-/**
- * Decodes an entry's name. macOS writes names in UTF-8 without saying so. Windows writes Western names in a code page
- * of its own.
- */
-function decodeName(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return Array.from(bytes, (byte) => (byte < 0x80 ? String.fromCharCode(byte) : CP850[byte - 0x80])).join('');
-  }
+/** Windows writes names in the code page of its language, and doesn't say which. We take the Western one. */
+function guessName(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => (byte < 0x80 ? String.fromCharCode(byte) : CP850[byte - 0x80])).join('');
 }
 
 function leadsOutside(path: string): boolean {

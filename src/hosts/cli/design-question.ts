@@ -5,6 +5,7 @@ import path from 'node:path';
 import { glob } from 'tinyglobby';
 import * as v from 'valibot';
 import { parse } from 'yaml';
+import { decode } from '../../shared/util/decode.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { isRunChallenge, type Challenge } from '../../design/checks/challenges/challenge.ts';
 import { problemOfRun } from '../../course/pack/challenges/load.ts';
@@ -45,7 +46,7 @@ async function readChallenges({ topic, id }: Found, pack: string): Promise<reado
   const file = designPaths(`topics/${topic}`, id).challenges;
   if (!existsSync(path.join(pack, file))) return [];
   try {
-    const { challenges } = v.parse(ChallengesFile, parse(await readFile(path.join(pack, file), 'utf8')));
+    const { challenges } = v.parse(ChallengesFile, parse(decode(await readFile(path.join(pack, file)))));
     if ((challenges as readonly Challenge[]).filter(isRunChallenge).some(problemOfRun)) throw mistakeIn(pack, file);
     return challenges;
   } catch {
@@ -58,7 +59,7 @@ function mistakeIn(pack: string, file: string): UsageError {
 }
 
 async function readDesignQuestions(pack: string, file: string): Promise<readonly Found[]> {
-  const text = await readFile(path.join(pack, file), 'utf8');
+  const text = decode(await readFile(path.join(pack, file)), path.join(pack, file));
   // Parsing every topic would take longer than judging.
   if (!text.includes('conditions')) return [];
   try {

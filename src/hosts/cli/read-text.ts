@@ -1,8 +1,8 @@
-/** Reads a file as text in any common encoding. */
+/** Reads the text of a file that the command line names. */
 import { readFileSync, readSync, statSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { decode } from '../../shared/util/decode.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { decode, decodeExactly } from '../../course/pack/files.ts';
 
 /** The most that fits into a string, with some room for processing. */
 export const MAX_MEGABYTES = 400;
@@ -24,22 +24,7 @@ export function readText(file: string): string {
   if (file !== '-') checkFile(file);
   const bytes = file === '-' ? readStandardInput() : readFileSync(file);
   const [first, second] = bytes;
-  return decodeExactly(first === 0x1f && second === 0x8b ? decompress(bytes) : bytes);
-}
-
-/** Decodes Unicode, or else Windows-1252, in which Excel and old editors on Windows save umlauts. */
-export function decodeLeniently(bytes: Uint8Array): string {
-  // Without `stream`, Node 20 reads it as Latin-1, which lacks letters such as Š.
-  return isUnicode(bytes) ? decode(bytes) : new TextDecoder('windows-1252').decode(bytes, { stream: true });
-}
-
-export function isUnicode(bytes: Uint8Array): boolean {
-  try {
-    decode(bytes, true);
-    return true;
-  } catch {
-    return false;
-  }
+  return decode(first === 0x1f && second === 0x8b ? decompress(bytes) : bytes);
 }
 
 function checkFile(file: string): void {

@@ -1,8 +1,8 @@
 /** Reads a program that runs on nodes from its file or folder, and makes it ready to run. */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { decodeCode } from '../../shared/util/decode.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { decode } from '../../course/pack/files.ts';
 import { compile } from '../../course/grader/compile.ts';
 import {
   holdsDependencies,
@@ -69,7 +69,7 @@ async function readProgram(
 
 function readFiles(folder: string, paths: readonly string[]): Promise<SourceFile[]> {
   return Promise.all(
-    paths.map(async (each) => ({ path: each, text: decode(await readFile(path.join(folder, each))) })),
+    paths.map(async (each) => ({ path: each, text: decodeCode(await readFile(path.join(folder, each))) })),
   );
 }
 

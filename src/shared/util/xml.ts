@@ -1,6 +1,4 @@
-/** Escapes text for XML. */
-
-/** Replaces characters that XML can't contain. */
+/** Escapes text for HTML and XML, and replaces the characters that XML can't contain. */
 export function escapeXml(text: string): string {
   return text
     .toWellFormed()

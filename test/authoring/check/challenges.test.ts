@@ -29,6 +29,14 @@ describe("the pack check of the manual's challenge", () => {
       'error: The solution should hold in "viral-post", variant 2',
     ]));
 
+  it("says if a proof breaks with a mechanism that couldn't act", async () => {
+    const result = { outcome: 'broke', fact: 'Codes waited.', remarks: ['Priority can’t act in SQS.'], setup: {} };
+    const cases = [{ name: 'The alternative', expected: 'held', input: { challenge: EXAMPLE, variant: 0 } }];
+    const [pool, messages] = [{ assess: async () => ({ results: [result] }) }, []];
+    await checkChallenge({ challenge: EXAMPLE, cases }, pool, (_file, _at, message) => messages.push(message));
+    assert.match(messages.join(), /should hold .* Codes waited\. Priority can’t act in SQS\.$/);
+  });
+
   it('scales the solution with the numbers', async () =>
     assert.deepEqual(await problemsOf({ ...growing, proofs: { scale: { split: [1, 10] } } }, solutionWith(4)), []));
 

@@ -1,9 +1,9 @@
 /** A student's run of the visible cases has to say what the instructor's run says. */
 import assert from 'node:assert/strict';
+import { decode } from '../../../src/shared/util/decode.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { buildStudentsEdition } from '../../../src/authoring/publish/students-edition.ts';
 import { python } from '../../../src/course/grader/languages/language.ts';
-import { decode } from '../../../src/course/pack/files.ts';
 import { renderLesson } from '../../../src/course/pack/markdown.ts';
 import { findExercise } from '../../../src/hosts/cli/grade/exercise.ts';
 import { needs } from '../../course/grader/languages/needs.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { parse } from 'yaml';
+import { decode } from '../../../src/shared/util/decode.ts';
 import { buildStudentsEdition } from '../../../src/authoring/publish/students-edition.ts';
-import { decode } from '../../../src/course/pack/files.ts';
 import { loadPack } from '../../../src/course/pack/load-pack.ts';
 import { asPack, assemblePack, COUNTER, DESIGN, edit, HIDDEN_CASE, LITTER, UNMARKED } from './every-feature.ts';
 

@@ -1,7 +1,8 @@
 /** A pack that uses every feature of the format. */
 import { parse } from 'yaml';
+import { decode } from '../../../src/shared/util/decode.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { decode, joinPath } from '../../../src/course/pack/files.ts';
+import { joinPath } from '../../../src/course/pack/files.ts';
 import { listedFiles } from '../../../src/course/pack/listed-files.ts';
 import { takeInventory } from '../../../src/course/pack/inventory.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';

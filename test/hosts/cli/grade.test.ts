@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { mock } from 'node:test';
+import { zipSync } from 'fflate';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { grade as gradeCommand } from '../../../src/hosts/cli/grade/grade.ts';
 import type { CommandContext } from '../../../src/hosts/cli/command-context.ts';
@@ -108,7 +109,7 @@ describe('dsim grade', () => {
     return { exitCode, output: said.join(''), written };
   }
 
-  it('makes folders to upload to Moodle for single students, and never for teams', async () => {
+  it('makes no folders to upload to Moodle without a worksheet, since any name may be a team', async () => {
     const pages = async (owners: readonly string[], options = ''): Promise<readonly string[]> => {
       const place = owners.join();
       for (const owner of owners) write(`${place}/${owner}_assignsubmission_file/notes.md`, '');
@@ -118,13 +119,36 @@ describe('dsim grade', () => {
     };
     const teams = "These are Moodle's group folders";
     assert.deepEqual(await pages(['Owls_771']), [
-      'The folders in p are for individual students',
-      'p/Owls_771_assignsubmission_file/Owls.md',
+      "The pages in p aren't in folders to upload, because Moodle's download doesn't tell students from teams",
+      'p/Owls.md',
       '771',
     ]);
     assert.deepEqual(await pages(['Owls_771'], '--teams'), [teams, 'p/Owls.md']);
     assert.deepEqual(await pages(['Group A_771', 'Team2_772']), [teams, 'p/Group A.md', 'p/Team2.md']);
     assert.deepEqual(await pages(['Eulen_771', 'Standard']), [teams, 'p/Eulen.md', 'p/Standard.md']);
+  });
+
+  it("makes a folder to upload for each student whom Moodle's worksheet confirms, and withholds the others' scores", async () => {
+    for (const owner of ['Ada Lovelace_3', 'Red Pandas_4'])
+      write(`moodle/${owner}_assignsubmission_file/counter.ts`, RIGHT);
+    write('sheet.csv', 'Identifier,Full name,Grade\nParticipant 3,Ada Lovelace,\nParticipant 4,Alan Turing,\n');
+    const options = `--feedback p --csv ${disk.at('sheet.csv')} --column Grade`;
+    const { exitCode, output, written } = await grade(COUNTER, 'moodle', options);
+    assert.deepEqual(
+      Object.keys(written).filter((file) => file.endsWith('.md')),
+      ['p/Ada Lovelace_3_assignsubmission_file/Ada Lovelace.md', 'p/Red Pandas.md'],
+    );
+    assert.match(output, /2 of 2 submissions pass[^]*sheet\.csv is incomplete: 1 score couldn't be entered/);
+    assert.equal(exitCode, 3);
+  });
+
+  it('says that a name from an archive of unknown encoding is a guess, unless the roster has it', async () => {
+    const files = { 'J1rgen/counter.ts': Buffer.from(RIGHT), 'Anna/counter.ts': Buffer.from(RIGHT) };
+    const zip = Buffer.from(zipSync(files)).toString('latin1');
+    write('windows.zip', Buffer.from(zip.replaceAll('J1rgen', 'J\x81rgen'), 'latin1'));
+    write('names.csv', 'Name\nJürgen\nAnna\n');
+    assert.match((await grade(COUNTER, 'windows.zip')).output, /Anna +2\/2\n +Jürgen +2\/2\n.* letters may be wrong/);
+    assert.doesNotMatch((await grade(COUNTER, 'windows.zip', `--csv ${disk.at('names.csv')}`)).output, /may be wrong/);
   });
 
   it('says so if the exercise takes long to load', async () => {

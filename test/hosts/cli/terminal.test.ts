@@ -81,13 +81,12 @@ describe('dsim in a terminal', () => {
     assert.match(disk.read('all.csv'), /"learner"/);
   });
 
-  it("warns of a roster that isn't in UTF-8, and keeps its bytes", async () => {
+  it("refuses a roster that isn't in UTF-8, and leaves it as it is", async () => {
     const polish = Buffer.from('Name\nana\nPawe\xb3 Nowak\n', 'latin1');
     disk.write({ 'all.csv': polish });
-    const complaints = async () => (await run(grade('--csv', disk.at('all.csv')))).stderr.join('');
-    assert.match(await complaints(), /read as Windows-1252 .* If "Pawe³" .* \.bak copy .* "CSV UTF-8"/);
-    assert.deepEqual(readFileSync(disk.at('all.csv.bak')), polish);
-    assert.doesNotMatch(await complaints(), /Windows-1252/);
+    const { exitCode, stderr } = await run(grade('--csv', disk.at('all.csv')));
+    assert.match(stderr.join(''), /isn't saved in UTF-8.* "CSV UTF-8"/);
+    assert.deepEqual([exitCode, readFileSync(disk.at('all.csv'))], [2, polish]);
   });
 
   it('says nothing if the reader of its output has left, as head does', async () => {

@@ -1,18 +1,22 @@
 /** Finds code for hidden cases that can't be separated from what visible cases need. */
 import type { Node } from '@babel/types';
 import type { Piece, TestFile } from './pieces.ts';
+import { COMPUTED, SOME_ROWS, unwrap, type Path } from './references.ts';
 import type { Usage } from './usage.ts';
 
 export interface Entanglement {
   readonly file: string;
   readonly node: Node;
-  /** The name or key that only hidden cases use. */
+  /** The name or key that only hidden cases use, or the name of a table of which they use other rows. */
   readonly word: string;
+  readonly isTable?: true;
 }
 
 export interface Usages {
   readonly visible: Usage;
   readonly all: Usage;
+  /** What the hidden cases need. */
+  readonly withheld: Usage;
   /** The ids of the hidden cases. */
   readonly hidden: readonly string[];
   /** The words of the solution. Its code may use what the tests pass in. */
@@ -20,7 +24,34 @@ export interface Usages {
 }
 
 export function findEntanglements(files: readonly TestFile[], usages: Usages): Entanglement | undefined {
-  return [...findDestructured(usages), ...findSelectedByWord(files, usages)][0];
+  return [...findDestructured(usages), ...findSelectedByWord(files, usages), ...findSharedTables(usages)][0];
+}
+
+/**
+ * A table of which visible cases only take some rows, and that hidden cases use too. Which rows those are is only known
+ * when the code runs, so students would get all of them.
+ */
+function findSharedTables({ visible, withheld }: Usages): readonly Entanglement[] {
+  const own = withheld.references.filter(({ piece }) => !visible.pieces.has(piece));
+  return [...visible.uses].flatMap(([table, paths]) => {
+    const { file, node, holds } = table;
+    const word = nameOfTable(table);
+    // The rows of an object with computed keys are told apart by their words.
+    const takesSome = (path: Path): boolean =>
+      path.includes(SOME_ROWS) || (path[0] === COMPUTED && holds !== 'object' && holds !== 'map');
+    if (word === undefined || !withheld.pieces.has(table) || !paths.every(takesSome)) return [];
+    const isNamed = own.some(({ name, path }) => name === word || path.includes(word));
+    // A shared helper that only looks a row up, such as a node's name, hides no input.
+    return isNamed || paths.some((path) => path.includes('slice')) ? [{ file, node, word, isTable: true }] : [];
+  });
+}
+
+/** Undefined for a piece that isn't a table, such as a text or an import. */
+function nameOfTable({ node, key, holds }: Piece): string | undefined {
+  if (node.type !== 'VariableDeclarator') return holds === undefined ? undefined : key;
+  return node.id.type === 'Identifier' && node.init && !unwrap(node.init).type.endsWith('Literal')
+    ? node.id.name
+    : undefined;
 }
 
 /** `const [SMALL, SECRET] = inputs()` has the values of all its names. */

@@ -1,11 +1,23 @@
 /** Finds what a piece of code refers to outside of itself. */
-import type { Identifier, MemberExpression, Node, OptionalMemberExpression } from '@babel/types';
+import type {
+  CallExpression,
+  Identifier,
+  MemberExpression,
+  Node,
+  OptionalCallExpression,
+  OptionalMemberExpression,
+} from '@babel/types';
 
 /** A key that is only known when the code runs, as in `INPUTS[name]`. */
 export const COMPUTED = Symbol('computed');
 
+/** Ends the path of a table of which the code takes some rows, as in `INPUTS.slice(0, 2)`. */
+export const SOME_ROWS = Symbol('some rows');
+
+const SELECTING = /^(?:slice|splice|toSpliced|filter|find|findLast|at|pop|shift)$/;
+
 /** The members that are picked from a value, one within the other. Empty if the value is used as a whole. */
-export type Path = readonly (string | typeof COMPUTED)[];
+export type Path = readonly (string | typeof COMPUTED | typeof SOME_ROWS)[];
 
 export interface Reference {
   /** A name that the code doesn't declare itself, or `this`. */
@@ -36,9 +48,12 @@ export function collectMentions(root: Node, skipped: ReadonlySet<Node> = new Set
   /** The identifiers that declare a name. They aren't uses of it. */
   const declaring = new Set<Node>();
   const passed = new Set<Node>();
-  const visit = (node: Node, outer: ReadonlySet<string>, path: Path = []): void => {
+  const selectedFrom = new Set<Node | undefined>();
+  const visit = (node: Node, outer: ReadonlySet<string>, picked: Path = []): void => {
     // `typeof INPUTS` in a type needs none of the values.
     if (skipped.has(node) || node.type === 'TSTypeQuery') return;
+    const path: Path = selectedFrom.has(node) ? [...picked, SOME_ROWS] : picked;
+    selectedFrom.add(findSelectedTable(node));
     const declared = namesDeclaredIn(node);
     const locals = declared.length === 0 ? outer : new Set([...outer, ...declared]);
     const visited = new Set<Node>();
@@ -73,6 +88,29 @@ export function collectMentions(root: Node, skipped: ReadonlySet<Node> = new Set
   };
   visit(root, new Set());
   return { references, words };
+}
+
+/** The table of which a call or a pattern takes some rows, if it does. */
+function findSelectedTable(node: Node): Node | undefined {
+  if (node.type === 'VariableDeclarator' && node.id.type === 'ArrayPattern' && node.init) return sourceOf(node.init);
+  if (!isCall(node) || !isMember(node.callee)) return undefined;
+  const method = keyOf(node.callee.property, node.callee.computed);
+  return method !== COMPUTED && SELECTING.test(method) ? sourceOf(node.callee.object) : undefined;
+}
+
+/** Where the rows of an expression come from: `INPUTS` in `[...Object.values(INPUTS)].toSorted()`. */
+function sourceOf(wrapped: Node): Node {
+  const node = unwrap(wrapped);
+  const [first] = node.type === 'ArrayExpression' ? node.elements : [];
+  if (first?.type === 'SpreadElement') return sourceOf(first.argument);
+  if (!isCall(node) || !isMember(node.callee)) return node;
+  const { object } = node.callee;
+  const isStatic = object.type === 'Identifier' && ['Object', 'Array'].includes(object.name);
+  return sourceOf((isStatic && node.arguments[0]) || object);
+}
+
+function isCall(node: Node): node is CallExpression | OptionalCallExpression {
+  return node.type === 'CallExpression' || node.type === 'OptionalCallExpression';
 }
 
 export function keyOf(key: Node, isComputed: boolean | null | undefined): string | typeof COMPUTED {

@@ -2,7 +2,7 @@
 import { TESTS_ENTRY } from '../../../course/grader/messages.ts';
 import { resolveImport } from '../../../course/grader/realm/program.ts';
 import type { Binding, Piece, TestFile } from './pieces.ts';
-import { COMPUTED, collectMentions, type Path, type Word } from './references.ts';
+import { COMPUTED, collectMentions, type Path, type Reference, type Word } from './references.ts';
 
 export class Usage {
   readonly pieces = new Set<Piece>();
@@ -12,6 +12,10 @@ export class Usage {
   readonly names = new Map<Piece, Set<string>>();
   /** The tables that are used only with keys, some of which are computed. */
   readonly indexed = new Set<Piece>();
+  /** The names that those pieces refer to. */
+  readonly references: (Reference & { readonly piece: Piece })[] = [];
+  /** How the code uses each piece that it picks no known member of: the rest of each path that ends there. */
+  readonly uses = new Map<Piece, Path[]>();
   private readonly whole = new Set<Piece>();
   private readonly followed = new Set<string>();
   private readonly files: ReadonlyMap<string, TestFile>;
@@ -46,9 +50,11 @@ export class Usage {
   private keep(piece: Piece, path: Path): void {
     this.enter(piece);
     const { holds, parts } = piece;
-    if (holds === undefined || holds === 'class' || this.whole.has(piece)) return;
     const [picker, ...inner] = holds !== 'map' ? path : path[0] === 'get' ? path.slice(1) : [];
     const picked = parts.filter((part) => picker === COMPUTED || part.key === picker);
+    if (picker === COMPUTED || picked.length === 0 || picker === undefined)
+      this.uses.set(piece, [...(this.uses.get(piece) ?? []), path]);
+    if (holds === undefined || holds === 'class' || this.whole.has(piece)) return;
     if (picker === COMPUTED) this.indexed.add(piece);
     // Without such a member, the code uses it as a whole, as `INPUTS.map(…)` does.
     const isWhole = picker === undefined || picked.length === 0;
@@ -69,6 +75,7 @@ export class Usage {
     const label = parent?.holds === 'array' ? undefined : words.find(({ text }) => text === key);
     for (const word of words) if (word !== label) this.words.push({ ...word, piece });
     for (const { name, path } of references) {
+      this.references.push({ name, path, piece });
       if (name !== 'this') this.useLocal(file, name, path);
       else if (parent?.holds === 'object' && parent !== this.files.get(file)!.cases) this.keep(parent, path);
     }

@@ -1,4 +1,5 @@
 /** Turns a drawing of Excalidraw or draw.io into a Mermaid flowchart. What we weren't sure of is in its comments. */
+import { decode } from '../../../shared/util/decode.ts';
 import { writeVersions, type Version } from '../board/versions.ts';
 import { LIMITS } from '../reading/flowchart.ts';
 import { tooMany } from '../reading/parser.ts';
@@ -112,11 +113,9 @@ function readSketches(drawing: Uint8Array | string, unpacker: Unpacker): readonl
   );
 }
 
-/** Windows PowerShell redirects output as UTF-16. */
 function decodeText(bytes: Uint8Array): string {
-  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return decode(bytes);
   } catch (error) {
     throw new ImportError(
       'This is neither a PNG image nor text in UTF-8. Open the drawing in Excalidraw or draw.io, and save it again.',

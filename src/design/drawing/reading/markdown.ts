@@ -18,7 +18,7 @@ export interface FencedFlowchart {
 const FENCE = /^([ \t>]*)((?:[-*+]|\d+[.)]) +)?(`{3,}(?!.*`)|~{3,}|:::(?= *mermaid))[ \t{.]*(\w*)/;
 
 export function findFlowcharts(markdown: string): readonly FencedFlowchart[] {
-  const lines = markdown.replace(/^\ufeff/, '').split(/\r\n?|\n/);
+  const lines = markdown.split(/\r\n?|\n/);
   const found: FencedFlowchart[] = [];
   let heading: string | undefined;
   for (let line = 0; line < lines.length; line++) {

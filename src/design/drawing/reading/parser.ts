@@ -39,7 +39,7 @@ export function isFlowchart(text: string): boolean {
 
 /** What to tell somebody whose text has a diagram of another type. */
 export function whyOtherDiagram(text: string): string | undefined {
-  if (/^\ufeff?[ \t>]*(?:@startuml\b|[`~]{3,} *(?:plantuml|puml)\b)/m.test(text))
+  if (/^[ \t>]*(?:@startuml\b|[`~]{3,} *(?:plantuml|puml)\b)/m.test(text))
     return 'The diagram is PlantUML, and only Mermaid flowcharts run. Draw its boxes and arrows below a line "flowchart LR", such as: api[API] --> db[(Orders)]';
   const type = /^[ \t>]*(C4[A-Z]\w+|[a-z]+Diagram(?:-v2)?|[a-z]+-beta)[ \t]*\r?$/m.exec(text)?.[1];
   return (

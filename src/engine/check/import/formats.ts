@@ -41,7 +41,7 @@ export function readEvents(text: string, options: ReadOptions = {}): ReadEvents 
   const passOver: PassOver = (what, count = 1) => {
     if (count > 0) passedOver.set(what, (passedOver.get(what) ?? 0) + count);
   };
-  const untitled = withoutTitle(undoTypesetting(text.replace(/^\uFEFF/, '')), passOver);
+  const untitled = withoutTitle(undoTypesetting(text), passOver);
   const format = options.format ?? detectFormat(untitled);
   return { format, ...sortEvents(READERS[format](untitled, passOver), format), passedOver };
 }

@@ -1,4 +1,5 @@
 /** Writes the file of `--csv`, and tells the instructor what has changed in it. */
+import { counted } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { CommandContext } from '../command-context.ts';
 import { fillGradeColumn, type GradeColumn } from './grade-column.ts';
@@ -14,24 +15,26 @@ export interface CsvOptions {
   readonly isUpdate: boolean;
 }
 
-/** @param earlier the content of the file, if it has any */
+/**
+ * @param earlier the content of the file, if it has any
+ * @returns how many scores were earned, but not entered
+ */
 export function writeCsv(
   file: string,
   grades: Grades,
   earlier: Gradebook | GradeColumn | undefined,
   { brief, semicolons, isUpdate }: CsvOptions,
   context: CommandContext,
-): void {
-  if (!earlier && brief) {
+): number {
+  if (!earlier) {
     const empty = briefGradebook(grades.exercise, { separator: semicolons ? ';' : ',', head: ['learner'], rows: [] });
-    return context.writeFile(file, enterGrades(empty, grades, false).text);
+    context.writeFile(file, brief ? enterGrades(empty, grades, false).text : formatGradesAsCsv(grades, semicolons));
+    return 0;
   }
-  if (!earlier) return context.writeFile(file, formatGradesAsCsv(grades, semicolons));
   const { changes, withheld, added, absent, kept } =
     'column' in earlier
       ? writeColumn(file, grades, earlier, isUpdate, context)
       : writeGradebook(file, grades, semicolons ? { ...earlier, separator: ';' } : earlier, isUpdate, context);
-  if (earlier.warning !== undefined) context.complain(earlier.warning);
   if (earlier.above)
     context.print(`The header of ${file} is in row ${earlier.above.length + 1}. The rows above it are unchanged.`);
   if (added.length > 0) context.print(`New in ${file}: ${listed(added)}.`);
@@ -39,10 +42,13 @@ export function writeCsv(
     ({ name, score, reason }) => `${name}${score === undefined ? '' : `, score ${score}`}: ${reason}`,
   );
   if (reasons.length > 0) context.complain(formatList(`No score was entered in ${file} for:`, reasons));
+  const unentered = withheld.filter(({ score }) => score !== undefined).length;
+  if (unentered > 0) context.print(`${file} is incomplete: ${counted(unentered, 'score')} couldn't be entered.`);
   if (absent.length > 0) context.print(`Students in ${file} without a submission: ${absent.length}.`);
   if (kept > 0) context.print(`Students in ${file} who keep an earlier grade: ${kept}.`);
   const changed = changes.map(({ name, from, to }) => `${name}: from ${from} to ${to}`);
   if (changed.length > 0) context.print(formatList(`Scores that have changed in ${file}:`, changed));
+  return unentered;
 }
 
 function writeGradebook(

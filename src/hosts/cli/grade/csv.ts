@@ -17,6 +17,8 @@ const TOP = { rows: 20, characters: 100_000 } as const;
 /** Matches a row with any separator. A cell in quotes may have line breaks. */
 const ROW = /(?:(?<![^,;\t\r\n])"(?:[^"]|"")*"|[^\r\n])*(?:\r\n?|\n)?/g;
 
+/** What spreadsheets put between cells. */
+export const SEPARATORS = ['\t', ';', ','];
 /** Excel reads the separator from such a first line. */
 const SEPARATOR_HINT = /^sep=.\r?\n/i;
 

@@ -1,6 +1,7 @@
 /** Reads what an exercise tells learners about its solution. The students' edition lacks it. */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { decode } from '../../../shared/util/decode.ts';
 import { DEBRIEF_FILE } from '../../../course/pack/exercise-folders.ts';
 import { DebriefFile } from '../../../course/pack/schema/exercise.ts';
 import { validate } from '../../../course/pack/validate.ts';
@@ -16,7 +17,7 @@ export interface Debrief extends Partial<Pick<DebriefFile, 'decisions' | 'questi
 export function readDebrief(folder: string, approach: string | undefined): Debrief {
   const file = path.join(folder, DEBRIEF_FILE);
   if (!existsSync(file)) return { approach };
-  const { value, flaws } = validate(DebriefFile, parseYaml(readFileSync(file, 'utf8')));
+  const { value, flaws } = validate(DebriefFile, parseYaml(decode(readFileSync(file), file)));
   const [flaw] = flaws;
   return value
     ? { ...value, approach }

@@ -1,6 +1,7 @@
 /** Finds the exercise that a class has solved. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { decode } from '../../../shared/util/decode.ts';
 import { realPath } from '../../../shared/os/real-path.ts';
 import { isSameFile } from '../../../shared/os/same-file.ts';
 import { joinPath, readText, type PackFiles } from '../../../course/pack/files.ts';
@@ -102,7 +103,7 @@ function packOf(folder: string): string {
 
 function readManifest(pack: string): PackFile | undefined {
   const file = path.join(pack, 'pack.json');
-  return (existsSync(file) && validate(PackFile, parseJson(readFileSync(file, 'utf8'))).value) || undefined;
+  return (existsSync(file) && validate(PackFile, parseJson(decode(readFileSync(file), file))).value) || undefined;
 }
 
 /**
@@ -132,7 +133,8 @@ async function has(files: PackFiles, folder: string, name: string): Promise<bool
 
 function otherExercises(pack: string, ownId: string): ReturnType<Exercise['others']> {
   return [...listExerciseFolders(pack)].flatMap(([id, folder]) => {
-    const { value } = validate(ExerciseFile, parseJson(readFileSync(path.join(folder, 'exercise.json'), 'utf8')));
+    const file = path.join(folder, 'exercise.json');
+    const { value } = validate(ExerciseFile, parseJson(decode(readFileSync(file), file)));
     return value && id !== ownId ? [{ id, exports: value.exports }] : [];
   });
 }

@@ -18,20 +18,18 @@ export interface GradeColumn extends Sheet {
   readonly column: number;
   /** The highest score that the platform expects; undefined if the file doesn't say. */
   readonly maximum: number | undefined;
-  /** What to tell the instructor if the file's encoding was a guess. */
-  readonly warning?: string | undefined;
   /** Why the platform's importer will skip the scores, if the file shows that. */
   readonly skipped?: string | undefined;
 }
 
 /** @throws UsageError */
 export function openGradeColumn(file: string, title: string, learners: readonly Learner[]): GradeColumn {
-  const found = readRosterText(file);
-  if (!found)
+  const text = readRosterText(file);
+  if (text === undefined)
     throw new UsageError(
       `${file} is missing or empty. --column fills an existing file, so export the grades from Canvas or Moodle first.`,
     );
-  return { ...findGradeColumn(parseRosterFile(found.text, file, learners), file, title), warning: found.warning };
+  return findGradeColumn(parseRosterFile(text, file, learners), file, title);
 }
 
 /**

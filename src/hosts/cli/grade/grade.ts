@@ -29,7 +29,7 @@ import { formatGradescopeResults } from './gradescope.ts';
 import { isPassed, isUngraded, type Grade, type Grades } from './grades.ts';
 import type { Learner } from './handed-in.ts';
 import { findRosterNames } from './matching.ts';
-import { describeCode } from './notes.ts';
+import { describeCode, withName } from './notes.ts';
 import { describeFirstFailure, formatGradesAsJson, formatGradesAsJunit, formatTable } from './outputs.ts';
 import { selectSubmissions } from './regrade.ts';
 import { noticeOfUnreleased, parseRelease, type Release } from './release.ts';
@@ -61,8 +61,8 @@ const GRADE_USAGE = `usage: dsim grade EXERCISE SUBMISSIONS [options]
   --junit FILE     writes them as JUnit XML, with a suite for each learner
 ${GRADING_USAGE}
 
-exit code: 0 all submissions passed, 1 some failed, 2 invalid input, 3 some couldn't be graded,
-           130 interrupted`;
+exit code: 0 all submissions passed, 1 some failed, 2 invalid input, 3 some couldn't be graded or
+           entered into the file of --csv, 130 interrupted`;
 
 /**
  * Runs `dsim grade`.
@@ -147,9 +147,9 @@ export async function grade(args: readonly string[], context: CommandContext): P
   try {
     const graded = await gradeAll(submissions, work);
     if (stopping.signal.aborted) return INTERRUPTED;
-    const grades = graded.map((each, index) => ({ ...each.grade, rosterName: rosterNames?.get(submissions[index]!) }));
+    const grades = graded.map((each, index) => withName(each.grade, rosterNames?.get(submissions[index]!)));
     const counted = all.map((each) => ({ ...each, code: graded[submissions.indexOf(each)]?.code ?? each.code }));
-    report(
+    const withheld = report(
       { exercise, grades, similarities: findSimilarities(counted, exercise), release },
       { ...values, isUpdate },
       earlier,
@@ -169,7 +169,7 @@ export async function grade(args: readonly string[], context: CommandContext): P
       if (release === 'after_published' && exercise.debrief.problem !== undefined)
         context.complain(`The pages lack the debrief. ${exercise.debrief.problem}`);
     }
-    if (grades.some(isUngraded)) return NOT_GRADED;
+    if (withheld > 0 || grades.some(isUngraded)) return NOT_GRADED;
     return grades.every(isPassed) ? 0 : 1;
   } finally {
     forget();
@@ -185,13 +185,14 @@ interface Outputs extends Readonly<Partial<Record<'json' | 'csv' | 'junit' | 'gr
  * Prints the grades, and writes the requested files. It prints first, because a file may not be writable, for example
  * while it is open in a spreadsheet.
  * @param earlier the content of the CSV file, if it has any
+ * @returns how many scores were withheld from that file
  */
 function report(
   grades: Grades,
   outputs: Outputs,
   earlier: Gradebook | GradeColumn | undefined,
   context: CommandContext,
-): void {
+): number {
   context.print(formatTable(grades));
   const failure = outputs.single && describeFirstFailure(grades);
   if (failure) context.print(`\n${failure}`);
@@ -203,7 +204,7 @@ function report(
   ] as const) {
     if (file !== undefined) context.writeFile(file, write(grades));
   }
-  if (outputs.csv !== undefined) writeCsv(outputs.csv, grades, earlier, outputs, context);
+  return outputs.csv === undefined ? 0 : writeCsv(outputs.csv, grades, earlier, outputs, context);
 }
 
 interface Work {

@@ -20,8 +20,6 @@ export interface Gradebook extends Sheet {
   readonly titles?: ReadonlyMap<string, string>;
   /** Each row's earlier score for the exercise, even if its columns are gone because the cases have changed. */
   readonly scores?: readonly Cell[];
-  /** What to tell the instructor if the file's encoding was a guess. */
-  readonly warning?: string | undefined;
 }
 
 /** The columns that all exercises in a file share. */
@@ -41,8 +39,8 @@ export function openGradebook(
   learners: readonly Learner[] = [],
 ): Gradebook | undefined {
   if (!existsSync(file) && isUpdate) throw new UsageError(`${file} can't be updated: there is no such file.`);
-  const found = readRosterText(file);
-  return found && { ...readSheet(found.text, file, exercise, isUpdate, isBrief, learners), warning: found.warning };
+  const text = readRosterText(file);
+  return text === undefined ? undefined : readSheet(text, file, exercise, isUpdate, isBrief, learners);
 }
 
 /**

@@ -3,8 +3,9 @@
  */
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { decode } from '../../../shared/util/decode.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { decode, joinPath, type Entry, type PackFiles } from '../../../course/pack/files.ts';
+import { joinPath, type Entry, type PackFiles } from '../../../course/pack/files.ts';
 import { nodeFiles } from '../../../course/pack/node-files.ts';
 import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
 import { languages } from '../../../course/grader/languages/language.ts';
@@ -46,6 +47,8 @@ export interface Learner {
   readonly isLate?: boolean | undefined;
   /** The folder in which the platform accepts feedback files for the learner, if it does. */
   readonly folder?: string | undefined;
+  /** Whether the name comes from an archive in an unknown encoding, and has letters that depend on it. */
+  readonly isNameGuessed?: boolean;
   /** Whether the name is that of a group of students. */
   readonly isTeam?: boolean;
   /** The students of a group, if the download names them. */
@@ -86,7 +89,9 @@ export async function readClass(place: string): Promise<readonly HandedIn[]> {
   const root = await findRoot(files);
   const entries = await listEntries(files, root);
   const names = entries.some(({ name }) => name === GRADESCOPE_NAMES)
-    ? parseGradescopeNames(decode(await files.read(joinPath(root, GRADESCOPE_NAMES), LARGEST_ARCHIVE)))
+    ? parseGradescopeNames(
+        decode(await files.read(joinPath(root, GRADESCOPE_NAMES), LARGEST_ARCHIVE), GRADESCOPE_NAMES),
+      )
     : new Map<string, never>();
   const parent = withoutArchiveEnding(path.basename(joinPath(files.root, root))).normalize('NFC');
   const learners = new Map<string, Learner & { readonly unique: string; readonly parts: Part[] }>();
@@ -109,6 +114,7 @@ export async function readClass(place: string): Promise<readonly HandedIn[]> {
       isLate,
       folder,
       members,
+      ...(files.hasGuessedNames && !names.has(storedAs) && /\P{ASCII}/u.test(learner) && { isNameGuessed: true }),
       unique,
       parts,
     });

@@ -48,7 +48,7 @@ export function whySkipsCell(sheet: Sheet, row: number, column: number): string 
     : undefined;
 }
 
-function isWorksheet(sheet: Sheet): boolean {
+export function isWorksheet(sheet: Sheet): boolean {
   return ['identifier', 'grade'].every((title) => findColumn(sheet, title) >= 0);
 }
 

@@ -1,7 +1,7 @@
 /** Decides whose work each submission is: which rows of a class list it belongs to. */
 import { UsageError } from '../usage-error.ts';
 import type { Sheet } from './csv.ts';
-import { isCanvasExport } from './lms-export.ts';
+import { isCanvasExport, isWorksheet } from './lms-export.ts';
 import type { Learner } from './handed-in.ts';
 import { lettersOf, mayBeSamePerson, plainName } from './names.ts';
 import { hasId, hasName, studentsIn, type Student } from './roster.ts';
@@ -45,6 +45,13 @@ export function matchRows(sheet: Sheet, learners: readonly Learner[]): ReadonlyM
 /** Whether some of these submissions are named after groups of the list. */
 export function hasGroupWork(sheet: Sheet, learners: readonly Learner[]): boolean {
   return matchGroups(studentsIn(sheet), learners).size > 0;
+}
+
+/** The learners whose number and name are both in one row of Moodle's grading worksheet. */
+export function findParticipants(sheet: Sheet, learners: readonly Learner[]): readonly Learner[] {
+  return [...(isWorksheet(sheet) ? matchRows(sheet, learners) : [])]
+    .filter(([learner, { students, doubt }]) => doubt === undefined && hasId(students[0]!, learner))
+    .map(([learner]) => learner);
 }
 
 /**
@@ -150,5 +157,5 @@ function describeConflict({ name, learner }: Student, { id }: Learner, named: re
   const conflict = `The id ${id} belongs to ${name || learner || 'another student'}`;
   return named.length > 0
     ? `${conflict}, but the name is in another row. Check whose work it is.`
-    : `${conflict}. Check whose work it is. If it is a group's, grade again with --teams.`;
+    : `${conflict}. Check whose work it is, and enter the score yourself. If it is a group's, grade again with --teams.`;
 }

@@ -22,6 +22,13 @@ export function notesOf({ attempts, notes = [] }: Grade): readonly string[] {
   ];
 }
 
+/** Adds the roster's name to a grade. Without one, a name whose letters are a guess gets a note. */
+export function withName(grade: Grade, rosterName: string | undefined): Grade {
+  if (rosterName !== undefined || !grade.isNameGuessed) return { ...grade, rosterName };
+  const note = "The archive doesn't say how it encodes this name, so some of its letters may be wrong.";
+  return { ...grade, notes: [note, ...(grade.notes ?? [])] };
+}
+
 export function describeCode({ entry, language, sources }: Code, { inLanguages }: Exercise): readonly string[] {
   // Another attempt's files may be among the sources.
   const given = sources.flatMap(({ path, nameInStarter: name }) =>

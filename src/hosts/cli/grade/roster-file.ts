@@ -1,7 +1,7 @@
 /** Reads the CSV file that grades are entered into. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { decode } from '../../../shared/util/decode.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
-import { decodeLeniently, isUnicode } from '../read-text.ts';
 import { streamTo } from '../standard-streams.ts';
 import { UsageError } from '../usage-error.ts';
 import { withOurNames } from './column-names.ts';
@@ -13,30 +13,27 @@ import { namesStudents, parseRoster } from './roster.ts';
 const MAX_MEGABYTES = 50;
 const KEEP_ONE_CLASS = 'Keep only the rows and columns of this class in it, or name another file.';
 
-export interface RosterText {
-  readonly text: string;
-  /** What to tell the instructor if the file's encoding was a guess. */
-  readonly warning?: string;
-}
-
 /**
  * The file's text; undefined if it has none yet.
  * @throws UsageError
  */
-export function readRosterText(file: string): RosterText | undefined {
+export function readRosterText(file: string): string | undefined {
   if (!existsSync(file) || !statSync(file).isFile() || streamTo(file)) return undefined;
   if (statSync(file).size > MAX_MEGABYTES * 1e6)
     throw new UsageError(`${file} is larger than ${MAX_MEGABYTES} MB. ${KEEP_ONE_CLASS}`);
-  const bytes = readFileSync(file);
-  const text = decodeLeniently(bytes);
-  if (text.trim() === '') return undefined;
-  return isUnicode(bytes) ? { text } : { text, warning: describeGuess(file, text) };
+  const text = decodeRoster(readFileSync(file), file);
+  return text.trim() === '' ? undefined : text;
 }
 
-/** A file doesn't name its code page, and the same bytes are other letters in Polish or Russian. So a person must look. */
-function describeGuess(file: string, text: string): string {
-  const [word] = /[a-z]{0,20}\P{ASCII}[^\s",;]{0,20}/iu.exec(text) ?? [''];
-  return `${file} wasn't saved in UTF-8, so it was read as Windows-1252 (Western European). If "${word.replace(/\p{C}/gu, '\ufffd')}" or other names are garbled, open the .bak copy in Excel, save it as "CSV UTF-8" in place of ${file}, and grade again.`;
+/** The file is written back, so a wrong guess at its encoding would replace letters in the students' names. */
+function decodeRoster(bytes: Uint8Array, file: string): string {
+  try {
+    return decode(bytes);
+  } catch {
+    throw new UsageError(
+      `${file} isn't saved in UTF-8, so its names can't be read for certain. Open it in your spreadsheet, save it as "CSV UTF-8", and grade again.`,
+    );
+  }
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Reads who is in a list of a class: ours, an instructor's own, or the export of a learning platform. */
 import { withOurNames } from './column-names.ts';
 import { findTopRows, parseCsv, type Sheet } from './csv.ts';
+import { withoutApostrophes } from './formulas.ts';
 import type { Learner } from './handed-in.ts';
 import { lettersOf, plainName } from './names.ts';
 
@@ -69,7 +70,7 @@ export function studentsIn({ head, rows }: Sheet): readonly Student[] {
     const names = [...under(COLUMNS.name), joined].flatMap(inEveryOrder);
     return {
       row,
-      learner: plainName(String(cells[head.indexOf('learner')] ?? '')).replace(/^'(?=[=+\-@])/, ''),
+      learner: plainName(withoutApostrophes(String(cells[head.indexOf('learner')] ?? ''))),
       name: first && last ? `${first} ${last}` : whole,
       ids: under(COLUMNS.id).map((id) => id.replace(/^participant /, '')),
       sisIds: under(COLUMNS.sisId),

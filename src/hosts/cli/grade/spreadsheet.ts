@@ -1,8 +1,9 @@
 /** A class's results as a table for spreadsheets. */
+import { asText } from './formulas.ts';
 import { LONGEST_VALUE, truncate } from '../../../course/grader/truncate.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { PRODUCT_VERSION } from '../../../shared/util/version.ts';
-import { formatCsv, type Cell, type Sheet } from './csv.ts';
+import { formatCsv, type Sheet } from './csv.ts';
 import { hasPoints, pointsOf, type Grade, type Grades } from './grades.ts';
 import { notesOf } from './notes.ts';
 import { passedOf, remarksOf } from './outputs.ts';
@@ -101,9 +102,4 @@ export function buildScoreSheet({ exercise, grades, release = 'visible' }: Grade
 
 function formatRemark(grade: Grade, remarks: readonly string[]): string {
   return truncate([...notesOf(grade), remarks.join('; ')].filter(Boolean).join(' '), LONGEST_VALUE);
-}
-
-/** A text that a spreadsheet would read as a formula gets an apostrophe in front. */
-function asText(value: Cell): Cell {
-  return typeof value === 'string' && /^\s*[=+\-@]|^[\t\r\n]/.test(value) ? `'${value}` : value;
 }

@@ -1,5 +1,6 @@
 /** Finds each learner's solution among the files that they handed in. */
 import path from 'node:path';
+import { decodeCode } from '../../../shared/util/decode.ts';
 import { messageOf } from '../../../shared/contract/errors.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
@@ -10,7 +11,6 @@ import { isCode, isCodeIn, isProjectFile, LEARNER_FILE } from '../../../course/g
 import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
 import { escapeRegExp } from '../../../course/grader/patterns.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
-import { decodeLeniently } from '../read-text.ts';
 import { UsageError } from '../usage-error.ts';
 import {
   chooseEntry,
@@ -301,7 +301,7 @@ function byPath(one: { readonly path: string }, other: { readonly path: string }
 }
 
 async function readSource({ path: file, read, nameInStarter }: HandedFile): Promise<SubmittedFile> {
-  return { path: file, text: decodeLeniently(await read(LARGEST_FILE)), ...(nameInStarter && { nameInStarter }) };
+  return { path: file, text: decodeCode(await read(LARGEST_FILE)), ...(nameInStarter && { nameInStarter }) };
 }
 
 const OTHERS = listed(

@@ -1,13 +1,16 @@
 /** Recognizes the submissions of groups, and keeps their numbers from being taken for those of students. */
+import { listed } from '../../../shared/util/text.ts';
 import type { Sheet } from './csv.ts';
 import type { Learner } from './handed-in.ts';
 import { isCanvasExport } from './lms-export.ts';
-import { hasGroupWork } from './matching.ts';
+import { findParticipants, hasGroupWork } from './matching.ts';
+import { inLine } from './outputs.ts';
 import { lookLikeTeams } from './platforms.ts';
 
 /**
  * Marks the submissions as those of teams, if they are. Moodle takes grades and feedback back by the number of a
- * participant. A group's number would name somebody else, so its teams get neither an id nor a folder to upload.
+ * participant. A group's number would name somebody else, so teams get no id, and only a student whom the worksheet
+ * confirms gets a folder to upload.
  * @param sheet the class list, if there is one
  */
 export function markTeams<Each extends Learner>(
@@ -24,11 +27,15 @@ export function markTeams<Each extends Learner>(
     return teams ? submissions.map((each) => ({ ...each, isTeam: true })) : submissions;
   }
   if (!teams && !lookLikeTeams(submissions) && !(sheet && hasGroupWork(sheet, submissions))) {
-    if (feedback !== undefined)
+    const confirmed = sheet ? findParticipants(sheet, submissions) : [];
+    const others = submissions.filter((each) => !confirmed.includes(each));
+    if (feedback !== undefined && others.length > 0)
       complain(
-        `The folders in ${feedback} are for individual students. If this Moodle assignment is for groups, don't upload them, because pages would reach the wrong students: delete them, and grade again with --teams.`,
+        confirmed.length > 0
+          ? `The worksheet doesn't confirm whose work this is, so these pages aren't in folders to upload: ${listed(others.map(({ learner }) => inLine(learner)))}. Attach them in Moodle's grader.`
+          : `The pages in ${feedback} aren't in folders to upload, because Moodle's download doesn't tell students from teams. To get such folders, name the assignment's grading worksheet with --csv.`,
       );
-    return submissions;
+    return submissions.map((each) => (confirmed.includes(each) ? each : { ...each, folder: undefined }));
   }
   complain(
     "These are Moodle's group folders. Moodle takes grades and feedback back only by student, so the results have no ids, and the pages aren't in folders to upload. Attach each page to its team in Moodle's grader.",

@@ -1,7 +1,7 @@
 /** Saves a learner's progress to a file, imports it from one, and resets it. */
 import type * as vscode from 'vscode';
+import { decode } from '../../../shared/util/decode.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { decodeExactly } from '../../../course/pack/files.ts';
 import { mergeProgress, NO_PROGRESS } from '../../../course/progress/progress.ts';
 import { usualFolder } from '../computer.ts';
 import { inBackground } from '../errors.ts';
@@ -65,7 +65,7 @@ export class ProgressFiles {
       )?.[0];
     if (!file) return;
     const { readProgressFile } = await import('../../../course/progress/progress-file.ts');
-    const read = readProgressFile(decodeExactly(await workspace.fs.readFile(file)));
+    const read = readProgressFile(decode(await workspace.fs.readFile(file)));
     if (read === 'damaged')
       throw new UserError(
         l10n.t(

@@ -1,8 +1,8 @@
 /** Finds out which design the user means. */
 import type * as vscode from 'vscode';
+import { decode } from '../../../shared/util/decode.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { identityOf, isSameFile } from '../../../shared/os/same-file.ts';
-import { decode } from '../../../course/pack/files.ts';
 import { isDrawingFile } from '../../../design/drawing/import/formats.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import type { VsCode } from '../host.ts';
@@ -120,10 +120,9 @@ function findDesigns({ workspace }: VsCode, file: TextFile): readonly Choice[] {
 
 /** A file that can't be read has no designs. */
 async function read({ workspace }: VsCode, uri: vscode.Uri): Promise<TextFile> {
-  const text = await workspace.fs.readFile(uri).then(
-    (bytes) => decode(bytes),
-    () => '',
-  );
+  const text = await Promise.resolve(workspace.fs.readFile(uri))
+    .then(decode)
+    .catch(() => '');
   return { uri, languageId: '', getText: () => text };
 }
 

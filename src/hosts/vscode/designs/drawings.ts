@@ -21,7 +21,7 @@ export interface Drawing {
 export function findDrawings(file: TextFile): readonly Drawing[] {
   const fileName = file.uri.path.split('/').at(-1)!;
   if (isMermaid(file)) {
-    const lines = linesOf(file.getText().replace(/^\ufeff/, ''));
+    const lines = linesOf(file.getText());
     return [{ name: fileName, index: 0, text: textOf(lines, ''), firstLine: 0, fenceLine: 0, indent: '' }];
   }
   return findFlowcharts(file.getText()).map(({ text, line, indent, heading }, index, all) => {

@@ -3,6 +3,7 @@
  * Otherwise, the server takes all exercises of a workspace for one project, in which their classes collide.
  */
 import type * as vscode from 'vscode';
+import { escapeXml } from '../../../shared/util/xml.ts';
 import { java } from '../../../course/grader/languages/language.ts';
 import { readUnit } from '../../../course/grader/languages/projects/java-unit.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
@@ -66,8 +67,4 @@ function findSourceRoot(file: SourceFile): string {
   const name = readUnit(file).package;
   const ofPackage = name && `${name.replaceAll('.', '/')}/`;
   return `/${folder}`.endsWith(`/${ofPackage}`) ? folder.slice(0, folder.length - ofPackage.length) : folder;
-}
-
-function escapeXml(text: string): string {
-  return text.replace(/[&<"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

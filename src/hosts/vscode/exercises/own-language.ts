@@ -1,7 +1,7 @@
 import type * as vscode from 'vscode';
+import { decode } from '../../../shared/util/decode.ts';
 import { messageOf } from '../../../shared/contract/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { decode } from '../../../course/pack/files.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
 import { OWN_LANGUAGE_FILE, parseOwnLanguage } from '../../../course/grader/languages/own.ts';
 import type { VsCode } from '../host.ts';
@@ -15,9 +15,9 @@ import { exists } from '../new-files.ts';
 export async function readOwnLanguage(host: VsCode, folder: vscode.Uri): Promise<Language | undefined> {
   const file = host.Uri.joinPath(folder, OWN_LANGUAGE_FILE);
   if (!(await exists(host, file))) return undefined;
-  const text = decode(await host.workspace.fs.readFile(file));
+  const bytes = await host.workspace.fs.readFile(file);
   try {
-    return parseOwnLanguage(text);
+    return parseOwnLanguage(decode(bytes));
   } catch (error) {
     throw new UserError(host.l10n.t("{0} can't be read: {1}", OWN_LANGUAGE_FILE, messageOf(error)), {
       cause: error,

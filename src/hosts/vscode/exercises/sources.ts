@@ -1,8 +1,8 @@
 /** Reads the learner's code, whether it is on disk, in a virtual file system, or only in an editor. */
 import type * as vscode from 'vscode';
+import { decodeCode } from '../../../shared/util/decode.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { isInside, isSameFile } from '../../../shared/os/same-file.ts';
-import { decode } from '../../../course/pack/files.ts';
 import {
   holdsDependencies,
   isProjectFile,
@@ -89,5 +89,5 @@ export async function locateFile(
 
 async function readText({ workspace }: VsCode, uri: vscode.Uri): Promise<string> {
   const document = workspace.textDocuments.find((open) => open.isDirty && isSameFile(open.uri, uri));
-  return document?.getText() ?? decode(await workspace.fs.readFile(uri));
+  return document?.getText() ?? decodeCode(await workspace.fs.readFile(uri));
 }

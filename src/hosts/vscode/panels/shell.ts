@@ -1,4 +1,5 @@
 /** The HTML document around a panel's bundle. It lists everything that the page may load. */
+import { escapeXml } from '../../../shared/util/xml.ts';
 import { gzip, sha256, toBase64 } from '../../../shared/os/bytes.ts';
 
 export interface Shell {
@@ -111,21 +112,21 @@ export function renderShell({
     `font-src ${cspSource}`,
     ...(drawsDiagrams ? [`connect-src ${cspSource}`] : []),
   ].join('; ');
-  const diagram = drawsDiagrams ? ` data-diagram="${escapeHtml(diagramScript)}"` : '';
+  const diagram = drawsDiagrams ? ` data-diagram="${escapeXml(diagramScript)}"` : '';
   return `<!DOCTYPE html>
-<html lang="${escapeHtml(language)}">
+<html lang="${escapeXml(language)}">
 <head>
 <meta charset="UTF-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta property="csp-nonce" content="${nonce}">
-<title>${escapeHtml(title)}</title>
-${'address' in style ? `<link rel="stylesheet" nonce="${nonce}" href="${escapeHtml(style.address)}">` : ''}
+<title>${escapeXml(title)}</title>
+${'address' in style ? `<link rel="stylesheet" nonce="${nonce}" href="${escapeXml(style.address)}">` : ''}
 </head>
-<body data-nonce="${nonce}" data-toolkit="${escapeHtml(toolkit)}"${diagram}${hasChat ? ' data-chat' : ''}>
+<body data-nonce="${nonce}" data-toolkit="${escapeXml(toolkit)}"${diagram}${hasChat ? ' data-chat' : ''}>
 <div id="root"></div>
 ${packedPart('style', style)}${packedPart('state', state)}${scriptPart(script)}<script nonce="${nonce}">${UNPACK}</script>
-${'address' in script ? `<script nonce="${nonce}" src="${escapeHtml(script.address)}"></script>` : ''}
+${'address' in script ? `<script nonce="${nonce}" src="${escapeXml(script.address)}"></script>` : ''}
 </body>
 </html>`;
 }
@@ -135,7 +136,7 @@ function scriptPart(script: Shell['script']): string {
   const start = `<script type="text/plain" data-hash="${script.hash}" data-packed="script"`;
   return 'packed' in script
     ? `${start}>${script.packed}</script>\n`
-    : `${start} data-fallback="${escapeHtml(script.fallback)}"></script>\n`;
+    : `${start} data-fallback="${escapeXml(script.fallback)}"></script>\n`;
 }
 
 function packedPart(name: 'style' | 'state', part: Packed | Address | undefined): string {
@@ -145,19 +146,15 @@ function packedPart(name: 'style' | 'state', part: Packed | Address | undefined)
 /** A page without scripts that says why there is nothing to show. */
 export function renderNotice(language: string, title: string, message: string): string {
   return `<!DOCTYPE html>
-<html lang="${escapeHtml(language)}">
+<html lang="${escapeXml(language)}">
 <head>
 <meta charset="UTF-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'">
-<title>${escapeHtml(title)}</title>
+<title>${escapeXml(title)}</title>
 </head>
 <body>
-<h1>${escapeHtml(title)}</h1>
-<p role="alert">${escapeHtml(message)}</p>
+<h1>${escapeXml(title)}</h1>
+<p role="alert">${escapeXml(message)}</p>
 </body>
 </html>`;
-}
-
-export function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

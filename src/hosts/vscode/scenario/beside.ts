@@ -1,8 +1,8 @@
 /** Reads the design that a scenario names through VS Code, for scenarios that aren't on a disk. */
 import type * as vscode from 'vscode';
+import { decode } from '../../../shared/util/decode.ts';
 import { isSameFile } from '../../../shared/os/same-file.ts';
 import { missing, readNamedFile, relativePath, requireSmall } from '../../../course/pack/beside-rules.ts';
-import { decodeExactly } from '../../../course/pack/files.ts';
 import type { VsCode } from '../host.ts';
 
 export function unsavedText({ workspace }: VsCode, file: vscode.Uri): string | undefined {
@@ -20,6 +20,6 @@ export async function readBeside(vscode: VsCode, scenario: vscode.Uri, name: str
   const bytes = await vscode.workspace.fs.readFile(file).then(undefined, () => Promise.reject(missing(name)));
   return readNamedFile(name, () => {
     requireSmall(bytes.length);
-    return decodeExactly(bytes);
+    return decode(bytes);
   });
 }

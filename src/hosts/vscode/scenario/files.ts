@@ -1,7 +1,7 @@
 /** Finds the scenarios in the workspace, and watches for changes. */
 import type * as vscode from 'vscode';
+import { decode } from '../../../shared/util/decode.ts';
 import { isInside, isSameFile } from '../../../shared/os/same-file.ts';
-import { decode } from '../../../course/pack/files.ts';
 import type { Disposable } from '../disposables.ts';
 import { FileWatch } from '../file-watch.ts';
 import type { VsCode } from '../host.ts';
@@ -19,7 +19,7 @@ const MAX_FILES = 1_000;
 /** A scenario's text as the user sees it: from an open editor, even if it isn't saved, or else from the file. */
 export async function readScenarioText({ workspace }: VsCode, file: vscode.Uri): Promise<string> {
   const open = workspace.textDocuments.find(({ uri }) => isSameFile(uri, file));
-  return open ? open.getText() : decode(await workspace.fs.readFile(file));
+  return open ? open.getText() : decode(await workspace.fs.readFile(file), file.path.split('/').at(-1));
 }
 
 export class ScenarioFiles implements Disposable {

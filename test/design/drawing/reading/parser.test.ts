@@ -136,7 +136,7 @@ describe('The parser of flowcharts', () => {
 describe('Flowcharts in Markdown', () => {
   it('are found in every kind of fence, but not inside other fences', () => {
     const markdown = [
-      '\ufeff# Shop',
+      '# Shop',
       '```mermaid',
       'graph LR',
       '```',

@@ -8,9 +8,7 @@ import { logOf } from './logs.ts';
 
 /** The format, each operation as `process f key argument = outcome result error [invoked, returned]`, and the rest. */
 function read(text: string): string {
-  const { format, events, reorderedBy, passedOver } = readEvents(
-    logOf(text).replaceAll('␍', '\r').replace('␀', '\uFEFF'),
-  );
+  const { format, events, reorderedBy, passedOver } = readEvents(logOf(text).replaceAll('␍', '\r'));
   const shown = (...values: unknown[]) => values.flatMap((value) => JSON.stringify(value) ?? []).join(' ');
   const operations = pair(events).map(
     ({ process, f, key, argument, outcome, result, error, invoked, returned }) =>

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { truncateSync } from 'node:fs';
+import { decode } from '../../../../src/shared/util/decode.ts';
 import { parseCsv } from '../../../../src/hosts/cli/grade/csv.ts';
 import { enterGrades, openGradebook, readSheet } from '../../../../src/hosts/cli/grade/gradebook.ts';
 import { parseRoster } from '../../../../src/hosts/cli/grade/roster.ts';
-import { decodeLeniently } from '../../../../src/hosts/cli/read-text.ts';
 import { buildScoreSheet } from '../../../../src/hosts/cli/grade/spreadsheet.ts';
 import { Disk } from '../../../transcripts/kit/disk.ts';
 import { BROKEN, EXERCISE, UNLIKE } from './results.ts';
@@ -15,7 +15,7 @@ function enter(text: string, learners: object[], exercise = EXERCISE, isBrief = 
     { exercise, grades, similarities: UNLIKE },
     false,
   );
-  const written = decodeLeniently(Buffer.from(entered.text));
+  const written = decode(Buffer.from(entered.text));
   const { head, rows } = parseRoster(written, grades);
   return { ...entered, written, head, column: (name) => rows.map((row) => row[head.indexOf(name)]) };
 }
@@ -190,10 +190,13 @@ describe('grades in a roster', () => {
   it('are read from more rows than a call can have arguments', () =>
     assert.equal(parseCsv(`Name\n${'Ada\n'.repeat(200_000)}`).rows.length, 200_000));
 
-  it("keep the instructor's cells, in the encodings of Excel", () => {
-    const ansi = Buffer.from('Name;Code\n\x8aimon;007;extra', 'latin1');
-    for (const bytes of [ansi, Buffer.from('\ufeffName\tCode\nŠimon\t007\textra', 'utf16le')]) {
-      const { column } = enter(decodeLeniently(bytes), [{ learner: 'simon' }]);
+  it("keep the instructor's cells, whatever separates them", () => {
+    for (const text of [
+      'Name;Code\nŠimon;007;extra',
+      'Name\tCode\rŠimon\t007\textra',
+      'sep=,\r\nName,Code\nŠimon,007,extra',
+    ]) {
+      const { column } = enter(text, [{ learner: 'simon' }]);
       assert.deepEqual(['Name', 'Code', ''].flatMap(column), ['Šimon', '007', 'extra']);
     }
   });

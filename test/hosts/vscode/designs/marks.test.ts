@@ -16,7 +16,7 @@ describe('a file with flowcharts', () => {
   it('has a lens above each design, and above no other drawing', () => {
     const lenses = (name: string, text: string) =>
       computeLenses(vscode, file(name, text)).map(({ command }) => command?.title);
-    assert.deepEqual(lenses('shop.MMD', '\ufeffflowchart LR\n users --> api[API]'), ['Run This Design']);
+    assert.deepEqual(lenses('shop.MMD', 'flowchart LR\n users --> api[API]'), ['Run This Design']);
     assert.deepEqual(lenses('talk.mmd', 'sequenceDiagram\n users->>api: hello'), []);
   });
 

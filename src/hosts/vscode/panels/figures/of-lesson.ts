@@ -1,7 +1,7 @@
 /** A lesson's figures: the core scenes and puzzles that it links to. Finishing one counts as it does in the simulator. */
+import { decode } from '../../../../shared/util/decode.ts';
 import type { LessonFigure } from '../../../../shared/contract/lesson.ts';
 import { coreOf } from '../../../../course/pack/core.ts';
-import { decode } from '../../../../course/pack/files.ts';
 import { linkedSimulations } from '../../../../course/pack/linked-simulations.ts';
 import type { Rendered } from '../../../../course/pack/markdown.ts';
 import type { Pack, DistributedSimulation } from '../../../../course/pack/model.ts';
@@ -102,6 +102,6 @@ export async function compilePackScene(
   { file }: Pick<DistributedSimulation, 'file'>,
 ): Promise<Scene> {
   const source = inPack(vscode, pack, file);
-  const text = decode(await vscode.workspace.fs.readFile(source));
+  const text = decode(await vscode.workspace.fs.readFile(source), file);
   return (await prebuiltScene(text)) ?? (await import('../../scenario/open.ts')).compileScenario(vscode, text, source);
 }

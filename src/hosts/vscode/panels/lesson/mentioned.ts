@@ -3,9 +3,9 @@
  * the lesson, or else to the topic's first one, which opens with a click on a mention.
  */
 import type * as vscode from 'vscode';
+import { decode } from '../../../../shared/util/decode.ts';
 import type { SimulationContract } from '../../../../shared/contract/simulation.ts';
 import { thingsIn, type Thing } from '../../../../shared/contract/things.ts';
-import { decode } from '../../../../course/pack/files.ts';
 import type { DistributedSimulation } from '../../../../course/pack/model.ts';
 import { inPack } from '../../computer.ts';
 import type { FoundSimulation } from '../../course/catalog.ts';

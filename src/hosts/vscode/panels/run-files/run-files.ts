@@ -1,7 +1,7 @@
 /** Exports runs to files and documents, and opens stored ones. */
 import type * as vscode from 'vscode';
+import { decode } from '../../../../shared/util/decode.ts';
 import { messageOf } from '../../../../shared/contract/errors.ts';
-import { decodeExactly } from '../../../../course/pack/files.ts';
 import type { Picture } from '../../../../shared/contract/space-time.ts';
 import { fromBase64 } from '../../../../shared/os/bytes.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
@@ -36,7 +36,7 @@ export async function chooseRunFile({ window, l10n }: VsCode): Promise<vscode.Ur
 export async function replayFile(vscode: VsCode, file: vscode.Uri): Promise<Session> {
   const { workspace, l10n } = vscode;
   const name = nameOf(file);
-  const data = parse(decodeExactly(await workspace.fs.readFile(file)));
+  const data = parse(decode(await workspace.fs.readFile(file)));
   if (data === undefined) throw new UserError(l10n.t('"{0}" isn\'t a stored run: it isn\'t JSON.', name));
   return replay(vscode, name, data);
 }

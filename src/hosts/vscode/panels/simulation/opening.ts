@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import type { SceneView, SimulationView } from '../../../../shared/contract/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { wordsOf } from '../../../../course/pack/exercise-words.ts';
-import { decode } from '../../../../course/pack/files.ts';
+import { decode } from '../../../../shared/util/decode.ts';
 import type { Pack, DistributedSimulation } from '../../../../course/pack/model.ts';
 import type { PatternName } from '../../../../course/pack/patterns.ts';
 import type { PanelPlayground } from '../../../../programs/own-code/remote-simulator.ts';
@@ -166,7 +166,7 @@ async function openScene(services: Services, pack: Pack, scene: DistributedSimul
   const { vscode, runService } = services;
   const { playScenario } = await import('../../scenario/open.ts');
   const source = inPack(vscode, pack, file);
-  const text = decode(await vscode.workspace.fs.readFile(source));
+  const text = decode(await vscode.workspace.fs.readFile(source), file);
   // After an update, a puzzle goes on under its new rules. A story is only true of the text that it was stored with.
   if (saved && saved.text !== text && scene.isPuzzle) {
     const opened = await openScene(services, pack, scene, undefined);
