@@ -5,7 +5,7 @@ import { listed } from '../../shared/util/text.ts';
 import { experienceOf } from '../run/measurements.ts';
 import type { Harm } from './answers.ts';
 import { excessBacklog, WATCH, type Baseline, type Incident } from './incident.ts';
-import { judgeServiceLevels, tellLevel, type Level } from './load.ts';
+import { isOverloaded, judgeServiceLevels, tellLevel, type Level } from './load.ts';
 import { findVanishedCalls } from './spread.ts';
 import type { Span, Trial } from './trial.ts';
 import { about, callsTo, duration } from './words.ts';
@@ -144,7 +144,7 @@ export function missedLevel(usual: Baseline, trial: Trial, span: Span): Level | 
 }
 
 function describeRecovery(incident: Incident, bad: readonly number[], effect: Omit<Effect, 'at'>): Effect {
-  const { failure, repair } = incident;
+  const { failure, usual, repair } = incident;
   const [since, until] = spanOf(bad);
   const at = Math.min(until, since + GLIMPSE);
   const end = repair + WATCH;
@@ -152,12 +152,15 @@ function describeRecovery(incident: Incident, bad: readonly number[], effect: Om
     const text = `${effect.text}, and it doesn't recover by itself within ${WATCH} s${failure.lasts > 0 ? ' after the failure ends' : ''}`;
     return { ...effect, harm: 'lasting', text, at };
   }
+  // A failure is measured against what is usual, so its end is no recovery if the design was overloaded before.
+  const isHealthy = !isOverloaded(usual);
+  const recovers = isHealthy ? 'recovers' : 'returns to its overload';
   const recovery =
     failure.lasts === 0 || until < repair
-      ? 'then it recovers by itself'
+      ? `then it ${recovers}${isHealthy ? ' by itself' : ''}`
       : until <= repair + AFTERMATH
-        ? 'and it recovers once the failure ends'
-        : `and it recovers only ${until - repair} s after the failure ends`;
+        ? `and it ${recovers} once the failure ends`
+        : `and it ${recovers} only ${until - repair} s after the failure ends`;
   return { ...effect, text: `${effect.text} for ${until - since} s, ${recovery}`, at };
 }
 

@@ -244,11 +244,11 @@ questions:
         users[Users] --> api[Booking service] --> db[(Postgres)]
     effect:
       records:
-        - { name: seat, rule: one holder, example: seat 14C }
+        - { name: seat, rule: one holder, example: seat 1 }
       faults: [race, crash with retry]
       plain:
         operations:
-          book: Ana and Ben both want seat 14C. Store its holder, or refuse.
+          book: Ana and Ben both want seat 1. Store its holder, or refuse.
         must:
           - At most one booking succeeds.
           - The seat has a holder exactly if a buyer is told of a success.
@@ -256,7 +256,7 @@ questions:
         table seat (id primary key, holder)
         insert into seat values (1, null)
         book x2:
-        finally: succeeded(book) <= 1 else "Ana and Ben both hold seat 14C."
+        finally: succeeded(book) <= 1 else "Ana and Ben both hold seat 1."
         finally: count(seat where holder is not null) = succeeded(book) else "The seat's row doesn't match what the buyers were told."
     broken: |
       book:

@@ -110,14 +110,14 @@ questions:
         api --> provider[Stripe]
     effect:
       records:
-        - { name: seat, rule: one holder, example: seat 14C }
+        - { name: seat, rule: one holder, example: seat 1 }
       calls:
         - { name: charge }
       faults: [race, crash with retry, decline]
       eventually: false
       plain:
         operations:
-          book: Ana and Ben both want seat 14C. Store its holder and run `call Stripe charge`, or refuse.
+          book: Ana and Ben both want seat 1. Store its holder and run `call Stripe charge`, or refuse.
         must:
           - At most one booking succeeds.
           - The seat has a holder exactly if a booking succeeded.
@@ -126,7 +126,7 @@ questions:
         table seat (id primary key, holder)
         insert into seat values (1, null)
         book x2:
-        finally: succeeded(book) <= 1 else "Ana and Ben both hold seat 14C."
+        finally: succeeded(book) <= 1 else "Ana and Ben both hold seat 1."
         finally: count(seat where holder is not null) = succeeded(book) else "The seat's row doesn't match what the buyers were told."
         finally: calls(charge) = succeeded(book) else "The charges don't match the bookings."
     steps: |

@@ -36,8 +36,17 @@ export function findOverloads(binding: Binding): readonly Cause[] {
     const limit = tellLimit(binding, box, isKey);
     const also = hotLoad > mostHot && !isKey ? ' The hot key alone was over its limit, too.' : '';
     const sentence = `${limit.subject} could take only ${limit.most} ${limit.unit}, and more than that arrived.${also}`;
-    return { box, sentence, hasBacklog: true };
+    return { box, sentence: [sentence, ...tellCostlyChoices(binding, box, firm)].join(' '), hasBacklog: true };
   });
+}
+
+/** The author's words on each choice that multiplies a request's work at a box. Without them, more servers look like the fix. */
+function tellCostlyChoices(binding: Binding, box: Component, routes: readonly Route[]): readonly string[] {
+  const { chosen, numbers } = binding;
+  const factors = routes.flatMap(({ traffic }) => binding.targetsAt(box).map(({ id }) => traffic.work?.[id]));
+  return chosen
+    .filter((option) => Object.keys(option.numbers).some((name) => factors.includes(name) && numbers.of(name) > 1))
+    .map(({ means }) => numbers.fill(means));
 }
 
 /** A box or its hot key at the start of a sentence, and the most that it takes, such as "500" "updates a second". */

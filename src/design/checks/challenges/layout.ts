@@ -5,7 +5,7 @@ import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import { cacheRecent } from '../../drawing/reading/recent.ts';
 import { MECHANISMS, type Placement } from '../mechanisms.ts';
-import type { Amount, Capacity, ChallengeInput, RunChallenge, Target, Traffic } from './challenge.ts';
+import type { Amount, Capacity, ChallengeInput, Option, RunChallenge, Target, Traffic } from './challenge.ts';
 import { failoverTimeOf } from './failover.ts';
 import { isShownAs, findUnmetNeed } from './needs.ts';
 import { Numbers } from './numbers.ts';
@@ -32,6 +32,8 @@ export class Layout {
   readonly paths: readonly Route[] = [];
   /** The route of each operation as it runs, once the choices have settled their numbers. */
   readonly routes: readonly Route[] = [];
+  /** The candidate's answers to the choices. */
+  readonly chosen: readonly Option[];
   /** How the box that fails over replicates. */
   readonly replication: Replication | undefined;
   /** Why the challenge can't run on the boxes that are named, which may still be right. */
@@ -53,6 +55,7 @@ export class Layout {
     this.asking = new Questions(this.model, approach.answers);
     this.targets = this.asking.askBoxes(boxes);
     const chosen = choices.flatMap((choice) => this.asking.askChoice(choice) ?? []);
+    this.chosen = chosen;
     this.unmodeled = this.asking.unmodeled[0];
     if (this.targets.size < boxes.length) return;
     [this.unmodeled] = boxes.flatMap((target) => findUnmetNeed(this.targets.get(target.id)!, target, chosen) ?? []);
