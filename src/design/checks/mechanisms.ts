@@ -207,7 +207,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     place: 'path',
     unit: 'req/s',
     cost: 'What exceeds the rate limit waits or is rejected.',
-    words: ['admit', 'admission', 'waiting room', 'paced', 'rate limited', 'throttled'],
+    words: ['admit', 'admission', 'waiting room', 'paced', 'capped', 'rate limited', 'throttled'],
     setting: 'rateLimit',
     isOnlyDrawn: true,
     sparesUrgentWork: true,

@@ -40,7 +40,9 @@ export function Mechanisms({ trial, onChange, isOther }: MechanismsProps) {
     onChange(mechanisms);
   };
   const add = ({ id, boxes, operation, value }: MechanismOffer): void => {
-    const named = boxes.find((box) => questions.some(({ answer }) => answer?.value === box.id));
+    // A rate limit belongs in front of the box in trouble, and the first place is the nearest to the users.
+    const named =
+      id === 'rate-limit' ? undefined : boxes.find((box) => questions.some(({ answer }) => answer?.value === box.id));
     apply([
       ...applied.value,
       {

@@ -403,7 +403,8 @@ export class Binding extends Layout {
       return (rate ?? keyRate ?? quota ?? concurrency) !== undefined;
     };
     const isPaced = (stop: Stop): boolean =>
-      this.amountOf('rate-limit', stop.box) !== undefined || drawnConcurrency(stop) !== undefined;
+      (['rate-limit', 'bulkhead'] as const).some((each) => this.amountOf(each, stop.box) !== undefined) ||
+      drawnConcurrency(stop) !== undefined;
     return this.routes.flatMap(({ traffic, stops }) => {
       const stop = traffic.mayWait ? stops.find((each) => each.buffer && isLimited(each)) : undefined;
       if (!stop?.buffer || stop.caller?.box === stop.buffer || chainTo(stop).some(isPaced)) return [];
@@ -424,6 +425,6 @@ function isDrawnInVain({ mechanism, value }: Use, uses: readonly Use[]): boolean
 
 /** How many messages a consumer works on at a time, if the drawing says so. */
 export function drawnConcurrency({ box: { role, drawnSettings }, buffer }: Stop): number | undefined {
-  const { servers, workers } = drawnSettings;
-  return buffer && role === 'server' && servers !== undefined && workers !== undefined ? servers * workers : undefined;
+  const { servers = 1, workers } = drawnSettings;
+  return buffer && role === 'server' && workers !== undefined ? servers * workers : undefined;
 }

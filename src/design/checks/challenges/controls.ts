@@ -113,12 +113,12 @@ function settingOfMechanism(
   return [{ ...orUnset(name, use?.value), fact }];
 }
 
-/** A consumer without a stated capacity is limited by its servers times their concurrency, if both are drawn. */
+/** A consumer without a stated capacity is limited by its servers times their concurrency, once one of them is drawn. */
 function settingsOfConsumer(binding: Binding, box: Component): readonly Setting[] {
   const { servers, workers } = box.drawnSettings;
   const { rate, concurrency } = binding.capacityOf(box);
   const isConsumer = box.role === 'server' && binding.stops.every((stop) => stop.box !== box || stop.buffer);
-  if (!isConsumer || servers === undefined || (rate ?? concurrency) !== undefined) return [];
+  if (!isConsumer || (servers ?? workers) === undefined || (rate ?? concurrency) !== undefined) return [];
   return [...(workers === undefined ? [] : [{ name: 'servers' } as const]), orUnset('workers', workers)];
 }
 

@@ -13,7 +13,7 @@ import { TARGET_UTILIZATION } from '../../report/capacity/limits.ts';
 import { serverCountsFor, applyCounts, type CountOverride } from '../../report/capacity/sizing.ts';
 import { withChanges } from '../../drawing/model/changes.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
-import { titleOf, type Component, type DesignModel, type RunnableModel } from '../../drawing/model/model.ts';
+import { holdsData, titleOf, type Component, type DesignModel, type RunnableModel } from '../../drawing/model/model.ts';
 import { about } from '../../report/words.ts';
 import type { RawFinding } from './findings.ts';
 import type { Walkthrough } from './walkthrough.ts';
@@ -129,7 +129,7 @@ function busyResponsibilityOf(component: Component, { assignments }: Walkthrough
 }
 
 /**
- * Whether a component surely gets every request of its operations. Consumers of a queue may work in batches, and a
+ * Whether a component surely gets every request of its operations. Consumers of a queue or a table may work in batches, and a
  * helper such as an ID generator may be asked rarely. So we can't tell how much reaches those.
  */
 export function getsEveryRequest(component: Component, walkthrough: Walkthrough): boolean {
@@ -141,7 +141,9 @@ export function getsEveryRequest(component: Component, walkthrough: Walkthrough)
   const isDirect = ({ path, hops }: (typeof passing)[number]): boolean => {
     const rolesBefore = path.slice(0, path.indexOf(id)).map((each) => model.components.get(each)!.role);
     const isHelper = role === 'server' && rolesBefore.includes('server') && !hops.some(({ from }) => from === id);
-    return !rolesBefore.includes('queue') && !isHelper;
+    const isPolling =
+      role === 'server' && hops.some(({ from, to }) => to === id && holdsData(model.components.get(from)!.role));
+    return !rolesBefore.includes('queue') && !isPolling && !isHelper;
   };
   return passing.length > 0 && !isUnawaited && passing.every(isDirect);
 }

@@ -8,7 +8,7 @@ import type { Call } from './call.ts';
 import { findRedirection, type Guess } from './directions.ts';
 import { FlowchartError, LIMITS, type Edge } from './flowchart.ts';
 import { carriedAtFork, checkOn, isFork, jobAt } from './forks.ts';
-import { Graph } from './graph.ts';
+import { Graph, type Way } from './graph.ts';
 import { guessAbout } from './guesses.ts';
 import { CALLBACK, isOperations, oneLine } from './labels.ts';
 import { tooMany } from './parser.ts';
@@ -51,12 +51,12 @@ const AFTER_A_FAILURE: Guess = {
   remedy: 'If every request goes there, change its label.',
 };
 
-export function interpretEdges(edges: readonly Edge[], roles: Roles): readonly Call[] {
+export function interpretEdges(edges: readonly Edge[], roles: Roles, ways: readonly Way[]): readonly Call[] {
   const direct = bridgeEdges(edges, roles);
   const excess = direct[LIMITS.arrows];
   if (excess) throw new FlowchartError(tooMany(LIMITS.arrows, 'arrows between boxes'), excess.link);
   const carrying = direct.filter((edge) => whyLeftOut(edge, direct, roles) === undefined);
-  const graph = new Graph(carrying, roles);
+  const graph = new Graph(carrying, roles, ways);
   return direct.flatMap((edge): readonly Call[] => {
     const why = whyLeftOut(edge, direct, roles);
     return why === undefined ? callsFor(edge, graph) : [{ edge, why }];

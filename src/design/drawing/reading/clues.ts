@@ -31,8 +31,21 @@ export function collectClues(node: FlowNode, chart: Flowchart): readonly Clue[] 
     // Classes such as "primary" and "container" are only about looks.
     ...classes.flatMap((name) => (termsIn(name).some(isVague) ? [] : headClue('class', name, aside))).slice(0, 1),
   ];
-  const drawn = [...own, ...shapeClues(shape, total(own)), ...storeIconClue(node)];
+  const drawn = [
+    ...own,
+    ...shapeClues(shape, total(own)),
+    ...storeIconClue(node),
+    ...queueClue(node, chart, total(own)),
+  ];
   return [...drawn, ...subgraphClue(node, chart, total(drawn)), ...pipelineClue(node, chart, total(drawn))];
+}
+
+/** A box with double sides whose label says nothing is a queue if only workers follow it. */
+function queueClue({ id, shape }: FlowNode, { nodes, edges }: Flowchart, said: Senses): readonly Clue[] {
+  if (shape !== 'subroutine' || rankSenses(said).length > 0) return [];
+  const next = edges.filter(({ from }) => from === id).map(({ to }) => nodes.get(to)?.label ?? '');
+  const feedsWorkers = next.length > 0 && next.every((label) => likeliest(total(labelClues(label))) === 'worker');
+  return feedsWorkers ? [{ senses: { queue: 5 }, why: 'It is drawn with double sides, and workers follow it.' }] : [];
 }
 
 /** Under the icon of a database, "users" are what it holds. */

@@ -33,8 +33,13 @@ export function parseComments(text: string, flowchart: Flowchart): readonly Comm
     const written = text.slice(span.start, Math.min(span.end, span.start + LIMITS.line));
     const [head, name = ''] = /^%%+((?:"[^"]*"|[^:"])+):/.exec(written) ?? [];
     if (!head) return [];
-    const subject = parseSubject(name.trim(), flowchart, resolve);
-    const items = parseItems(written.slice(head.length), span.start + head.length);
+    // In `request "pay" 25%: …`, what follows the name is the first item.
+    const [, named = name, early = ''] = /^(\s*request\s+["“][^"”]*["”])(.+)$/i.exec(name) ?? [];
+    const subject = parseSubject(named.trim(), flowchart, resolve);
+    const items = [
+      ...parseItems(early, span.start + head.length - early.length - 1),
+      ...parseItems(written.slice(head.length), span.start + head.length),
+    ];
     return isMeantForUs(subject, items) ? [{ ...span, ...subject, items }] : [];
   });
 }
@@ -56,6 +61,13 @@ export function createResolver({ nodes }: Flowchart): Resolver {
 
 /** The names in `api -> queue -> worker`. */
 export const stopsOf = (way: string): readonly string[] => way.split(ARROW).map((name) => name.trim());
+
+/** The ways that the kinds of requests list, as ids of boxes. */
+export function waysIn(comments: readonly Comment[], flowchart: Flowchart): (string | undefined)[][] {
+  const resolve = createResolver(flowchart);
+  const items = comments.flatMap((comment) => (comment.about === 'request' ? comment.items : []));
+  return items.map(({ text }) => stopsOf(text).map(resolve));
+}
 
 function parseSubject(name: string, { nodes, subgraphs }: Flowchart, resolve: Resolver): Subject {
   if (nodes.has(name)) return { about: 'box', id: name };

@@ -54,6 +54,8 @@ function asAnswer(edge: Edge, graph: Graph): Redirection | undefined {
   if (link.heads !== 'one' || graph.behavior(from) === 'queue' || graph.behavior(to) === 'queue') return undefined;
   if (graph.behavior(from) === 'server' && graph.behavior(to) === 'server' && CALLBACK.test(words)) return undefined;
   const call = graph.outOf(to).find((other) => other.to === from);
+  // A worker that takes its jobs from a table also records their results there.
+  if (call && (takesJobs(call, graph) || (link.stroke === 'dotted' && isLoneWorker(call, graph)))) return undefined;
   if (call) return answers(edge, call, graph) ? answer : undefined;
   if (graph.behavior(to) === 'users') return answersUsers(edge, graph) ? answer : undefined;
 
@@ -88,16 +90,29 @@ function waitsFor(caller: string, box: string, graph: Graph): boolean {
   return awaited.has(box);
 }
 
+/** Whether an arrow leads to a store that requests reach, from a worker to which nothing else leads. */
+function isLoneWorker({ from, to }: Edge, graph: Graph): boolean {
+  const isAlone = graph.into(from).every((other) => other.from === to);
+  return graph.kind(from) === 'worker' && isAlone && graph.behavior(to) === 'store' && graph.isReached(to);
+}
+
+/** Whether such a worker uses the store as its queue, going by the labels or by the way of a request. */
+function takesJobs(edge: Edge, graph: Graph): boolean {
+  const { from, to, link } = edge;
+  const isNamedForIt = /outbox|\bpoll/i.test(graph.label(from)) && graph.kind(to) !== 'search-index';
+  return isLoneWorker(edge, graph) && (CLAIMS.test(wordsOf(link.label)) || isNamedForIt || graph.isOnWay(to, from));
+}
+
 /** A consumer is often drawn as the caller of its queue. */
 function asConsumer(edge: Edge, graph: Graph): Redirection | undefined {
   const { from, to, link } = edge;
   const words = wordsOf(link.label);
   const isWorker = graph.kind(from) === 'worker';
   const isUncalled = graph.into(from).length === 0;
-  if (isWorker && isUncalled && graph.behavior(to) === 'store' && graph.isReached(to)) {
-    const claims = CLAIMS.test(words) || (/outbox/i.test(graph.label(from)) && graph.kind(to) !== 'search-index');
-    return claims ? turned(edge, 'Turned around, because the worker takes its jobs from there.') : undefined;
-  }
+  if (isUncalled && isLoneWorker(edge, graph))
+    return takesJobs(edge, graph)
+      ? turned(edge, 'Turned around, because the worker takes its jobs from there.')
+      : undefined;
   if (graph.behavior(from) !== 'server' || graph.behavior(to) !== 'queue' || SEND.test(words)) return undefined;
   const why = 'Turned around, because messages travel to their consumer.';
   if (PULL.test(words)) return turned(edge, why);

@@ -5,15 +5,20 @@ import type { Roles } from './boxes.ts';
 import type { Edge, Link } from './flowchart.ts';
 import { generalKind } from './specialties.ts';
 
+/** The ids of the boxes that a comment lists for a kind of request, in order. */
+export type Way = readonly (string | undefined)[];
+
 export class Graph {
   readonly roles: Roles;
+  private readonly ways: readonly Way[];
   private readonly leaving: ReadonlyMap<string, readonly Edge[]>;
   private readonly entering: ReadonlyMap<string, readonly Edge[]>;
   private readonly depths = new Map<string, number>();
   /** Whether the whole drawing follows the answers, from the stores to the users. */
   private readonly showsAnswers: boolean;
 
-  constructor(edges: readonly Edge[], roles: Roles) {
+  constructor(edges: readonly Edge[], roles: Roles, ways: readonly Way[]) {
+    this.ways = ways;
     this.roles = roles;
     this.leaving = groupBy(edges, ({ from }) => from);
     this.entering = groupBy(edges, ({ to }) => to);
@@ -32,6 +37,11 @@ export class Graph {
   /** Whether a link's head says who calls whom. */
   pointsTheWay({ heads }: Link): boolean {
     return heads === 'one' && !this.showsAnswers;
+  }
+
+  /** Whether a comment says that requests go from one box straight to the other. */
+  isOnWay(from: string, to: string): boolean {
+    return this.ways.some((way) => way.some((id, index) => id === from && way[index + 1] === to));
   }
 
   into(id: string): readonly Edge[] {

@@ -8,7 +8,7 @@ import type { Call } from './call.ts';
 import { interpretEdges, withEventsOfReads } from './arrows.ts';
 import { assignRoles, type Role, type Roles } from './boxes.ts';
 import { checksIn, isUnconfirmedImport } from './checks.ts';
-import { kindNamed, createResolver, stopsOf, type Comment, type Item, type Report } from './comments.ts';
+import { kindNamed, createResolver, stopsOf, type Comment, type Item, type Report, waysIn } from './comments.ts';
 import { onDevices } from './devices.ts';
 import { doubtsAbout } from './doubts.ts';
 import { FlowchartError, type Edge, type Flowchart, type FlowNode, type Span } from './flowchart.ts';
@@ -133,7 +133,7 @@ class Reader {
   reading(): Reading {
     const { chart, comments, report } = this;
     const { edges, roles } = this.roles();
-    const drawnCalls = interpretEdges(edges, roles).map((call) =>
+    const drawnCalls = interpretEdges(edges, roles, waysIn(comments, chart)).map((call) =>
       this.settles(call) ? { ...call, guess: undefined } : call,
     );
     const operations = new Operations(roles, drawnCalls);

@@ -20,7 +20,7 @@ const PHRASES: Readonly<Record<SettingName, readonly [written: string, understoo
   blocking: ['blocking', 'blocking|blocks'],
   parallel: ['parallel calls', '(calls? )?(in )?parallel( calls?)?|scatter gather'],
   deadlines: ['deadlines', 'deadlines?|drops? abandoned'],
-  rateLimit: ['rate limit # a second', '(rate )?limit(ed)?|throttled?|'],
+  rateLimit: ['rate limit # a second', '(rate )?limit(ed)?|throttled?|(cap(ped)?|paced?)( at)?|'],
   coldStart: ['cold start #', 'cold starts?'],
   healthCheck: ['health check #', 'health ?checks?'],
   hitRate: ['hit rate #', 'hits?( rate| ratio)?'],
