@@ -99,11 +99,9 @@ export class Boxes {
     return ways;
   }
 
-  /** Whether a store's writes can get to a queue: along arrows, or through a relay that polls the store. */
-  relays(store: string, queue: string): boolean {
-    const polls = ({ id, kind }: Box): boolean =>
-      can(kind, 'run') && this.reaches(id, store) && this.reaches(id, queue);
-    return this.reaches(store, queue) || this.all.some(polls);
+  /** Whether a service can send statements to a box. People draw a worker's arrow to or from the store that it polls. */
+  canUse(service: string, box: string): boolean {
+    return this.reaches(service, box) || (this.does(box, 'update') && this.wayTo(box, service).length === 2);
   }
 
   /** The store of which a box is drawn as a replica, if it is. */

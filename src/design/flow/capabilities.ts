@@ -77,6 +77,8 @@ export interface BoxTraits {
   readonly isDurable: boolean;
   /** Whether a failover can lose its last writes. */
   readonly losesWrites: boolean;
+  /** Whether it's a database with connections that fails over to a synchronous standby. */
+  readonly hasStandby: boolean;
   /** Whether its transactions are serializable without being asked, as those are that run as a single request. */
   readonly isAlwaysSerializable: boolean;
   /** Whether it evaluates all conditions of a transaction together, so that their order doesn't matter. */
@@ -96,6 +98,7 @@ export function traitsOf(box: Box): BoxTraits {
     isDurable: behavior === 'queue' ? durable : !isInMemory || synchronous,
     // Without a replica, a store restarts from its disk, and one in memory has none.
     losesWrites: isInMemory ? !synchronous : isAsynchronous,
+    hasStandby: hasInteractiveTransactions(box.kind) && synchronous,
     isAlwaysSerializable: !hasInteractiveTransactions(box.kind) || isDatabaseNamed(box, ['Spanner', 'Cockroach']),
     checksConditionsTogether: box.kind === 'key-value-store',
   };

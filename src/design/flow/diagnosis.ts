@@ -1,11 +1,12 @@
 /** Names the flaw behind a counterexample by its standard term, from the events of its run. */
 import type { Diagnosis } from '../../shared/contract/flow-report.ts';
 import type { FlowFault } from '../../shared/contract/flow.ts';
-import { listed } from '../../shared/util/text.ts';
+import { explainSteps } from './cause.ts';
 import type { Counterexample } from './engine/check.ts';
 import type { FlowEvent, StepEvent } from './engine/events.ts';
 import type { Instruction, Operation, StatementStart } from './engine/program.ts';
-import type { Flaw } from './judges.ts';
+import { isLosslessFailover } from './engine/standby.ts';
+import { isUnreachedGoal, type Flaw } from './judges.ts';
 import type { Runnable } from './runnable.ts';
 import { describeFaults } from './story.ts';
 
@@ -20,23 +21,25 @@ const NAMES: Readonly<Record<FlowFault, string>> = {
   decline: 'unhandled decline',
 };
 
-const RACE = 'two requests at once';
-
 const WRITES: ReadonlySet<Instruction['kind']> = new Set(['insert', 'update', 'delete', 'publish'] as const);
 
 export function diagnose(counterexample: Counterexample<Flaw>, runnable: Runnable): Diagnosis {
-  const { events, needsRace } = counterexample;
+  const { events, needsRace, damage } = counterexample;
   const fault = events.find((event) => event.fault !== undefined);
   const dualWrite = findDualWrite(events, runnable);
-  // A crash is placed after the last statement that reached a box, and not after a test of its result.
-  const outward = events.filter((event) => !isStep(event) || event.fault !== undefined || event.step.box !== undefined);
-  const circumstances = describeFaults(outward, runnable) || (needsRace ? 'Two requests overlap.' : '');
+  // A crash is placed after the last statement that others can notice, and not after a test of its result.
+  const outward = events.filter((event) => !isStep(event) || event.fault !== undefined || event.step.pauses);
+  const faults = describeFaults(outward, runnable);
+  const explained = isUnreachedGoal(damage) ? '' : explainSteps(counterexample, runnable);
+  // Statements are long, so one that the fault's sentence has quoted isn't quoted again.
+  const steps = explained.replace(/^".+"(?= takes| changes)/, (quoted) =>
+    faults.includes(quoted) ? 'That statement' : quoted,
+  );
   const blamed = fault ?? events.findLast((event) => isStep(event) && event.step.line !== undefined);
   const slip = findSlip(counterexample);
   return {
-    name: dualWrite ? 'dual write' : fault ? NAMES[fault.fault!] : needsRace ? NAMES.race : 'logic error',
-    cause: [dualWrite && explainDualWrite(dualWrite), circumstances].filter(Boolean).join(' '),
-    condition: tellCondition(counterexample, runnable, dualWrite),
+    name: dualWrite ? 'dual write' : fault ? nameOf(fault) : needsRace ? NAMES.race : 'logic error',
+    cause: (dualWrite ? [explainDualWrite(dualWrite), faults] : [faults, steps]).filter(Boolean).join(' '),
     ...(blamed && {
       box: 'actor' in blamed ? runnable.program.operations[blamed.actor.operation]!.service : blamed.box,
     }),
@@ -44,45 +47,10 @@ export function diagnose(counterexample: Counterexample<Flaw>, runnable: Runnabl
   };
 }
 
+const nameOf = (event: FlowEvent): string => (isLosslessFailover(event) ? 'unhandled failover' : NAMES[event.fault!]);
+
 /** The names of a service, and of the two boxes that it writes to. */
 type DualWrite = Readonly<Record<'service' | 'first' | 'second', string>>;
-
-/** Names what has to happen for the harm, so that right statements aren't blamed for what only a crash shows. */
-function tellCondition({ events, needsRace }: Counterexample<Flaw>, runnable: Runnable, dualWrite?: DualWrite): string {
-  const faults = events.flatMap((event) => (event.fault ? nameFault(event, events, runnable, dualWrite) : []));
-  const all = [...new Set([...(needsRace ? [RACE] : []), ...faults])];
-  return all.length === 0 ? 'It happens without any fault.' : `It takes ${listed(all)}.`;
-}
-
-function nameFault(
-  event: FlowEvent,
-  events: readonly FlowEvent[],
-  { program, boxes }: Runnable,
-  dualWrite?: DualWrite,
-): string[] {
-  const box = boxes.label('actor' in event ? program.operations[event.actor.operation]!.service : event.box);
-  const crash = `a crash of ${box}${dualWrite ? ` between its writes to ${dualWrite.first} and ${dualWrite.second}` : ''}`;
-  const phrases: Record<FlowFault, string[]> = {
-    race: [RACE],
-    'crash with retry': isRetried(event, events) ? [crash, 'a retry'] : [crash],
-    'crash without retry': [crash],
-    timeout: event.kind === 'timeout' ? ['a timeout', 'a retry'] : ['a timeout'],
-    redelivery: ['a message that arrives again or out of order'],
-    'lock expiry': ['a request that outlasts a lock or a deadline'],
-    failover: [`a failover of ${box} right after a write`],
-    decline: ['a call that the provider declines'],
-  };
-  return phrases[event.fault!];
-}
-
-/** A message that was acknowledged before the crash doesn't come again. */
-function isRetried(fault: FlowEvent, events: readonly FlowEvent[]): boolean {
-  if (!('actor' in fault)) return false;
-  const { request, operation } = fault.actor;
-  return events
-    .slice(events.indexOf(fault))
-    .some((event) => event.kind === 'start' && event.actor.request === request && event.actor.operation === operation);
-}
 
 function explainDualWrite({ service, first, second }: DualWrite): string {
   return `${service} writes to ${first} and then to ${second}, and nothing makes the two writes atomic.`;
@@ -133,9 +101,7 @@ function findSlip({ events, damage }: Counterexample<Flaw>): Diagnosis['slip'] {
         'This condition can fail, which ends the request with a 500. Say what happens then on the next line, as in "if failed return 409".',
       line: unhandled.step.line!,
     };
-  const isIdle =
-    damage?.kind === 'never succeeds' || (damage?.kind === 'invariant' && damage.invariant.when === 'sometimes');
-  return isIdle
+  return isUnreachedGoal(damage)
     ? { message: 'Check that the statements do what the task asks for, under the names that it gives.' }
     : undefined;
 }

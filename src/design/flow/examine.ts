@@ -1,18 +1,18 @@
 /** The way in: from a drawing with a flow to a report on it. */
 import type { FaultResult, FlowProblem, FlowReport } from '../../shared/contract/flow-report.ts';
-import type { DamageKind, FlowFault, IntendedEffect } from '../../shared/contract/flow.ts';
+import { FLOW_FAULTS, type DamageKind, type FlowFault, type IntendedEffect } from '../../shared/contract/flow.ts';
 import { findFlowBlocks, type FlowBlock } from '../drawing/reading/flow-blocks.ts';
 import { readDesign } from '../drawing/reading/read-design.ts';
 import type { Reading } from '../drawing/reading/reading.ts';
 import { Boxes } from './boxes.ts';
+import { findBreaches, judgeFault } from './breaches.ts';
 import { checkFlow, FLOW_LIMITS, MAX_FULL_STATES, type FlowLimits, type FlowResult } from './engine/check.ts';
 import { Explorer } from './engine/explorer.ts';
 import { fullSearch } from './engine/search.ts';
-import { tellFlaw } from './explanations.ts';
 import type { Flaw } from './judges.ts';
 import { withMoreRequests, type Searched } from './more-requests.ts';
 import { prepare } from './prepare.ts';
-import { invalid, MISSING, reportOn } from './report.ts';
+import { invalid, MISSING, reportOn, reportOnBreaches } from './report.ts';
 import type { Runnable } from './runnable.ts';
 
 export interface ExaminedFlow {
@@ -24,7 +24,7 @@ export interface ExaminedFlow {
 const NO_GOAL =
   'The flow doesn\'t say what it has to achieve. Add a line such as "finally: count(booking) <= 1" or "record seat: one holder".';
 
-/** The state limit for a search on the side: with one kind of fault once a flow has failed, or with more requests. */
+/** The state limit for a search with more requests. */
 const MAX_SIDE_STATES = 10_000;
 
 export function examineFlows(text: string, limits?: FlowLimits): readonly ExaminedFlow[] {
@@ -103,16 +103,16 @@ function examine(
       : undefined;
   };
   const { runnable, result, remarks = [] } = withMoreRequests(first, searchWith);
-  const report = reportOn(
-    result,
-    { ...runnable, assumptions: [...runnable.assumptions, ...remarks] },
-    asked === undefined,
+  const remarked = { ...runnable, assumptions: [...runnable.assumptions, ...remarks] };
+  const overall = reportOn(result, remarked, asked === undefined);
+  const breaches =
+    overall.failure && result.verdict === 'unsafe' && findBreaches(result.counterexample, runnable, limits);
+  const report = breaches ? reportOnBreaches(breaches, remarked) : overall;
+  // Every fault of the question has a row, so that the rows stay the same from one answer to the next.
+  const listed = FLOW_FAULTS.filter((fault) => asked?.faults.includes(fault) || runnable.effect.faults.includes(fault));
+  const faults = (report.verdict === 'undecided' ? [] : listed).map((fault) =>
+    breaches ? judgeFault(fault, breaches, runnable, limits) : resultInPass(fault, result),
   );
-  const variants = runnable === first.runnable ? prepared.variants : [runnable];
-  const results =
-    report.verdict === 'undecided' ? [] : runnable.effect.faults.map(resultsByFault(variants, result, limits));
-  // A question lists the faults of every possible answer, so one that this answer can't suffer is no news.
-  const faults = asked ? results.filter((each) => each.result !== 'never applied') : results;
   const more =
     runnable === first.runnable ? [] : ['The checker added requests, since fewer never get past a limit of this flow.'];
   return { ...report, details: [...report.details, ...more], faults, ...(warnings.length > 0 && { warnings }) };
@@ -128,33 +128,6 @@ function checkVariants(variants: readonly Runnable[], limits: FlowLimits): Searc
   return passed.find(({ result }) => result.verdict !== 'safe') ?? passed[0]!;
 }
 
-/** A fault is tried together with races, unless a race alone breaks the flow. */
-function resultsByFault(
-  variants: readonly Runnable[],
-  overall: FlowResult<Flaw>,
-  limits: FlowLimits,
-): (fault: FlowFault) => FaultResult {
-  const told = (fault: FlowFault, result: FlowResult<Flaw>, runnable: Runnable): FaultResult => {
-    if (result.verdict === 'unsafe')
-      return { fault, result: 'fails', summary: tellFlaw(result.counterexample.damage, runnable) };
-    return {
-      fault,
-      result: result.verdict === 'undecided' ? 'undecided' : result.applied.has(fault) ? 'passes' : 'never applied',
-      summary: '',
-    };
-  };
-  return (fault) => {
-    if (overall.verdict !== 'unsafe') return told(fault, overall, variants[0]!);
-    const isTried = (each: FlowFault): boolean =>
-      each === fault || (each === 'race' && !overall.counterexample.needsRace);
-    const narrowed = variants.map((each) => ({
-      ...each,
-      program: { ...each.program, faults: each.program.faults.filter(isTried) },
-    }));
-    const { result, runnable } = checkVariants(narrowed, {
-      ...limits,
-      states: Math.min(limits.states, MAX_SIDE_STATES),
-    });
-    return told(fault, result, runnable);
-  };
+function resultInPass(fault: FlowFault, { applied }: FlowResult<Flaw>): FaultResult {
+  return { fault, result: applied.has(fault) ? 'passes' : 'never applied', summary: '' };
 }

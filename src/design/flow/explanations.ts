@@ -1,7 +1,6 @@
 /** Says what went wrong in a counterexample, and explains what surprises people whose steps look right. */
 import type { Boxes } from './boxes.ts';
 import { traitsOf } from './capabilities.ts';
-import { nextStepOf } from './engine/attempts.ts';
 import type { Counterexample as Run } from './engine/check.ts';
 import { Environment } from './engine/environment.ts';
 import { Evaluator } from './engine/evaluate.ts';
@@ -76,7 +75,6 @@ export function explainCounterexample(counterexample: Counterexample, runnable: 
       : []),
     ...(repair ? [`${tellRepairs([repair])} Here, it has to be right at once.`] : []),
     ...secondRequest(counterexample, runnable),
-    ...blockedSteps(counterexample, runnable),
     ...refusedRetry(counterexample),
     ...reusedKey(counterexample),
     ...overtakenMessage(counterexample, runnable),
@@ -93,18 +91,6 @@ export function explainCounterexample(counterexample: Counterexample, runnable: 
 function secondRequest({ events, needsRace }: Counterexample, { doubled }: Runnable): readonly string[] {
   if (doubled === undefined || needsRace || events.some(({ fault }) => fault)) return [];
   return [`"${doubled}" is the only operation, so it runs twice. To check one request, write "${doubled} x1:".`];
-}
-
-function blockedSteps({ damage, events, end }: Counterexample, runnable: Runnable): readonly string[] {
-  if (damage?.kind !== 'stuck') return [];
-  const aborted = events.flatMap((event) =>
-    event.kind === 'step' && event.interruption === 'deadlock' ? event.step : [],
-  );
-  const waiting = end.attempts.filter(
-    ({ transactions }) => damage.why === 'deadlock' || transactions.some(({ wants }) => wants),
-  );
-  const steps = [...aborted, ...waiting.map((attempt) => nextStepOf(runnable.program, attempt))];
-  return steps.length > 1 ? [`The deadlock is between ${steps.map((step) => `"${step.text}"`).join(' and ')}.`] : [];
 }
 
 function staleReads({ events }: Counterexample, { boxes }: Runnable): readonly string[] {
@@ -163,11 +149,13 @@ function overtakenMessage({ events, end, needsRace }: Counterexample, { program 
 }
 
 /**
- * Explains writes that a failover lost. No order of the steps helps here, because the cause is a setting of the box.
+ * Explains a failover. Without a standby, no order of the steps helps, because the cause is a setting of the box.
  */
 function lostWrites({ events }: Counterexample, boxes: Boxes): readonly string[] {
   return events.flatMap((event) => {
-    if (event.kind !== 'failover') return [];
+    if (event.fault !== 'failover') return [];
+    if (event.kind !== 'failover' || event.writes === 0)
+      return 'A synchronous standby has every confirmed write, but a failover aborts open transactions, and a commit that ends with an error may have taken effect. Unless the flow catches the error, the request is retried.';
     const label = boxes.label(event.box);
     return traitsOf(boxes.get(event.box)!).isDurable
       ? `${label} confirms a write before a replica has it, unless you turn on synchronous replication in its settings.`

@@ -1,5 +1,5 @@
 /** What counts as damage: a broken invariant, a broken rule of a record, or work that can't finish. */
-import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import { DAMAGE_KINDS, type IntendedEffect } from '../../shared/contract/flow.ts';
 import type { DamageFinding, Judge } from './engine/check.ts';
 import { Environment } from './engine/environment.ts';
 import { Evaluator } from './engine/evaluate.ts';
@@ -9,7 +9,8 @@ import { unsent } from './engine/moves.ts';
 import type { Program } from './engine/program.ts';
 import type { CheckedState } from './engine/search.ts';
 import { ABSENT } from './engine/slots.ts';
-import { GONE, hasDueMessages, isSuccess, PENDING, UNSENT, WAITING } from './engine/world.ts';
+import { isQuiet } from './engine/workers.ts';
+import { GONE, isSuccess, PENDING, UNSENT, WAITING } from './engine/world.ts';
 import type { Invariant } from './language/invariants.ts';
 import {
   damageIn,
@@ -27,14 +28,29 @@ export type Flaw =
   | { readonly kind: 'invariant'; readonly invariant: Invariant }
   | { readonly kind: 'never succeeds'; readonly operation: string };
 
-const isQuiet = ({ world }: Environment): boolean => world.attempts.length === 0 && !hasDueMessages(world);
-
 const isOver = (env: Environment): boolean => isQuiet(env) && unsent(env).length === 0;
 
 function blockageAt({ env: { world }, isStuck }: CheckedState): DamageFinding<Flaw> | undefined {
   if (world.victim >= 0)
     return { damage: { kind: 'stuck', request: world.victim, why: world.wasUpgrade ? 'lock upgrade' : 'lock order' } };
   return isStuck ? { damage: { kind: 'stuck', request: world.attempts[0]!.request, why: 'deadlock' } } : undefined;
+}
+
+/** The kinds of damage that no invariant describes, the worst first. */
+const KINDS: readonly (Flaw['kind'] | undefined)[] = [...DAMAGE_KINDS, undefined];
+
+const rankOfKind = (flaw: Flaw | undefined): number => KINDS.indexOf(flaw?.kind);
+
+/** Whether a flaw is that no run reaches a goal, so that no single run shows it. */
+export const isUnreachedGoal = (flaw: Flaw | undefined): boolean =>
+  flaw?.kind === 'never succeeds' || (flaw?.kind === 'invariant' && flaw.invariant.when === 'sometimes');
+
+/** What an invariant reads: tables, the answers of operations, and queues. */
+function subjectsOf({ tables, condition }: Invariant): readonly unknown[] {
+  const results = within(condition).flatMap((each) =>
+    each.kind === 'answers' ? `answers of ${each.operation}` : each.kind === 'published' ? each.queue : [],
+  );
+  return [...tables, ...results];
 }
 
 /**
@@ -49,7 +65,10 @@ export function invariantJudge(
 ): Judge<Flaw> {
   const holds = (env: Environment, { condition }: Invariant): boolean => new Evaluator(env).holds(condition);
   const brokenIn = (env: Environment, when: Invariant['when']) =>
-    invariants.find((each) => each.when === when && !holds(env, each));
+    invariants.filter((each) => each.when === when && !holds(env, each));
+  const subjects = new Map(invariants.map((each) => [each, subjectsOf(each)]));
+  const areIndependent = (one: Invariant, other: Invariant): boolean =>
+    subjects.get(one)!.every((subject) => !subjects.get(other)!.includes(subject));
   const successes = program.operations.flatMap(({ name, trigger }, operation) => {
     const isReached = ({ world }: Environment): boolean =>
       world.answers.some((answer, request) => isSuccess(answer) && program.requests[request]!.operation === operation);
@@ -67,12 +86,29 @@ export function invariantJudge(
     allowsRepairs: effect.eventually,
     goals: [...possibilities, ...successes],
     always: rules ? undefined : invariants.filter(({ when }) => when === 'always').map(({ condition }) => condition),
+    rankOf(flaw) {
+      // A goal that no run reaches comes after all damage.
+      const damages = invariants.length + KINDS.length;
+      if (flaw?.kind === 'never succeeds')
+        return damages + invariants.length + program.operations.findIndex(({ name }) => name === flaw.operation);
+      if (flaw?.kind !== 'invariant') return invariants.length + rankOfKind(flaw);
+      return invariants.indexOf(flaw.invariant) + (isUnreachedGoal(flaw) ? damages : 0);
+    },
     findingAt(checked) {
       const { env } = checked;
-      const invariant = brokenIn(env, 'always') ?? (isOver(env) ? brokenIn(env, 'finally') : undefined);
+      // What a deadlock's victim leaves undone is no promise of its own.
+      const broken = [
+        ...brokenIn(env, 'always'),
+        ...(isOver(env) && env.world.victim < 0 ? brokenIn(env, 'finally') : []),
+      ];
+      const [invariant] = broken;
       if (!invariant) return rules ? rules.findingAt(checked) : blockageAt(checked);
-      const expires = isAboutCache(invariant) && !brokenIn(afterExpiry(env), 'finally');
-      return { damage: { kind: 'invariant', invariant }, repair: expires ? 'cache expiry' : undefined };
+      const expires = isAboutCache(invariant) && brokenIn(afterExpiry(env), 'finally').length === 0;
+      // An invariant's words take the earlier ones about the same data for granted, so they may not fit this run.
+      const further = broken
+        .filter((each, index) => index > 0 && broken.slice(0, index).every((earlier) => areIndependent(earlier, each)))
+        .map((each) => ({ kind: 'invariant', invariant: each }) as const);
+      return { damage: { kind: 'invariant', invariant }, repair: expires ? 'cache expiry' : undefined, further };
     },
   };
 }
@@ -110,6 +146,7 @@ export function ruleJudge(
   return {
     allowsRepairs: effect.eventually,
     goals: [],
+    rankOf: rankOfKind,
     findingAt(checked) {
       const { env } = checked;
       const { world, program } = env;

@@ -1,6 +1,7 @@
 /** Turns the result of a search into a verdict, which says no more than the search has covered. */
 import type { FlowProblem, FlowReport } from '../../shared/contract/flow-report.ts';
 import { DAMAGE_KINDS } from '../../shared/contract/flow.ts';
+import type { Breaches } from './breaches.ts';
 import { isLabeled } from './capabilities.ts';
 import { diagnose } from './diagnosis.ts';
 import { NO_EFFECT } from './effect-text.ts';
@@ -70,6 +71,17 @@ export function reportOnFailure(counterexample: Counterexample<Flaw>, runnable: 
   };
 }
 
+/** The report on the worst broken promise, with the others after it. */
+export function reportOnBreaches({ runs: [worst, ...rest], isComplete }: Breaches, runnable: Runnable): FlowReport {
+  const report = reportOnFailure(worst!, runnable);
+  const others = rest.map((run) => ({ summary: tellFlaw(run.damage, runnable), cause: diagnose(run, runnable).cause }));
+  return {
+    ...report,
+    details: [...report.details, ...(isComplete ? [] : ['Not every run was searched, so more may break.'])],
+    failure: { ...report.failure!, ...(others.length > 0 && { others }) },
+  };
+}
+
 /** Lists each remark once, in the order of the lines. */
 function toFlowProblems(remarks: readonly Remark[]): FlowProblem[] {
   const all = remarks.flatMap(({ message, line }) => (line === undefined ? [] : { message, line }));
@@ -93,6 +105,7 @@ function limitsOf({ coverage }: FlowResult<Flaw>, { program, boxes }: Runnable):
     hasTransactions &&
       "Not checked: DynamoDB can also reject a write with TransactionConflict while a transaction is using its item. Retry then, and don't take it for a failed condition.",
     program.facts.has('clock') && 'Not checked: clock skew. All servers share one clock here.',
+    coverage.hasEndlessWork && 'In some runs, the workers never run out of work. Those were stopped and then checked.',
     coverage.hasDeadLetters && `In some runs, a message fails ${MAX_FAILURES} times and goes to a dead-letter queue.`,
   ].filter((each) => each !== false);
 }
@@ -115,7 +128,7 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
   if (open) return beyondModel(open);
   if (verdict === 'undecided' && result.gap) return beyondModel(result.gap);
   const clients = program.requests.filter(({ operation }) => program.operations[operation]!.trigger.kind === 'request');
-  const requests = Math.max(...clients.map(({ group }) => clients.filter((each) => each.group === group).length));
+  const requests = Math.max(0, ...clients.map(({ group }) => clients.filter((each) => each.group === group).length));
   const bounds = { requests, faults: effect.faults.filter((each) => each === 'race' || result.applied.has(each)) };
   const orders = result.applied.has('race') ? ', with the steps in every order' : '';
   const covered = [`Searched ${tellStates(result.states)}${orders}.`];

@@ -12,7 +12,7 @@ type Snippets = FlowView['snippets'];
 const KEYWORDS = [
   'return, select, from, where, update, insert into, values, delete from, returning, for update, order by, null',
   'on conflict do nothing, begin, commit, rollback, serializable, repeatable read, read committed',
-  'retry, rows, duplicate, declined, failed, else, call, idempotency key, publish to, consumer of',
+  'retry, rows, duplicate, declined, failed, else, call, idempotency key, publish to, consumer of, worker of, for update skip locked',
   'table, alter table, primary key, unique, default, finally:, always:, sometimes:, only if, succeeded, :user, :request_id',
   'redis, atomic:, GetItem, PutItem, UpdateItem, DeleteItem, TransactWriteItems:, attribute_not_exists, consistent',
 ].flatMap((words) => words.split(', '));

@@ -43,12 +43,12 @@ export function levelOf(box: Box, asked = defaultOf(box)): Level {
 }
 
 export function storeOf(box: Box): Store {
-  const { isDurable, losesWrites } = traitsOf(box);
+  const { isDurable, losesWrites, hasStandby } = traitsOf(box);
   const isInnoDb = isMySql(box);
   // InnoDB's serializable reads take no locks outside a transaction.
   const alone =
     isInnoDb && defaultOf(box) !== 'read committed' ? 'repeatable read' : (defaultOf(box) ?? 'read committed');
-  return { isDurable, losesWrites, isInnoDb, level: levelOf(box, alone) };
+  return { isDurable, losesWrites, hasStandby, isInnoDb, level: levelOf(box, alone) };
 }
 
 const STRONG = /strong|consistent ?read|MRSC/i;

@@ -34,6 +34,8 @@ const INTERRUPTIONS: Readonly<Record<NonNullable<StepEvent['interruption']>, str
   locked: 'the row is locked',
   aborted: 'the transaction is aborted',
   declined: 'declined',
+  disconnected: 'the connection is lost',
+  'commit unknown': 'the connection is lost',
   timeout: 'done, but the response is lost',
 };
 
@@ -45,7 +47,7 @@ const FATES = {
 
 export function buildStory(events: readonly FlowEvent[], runnable: Runnable): Story {
   const { program, boxes } = runnable;
-  const drafts = events.flatMap((event) => {
+  const drafts = withoutIdlePolls(events, runnable).flatMap((event) => {
     const draft = draftEvent(event, events, runnable);
     const request = 'actor' in event ? event.actor.request : null;
     const line = event.kind === 'step' ? event.step.line : undefined;
@@ -68,6 +70,19 @@ export function buildStory(events: readonly FlowEvent[], runnable: Runnable): St
   };
 }
 
+/** A poll that changes nothing is left out, unless it's the last one, which shows that the workers find nothing more. */
+function withoutIdlePolls(events: readonly FlowEvent[], { program }: Runnable): readonly FlowEvent[] {
+  const polls = events
+    .filter((event) => 'actor' in event)
+    .filter(({ actor }) => program.operations[actor.operation]!.trigger.kind === 'poll');
+  const matters = (event: FlowEvent): boolean =>
+    event.fault !== undefined ||
+    (event.kind === 'step' && event.accesses.some(({ kind, rows }) => kind !== 'select' && rows > 0));
+  const shown = new Set([...polls.filter(matters), ...polls.slice(-1)].map(({ actor }) => actor.id));
+  const idle = new Set<FlowEvent>(polls.filter(({ actor }) => !shown.has(actor.id)));
+  return events.filter((event) => !idle.has(event));
+}
+
 /** The row for one of these events, if it has one. */
 export function draftEvent(event: FlowEvent, events: readonly FlowEvent[], runnable: Runnable): Draft | undefined {
   if (!('actor' in event)) return { from: event.box, who: '', label: tellBoxEvent(event) };
@@ -78,7 +93,7 @@ export function draftEvent(event: FlowEvent, events: readonly FlowEvent[], runna
   const arrival = traceArrival(operation, effect, boxes);
   const caller = arrival.from ?? actor.request;
   const { client } = program.requests[actor.request]!;
-  const repeats = repeatsOf(actor, events);
+  const repeats = trigger.kind === 'poll' ? 0 : repeatsOf(actor, events);
   const base = { who: repeats > 0 ? `${client} (try ${repeats + 1})` : client, from: service };
   switch (event.kind) {
     case 'start': {
@@ -110,7 +125,7 @@ export function draftEvent(event: FlowEvent, events: readonly FlowEvent[], runna
     case 'lock expires':
       return { who: client, from: event.box, label: event.kind };
     case 'crash':
-      return { ...base, label: 'crashes' };
+      return { ...base, label: isCalling(event, events) ? 'crashes with a call on its way' : 'crashes' };
     case 'nack':
       return { ...base, label: FATES[event.fate] };
     case 'start over':
@@ -156,8 +171,14 @@ function tellBoxEvent(event: Exclude<FlowEvent, { actor: Actor }>): string {
   if (event.kind === 'time passes') return `the clock moves on by ${tellLeap(event.seconds)}`;
   if (event.kind === 'key expires') return `${event.key} expires`;
   if (event.kind === 'rewind') return 'replays from an earlier offset';
+  if (event.writes === 0) return 'fails over to its standby';
   const last = event.writes === 1 ? 'last write' : `last ${event.writes} writes`;
   return event.kind === 'lag' ? `a replica lacks the ${last}` : `fails over and loses its ${last}`;
+}
+
+/** Whether a call of the attempt that crashes lands later. */
+function isCalling(crash: FlowEvent & { actor: Actor }, events: readonly FlowEvent[]): boolean {
+  return events.some((event) => event.kind === 'step' && event.actor.isLate && event.actor.id === crash.actor.id);
 }
 
 function repeatsOf({ id, operation, request }: Actor, events: readonly FlowEvent[]): number {
@@ -168,7 +189,10 @@ function repeatsOf({ id, operation, request }: Actor, events: readonly FlowEvent
   return starts.filter(({ actor, message }) => isEarlier(actor) && message?.payload === payload).length;
 }
 
-function resultOf({ notes, interruption, variant }: StepEvent): string {
+function resultOf({ notes, interruption, variant, actor }: StepEvent): string {
+  if (variant === 'lost reply') return 'committed, but the reply is lost in a failover';
+  if (variant === 'late call') return 'times out while the call is on its way';
+  if (actor.isLate && !interruption && notes.length === 0) return 'lands only now';
   if (interruption === 'under way' && variant === 'between locks') return 'takes some of its locks';
   if (interruption === 'under way' && variant === 'last row') return 'locks its last row';
   if (interruption) return INTERRUPTIONS[interruption];
@@ -191,6 +215,9 @@ export function phraseProbe({ events, needsRace }: Counterexample<unknown>, runn
     event.kind === 'start' ? runnable.program.operations[event.actor.operation]! : [],
   );
   const requests = started.filter(({ trigger }) => trigger.kind === 'request').map(({ name }) => name);
+  if (needsRace && started.some(({ trigger }) => trigger.kind === 'poll'))
+    return 'A worker polls while other work is under way. What happens?';
+  if (requests.length === 0) return 'The workers poll, and nothing fails. What happens?';
   const many = requests.length === 2 ? 'Two' : 'Several';
   if (!needsRace && requests.length < 2)
     return 'One request comes in, and nothing fails. What does its client end up with?';
@@ -242,8 +269,10 @@ function tellFault(event: FlowEvent, before: readonly FlowEvent[], runnable: Run
     case 'owner replaced':
       return 'The owner of the key pauses, and another server takes over.';
     case 'failover':
-      return `${boxes.label(event.box)} fails over right after a write.`;
+      return `${boxes.label(event.box)} fails over ${event.writes > 0 ? 'right after a write' : 'and closes its connections'}.`;
     case 'step':
+      if (event.variant === 'lost reply')
+        return `The database fails over, and the reply to "${event.step.text}" is lost.`;
       return event.fault === 'decline' ? 'The provider declines.' : "The provider's response never arrives.";
     case 'time passes':
       return 'A request is delayed until a deadline has passed.';

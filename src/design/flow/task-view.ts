@@ -63,9 +63,12 @@ const tellValue = (value: Value): string => (typeof value === 'string' ? `'${val
 function tellFault(fault: FlowFault, { tables, operations, queues }: Compiled, boxes: Boxes): string[] {
   const used = boxes.all.filter(({ id }) => tables.some(({ box }) => box === id) || [...queues.values()].includes(id));
   if (fault === 'failover')
-    return used
-      .filter((box) => traitsOf(box).losesWrites)
-      .map(({ id }) => `${boxes.label(id)} can lose its latest writes in a failover.`);
+    return used.flatMap((box) => {
+      const { losesWrites, hasStandby } = traitsOf(box);
+      if (hasStandby)
+        return `${boxes.label(box.id)} can fail over, which aborts open transactions and can lose the reply to a commit.`;
+      return losesWrites ? `${boxes.label(box.id)} can lose its latest writes in a failover.` : [];
+    });
   const hasLease = operations.some(
     ({ isSingleWriter, instructions }) => isSingleWriter || instructions.some(takesLease),
   );

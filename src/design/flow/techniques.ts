@@ -22,7 +22,7 @@ function* detectTechniques(
     .filter(([step]) => step?.kind === 'step' && step.line !== undefined);
   if (steps.length === 0) return;
   if (isSingleWriter) yield 'single writer';
-  if (trigger.kind === 'message') yield 'consumer';
+  if (trigger.kind === 'message' || trigger.kind === 'poll') yield 'consumer';
   for (const step of steps) {
     const key = step
       .filter((each) => each.kind === 'assign')

@@ -21,7 +21,7 @@ export const WITHOUT_TERMINALS =
 export function writeTerminalScript(events: readonly FlowEvent[], { program, boxes }: Runnable): string | undefined {
   const tables = program.tables.filter(({ name }) => !name.startsWith('_'));
   const box = boxes.get(tables[0]?.box);
-  const needsReplica = events.some(({ kind }) => kind === 'lag' || kind === 'failover');
+  const needsReplica = events.some(({ kind, fault }) => kind === 'lag' || fault === 'failover');
   const splitsStatement = events.some(
     (event) => event.kind === 'step' && (event.interruption === 'under way' || event.variant === 'same instant'),
   );

@@ -86,12 +86,12 @@ function lastingLeases(program: Program, coverage: Coverage, line: number | unde
     : [];
 }
 
-function lastingDeadlines({ durations, faults }: Program, line: number | undefined): readonly Finding[] {
+function lastingDeadlines({ durations, faults, workers }: Program, line: number | undefined): readonly Finding[] {
   if (line === undefined || durations.size === 0) return [];
   const canPass = [...durations.values()];
   if (canPass.includes(true) && !faults.includes('lock expiry'))
     return [{ line, message: 'No deadline passes while these requests run. Add the fault "lock expiry".' }];
-  return canPass.includes(false)
+  return canPass.includes(false) && workers.length === 0
     ? [{ line, message: 'A deadline of an hour or more never passes in these runs.' }]
     : [];
 }

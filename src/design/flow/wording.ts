@@ -117,11 +117,13 @@ export function tellBounds(
   mostFaults = FLOW_LIMITS.faults,
 ): string {
   const who =
-    requests === 1
-      ? 'one request'
-      : faults.includes('race')
-        ? `${COUNTS[requests]} concurrent requests`
-        : `${COUNTS[requests]} requests in a row`;
+    requests === 0
+      ? 'the workers'
+      : requests === 1
+        ? 'one request'
+        : faults.includes('race')
+          ? `${COUNTS[requests]} concurrent requests`
+          : `${COUNTS[requests]} requests in a row`;
   const kinds = faults.filter((fault) => fault !== 'race');
   if (mostFaults === 0 || kinds.length === 0) return `${who} without faults`;
   return `${who} and up to ${COUNTS[mostFaults]} ${mostFaults === 1 ? 'fault' : 'faults'} (${kinds.join(', ')})`;

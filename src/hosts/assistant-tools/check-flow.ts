@@ -30,7 +30,7 @@ faults: race`;
 export const checkFlow = defineTool({
   name: 'dsim_check_flow',
   title: 'Check a Flow',
-  description: `Finds race conditions in the user's own SQL, Redis or DynamoDB statements. It runs concurrent requests in every order, with crashes and retries if asked, on stores that behave like the real ones, and gives the shortest run that breaks an invariant. Use it instead of reasoning yourself for "Is there a race?", "Can this double-book or double-charge?" or "Is this retry idempotent?".
+  description: `Finds race conditions in the user's own SQL, Redis or DynamoDB statements. It runs concurrent requests in every order, with crashes and retries if asked, on stores that behave like the real ones, and names each invariant that breaks, with its cause and the shortest run for the worst. Use it instead of reasoning yourself for "Is there a race?", "Can this double-book or double-charge?" or "Is this retry idempotent?".
 
 Translate what the user wrote, and never improve it: keep their statements, their order, their isolation level and their constraints, bugs included.
 
@@ -40,7 +40,10 @@ ${EXAMPLE_FLOW}
 - "book x2:" sends two requests, each with its own :user and :request_id. "bid(amount = 10 | 20):" sends one for each value, as :amount. A select makes a variable of each column (name others with "as"), written :name inside SQL. "rows" is how many rows the last statement matched.
 - SQL: select (also for update), insert (also on conflict), update and delete on one table, with subqueries but no joins; "begin", "begin repeatable read", "begin serializable", "commit". After an insert: "if duplicate return 409".
 - Others: Redis commands as in redis-cli, "x = GET key", "UpdateItem t {id: 1} set a = a - 1 if a > 0", "call Stripe charge, idempotency key :request_id", "publish to queue", "consumer of queue:", if, else, return, retry.
-- Invariants: "finally:" or "always:" with count(t where …), sum(t.column), t[1].column, succeeded(book), calls(charge), charged or get(key).
+- A table as a queue: "worker of jobs:" starts two workers that run its statements again and again. They find and claim a row themselves, as in "select id from jobs where state = 'new' limit 1 for update skip locked", and have no :request_id.
+- Reconciliation: "paid = call Stripe status, key :key" asks about the charge with that idempotency key, and changes nothing. Test it with "if paid". Under "reconcile:" it runs again and again, even while a charge is on its way, and under "reconcile, afterward:" once everything has settled.
+- Name a standby in the first line: "store: PostgreSQL with a synchronous standby". Its failover aborts transactions and can lose the reply to a commit. The request is then retried, unless it tests "if connection lost".
+- Invariants, the worst first: "finally:" or "always:" with count(t where …), sum(t.column), t[1].column, succeeded(book), calls(charge), charged or get(key).
 - Faults: race, crash with retry, crash without retry, timeout, lock expiry, failover, redelivery.
 
 "Safe" holds only for those requests and faults: pass on its notes. "Undecided" is not a pass.`,

@@ -1,6 +1,12 @@
 /** Reports on flows as text, and as an exit code. */
 import type { ExaminedFlow } from '../../design/flow/examine.ts';
-import { tellFaultResults, type FlowReport, type FlowVerdict, type Story } from '../../shared/contract/flow-report.ts';
+import {
+  tellFaultResults,
+  tellOtherBreaches,
+  type FlowReport,
+  type FlowVerdict,
+  type Story,
+} from '../../shared/contract/flow-report.ts';
 import type { CommandContext } from './command-context.ts';
 
 export interface FlowInFile extends ExaminedFlow {
@@ -33,7 +39,8 @@ export function printFlows(flows: readonly FlowInFile[], output: Pick<CommandCon
 export function tellFlow(report: FlowReport): string {
   const { summary, details, failure } = report;
   const lines = failure ? [`Unsafe. ${failure.probe}`, '', ...tellStory(failure.story), '', summary] : [summary];
-  return [...lines, ...details, ...tellFaultResults(report)].join('\n');
+  const cause = failure?.diagnosis?.cause ? [`Cause: ${failure.diagnosis.cause}`] : [];
+  return [...lines, ...cause, ...details, ...tellOtherBreaches(report), ...tellFaultResults(report)].join('\n');
 }
 
 function tellStory({ lanes, rows }: Story): readonly string[] {

@@ -43,7 +43,8 @@ export type FlowVerdict = (typeof FLOW_VERDICTS)[number];
 /** How the flow fares under one kind of fault. */
 const FaultResult = v.object({
   fault: v.picklist(FLOW_FAULTS),
-  result: v.picklist(['passes', 'fails', 'undecided', 'never applied']),
+  /** A fault `fails` a flow only if it's needed for some damage. It `adds nothing` if the flow breaks without any fault. */
+  result: v.picklist(['passes', 'fails', 'adds nothing', 'undecided', 'never applied']),
   /** The damage, if it fails. */
   summary: text,
 });
@@ -52,10 +53,8 @@ export type FaultResult = v.InferOutput<typeof FaultResult>;
 const Diagnosis = v.object({
   /** The standard term for the flaw, such as "dual write". */
   name: text,
-  /** What leads to the damage, in sentences. Empty if a single request does it without any fault. */
+  /** The faults and the steps that lead to the damage. Empty if the damage is that no run reaches a goal. */
   cause: text,
-  /** The faults that it takes, in one short sentence. Earlier versions didn't store it. */
-  condition: v.exactOptional(text),
   /** The id of the box whose fault or statement causes it. */
   box: v.exactOptional(text),
   /** A slip in the notation that may be all that is wrong. */
@@ -85,6 +84,8 @@ export const FlowReport = v.object({
       story: Story,
       /** The flaw's name and cause. Missing in the reports that earlier versions stored. */
       diagnosis: v.exactOptional(Diagnosis),
+      /** The other promises that some run breaks, the worst first. The report's own is worse than all of them. */
+      others: v.exactOptional(v.array(v.object({ summary: text, cause: text }))),
       /** The run as SQL for two terminals. */
       terminals: v.exactOptional(text),
     }),
@@ -104,10 +105,16 @@ export function tellFaultResults(report: FlowReport): readonly string[] {
   const lines = [...groupBy(faults, ({ result, summary }) => result + summary).values()].flatMap((alike) => {
     const { result, summary } = alike[0]!;
     const names = alike.map(({ fault }) => fault).join(', ');
+    if (result === 'adds nothing') return [];
     if (result === 'never applied') return `Never applied: ${names}.`;
     return failure && alike.length < faults.length ? `${MARKS[result]} ${names}${summary && `: ${summary}`}` : [];
   });
   return [...lines, ...tellCombination(report)];
+}
+
+/** A line for each broken promise after the worst, with its cause. */
+export function tellOtherBreaches({ failure }: FlowReport): readonly string[] {
+  return (failure?.others ?? []).map(({ summary, cause }) => `Also broken: ${summary} ${cause}`.trim());
 }
 
 /** Explains a failure that no single kind of fault causes. Empty for any other result. */

@@ -30,15 +30,17 @@ describe('the boxes of a flow', () => {
     assert.deepEqual([via('queue').reaches('b', 'c'), via('service').reaches('c', 'a')], [true, false]);
   });
 
-  it("relay a store's writes along an arrow, or through code that reaches both ends", () => {
-    const relays = (arrows, kind = 'worker') =>
-      boxesOf({ db: 'database', q: 'queue', r: kind }, arrows).relays('db', 'q');
-    const all = ['db>q', 'r>db r>q', 'q>db', 'r>db', 'r>q'];
+  it('let a service use a store with an arrow in either direction, but a queue only along its arrow', () => {
+    const canUse = (arrows, box) =>
+      boxesOf({ db: 'database', q: 'queue', w: 'worker', v: 'worker' }, arrows).canUse('w', box);
     assert.deepEqual(
-      all.filter((arrows) => relays(arrows)),
-      ['db>q', 'r>db r>q'],
+      ['w>db', 'db>w', 'db>v v>w', ''].map((arrows) => canUse(arrows, 'db')),
+      [true, true, false, false],
     );
-    assert.equal(relays('r>db r>q', 'cache'), false);
+    assert.deepEqual(
+      ['w>q', 'q>w'].map((arrows) => canUse(arrows, 'q')),
+      [true, false],
+    );
   });
 
   it('are replicas if a store of the same kind points to them, other than by a feed', () => {

@@ -35,21 +35,22 @@ finally: count(a) = count(b)`;
       'table a (id) in db\nsave x2:\n  select id from a\n  if rows > 0 return 409\n  insert into a values (1)\nfaults: race\nfinally: count(a) <= 1';
     assert.deepEqual(diagnose(flow), {
       name: 'race condition',
-      cause: 'Two requests overlap.',
-      condition: 'It takes two requests at once.',
+      cause: "Ana inserts the a between Ben's read and insert.",
       box: 'api',
     });
   });
 
-  it('names the faults that the harm takes, and a retry only if one follows the crash', () => {
-    const oneWrite = (faults, rows) =>
-      `table a (id) in db\nsave x1:\n  insert into a values (1)\nfaults: ${faults}\nfinally: count(a) <= ${rows}`;
-    assert.equal(diagnose(oneWrite('crash with retry', 1)).condition, 'It takes a crash of API and a retry.');
-    assert.equal(diagnose(oneWrite('crash with retry', 0)).condition, 'It happens without any fault.');
-    assert.equal(
-      diagnose(twoWrites('kv')).condition,
-      'It takes a crash of API between its writes to PostgreSQL and DynamoDB.',
+  it('has a cause that names a step, with or without a fault', () => {
+    const oneWrite = (rows) =>
+      `table note (id) in db\nsave x1:\n  insert into note values (1)\nfaults: crash with retry\nfinally: count(note) <= ${rows}`;
+    assert.deepEqual(
+      [diagnose(oneWrite(1)).cause, diagnose(oneWrite(0)).cause],
+      [
+        'API crashes right after "insert into note values (1)", and the client retries. That statement takes effect in both attempts.',
+        `The last step that affects the note is Ana's "insert into note values (1)", and the request ends with a 200.`,
+      ],
     );
+    assert.match(diagnose(twoWrites('kv')).cause, /^API writes to PostgreSQL and then to DynamoDB, and nothing makes/);
   });
 
   it('points at a condition whose failure nothing handles', () => {

@@ -74,7 +74,7 @@ describe('flows: the textbook cases', () => {
     ['safe', SEAT, `race, ${NO_RETRY}`, transaction('', `${READ_SEAT} for update`, CHECK_SEAT, WRITE_SEAT)],
     ['safe', SEAT, `race, ${NO_RETRY}`, TAKE_SEAT],
     ['conflict', SEAT, 'race, lock expiry', LOCK, CHECK_THEN_WRITE, 'unlock seat in redis'],
-    ['lost', SEAT, 'race, failover', 'tables in redis', TAKE_SEAT],
+    ['conflict', SEAT, 'race, failover', 'tables in redis', TAKE_SEAT],
     ['safe', BID, 'race', BID_IF_UNCHANGED],
     ['safe', COUNTER, 'race', INCREMENT],
     ['duplicate', [COUNTER, ONE], RETRY, INCREMENT],

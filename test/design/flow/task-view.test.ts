@@ -48,6 +48,7 @@ describe("the view of a question's task", () => {
 
   for (const [boxes, steps, announced, applied] of [
     ['db[(Postgres)] & r[(Redis)] & q[[SQS]]', TAKE, [], []],
+    ['db[(Postgres, synchronous standby)]', TAKE, ['Postgres can fail over'], ['failover']],
     ['db[(Postgres with 1 replica)]', TAKE, ['Postgres with 1 replica can lose'], ['failover']],
     [
       'db[(Postgres)] & r[(Redis)]',
@@ -64,8 +65,14 @@ describe("the view of a question's task", () => {
         faults.map((text, index) => text.slice(0, announced[index]?.length)),
         announced,
       );
+      const rows = examineTask(drawn(boxes, steps), TASK).faults;
       assert.deepEqual(
-        examineTask(drawn(boxes, steps), TASK).faults.map(({ fault }) => fault),
+        rows.map(({ fault }) => fault),
+        TASK.faults,
+        'every fault has a row',
+      );
+      assert.deepEqual(
+        rows.flatMap(({ fault, result }) => (result === 'never applied' ? [] : fault)),
         applied,
       );
     });

@@ -3,7 +3,12 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
 import type { DrawingView, Edit } from '../../../src/shared/contract/design.ts';
-import { passes, tellCombination, type FlowReport } from '../../../src/shared/contract/flow-report.ts';
+import {
+  passes,
+  tellCombination,
+  tellOtherBreaches,
+  type FlowReport,
+} from '../../../src/shared/contract/flow-report.ts';
 import { FlowWorkbench } from '../../flows/workbench.tsx';
 import { FollowUps, NextMove } from './ask.tsx';
 import { Places } from './places.tsx';
@@ -52,10 +57,9 @@ export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
 
 /** What the search found under each kind of fault. The verdict beside the statements has the worst harm. */
 function Search({ trial, report }: { readonly trial: TrialView; readonly report: FlowReport }) {
-  const { summary, details, faults = [], notes = [], warnings = [] } = report;
-  const harms = faults.flatMap((each) => (each.result === 'fails' && each.summary !== summary ? each.summary : []));
+  const { details, notes = [], warnings = [] } = report;
   const remarks = [
-    ...[...new Set(harms)].map((harm) => `In another run: ${harm}`),
+    ...tellOtherBreaches(report),
     ...tellCombination(report),
     ...notes.map(({ message }) => message),
     ...warnings.map(({ message, line }) => `Ignored in line ${line + 1} of the drawing: ${message}`),

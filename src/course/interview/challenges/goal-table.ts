@@ -18,12 +18,13 @@ const FAULTS: Readonly<Record<FlowFault, string>> = {
 const RESULTS: Readonly<Record<FaultResult['result'], Omit<Measured, 'id'>>> = {
   passes: { value: 'safe', isMet: true },
   fails: { value: 'unsafe', isMet: false },
+  'adds nothing': { value: 'breaks nothing more', isMet: null },
   undecided: { value: 'undecided', isMet: null },
-  'never applied': { value: 'never applied', isMet: null },
+  'never applied': { value: "can't happen here", isMet: null },
 };
 
 /**
- * @param goals of a load or an incident. A race has a row for each kind of fault that its latest search applied.
+ * @param goals of a load or an incident. A race has a row for each kind of fault that its question lists.
  * @param results of the runs so far, in order
  */
 export function tabulateGoals(goals: readonly Goal[], results: readonly TrialResult[]): GoalRow[] {

@@ -31,6 +31,6 @@ export function stateVerdict(result: TrialResult): Verdict {
 /** Every promise of a race is about its data. */
 export function failureOfRace({ summary, failure }: FlowReport): Failure | undefined {
   if (!failure) return undefined;
-  const { condition = '', box } = failure.diagnosis ?? {};
-  return { kind: 'wrong data', harm: summary, cause: condition, ...(box !== undefined && { place: { box } }) };
+  const { cause = '', box } = failure.diagnosis ?? {};
+  return { kind: 'wrong data', harm: summary, cause, ...(box !== undefined && { place: { box } }) };
 }

@@ -6,7 +6,7 @@
  * the statement runs again from its start.
  */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
-import { answer, end, nextStepOf, releaseAll, unlock } from './attempts.ts';
+import { answer, end, interrupt, nextStepOf, releaseAll, unlock } from './attempts.ts';
 import { readClock } from './clock.ts';
 import { Evaluator } from './evaluate.ts';
 import type { Environment } from './environment.ts';
@@ -16,6 +16,7 @@ import { nack, publish } from './messages.ts';
 import { ERROR, ROWS, type Failure, type Instruction, type Statement, type StatementStart } from './program.ts';
 import { recordCommit } from './replication.ts';
 import { findDeadlock, isFromLockOrder, isFromUpgrades } from './row-locks.ts';
+import { disconnect } from './standby.ts';
 import { Execution } from './statements.ts';
 import { begin, close, commit } from './transactions.ts';
 import { InvalidValue, requireKnown, NotModeled, type Value } from './values.ts';
@@ -107,16 +108,17 @@ class Turn extends Evaluator {
           : 0;
         break;
       case 'commit':
-        return attempt.transactions.every((each) => commit(env, attempt, each))
-          ? 'goes on'
-          : this.fail('serialization');
+        return this.commit();
       case 'rollback':
         for (const transaction of attempt.transactions) close(attempt, transaction);
+        attempt.disconnected = undefined;
+        if (this.event) this.event.hasCommitted = false;
         break;
       case 'lock':
       case 'unlock':
         return this.changeLock(instruction);
       case 'publish':
+        this.event?.accesses.push({ kind: 'publish', key: instruction.queue, rows: 1 });
         publish(
           env,
           instruction,
@@ -152,11 +154,15 @@ class Turn extends Evaluator {
 
   private enter(step: StatementStart): Progress {
     const { env, attempt } = this;
+    if (attempt.isLate && this.step && !this.step.leads) {
+      end(env.world, attempt);
+      return 'moved';
+    }
     if (step.pauses) attempt.next = this.next - 1;
     if (step.pauses && this.step && !this.step.leads) return 'moved';
     this.step = step;
     if (!env.events) return 'goes on';
-    this.event = { kind: 'step', actor: attempt, step, variables: attempt.variables.slice(), notes: [] };
+    this.event = { kind: 'step', actor: attempt, step, variables: attempt.variables.slice(), notes: [], accesses: [] };
     if (!step.leads) {
       // The move's fault is told once, with the first step that others can see.
       Object.assign(this.event, { fault: this.fault, variant: env.fault });
@@ -182,19 +188,51 @@ class Turn extends Evaluator {
   }
 
   protected override runRedis(...[call, operands]: Parameters<Evaluator['runRedis']>): Value {
-    return runCommand(this.env, call, operands, this.attempt);
+    const { world } = this.env;
+    const before = world.rows;
+    const reply = runCommand(this.env, call, operands, this.attempt);
+    const kind = world.rows === before ? 'select' : 'update';
+    this.event?.accesses.push({ kind, table: call.table, key: String(operands[0]), rows: 1 });
+    return reply;
+  }
+
+  private commit(): Progress {
+    const { env, attempt } = this;
+    if (attempt.disconnected !== undefined) return this.loseConnection('commit unknown');
+    const written = attempt.transactions.find(({ writes }) => writes.length > 0);
+    if (!attempt.transactions.every((each) => commit(env, attempt, each))) return this.fail('serialization');
+    if (this.event) this.event.hasCommitted = written !== undefined;
+    return written ? this.confirm(written.box) : 'goes on';
+  }
+
+  /** Hears that a write is committed, unless the box fails over before its reply. */
+  private confirm(box: string): Progress {
+    const { env, attempt } = this;
+    if (!env.program.stores.get(box)!.hasStandby || !env.strikes('lost reply')) return 'goes on';
+    disconnect(env.world, box, attempt);
+    return this.loseConnection('commit unknown');
+  }
+
+  /** The attempt notices a failover. If it goes on, it has a new connection, without the old one's transaction. */
+  private loseConnection(error: Failure): Progress {
+    this.attempt.disconnected = undefined;
+    return this.fail(error);
   }
 
   private run(statement: Statement): Progress {
     const { env, attempt } = this;
+    if (attempt.disconnected === statement.query.table.box) return this.loseConnection('disconnected');
     const execution = new Execution(env, attempt, statement);
     const { transaction } = execution;
     const wants = (this.awaited ??= transaction.wants);
     const interruption = execution.run(env.program.operations[attempt.operation]!.live[this.next]!);
     if (!interruption) {
       this.hasWritten ||= statement.kind !== 'select';
-      if (attempt.variables[ROWS]) env.coverage?.instructions.add(statement);
-      return 'goes on';
+      const { kind, query } = statement;
+      const rows = Number(attempt.variables[ROWS]);
+      if (rows > 0) env.coverage?.instructions.add(statement);
+      this.event?.accesses.push({ kind, table: query.table, statement, rows, isPending: !transaction.isImplicit });
+      return kind !== 'select' && rows > 0 && transaction.isImplicit ? this.confirm(transaction.box) : 'goes on';
     }
     if (interruption !== 'waits' && interruption !== 'under way') return this.abort(transaction, interruption);
     if (this.hasWritten || this.step !== nextStepOf(env.program, attempt)) return 'blocked';
@@ -238,6 +276,11 @@ class Turn extends Evaluator {
       this.next = onError.at;
       return 'goes on';
     }
+    // Clients and queues try again when a request fails in a failover.
+    if (error === 'disconnected' || error === 'commit unknown') {
+      interrupt(env, attempt, true);
+      return 'moved';
+    }
     if (attempt.message >= 0 && TRANSIENT.has(error)) addDeliveries(env.world, attempt.message, 1);
     else if (attempt.message >= 0) nack(env, attempt);
     answer(env, attempt, SERVER_ERROR);
@@ -249,6 +292,7 @@ class Turn extends Evaluator {
   private changeLock(instruction: Instruction & { kind: 'lock' | 'unlock' }): Progress {
     const { env, attempt } = this;
     const { box } = instruction;
+    if (attempt.disconnected === box) return this.loseConnection('disconnected');
     const name = env.program.slots.numberOfValue(`${box} ${requireKnown(this.valueOf(instruction.name))}`);
     const holder = env.world.attempts.find(({ locks }) => locks.some((each) => each.name === name));
     if (instruction.kind === 'unlock') {

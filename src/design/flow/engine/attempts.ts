@@ -28,6 +28,8 @@ export function start(
     message: -1,
     isOwner: false,
     isAbandoned: false,
+    isLate: false,
+    disconnected: undefined,
   };
   world.attempts = [...world.attempts, attempt];
   events?.push({ kind: 'start', actor: attempt, fault, message });
@@ -50,6 +52,7 @@ export function unlock(world: World, attempt: Attempt, name: number): void {
 export function releaseAll(world: World, attempt: Attempt): void {
   attempt.transactions = [];
   attempt.watched = [];
+  attempt.disconnected = undefined;
   for (const { name } of attempt.locks) unlock(world, attempt, name);
 }
 
@@ -60,11 +63,33 @@ export function end(world: World, attempt: Attempt): void {
 }
 
 export function crash(env: Environment, attempt: Attempt, fault: FlowFault): void {
-  const { program, world, events } = env;
-  events?.push({ kind: 'crash', actor: attempt, fault });
+  env.events?.push({ kind: 'crash', actor: attempt, fault });
+  interrupt(env, attempt, fault === 'crash with retry');
+}
+
+/** Ends an attempt without an answer. Its message comes again, and its client retries or gives up. */
+export function interrupt(env: Environment, attempt: Attempt, isRetried: boolean): void {
+  const { program, world } = env;
   if (attempt.message >= 0) addDeliveries(world, attempt.message, 1);
   end(world, attempt);
   if (!isAwaited(program, world, attempt)) return;
-  if (fault === 'crash with retry') start(env, attempt.operation, attempt.request);
+  if (isRetried) start(env, attempt.operation, attempt.request);
   else world.answers = world.answers.with(attempt.request, GONE);
+}
+
+/** Sends the call that is an attempt's next step, and leaves it on its way. It lands in a move of its own. */
+export function sendLateCall(world: World, attempt: Attempt): void {
+  const call: Attempt = {
+    ...attempt,
+    variables: attempt.variables.slice(),
+    transactions: [],
+    locks: [],
+    watched: [],
+    message: -1,
+    isOwner: false,
+    isAbandoned: true,
+    isLate: true,
+    disconnected: undefined,
+  };
+  world.attempts = [...world.attempts, call];
 }

@@ -33,12 +33,16 @@ export interface DamageFinding<Damage> {
   readonly damage: Damage | undefined;
   /** What repairs the damage later, if anything does. */
   readonly repair?: Repair | undefined;
+  /** Other damage in the same state, which doesn't follow from the first. */
+  readonly further?: readonly Damage[];
 }
 
 /** Decides what has to hold in a flow's states. */
 export interface Judge<Damage> {
   readonly findingAt: (state: CheckedState) => DamageFinding<Damage> | undefined;
   readonly allowsRepairs: boolean;
+  /** The number of the promise that the damage breaks. The lower it is, the worse the damage. */
+  readonly rankOf: (damage: Damage | undefined) => number;
   /** What some run has to reach, so that doing nothing doesn't pass. */
   readonly goals: readonly { readonly isReached: (env: Environment) => boolean; readonly otherwise: Damage }[];
   /**
@@ -79,16 +83,23 @@ export function checkFlow<Damage>(program: Program, judge: Judge<Damage>, limits
   const hitsLimit = (result: FlowResult<Damage>): boolean => result.verdict === 'undecided' && !result.gap;
   const first = inFull(FIRST_STATES);
   if (!hitsLimit(first) || limits.states <= FIRST_STATES) return first;
-  const reduced = run(limits.states, (explorer) =>
-    reducedSearch(
-      explorer,
-      limits.faults,
-      judge.always && isReducible(program) ? new Reduction(explorer, judge.always) : undefined,
-    ),
-  );
+  const reduced = run(limits.states, (explorer) => quickSearch(explorer, judge, limits.faults));
   if (reduced.verdict !== 'unsafe' && !hitsLimit(reduced)) return reduced;
   const shortest = inFull(MAX_FULL_STATES);
   return hitsLimit(shortest) ? reduced : shortest;
+}
+
+/** The search that reaches every end of a run soonest. It tries fewer faults first. */
+export function quickSearch(
+  explorer: Explorer,
+  { always }: Pick<Judge<unknown>, 'always'>,
+  faults: number,
+): Iterable<Visit> {
+  return reducedSearch(
+    explorer,
+    faults,
+    always && isReducible(explorer.program) ? new Reduction(explorer, always) : undefined,
+  );
 }
 
 function runSearch<Damage>(
@@ -159,7 +170,7 @@ export function runFirstRequest(program: Program): readonly FlowEvent[] {
   return eventsTo(program, reached);
 }
 
-function counterexampleAt<Damage>(
+export function counterexampleAt<Damage>(
   { reached, env: { program }, isSequential }: Visit,
   finding: DamageFinding<Damage>,
 ): Counterexample<Damage> {

@@ -17,6 +17,7 @@ export const instantAt = (ticks: number): string => instant(ticks / TICKS_PER_SE
 
 /** Takes a new reading, in ticks. The first one is later than the times in the first rows. */
 export function readClock(env: Environment): number {
+  if (env.isClockStill) return env.world.clock;
   if (env.world.clock === 0 || !env.takes('same instant')) env.world.clock++;
   return env.world.clock;
 }

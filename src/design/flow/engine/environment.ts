@@ -12,6 +12,8 @@ export class Coverage {
   /** The rows that were committed to each slot in the place of others. */
   readonly versions = new Map<number, Set<number>>();
   hasDeadLetters = false;
+  /** Whether workers were stopped although they still found work. */
+  hasEndlessWork = false;
 
   noteVersion(slot: number, row: number): void {
     if (!this.versions.get(slot)?.add(row)) this.versions.set(slot, new Set([row]));
@@ -35,6 +37,8 @@ export class Environment {
   fault: StepFault | undefined = undefined;
   /** What the move reads in the place of the committed rows. */
   replica: readonly number[] | undefined = undefined;
+  /** Whether every reading of the clock in this move gives the same time. */
+  isClockStill = false;
   /** The box to which the move has committed. A replica gets all of one move's writes together. */
   committedTo: string | undefined = undefined;
 

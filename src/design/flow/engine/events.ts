@@ -1,10 +1,10 @@
 /** What happens in a run, as data. */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
-import type { Failure, StatementStart, StepFault } from './program.ts';
+import type { Failure, Statement, StatementStart, StepFault, Table } from './program.ts';
 import type { Value } from './values.ts';
 import type { Attempt, Message } from './world.ts';
 
-export type Actor = Pick<Attempt, 'id' | 'operation' | 'request'>;
+export type Actor = Pick<Attempt, 'id' | 'operation' | 'request'> & { readonly isLate?: boolean };
 
 /** Something that a store may or may not do in a statement. The search tries both. */
 export type Variant =
@@ -33,6 +33,20 @@ export type Variant =
   /** The reply depends on the driver's settings, or on how much time has passed. */
   | 'other reply';
 
+/** What a step has done to a table, a Redis key or a queue. */
+export interface Access {
+  readonly kind: Statement['kind'] | 'publish';
+  /** Missing for a queue. */
+  readonly table?: Table;
+  /** The Redis key, or the name of the queue. */
+  readonly key?: string;
+  readonly statement?: Statement;
+  /** How many rows it has found or changed. */
+  readonly rows: number;
+  /** Whether a write still needs a commit. */
+  readonly isPending?: boolean;
+}
+
 export interface StepEvent {
   readonly kind: 'step';
   readonly actor: Actor;
@@ -42,6 +56,9 @@ export interface StepEvent {
   fault?: FlowFault | undefined;
   variant?: StepFault | Variant | undefined;
   notes: readonly Value[];
+  readonly accesses: Access[];
+  /** For a step that ends a transaction, whether it has committed its writes. */
+  hasCommitted?: boolean;
   /** Why the step didn't finish, if it didn't. */
   interruption?: Failure | 'waits' | 'under way';
 }

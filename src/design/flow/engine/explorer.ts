@@ -2,7 +2,7 @@
 import type { FlowFault } from '../../../shared/contract/flow.ts';
 import { Coverage, Environment } from './environment.ts';
 import type { FlowEvent } from './events.ts';
-import type { Move } from './moves.ts';
+import type { Move } from './move.ts';
 import type { Program } from './program.ts';
 import { NotModeled } from './values.ts';
 import type { World } from './world.ts';

@@ -1,34 +1,25 @@
 /** Everything that can happen next in a world: steps, deliveries, lag and faults. */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
 import { advance } from './advance.ts';
-import { crash, nextStepOf, start, unlock } from './attempts.ts';
+import { crash, nextStepOf, sendLateCall, start, unlock } from './attempts.ts';
 import { leap, leapsIn } from './clock.ts';
 import type { Environment } from './environment.ts';
 import { isBackingOff } from './messages.ts';
+import type { Move } from './move.ts';
 import type { StepFault } from './program.ts';
 import { expire, leasesIn } from './keyspace.ts';
 import { backlogOf, failOver, rowsBehind } from './replication.ts';
-import { addDeliveries, hasDueMessages, isAwaited, ownAttempt, UNSENT, WAITING, type Attempt } from './world.ts';
-
-export interface Move {
-  /** The move's fault, which counts toward the limit of faults in a run. */
-  readonly fault?: FlowFault | undefined;
-  /** Whether the move gets work done that is under way. If no such move is possible, that work is stuck. */
-  readonly isProgress?: boolean;
-  /** The index of the attempt that makes or suffers the move. */
-  readonly attempt?: number;
-  /** Whether a client sends its request, or gives up waiting for the answer. */
-  readonly isRequest?: boolean;
-  readonly isTimeout?: boolean;
-  /** Changes the environment's world, which is a copy. @returns false if it has to wait */
-  readonly make: (env: Environment) => boolean | void;
-}
+import { dependsOn, disconnect, standbysIn } from './standby.ts';
+import { hasDuePolls, isQuiet, nextWait, wakeWorkers, withWaking } from './workers.ts';
+import { addDeliveries, GONE, hasDueMessages, isAwaited, ownAttempt, UNSENT, WAITING, type Attempt } from './world.ts';
 
 type Offer = (move: Move) => void;
 
 const KINDS_OF_FAULTS: Readonly<Record<StepFault, FlowFault>> = {
   decline: 'decline',
   'no response': 'timeout',
+  'late call': 'timeout',
+  'lost reply': 'failover',
 };
 
 /**
@@ -40,8 +31,9 @@ export function ordinaryMoves(env: Environment, faults: ReadonlySet<FlowFault>):
   const offer: Offer = (move) => void (move.fault || moves.push(move));
   offerWork(env, faults, offer);
   offerRequests(env, faults.has('race'), offer);
+  offerPolls(env, faults.has('race'), offer);
   if (moves.length === 0) offerLateDeliveries(env, offer);
-  return moves;
+  return env.program.workers.length > 0 ? moves.map(withWaking) : moves;
 }
 
 export function faultMoves(env: Environment, faults: ReadonlySet<FlowFault>): readonly Move[] {
@@ -50,8 +42,11 @@ export function faultMoves(env: Environment, faults: ReadonlySet<FlowFault>): re
   offerWork(env, faults, offer);
   offerAttemptFaults(env, offer);
   if (faults.has('lock expiry')) offerExpiries(env, offer);
-  if (faults.has('failover')) offerFailovers(env, offer);
-  return moves;
+  if (faults.has('failover')) {
+    offerFailovers(env, offer);
+    offerStandbyFailovers(env, offer);
+  }
+  return env.program.workers.length > 0 ? moves.map(withWaking) : moves;
 }
 
 /** Offers the moves that are faults in some worlds, and ordinary in others. */
@@ -63,14 +58,14 @@ function offerWork(env: Environment, faults: ReadonlySet<FlowFault>, offer: Offe
 
 function offerSteps({ program, world }: Environment, mayLag: boolean, offer: Offer): void {
   for (const [index, attempt] of world.attempts.entries()) {
-    const take = (env: Environment, fault?: StepFault): boolean => {
-      env.fault = fault;
-      return advance(env, ownAttempt(env.world, index), fault && KINDS_OF_FAULTS[fault]);
-    };
+    const take = (env: Environment, fault?: StepFault): boolean => takeStep(env, index, fault);
     offer({ attempt: index, isProgress: true, make: take });
     const { faults, staleIn: box } = nextStepOf(program, attempt);
-    for (const fault of faults)
-      offer({ attempt: index, fault: KINDS_OF_FAULTS[fault], make: (env) => take(env, fault) });
+    for (const fault of faults) {
+      const isPossible =
+        fault === 'decline' || (!attempt.isLate && (fault !== 'late call' || program.facts.has('lookup')));
+      if (isPossible) offer({ attempt: index, fault: KINDS_OF_FAULTS[fault], make: (env) => take(env, fault) });
+    }
     if (box === undefined || !mayLag) continue;
     for (let writes = 1; writes <= backlogOf(world, box).length; writes++)
       offer({
@@ -81,6 +76,12 @@ function offerSteps({ program, world }: Environment, mayLag: boolean, offer: Off
         },
       });
   }
+}
+
+function takeStep(env: Environment, index: number, fault: StepFault | undefined): boolean {
+  if (fault === 'late call') sendLateCall(env.world, env.world.attempts[index]!);
+  env.fault = fault;
+  return advance(env, ownAttempt(env.world, index), fault && KINDS_OF_FAULTS[fault]);
 }
 
 function offerDeliveries({ program, world }: Environment, races: boolean, offer: Offer): void {
@@ -123,10 +124,19 @@ function deliver(env: Environment, index: number, isDurable: boolean, fault: Flo
   attempt.variables = program.slots.row(payload)!.slice();
   attempt.message = isDurable ? index : -1;
   attempt.isOwner = program.operations[consumer]!.isSingleWriter;
-  // A pause before the first step matters only if a crash loses the message, or if that step can go several ways.
+  // A crash before the first step matters only if it loses the message.
+  return !isDurable || begin(env, attempt);
+}
+
+/** Takes a new attempt's first step at once, unless that step can go several ways. */
+function begin(env: Environment, attempt: Attempt): boolean {
+  const { program } = env;
   const { faults, staleIn } = nextStepOf(program, attempt);
-  const canVary = staleIn !== undefined || faults.some((each) => program.faults.includes(KINDS_OF_FAULTS[each]));
-  return !isDurable || canVary || advance(env, attempt);
+  const canVary =
+    staleIn !== undefined ||
+    faults.some((each) => program.faults.includes(KINDS_OF_FAULTS[each])) ||
+    standbysIn(program).length > 0;
+  return canVary || advance(env, attempt);
 }
 
 /**
@@ -142,9 +152,9 @@ function rewind({ program, world, events }: Environment, from: number): void {
 }
 
 /** The requests of this run that haven't started yet. */
-export function unsent({ program: { requests }, world: { answers } }: Environment): readonly number[] {
+export function unsent({ program: { requests, workers }, world: { answers } }: Environment): readonly number[] {
   if (!answers.includes(UNSENT)) return [];
-  const group = requests.find((_, request) => answers[request] !== UNSENT)?.group;
+  const group = requests.find((_, request) => answers[request] !== UNSENT && !workers.includes(request))?.group;
   const belongs = (request: number): boolean => group === undefined || requests[request]!.group === group;
   return [...answers.keys()].filter((request) => answers[request] === UNSENT && belongs(request));
 }
@@ -159,12 +169,9 @@ function offerRequests(env: Environment, races: boolean, offer: Offer): void {
     const { trigger } = program.operations[operation]!;
     if (isLikePrevious && open.includes(request - 1)) continue;
     if (trigger.kind === 'job') {
-      const isOver =
-        world.attempts.length === 0 &&
-        !hasDueMessages(world) &&
-        !open.some((each) => isClient(program.requests[each]!));
-      if (!isOver) continue;
-    } else if (!races && world.attempts.some(isClient)) continue;
+      if (!isQuiet(env) || open.some((each) => isClient(program.requests[each]!))) continue;
+    } else if (!races && world.attempts.some((each) => isClient(each) || program.workers.includes(each.request)))
+      continue;
     offer({
       isRequest: trigger.kind === 'request',
       make: (next) => {
@@ -177,8 +184,39 @@ function offerRequests(env: Environment, races: boolean, offer: Offer): void {
   }
 }
 
+/** Without races, a worker polls only while nothing else runs. Time passes once there is nothing else to do. */
+function offerPolls(env: Environment, races: boolean, offer: Offer): void {
+  const { program, world } = env;
+  if (program.workers.length === 0) return;
+  const running = world.attempts.filter(({ isLate }) => !isLate);
+  const isReady = (worker: number): boolean =>
+    world.answers[worker] === WAITING && running.every(({ request }) => races && request !== worker);
+  for (const worker of program.workers.filter(isReady)) {
+    const { operation, isLikePrevious } = program.requests[worker]!;
+    if (isLikePrevious && isReady(worker - 1)) continue;
+    const make = (next: Environment): boolean => {
+      next.world.answers = world.answers.with(worker, GONE);
+      return begin(next, start(next, operation, worker));
+    };
+    offer({ isProgress: true, isPoll: true, make });
+  }
+  if (world.attempts.length > 0 || hasDueMessages(world) || hasDuePolls(program, world)) return;
+  const seconds = nextWait(program, world);
+  const hasClients = unsent(env).some(
+    (each) => program.operations[program.requests[each]!.operation]!.trigger.kind === 'request',
+  );
+  if (seconds === undefined || hasClients) return;
+  const wait = (next: Environment): void => {
+    passTime(next, seconds);
+    next.world.waited++;
+    wakeWorkers(program, next.world);
+  };
+  offer({ isProgress: true, make: wait });
+}
+
 function offerAttemptFaults({ program, world }: Environment, offer: Offer): void {
   for (const [index, attempt] of world.attempts.entries()) {
+    if (attempt.isLate) continue;
     const { kind } = program.operations[attempt.operation]!.trigger;
     const withAttempt = (fault: FlowFault, make: (env: Environment, own: Attempt, fault: FlowFault) => void): void =>
       offer({
@@ -188,9 +226,11 @@ function offerAttemptFaults({ program, world }: Environment, offer: Offer): void
         make: (next) => make(next, ownAttempt(next.world, index), fault),
       });
     // Before its first step, only a consumer has something to lose.
-    if (kind !== 'job' && (attempt.next > 0 || kind === 'message')) {
-      withAttempt('crash with retry', crash);
-      withAttempt('crash without retry', crash);
+    const canCrash = kind !== 'job' && (attempt.next > 0 || kind === 'message');
+    const isCalling = program.facts.has('lookup') && nextStepOf(program, attempt).faults.includes('decline');
+    for (const fault of canCrash ? (['crash with retry', 'crash without retry'] as const) : []) {
+      withAttempt(fault, crash);
+      if (isCalling) withAttempt(fault, crashWhileCalling);
     }
     if (isAwaited(program, world, attempt)) withAttempt('timeout', timeOut);
     if (attempt.isOwner) withAttempt('lock expiry', replaceOwner);
@@ -235,6 +275,28 @@ function offerFailovers({ program, world }: Environment, offer: Offer): void {
     if (kept < world.log.length && world.attempts.every(({ message }) => message < kept))
       offerLoss(1, (env) => void (env.world.log = world.log.slice(0, kept)));
   }
+}
+
+/** A failover that finds no transaction, lock or commit under way goes unnoticed. */
+function offerStandbyFailovers({ program, world }: Environment, offer: Offer): void {
+  const boxes = standbysIn(program);
+  if (boxes.length === 0) return;
+  if (world.attempts.some(({ operation }) => program.operations[operation]!.trigger.kind === 'job')) return;
+  for (const box of boxes.filter((each) => world.attempts.some((attempt) => dependsOn(attempt, each))))
+    offer({
+      fault: 'failover',
+      make: (env) => {
+        env.events?.push({ kind: 'failover', box, writes: 0, fault: 'failover' });
+        disconnect(env.world, box);
+      },
+    });
+  for (const index of world.attempts.keys())
+    offer({ attempt: index, fault: 'failover', make: (env) => takeStep(env, index, 'lost reply') });
+}
+
+function crashWhileCalling(env: Environment, attempt: Attempt, fault: FlowFault): void {
+  sendLateCall(env.world, attempt);
+  crash(env, attempt, fault);
 }
 
 function timeOut(env: Environment, attempt: Attempt): void {

@@ -9,6 +9,9 @@ import type { Value } from './values.ts';
 /** What a running attempt can ask about itself, and an invariant about the run. */
 export type Fact = 'uuid' | 'deadlocks';
 
+/** What the search keeps track of only for a flow that can notice it. A `lookup` notices a call that is on its way. */
+export type Tracked = Fact | 'published' | 'clock' | 'lookup';
+
 export type Aggregate = 'count' | 'count distinct' | 'sum' | 'min' | 'max' | 'array_agg';
 
 /** A compiled expression of a flow. A `scope` is the depth of the query whose current row is meant. */
@@ -103,6 +106,8 @@ export interface Table {
   rows: Row[];
   /** Whether some read of the table may be stale. */
   isReadStale?: boolean;
+  /** Whether workers look for their work in the table. */
+  isPolled?: boolean;
   /** For change data capture, the variable in which a message carries each column. */
   feed?: readonly number[];
 }
@@ -152,6 +157,8 @@ export interface Store {
   /** Whether a restart keeps the store's data. For a queue, whether it keeps a message until the ack. */
   readonly isDurable: boolean;
   readonly losesWrites: boolean;
+  /** Whether the store is a database that fails over to a synchronous standby. */
+  readonly hasStandby: boolean;
   /** The isolation level of a statement outside a transaction. */
   readonly level: Level;
   /** Whether the store follows InnoDB's rules instead of PostgreSQL's. */
@@ -159,7 +166,7 @@ export interface Store {
 }
 
 /** A fault that strikes in the middle of a step. */
-export type StepFault = 'decline' | 'no response';
+export type StepFault = 'decline' | 'no response' | 'late call' | 'lost reply';
 
 /** An index into an operation's instructions. */
 export interface Label {
@@ -180,6 +187,8 @@ export interface StatementStart {
   /** Whether the next step follows at once, since nobody can see this one. */
   leads?: boolean;
   readonly faults: StepFault[];
+  /** Whether it asks a provider what became of a call. */
+  isLookup?: boolean;
   /** The box whose lagging replica it may read. */
   staleIn?: string;
   /** Where to jump on an error. Without this label, an error ends the attempt. */
@@ -277,6 +286,10 @@ export const FAILURES = [
   'aborted',
   'declined',
   'timeout',
+  /** The database has failed over, so the transaction is gone before its commit. */
+  'disconnected',
+  /** The database has failed over at a commit, which may have taken effect. */
+  'commit unknown',
 ] as const;
 
 export type Failure = (typeof FAILURES)[number];
@@ -290,6 +303,8 @@ export type Repair = 'reconciler' | 'cache expiry' | 'refund';
 export type Trigger =
   | { readonly kind: 'request' }
   | { readonly kind: 'message'; readonly queue: string }
+  /** Workers run it again and again. Each worker has an entry among the requests, but no client. */
+  | { readonly kind: 'poll' }
   /** Runs once after everything else, has no client, and doesn't crash. */
   | { readonly kind: 'job' };
 
@@ -328,7 +343,9 @@ export interface Program {
   readonly variables: readonly string[];
   readonly faults: readonly FlowFault[];
   /** The facts that some expression asks for. Tracking others would only multiply the states. */
-  readonly facts: ReadonlySet<Fact | 'published' | 'clock'>;
+  readonly facts: ReadonlySet<Tracked>;
+  /** The indexes of the requests that stand for workers. */
+  readonly workers: readonly number[];
   /** The statements and the starts of transactions that read the clock. */
   readonly timed: ReadonlySet<Instruction>;
   /** The durations that the search has met so far, each with whether it can pass during a run. */

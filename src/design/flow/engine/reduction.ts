@@ -16,9 +16,10 @@ import {
   type Segment,
 } from './footprints.ts';
 import { within } from './liveness.ts';
-import type { Move } from './moves.ts';
+import type { Move } from './move.ts';
 import type { Expression, Instruction, Program } from './program.ts';
 import { strengthOf } from './row-locks.ts';
+import { standbysIn } from './standby.ts';
 import { ownAttempt, UNSENT, type Attempt, type World } from './world.ts';
 
 const PRIVATE: ReadonlySet<Instruction['kind']> = new Set([
@@ -32,8 +33,8 @@ const PRIVATE: ReadonlySet<Instruction['kind']> = new Set([
 ] as const);
 
 /** Whether steps affect each other only through tables, locks and messages. */
-export function isReducible({ facts, faults }: Program): boolean {
-  return faults.includes('race') && [...facts].every((fact) => fact === 'published');
+export function isReducible({ facts, faults, workers }: Program): boolean {
+  return faults.includes('race') && workers.length === 0 && [...facts].every((fact) => fact === 'published');
 }
 
 export class Reduction {
@@ -183,6 +184,9 @@ export class Reduction {
     const [statement, ...others] = instructions.filter(({ kind }) => !PRIVATE.has(kind));
     if (!statement) return (now.writes & ~ANSWERS) === 0 && (now.writes & this.visible) === 0 ? 'ending' : undefined;
     if (others.length > 0 || statement.kind !== 'update' || !statement.query.key || statement.mayPause)
+      return undefined;
+    // A failover fails the next statement, so it matters which one that is if the flow catches errors.
+    if (standbysIn(this.explorer.program).length > 0 && all.some((each) => each.kind === 'step' && each.onError))
       return undefined;
     const { table } = statement.query;
     // Others notice an uncommitted write if they insert the same key, or meet it in an index.

@@ -7,7 +7,7 @@ import type { Value } from './values.ts';
 
 /**
  * The answer to a request that hasn't been sent. An answer is an HTTP status, or one of these. A client that is gone
- * got no answer, and won't ask again.
+ * got no answer, and won't ask again. A worker is waiting while a poll is due, and gone otherwise.
  */
 export const UNSENT = 0;
 export const WAITING = 1;
@@ -110,6 +110,10 @@ export interface Attempt {
   isOwner: boolean;
   /** Whether the attempt's client has timed out, and ignores its answer. */
   isAbandoned: boolean;
+  /** Whether it's only a call on its way to a provider, whose sender has crashed or stopped waiting. */
+  readonly isLate: boolean;
+  /** The box whose failover has broken the attempt's connection, until the attempt notices. */
+  disconnected: string | undefined;
 }
 
 export interface Message {
@@ -153,6 +157,10 @@ export interface World {
   unpurged: readonly Version[];
   /** The time, in ticks since the start. */
   clock: number;
+  /** How many changes the workers have made. */
+  workerChanges: number;
+  /** How many of the flow's deadlines the workers have waited out since the last change. */
+  waited: number;
   hadDeadlock: boolean;
   /** The request that failed because rows were locked in opposite orders, or -1. */
   victim: number;
@@ -165,7 +173,7 @@ export interface World {
 export const keyOf = ({ key, types }: Table, row: Row): Row =>
   key.map((column) => comparable(types[column]!, row[column]!));
 
-export function firstWorld({ tables, slots, requests }: Program): World {
+export function firstWorld({ tables, slots, requests, workers }: Program): World {
   const rows: number[] = [];
   for (const table of tables)
     for (const [index, row] of table.rows.entries()) {
@@ -177,10 +185,12 @@ export function firstWorld({ tables, slots, requests }: Program): World {
     unreplicated: [],
     attempts: [],
     log: [],
-    answers: requests.map(() => UNSENT),
+    answers: requests.map((_, request) => (workers.includes(request) ? WAITING : UNSENT)),
     generated: [],
     unpurged: [],
     clock: 0,
+    workerChanges: 0,
+    waited: 0,
     hadDeadlock: false,
     victim: -1,
     wasUpgrade: false,
@@ -232,7 +242,7 @@ export function encode(program: Program, world: World, into: Fingerprints): void
   while (used > 0 && !rows[used - 1]) used--;
   into.push((used << 16) | (unreplicated.length << 8) | attempts.length);
   for (let slot = 0; slot < used; slot++) into.push(rows[slot] ?? ABSENT);
-  into.push(((world.victim + 1) << 1) | Number(world.hadDeadlock));
+  into.push((world.workerChanges << 16) | (world.waited << 8) | ((world.victim + 1) << 1) | Number(world.hadDeadlock));
   into.push(world.clock);
   for (const answer of world.answers) into.push(answer);
   pushAll(world.generated, into);
@@ -251,9 +261,16 @@ export function encode(program: Program, world: World, into: Fingerprints): void
 }
 
 function encodeAttempt({ operations, slots }: Program, attempt: Attempt, into: Fingerprints): void {
-  const { message, locks, watched, transactions, variables } = attempt;
+  const { message, disconnected, locks, watched, transactions, variables } = attempt;
   into.push(rankOf(attempt));
-  into.push(((message + 1) << 24) | (locks.length << 10) | (watched.length << 4) | transactions.length);
+  into.push(
+    ((message + 1) << 24) |
+      (Number(disconnected !== undefined) << 16) |
+      (locks.length << 10) |
+      (watched.length << 4) |
+      transactions.length,
+  );
+  if (disconnected !== undefined) into.push(slots.numberOfValue(disconnected));
   for (const index of operations[attempt.operation]!.live[attempt.next]!)
     into.push(slots.numberOfValue(variables[index]!));
   for (const { name, lasts } of locks) into.push(2 * name + Number(lasts === 'transaction'));
@@ -286,7 +303,11 @@ function encodeTransaction(transaction: Transaction, into: Fingerprints): void {
 const codeOf = ({ target, mode }: RowLock): number => target * MODES.length + MODES.indexOf(mode);
 
 const rankOf = (attempt: Attempt): number =>
-  (taskOf(attempt) << 16) | (attempt.next << 2) | (attempt.isOwner ? 2 : 0) | Number(attempt.isAbandoned);
+  (taskOf(attempt) << 16) |
+  (attempt.next << 3) |
+  (attempt.isLate ? 4 : 0) |
+  (attempt.isOwner ? 2 : 0) |
+  Number(attempt.isAbandoned);
 
 const byRank = (one: Attempt, other: Attempt): number => rankOf(one) - rankOf(other);
 

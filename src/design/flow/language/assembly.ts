@@ -8,7 +8,7 @@ import { isLabeled } from '../capabilities.ts';
 import { UNTYPED, type ColumnType } from '../engine/column-types.ts';
 import type { FunctionName } from '../engine/functions.ts';
 import { findLiveVariables } from '../engine/liveness.ts';
-import type { Assignment, Expression, Fact, Operation, Program, Request, Store, Table } from '../engine/program.ts';
+import type { Assignment, Expression, Operation, Program, Request, Store, Table, Tracked } from '../engine/program.ts';
 import { Slots } from '../engine/slots.ts';
 import { NotModeled, OtherDialect, type Value } from '../engine/values.ts';
 import { isMySql, storeOf } from '../stores.ts';
@@ -32,7 +32,13 @@ export const quoted = (names: readonly string[]): string =>
 /** The box of what only the checker keeps, such as the calls that a provider got. */
 export const OUTSIDE = '';
 
-const PERFECT: Store = { isDurable: true, losesWrites: false, level: LEVELS['read-committed'], isInnoDb: false };
+const PERFECT: Store = {
+  isDurable: true,
+  losesWrites: false,
+  hasStandby: false,
+  level: LEVELS['read-committed'],
+  isInnoDb: false,
+};
 
 /** Something about a flow that its verdict has to mention. */
 export interface Remark {
@@ -92,7 +98,7 @@ export class Assembly {
   doubled: string | undefined = undefined;
   /** The operations whose headings leave the number of requests open. */
   readonly uncounted = new Set<string>();
-  readonly facts = new Set<Fact | 'published' | 'clock'>();
+  readonly facts = new Set<Tracked>();
   /** What keeps a search without a failure from meaning "safe". */
   readonly notModeled: NotModeled[] = [];
   /** What the compiler has taken for granted. */
@@ -211,6 +217,7 @@ export class Assembly {
       queues,
       operations,
       requests,
+      workers: [...requests.keys()].filter((each) => operations[requests[each]!.operation]!.trigger.kind === 'poll'),
       variables,
       faults,
       facts,

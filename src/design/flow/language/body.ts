@@ -20,6 +20,7 @@ import { compileQuery, isQuery } from './dynamodb-query.ts';
 import { compileWriteTransaction, withListedActions } from './dynamodb-transactions.ts';
 import { compileItemCall, isItemCall, readItemCall } from './dynamodb.ts';
 import { LAST_ERROR, ROW_COUNT, type Emitter, type Guard } from './emitter.ts';
+import { stateOf, withoutLookupTests } from './lookups.ts';
 import { readLoop, type Loop } from './loops.ts';
 import { OPENER, parseOutline, splitAt, type Sentence } from './outline.ts';
 import { compileRedis } from './redis-steps.ts';
@@ -273,7 +274,9 @@ export class Body {
     if (out.isExpanding) return out.expression(written);
     this.requireLastSubject(written);
     const call = this.last?.step.faults.includes('decline') ? this.last.target : undefined;
-    const [, not = '', inner = ''] = /^(not |! ?)?(.*)$/i.exec(this.withReplies(withoutStatusTest(written, call)))!;
+    const [, not = '', inner = ''] = /^(not |! ?)?(.*)$/i.exec(
+      this.withReplies(withoutStatusTest(withoutLookupTests(written, out.lookups), call)),
+    )!;
     const [command, comparison = ''] = splitAt(inner, / (?=[=!<>]|is |fail)/i);
     const isCommand = this.isRedis(command) || ADVISORY_LOCK.test(command);
     if (isCommand) this.command(command, ['_answer']);
@@ -336,7 +339,7 @@ export class Body {
   private expect(step: StatementStart, failures: readonly Failure[]): void {
     if (failures.includes('deadlock')) step.handlesDeadlock = true;
     if (failures.includes('timeout') && step.faults.includes('decline'))
-      for (const each of this.out.moveStarts(step)) each.faults.push('no response');
+      for (const each of this.out.moveStarts(step)) each.faults.push('no response', 'late call');
   }
 
   private rethrow(thrown = LAST_ERROR): void {
@@ -545,19 +548,28 @@ export class Body {
       this.multi('exec', target);
       this.expand(["if rows = 0: fail 'serialization'"]);
     } else if (isPublish(text)) compilePublish(out, text);
-    else if (CALL.test(text)) {
-      const { box, key, statements } = readCall(out, text);
-      out.step(box);
-      out.assign('_call_key', key);
-      this.expand(statements);
-      out.allow('decline');
-      for (const name of target ? [target, `${target}.id`] : []) out.assign(name, out.expression('_reply'));
-    } else return false;
+    else if (CALL.test(text)) this.call(text, target);
+    else return false;
     if (out.isExpanding) return true;
     this.last = { step: out.steps.at(-1)!, target };
     if (target !== undefined) out.results.add(target);
     if (target !== undefined) out.keepCount(target, this.sentences);
     return true;
+  }
+
+  private call(text: string, target: string | undefined): void {
+    const { out } = this;
+    const { box, key, statements, isLookup } = readCall(out, text);
+    out.step(box);
+    out.assign('_call_key', key);
+    this.expand(statements);
+    for (const name of target ? [target, `${target}.id`] : []) out.assign(name, out.expression('_reply'));
+    if (!isLookup) return out.allow('decline');
+    out.steps.at(-1)!.isLookup = true;
+    out.assembly.facts.add('lookup');
+    if (target === undefined) return;
+    out.assign(stateOf(target), out.expression('_result'));
+    out.lookups.add(target);
   }
 
   /** The commands between MULTI and EXEC run together, unless a watched key has been touched. */

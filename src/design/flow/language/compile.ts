@@ -22,8 +22,9 @@ import { storeFor } from './schema.ts';
 import { readReceive } from './clients/services.ts';
 import { nameInHeading, parseSections, type Sections } from './sections.ts';
 import { plainStatement } from './service-code.ts';
-import { ensureQueue } from './services.ts';
+import { ensureQueue, hasLookup } from './services.ts';
 import { addColumns, setUp } from './setup.ts';
+import { addWorkers, checkWorkers } from './workers.ts';
 
 export interface Source {
   readonly lines: readonly SourceLine[];
@@ -103,6 +104,8 @@ function compileWith(columns: readonly MissingColumn[], source: Source, boxes: B
   if (problems.length === 0) {
     for (const [draft, trigger] of triggers) guard(draft.line, () => checkFed(assembly, draft, trigger));
     checkClients(assembly, guard);
+    const { given: stated, calls, event } = source.effect;
+    checkWorkers(assembly, stated === undefined && (calls.length > 0 || event !== undefined), guard);
     for (const { doubt, line } of own.invariants) if (doubt) guard(line, () => checkRemark(top, doubt));
     for (const line of assembly.keyedSends) guard(line, () => checkKeyedSend(assembly));
     for (const { text, line } of [...given.invariants, ...own.invariants])
@@ -133,7 +136,7 @@ function reachableHome(top: Emitter, { operations }: Sections, guard: Guard): st
   return likeliest && isUsable(likeliest) ? undefined : boxes.fitting('update', services[0]).find(isUsable)?.id;
 }
 
-/** The flow's operations in the places that the question leaves open. Consumers come last, after their publishers. */
+/** The flow's operations in the places that the question leaves open. Workers follow, and consumers come last, after their publishers. */
 function readDrafts(
   top: Emitter,
   given: Sections,
@@ -155,7 +158,13 @@ function readDrafts(
         ...stated,
         source: stated.source || (readReceive(plainStatement(body[0]?.text.trim() ?? ''))?.queue ?? stated.source),
       };
-      const isRequest = heading.source === undefined && !heading.isLast;
+      const isRequest = isForClients(heading);
+      const looksUp = body.some((each) => hasLookup(top.assembly, each.text));
+      const isAsked = open.some(({ name }) => name === heading.name || heading.name === 'request');
+      // No client calls a reconciliation job, which runs again and again.
+      const isExtra = given.operations.length > 0 ? !isAsked : /^reconcil/.test(heading.name);
+      if (isRequest && looksUp && isExtra)
+        return void drafts.push({ ...heading, polled: '', count: heading.count ?? 1, line, body });
       const isAnonymous = isRequest && (heading.name === 'request' || open[0]?.name === 'request');
       const place = open.find(({ name }) => name === heading.name) ?? (isAnonymous ? open[0] : undefined);
       if (place && drafts.includes(place)) {
@@ -168,17 +177,26 @@ function readDrafts(
           line,
           body,
         };
-      } else if (given.operations.length > 0 && (isRequest || (heading.isLast && given.invariants.length > 0)))
+      } else if (
+        given.operations.length > 0 &&
+        (isRequest || (heading.isLast && !looksUp && given.invariants.length > 0))
+      )
         throw new UserError(
           `The question doesn't ask for another operation "${heading.name}".`,
-          `Write ${quoted(open.map(({ name }) => `${name}:`))}, once. Background work, such as a relay, goes under "consumer of outbox:", with your table or queue.`,
+          `Write ${quoted(open.map(({ name }) => `${name}:`))}, once. Background work goes under "worker of TABLE:" or "consumer of QUEUE:".`,
         );
       else drafts.push({ ...heading, line, body });
     });
-  return drafts.toSorted((one, other) => Number(one.source !== undefined) - Number(other.source !== undefined));
+  const rankOf = ({ source, polled }: Draft): number => (source === undefined ? Number(polled !== undefined) : 2);
+  return drafts.toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
-function compileTrigger({ assembly, service }: Emitter, { source, isLast, isSingleWriter }: Draft): Trigger {
+const isForClients = ({ source, polled, isLast }: Heading): boolean =>
+  source === undefined && polled === undefined && !isLast;
+
+function compileTrigger({ assembly, service }: Emitter, { source, polled, isLast, isSingleWriter }: Draft): Trigger {
+  if (polled) assembly.table(polled.toLowerCase()).isPolled = true;
+  if (polled !== undefined && !isLast) return { kind: 'poll' };
   if (source === undefined) return isLast ? { kind: 'job' } : { kind: 'request' };
   const box = assembly.boxes.named(source);
   const table = box && can(box.kind, 'publish') ? undefined : assembly.findTable(source.toLowerCase());
@@ -203,7 +221,8 @@ function addOperation(
 ): void {
   const { assembly } = top;
   const { name, body, isSingleWriter } = draft;
-  const source = trigger.kind === 'message' ? assembly.queues.get(trigger.queue) : undefined;
+  const consumed = trigger.kind === 'message' ? assembly.queues.get(trigger.queue) : undefined;
+  const source = consumed ?? assembly.findTable(draft.polled?.toLowerCase())?.box;
   const hosts = new Hosts(assembly, effect, top.service);
   const unwritten = { ...draft, source, instructions: [] };
   const host = { service: hosts.serviceOf(unwritten), isStated: draft.service !== undefined, source };
@@ -215,10 +234,10 @@ function addOperation(
       `A flow has at most ${MAX_OPERATIONS} operations of ${MAX_STATEMENTS} statements.`,
       'Split it into several flows, each with the operations that share rows.',
     );
-  const parameters = new Map((source ? all : [draft]).flatMap((each) => [...each.parameters]));
-  const out = new Emitter(assembly, host.service, parameters, source ? top.operation : name);
-  out.consumes = source;
-  if (source) for (const variable of assembly.carried) out.known.add(variable);
+  const parameters = new Map((consumed ? all : [draft]).flatMap((each) => [...each.parameters]));
+  const out = new Emitter(assembly, host.service, parameters, consumed ? top.operation : name);
+  out.consumes = consumed;
+  if (consumed) for (const variable of assembly.carried) out.known.add(variable);
   for (const { text, line } of body) guard(line, () => checkKeys(text, draft));
   new Body(out, guard).compile(parseOutline(body));
   for (const { doubt, line } of body) if (doubt) guard(line, () => checkRemark(out, doubt));
@@ -237,8 +256,9 @@ function addOperation(
       instructions,
       listing: dedentLines(body),
     }) - 1;
-  if (source) return;
-  const isAlone = !draft.isLast && all.filter((each) => each.source === undefined && !each.isLast).length === 1;
+  if (consumed) return;
+  if (trigger.kind === 'poll') return addWorkers(assembly, draft);
+  const isAlone = !draft.isLast && all.filter(isForClients).length === 1;
   const variants = Math.max(1, ...[...draft.parameters.values()].map(({ length }) => length));
   const count = Math.max(variants, draft.count ?? (isAlone ? effect.requests : 1) + (extra?.get(name) ?? 0));
   if (draft.count === undefined && variants === 1 && !draft.isLast) assembly.uncounted.add(name);
@@ -257,10 +277,19 @@ function addOperation(
       ['_request', number],
     ]);
     for (const [parameter, choices] of draft.parameters) values.set(parameter, choices[copy % choices.length]!);
-    // Two people may do the same thing. An operation that runs once among others goes by its name.
+    // A heading can name its person. Otherwise, an operation that runs once among others goes by its own name.
+    const person =
+      draft.parameters.has('user') && /^\p{Lu}/u.test(String(values.get('user'))) && String(values.get('user'));
+    const isRepeated = assembly.requests.some(
+      (each) => each.operation === operation && each.arguments.get('user') === person,
+    );
     assembly.requests.push({
       operation,
-      client: count > 1 || isAlone ? client : capitalized(name),
+      client: person
+        ? person + (isRepeated ? ` (request ${copy + 1})` : '')
+        : count > 1 || isAlone
+          ? client
+          : capitalized(name),
       arguments: values,
       isLikePrevious: copy > 0 && variants === 1,
       group: draft.isSeparate ? operation + 1 : 0,

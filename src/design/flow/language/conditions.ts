@@ -5,6 +5,9 @@ import { replaceUnquoted, unquoted } from './outline.ts';
 
 const VIOLATIONS: readonly Failure[] = ['constraint', 'duplicate', 'not null', 'foreign key'];
 
+/** Asking whether a statement failed isn't meant to handle the loss of the whole transaction. */
+const OF_STATEMENT = FAILURES.filter((each) => each !== 'disconnected');
+
 const SUBJECT = '(?:(?!(?:not|and|or)\\b)\\w+[ .]){0,2}';
 const CHANGED = '(?: (?:was|were))?(?: (?:updated|affected|changed|matched|inserted|deleted|found|returned|exists?))?';
 
@@ -22,6 +25,11 @@ const PHRASES: readonly (readonly [RegExp, meaning: string, catches: readonly Fa
   [phrase('foreign[ _]?key[ _]?(?:violation|error)'), "(_error = 'foreign key')", ['foreign key']],
   [phrase('check[ _]?violation'), "(_error = 'constraint')", ['constraint']],
   [phrase('lock[ _]?not[ _]?available'), "(_error = 'locked')", ['locked']],
+  [
+    phrase('connection[ _]?(?:lost|error|reset)'),
+    "(_error in ('disconnected', 'commit unknown'))",
+    ['disconnected', 'commit unknown'],
+  ],
   [phrase('TransactionConflict\\w*'), "(_error = 'serialization')", ['serialization']],
   [phrase('conflict'), '(rows = 0)', ['duplicate', 'constraint', 'serialization']],
   [
@@ -31,9 +39,9 @@ const PHRASES: readonly (readonly [RegExp, meaning: string, catches: readonly Fa
   ],
   [phrase(`${SUBJECT}declined?`), "(_error = 'declined')", ['declined']],
   [phrase(`${SUBJECT}(?:timeout|time[sd] out)`), "(_error = 'timeout')", ['timeout']],
-  [phrase(`${SUBJECT}(?:fail(?:ed|s|ure)|aborted)`), '(rows = 0)', FAILURES],
+  [phrase(`${SUBJECT}(?:fail(?:ed|s|ure)|aborted)`), '(rows = 0)', OF_STATEMENT],
   [phrase('(?:client)?error|exception'), '(_error is not null)', FAILURES],
-  [phrase(`${SUBJECT}(?:succeeded|succeeds|success|ok)`), '(rows > 0)', FAILURES],
+  [phrase(`${SUBJECT}(?:succeeded|succeeds|success|ok)`), '(rows > 0)', OF_STATEMENT],
   [
     phrase(
       `(?:(?:updated|affected) )?(?:(?:no|zero|0) rows?|nothing)${CHANGED}|(?:cache )?miss|^(?:missing|empty|none)$|lock not acquired|^not set`,

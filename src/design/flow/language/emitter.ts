@@ -61,6 +61,8 @@ export class Emitter implements Names {
   consumes: string | undefined = undefined;
   /** The variables that hold the result of a command. */
   readonly results = new Set<string>();
+  /** The variables with the reply to a lookup. */
+  readonly lookups = new Set<string>();
   /** The clients that DynamoDB's calls have gone through. */
   readonly dynamoClients = new Set<string>();
   /** Whether its message comes again unless a statement acknowledges it. */
@@ -206,7 +208,7 @@ export class Emitter implements Names {
   assign(name: string | undefined, value: Expression): void {
     const isKey =
       value.kind === 'apply' ? value.name === 'concat' : value.kind === 'value' && /^\w+:/.test(String(value.value));
-    if (name !== undefined) this.hashes.delete(name);
+    if (name !== undefined) for (const names of [this.hashes, this.lookups]) names.delete(name);
     if (name !== undefined && isKey) this.composed.add(name);
     if (name !== undefined) this.emit({ kind: 'assign', index: this.define(name), value });
   }

@@ -9,6 +9,8 @@ export interface Heading {
   readonly service: string | undefined;
   /** What a consumer consumes, as written. */
   readonly source: string | undefined;
+  /** The table that a worker polls, as written. It's empty if the heading names none. */
+  readonly polled: string | undefined;
   readonly count: number | undefined;
   /** For each parameter, its value in each request. A single value is for all. */
   readonly parameters: ReadonlyMap<string, readonly Value[]>;
@@ -19,11 +21,14 @@ export interface Heading {
   readonly isSeparate: boolean;
 }
 
+/** Matches "worker of jobs", and also "sender polls jobs". */
+const POLLER = /(?:(?:^| )(?:worker|poller|reconciler)s? (?:of|for)|\bpoll(?:s|ing)?) (\w+)$/i;
+
 export function readHeading(out: Emitter, written: string): Heading {
   if (/\bevery (?:\d|second|minute|hour|day)/i.test(written))
     throw new UserError(
       'A flow has no clock, so nothing runs on a schedule.',
-      'Write "sweep:" for one run at any time, "sweep, afterward:" for one at the end, or "consumer of outbox:" for a relay.',
+      'Write "worker of jobs:" for work that repeats, with your table, "sweep:" for one run at any time, or "sweep, afterward:" for one at the end.',
     );
   let rest = written;
   const take = (pattern: RegExp): string | undefined => {
@@ -39,14 +44,19 @@ export function readHeading(out: Emitter, written: string): Heading {
   const box = out.assembly.boxes.named(/ (?:on|in) ((?:(?! on ).)+)$/i.exec(rest)?.[1] ?? '');
   const service =
     box && !['queue', 'log', 'pub-sub'].includes(box.kind) && take(/ (?:on|in) (?:(?! on ).)+$/i) ? box.id : undefined;
+  const polled = POLLER.exec(rest)?.[1];
   // Without a queue, these words are only names.
   const isName = /^(?:subscribe|consume)$/i.test(rest) && out.assembly.boxes.fitting('publish').length === 0;
-  const source = !isName && /(?:^| )(?:consumer|consumes?|on|subscribe)(?: (?:of |from |to )?(.*))?$/i.exec(rest);
+  const source =
+    !isName &&
+    polled === undefined &&
+    /(?:^| )(?:consumer|consumes?|on|subscribe)(?: (?:of |from |to )?(.*))?$/i.exec(rest);
   const name = rest.toLowerCase();
   return {
     name,
     service,
     source: source ? (source[1] ?? '') : undefined,
+    polled,
     count: count ? Number(count) : undefined,
     parameters,
     isSingleWriter: isSingleWriter!,

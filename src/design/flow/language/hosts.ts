@@ -81,7 +81,9 @@ export class Hosts {
     const [after, before] = [true, false].map((isSame) =>
       said.filter((_, index) => (origins[index]!.from === origins[0]!.from) === isSame),
     );
-    const handsOff = instructions.some((each) => each.kind === 'publish' || ('query' in each && each.query.table.feed));
+    const handsOff = instructions.some(
+      (each) => each.kind === 'publish' || ('query' in each && (each.query.table.feed || each.query.table.isPolled)),
+    );
     const candidates = handsOff ? [...before!, ...after!] : after!;
     return candidates.find((id) => this.unreached(block, id).length === 0) ?? candidates[0];
   }
@@ -94,7 +96,7 @@ export class Hosts {
     const entries = boxes.entries().map(({ id }) => id);
     const used = new Set(stepsOf(block).map(({ box }) => box));
     return greatest(fed.length > 0 ? fed : services, (id) => {
-      const reached = [...used].filter((box) => boxes.reaches(id, box));
+      const reached = [...used].filter((box) => boxes.canUse(id, box));
       return (
         MERITS.isWorker * Number(!entries.includes(id) && (reached.length > 0 || used.size === 0)) +
         MERITS.isOnPath * Number(hops.some(({ to }) => to === id)) +
@@ -135,7 +137,7 @@ export class Hosts {
   }
 
   private unreached(block: Block, service: string): ReturnType<typeof stepsOf> {
-    return stepsOf(block).filter(({ box }) => !this.boxes.reaches(service, box));
+    return stepsOf(block).filter(({ box }) => !this.boxes.canUse(service, box));
   }
 
   private get services(): readonly string[] {
@@ -154,7 +156,7 @@ export function tellHandOff(
   if (boxes.does(buffer, 'publish'))
     return `Write "publish to ${buffer}", and put its statements under "consumer of ${buffer}:".`;
   const table = tables.find(({ box }) => box === buffer);
-  return table && `Put its statements under "consumer of ${table.name}:", which gets each change of that table.`;
+  return table && `Put its statements under "worker of ${table.name}:", which polls that table.`;
 }
 
 function stepsOf({ instructions }: Block): readonly { readonly box: string; readonly line: number | undefined }[] {

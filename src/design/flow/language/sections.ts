@@ -48,7 +48,7 @@ export function parseSections(lines: readonly SourceLine[]): Sections {
     const [head, inline] = splitAt(text, /:(?: |$)/);
     const isHeading =
       inline === '' ||
-      (inline !== undefined && /^(?!redis)\w+(?:\(~*\))?(?: x\d)?$|^consumer /i.test(maskNestedText(head)));
+      (inline !== undefined && /^(?!redis)\w+(?:\(~*\))?(?: x\d)?$|^consumer |^worker of /i.test(maskNestedText(head)));
     if (list && indentOf(source) <= indentOf(list)) list = undefined;
     if (list) sections.invariants.push({ text: `${list.text.trim()} ${text}`, line, doubt: source.doubt });
     else if (endsTry(source, sections.operations.at(-1), headingIndent)) body.push(source);

@@ -7,6 +7,7 @@ import { deduplicates } from '../stores.ts';
 import { apply, constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
 import { requirePlain } from './discarded.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
+import { isLookup, lookupStatements } from './lookups.ts';
 import { splitAt } from './outline.ts';
 import { parseKey } from './redis.ts';
 import { bindPlaceholders } from './sql.ts';
@@ -35,11 +36,26 @@ export function ensureCallsTable(assembly: Assembly): string {
   return assembly.ensureTable('_calls', OUTSIDE, ['_name', '_key', '_by', '_state', '_scope', '_box']).name;
 }
 
+export interface Call {
+  readonly box: string;
+  readonly key: Expression;
+  readonly statements: readonly string[];
+  readonly isLookup: boolean;
+}
+
+/** The words of a call that say what it does. */
+const actionOf = (words: readonly string[], boxes: readonly Box[]): string[] =>
+  words.filter((word) => !boxes.some((box) => isCalled(box, word)) && !['at', 'to', 'the', 'provider'].includes(word));
+
+/** Whether a line of a flow has a lookup. */
+export function hasLookup({ boxes }: Assembly, line: string): boolean {
+  const [, call = ''] = /\bcall (.*)/i.exec(line) ?? [];
+  const providers = boxes.all.filter(({ kind }) => kind === 'outside-service');
+  return isLookup(actionOf(wordsOf(call), providers).join(' '), KEY.test(call));
+}
+
 /** A provider remembers each key with its result, also a decline. A refund undoes one charge. */
-export function readCall(
-  out: Emitter,
-  text: string,
-): { readonly box: string; readonly key: Expression; readonly statements: readonly string[] } {
+export function readCall(out: Emitter, text: string): Call {
   const { boxes, calls, askedCalls, walked } = out.assembly;
   const [before, key] = withoutKey(out, text.replace(/^call /i, ''));
   const [, head = '', operands = ''] = /^([^(]*)(.*)$/.exec(before)!;
@@ -57,19 +73,22 @@ export function readCall(
     );
   // In "call provider email", the action may also be a word of the box's label.
   const asked = words.find((word) => askedCalls.some((call) => call.name === word));
-  const name = (
-    words.find((word) => !isCalled(box, word) && !['at', 'to', 'the', 'provider'].includes(word)) ??
-    asked ??
-    words[0]!
-  ).replaceAll('-', '_');
+  const action = actionOf(words, [box]);
+  const name = (action[0] ?? asked ?? words[0]!).replaceAll('-', '_');
+  const looksUp = isLookup(action.join(' '), key !== undefined);
+  if (looksUp && key === undefined)
+    throw new UserError(
+      'A lookup needs the idempotency key of the call that it asks about.',
+      `Write: paid = call ${boxes.label(box.id)} status, key :request_id`,
+    );
   if (key === '')
     throw new UserError(
       'The idempotency key has no value.',
       'Say what stays the same in a retry: idempotency key :request_id',
     );
-  if (key && askedCalls.some((call) => call.name === name && call.withoutKeys))
+  if (key && askedCalls.some((call) => (looksUp ? askedCalls.length === 1 : call.name === name) && call.withoutKeys))
     throw new UserError(`${boxes.label(box.id)} has no idempotency keys.`, 'Remove the key.');
-  calls.set(name, box.id);
+  if (!looksUp) calls.set(name, box.id);
   const table = ensureCallsTable(out.assembly);
   // Stripe refuses a key that another of its endpoints has seen, and we expect that of any payment provider.
   const provider = boxes.all.indexOf(box);
@@ -78,6 +97,7 @@ export function readCall(
     `insert into ${table} values ('${name}', _call_key, :_request, '${state}', ${scope}, ${provider})`;
   const undo = `update ${table} set _state = 'undone' where _state = 'made' and _name in ('charge', 'capture', 'authorize', 'pay')${named ? ` and _box = ${provider}` : ''} order by _by != :_request limit 1`;
   const statements = [
+    "if _fault 'late call': fail 'timeout'",
     ...(key && scope !== null
       ? [
           `_result = select count(*) from ${table} where _scope = ${scope} and _name != '${name}' and _key = _call_key`,
@@ -96,7 +116,8 @@ export function readCall(
   const isTemplate = key && /^[\w-]+:|\{/.test(key) && !/\+|\|\|/.test(key);
   return {
     box: box.id,
-    statements,
+    statements: looksUp ? lookupStatements(table, provider) : statements,
+    isLookup: looksUp,
     key: isTemplate ? parseKey(key, out, out.parser('')) : out.expression(key ?? 'null'),
   };
 }

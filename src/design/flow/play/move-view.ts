@@ -23,6 +23,8 @@ const OF_VARIANT: Readonly<Record<NonNullable<StepEvent['variant']>, Words>> = {
   'same instant': ['Step at the same instant'],
   'other reply': ['Get another reply'],
   decline: ['Decline', 'The provider refuses the call.'],
+  'late call': ['Delay the call', 'The service stops waiting, and the call reaches the provider later.'],
+  'lost reply': ['Fail over', 'The database commits, and fails over before it replies.'],
   'no response': ['Lose the response', 'The provider does the work, but the service never hears of it.'],
 };
 

@@ -132,9 +132,9 @@ conditions:
         update booking set status = 'expired' where id = 'b1' and status = 'held'
         if rows = 1: update inventory set taken = taken - 1 where night = 2
         commit
+      finally: succeeded(book) < 2 or count(booking where status != 'expired') <= 2 else "Ana and Ben both get the last room."
       finally: count(booking) <= 1 + succeeded(book) else "A booking is stored that no guest knows about."
       finally: count(booking) >= 1 + succeeded(book) else "A guest's stay is confirmed, but the booking isn't stored."
-      finally: count(booking where status != 'expired') <= 2 else "Ana and Ben both get the last room."
       finally: inventory[2].taken >= count(booking where status != 'expired') else "A booked room still counts as free, so it can be sold again."
       finally: inventory[2].taken <= count(booking where status != 'expired') else "A room counts as taken although no booking has it, so it stays empty."
       finally: inventory[1].taken + inventory[3].taken >= succeeded(book) else "A stay is confirmed without all of its nights."

@@ -125,9 +125,9 @@ conditions:
         update reservation set state = 'expired' where id = 'r1' and state = 'held'
         if rows = 1: update stock set available = available + 1 where id = 1
         commit
+      finally: succeeded(reserve) < 2 or count(reservation where state != 'expired') <= 2 else "Ana and Ben both get the last console."
       finally: count(reservation) <= 1 + succeeded(reserve) else "A reservation is stored that no buyer knows about."
       finally: count(reservation) >= 1 + succeeded(reserve) else "A buyer is promised a console, but has no reservation."
-      finally: count(reservation where state != 'expired') <= 2 else "Ana and Ben both get the last console."
       finally: stock.available + count(reservation where state != 'expired') <= 2 else "The store counts more consoles than it has, so it can sell one twice."
       finally: stock.available + count(reservation where state != 'expired') >= 2 else "A console is neither in stock nor reserved, so nobody can buy it."
       finally: charged <= 1 else "The buyer is charged twice."

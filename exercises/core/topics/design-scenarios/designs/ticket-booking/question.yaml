@@ -70,7 +70,7 @@ conditions:
   flow:
     ask: Two people click the same seat at once. A third pays for another seat just as their hold expires and the next fan takes it. Walk me through holding and paying.
     operation: pay
-    records: [{ name: seat, rule: one holder, example: seat 14C }]
+    records: [{ name: seat, rule: one holder, example: seat 1 }]
     calls: [{ name: charge }]
     faults: [race, crash with retry, lock expiry, failover]
     plain:
@@ -90,7 +90,7 @@ conditions:
       # Charge Kim for seat 2, and mark it 'sold'.
       pay(user = 'Kim'):
       # Kim's hold expires, and Lee takes the seat.
-      takeover:
+      takeover(user = 'Lee'):
         update seat set holder = 'Lee' where id = 2 and state = 'held'
         if rows = 0 return 409
       finally: succeeded(hold) <= 1 else "Ana and Ben both get the seat."

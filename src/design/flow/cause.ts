@@ -1,0 +1,285 @@
+/** Explains a failure by the steps of its run. Each sentence says what the run has recorded, in the author's statements. */
+import { capitalized, listed } from '../../shared/util/text.ts';
+import { actsIn, nameOf, wordsOf, type Act } from './acts.ts';
+import { nextStepOf } from './engine/attempts.ts';
+import type { Counterexample } from './engine/check.ts';
+import type { Actor, FlowEvent } from './engine/events.ts';
+import { within } from './engine/liveness.ts';
+import type { Flaw } from './judges.ts';
+import { OUTSIDE } from './language/assembly.ts';
+import type { Runnable } from './runnable.ts';
+
+interface Run {
+  readonly events: readonly FlowEvent[];
+  readonly acts: readonly Act[];
+  /** The writes to what the broken promise is about. If it names none of their tables, all writes. */
+  readonly writes: readonly Act[];
+  readonly runnable: Runnable;
+}
+
+/** The patterns that explain a failure, the most specific first. */
+const PATTERNS: readonly ((run: Run) => string | undefined)[] = [
+  lostWrite,
+  staleRead,
+  lateCall,
+  unknownCommit,
+  repeatedWrite,
+  retryFindsNothing,
+  retryGivesUp,
+  interleaving,
+  skippedWrite,
+  overwrite,
+  idleWrite,
+  lastWrite,
+];
+
+export function explainSteps(counterexample: Counterexample<Flaw>, runnable: Runnable): string {
+  const { events, damage } = counterexample;
+  const blockage = explainBlockage(counterexample, runnable);
+  if (blockage !== undefined) return capitalized(blockage);
+  const acts = actsIn(events, runnable);
+  const all = acts.filter(({ isWrite }) => isWrite);
+  const tables = damage?.kind === 'invariant' ? damage.invariant.tables : [];
+  const relevant = all.filter(({ access }) => access.table && tables.includes(access.table));
+  const run = { events, acts, writes: relevant.length > 0 ? relevant : all, runnable };
+  for (const pattern of PATTERNS) {
+    const sentence = pattern(run);
+    if (sentence !== undefined) return capitalized(sentence);
+  }
+  return 'None of the statements that run changes anything.';
+}
+
+function explainBlockage({ damage, events, end }: Counterexample<Flaw>, runnable: Runnable): string | undefined {
+  if (damage?.kind !== 'stuck') return undefined;
+  const aborted = events.flatMap((event) => (event.kind === 'step' && event.interruption === 'deadlock' ? event : []));
+  const waiting = end.attempts
+    .filter(({ transactions }) => damage.why === 'deadlock' || transactions.some(({ wants }) => wants))
+    .map((actor) => ({ actor, step: nextStepOf(runnable.program, actor) }));
+  const steps = [...aborted, ...waiting].map(({ actor, step }) => owned(`"${step.text}"`, actor, runnable));
+  return steps.length > 1 ? `The deadlock is between ${listed(steps)}.` : undefined;
+}
+
+const quote = ({ event }: Act): string => `"${event.step.text}"`;
+
+const isSameTask = (one: Actor, other: Actor): boolean =>
+  one.operation === other.operation && one.request === other.request;
+
+const conflict = (one: Act, other: Act): boolean => one.object === other.object && (one.isWrite || other.isWrite);
+
+/** "Ana's read", or else "the read by …", since a name in quotation marks or parentheses takes no apostrophe. */
+function owned(things: string, actor: Actor, runnable: Runnable): string {
+  const name = nameOf(actor, runnable);
+  return /\w$/.test(name) ? `${name}'s ${things}` : `the ${things} by ${name}`;
+}
+
+/** @param known an object that the sentence has already named */
+function nounFor(act: Act, known?: string): string {
+  const { noun, preposition } = wordsOf(act);
+  return act.object === known ? noun : `${noun} ${preposition} ${act.object}`;
+}
+
+function lostWrite(run: Run): string | undefined {
+  const failover = run.events.find((event) => event.kind === 'failover' && event.writes > 0);
+  if (failover?.kind !== 'failover') return undefined;
+  const last = run.events
+    .slice(0, run.events.indexOf(failover))
+    .findLast(
+      (event) =>
+        event.kind === 'step' &&
+        event.step.box === failover.box &&
+        (event.accesses.length === 0 || run.acts.some((act) => act.event === event && act.isWrite)),
+    );
+  return last?.kind === 'step'
+    ? `The failover loses ${owned(`"${last.step.text}"`, last.actor, run.runnable)}.`
+    : undefined;
+}
+
+function staleRead({ events, acts, runnable }: Run): string | undefined {
+  const lag = events.findIndex(({ kind }) => kind === 'lag');
+  const read = lag < 0 ? undefined : acts.find(({ event }) => events.indexOf(event) > lag);
+  return read && `${owned(quote(read), read.actor, runnable)} sees an old version of ${read.object}.`;
+}
+
+function lateCall({ acts, runnable }: Run): string | undefined {
+  for (const [index, lookup] of acts.entries()) {
+    if (!lookup.event.step.isLookup || lookup.event.notes[0] !== 'none') continue;
+    const [next, ...later] = acts
+      .slice(index + 1)
+      .filter(({ actor, isWrite }) => isWrite && actor.id === lookup.actor.id);
+    const call = acts
+      .slice(index)
+      .find((act) => act.isWrite && act.object === lookup.object && act !== next && !later.includes(act));
+    if (next && call)
+      return `${owned(quote(call), call.actor, runnable)} lands after ${nameOf(lookup.actor, runnable)} has looked it up and found none.`;
+  }
+  return undefined;
+}
+
+/** An attempt goes on after an error, although its write is committed. */
+function unknownCommit({ events, acts, runnable }: Run): string | undefined {
+  const lost = events.findIndex((event) => event.kind === 'step' && event.variant === 'lost reply');
+  const commit = events[lost];
+  if (commit?.kind !== 'step') return undefined;
+  const next = acts.find(
+    ({ event, actor, isWrite }) => isWrite && actor.id === commit.actor.id && events.indexOf(event) > lost,
+  );
+  return next && `It has taken effect, but ${nameOf(next.actor, runnable)} goes on with ${quote(next)}.`;
+}
+
+function repeatedWrite({ events, acts, writes, runnable }: Run): string | undefined {
+  const isWorker = ({ request }: Actor): boolean => runnable.program.workers.includes(request);
+  // Polls take the same steps for different rows, so one repeats another only if that crashed or left no trace in a table.
+  const repeats = (later: Actor, earlier: Actor): boolean =>
+    isWorker(later)
+      ? events.some((event) => event.kind === 'crash' && event.actor.id === earlier.id) ||
+        !acts.some(({ actor, isWrite, access }) => actor.id === earlier.id && isWrite && access.table?.isPolled)
+      : isSameTask(later, earlier);
+  const again = writes.findLast((act, index) =>
+    writes
+      .slice(0, index)
+      .some(
+        ({ event, actor }) => event.step === act.event.step && actor.id !== act.actor.id && repeats(act.actor, actor),
+      ),
+  );
+  return (
+    again && `${quote(again)} takes effect ${isWorker(again.actor) ? 'again in a later poll' : 'in both attempts'}.`
+  );
+}
+
+function retryFindsNothing({ acts, runnable }: Run): string | undefined {
+  const idle = acts.find(
+    (act, index) =>
+      act.access.kind !== 'select' &&
+      act.access.rows === 0 &&
+      !runnable.program.workers.includes(act.actor.request) &&
+      acts
+        .slice(0, index)
+        .some(({ event, actor, isWrite }) => isWrite && event.step === act.event.step && isSameTask(actor, act.actor)),
+  );
+  return idle && `${quote(idle)} changes a row in one attempt, and none in the other.`;
+}
+
+/** A retry reads what the first attempt has written, and answers without writing anything. */
+function retryGivesUp({ events, acts, writes, runnable }: Run): string | undefined {
+  for (const answer of events.filter((event) => event.kind === 'answer')) {
+    const own = acts.filter(({ actor }) => actor.id === answer.actor.id);
+    const first = writes.find(
+      (write) =>
+        isSameTask(write.actor, answer.actor) &&
+        own.some((act) => act.object === write.object && acts.indexOf(act) > acts.indexOf(write)),
+    );
+    if (first && !own.some(({ isWrite }) => isWrite))
+      return `${owned('retry', answer.actor, runnable)} reads ${first.object} after the first attempt's ${wordsOf(first).noun}, and ends with a ${answer.status}.`;
+  }
+  return undefined;
+}
+
+/** Another attempt's step falls between two steps of one attempt. It counts most if it conflicts with both. */
+function interleaving({ acts, runnable }: Run): string | undefined {
+  const triples = acts.flatMap((first, start) =>
+    acts.slice(start + 1).flatMap((last, offset) => {
+      if (last.actor.id !== first.actor.id) return [];
+      const between = acts
+        .slice(start + 1, start + 1 + offset)
+        .filter(({ actor, isWrite, access }) => actor.id !== first.actor.id && (isWrite || access.kind === 'select'));
+      return between.map((other) => {
+        // The attempts fit no serial order if one acts both before and after the other on what they share.
+        const theirs = acts.filter(({ actor }) => actor.id === other.actor.id);
+        const follows = (act: Act): boolean => conflict(first, act) || isDeliveryOf(first, act, runnable);
+        const isCycle =
+          theirs.some((act) => acts.indexOf(act) > start && follows(act)) &&
+          theirs.some((act) => acts.indexOf(act) < acts.indexOf(last) && conflict(act, last));
+        return {
+          first,
+          other,
+          last,
+          score: isCycle ? Number(follows(other)) + Number(conflict(other, last)) : 0,
+        };
+      });
+    }),
+  );
+  const best = triples.find(({ score }) => score === 2) ?? triples.find(({ score }) => score === 1);
+  if (!best) return undefined;
+  const { first, other, last } = best;
+  const who = isSameTask(first.actor, other.actor) ? 'another attempt' : nameOf(other.actor, runnable);
+  const known = first.object === last.object ? other.object : undefined;
+  const [one, another] = [nounFor(first, known), nounFor(last, known)];
+  const steps = one === another ? `two ${one.replace(/^\w+/, '$&s')}` : `${one} and ${another}`;
+  return `${who} ${wordsOf(other).verb} ${other.object} between ${owned(steps, first.actor, runnable)}.`;
+}
+
+function isDeliveryOf({ access, actor }: Act, act: Act, { program }: Runnable): boolean {
+  const { trigger } = program.operations[act.actor.operation]!;
+  return trigger.kind === 'message' && trigger.queue === access.key && act.actor.request === actor.request;
+}
+
+/** An attempt was cut short, and nothing has made up for the next of its writes. */
+function skippedWrite({ events, acts, runnable }: Run): string | undefined {
+  const cut = events.find((event) => event.kind === 'crash' || (event.kind === 'step' && event.fault === 'failover'));
+  if (!cut || !('actor' in cut)) return undefined;
+  const { instructions } = runnable.program.operations[cut.actor.operation]!;
+  const last = events.findLast(
+    (event) => event.kind === 'step' && event.actor.id === cut.actor.id && !event.actor.isLate,
+  );
+  const rest = instructions.slice(last?.kind === 'step' ? instructions.indexOf(last.step) + 1 : 0);
+  const skipped = rest
+    .flatMap(
+      ({ kind }, index) =>
+        (['insert', 'update', 'delete', 'publish'].includes(kind) &&
+          rest.slice(0, index).findLast((each) => each.kind === 'step')) ||
+        [],
+    )
+    .find((step) => acts.every(({ event }) => event.step !== step));
+  return skipped && `Nothing ever runs "${skipped.text}".`;
+}
+
+/** A write changes what somebody else has changed before. */
+function overwrite({ writes, runnable }: Run): string | undefined {
+  const isOwn = ({ event }: Act): boolean => event.step.line !== undefined;
+  const earlierThan = (act: Act): Act | undefined =>
+    writes
+      .slice(0, writes.indexOf(act))
+      .findLast(({ actor, object }) => actor.request !== act.actor.request && object === act.object);
+  const overwrites = writes.filter((act) => isOwn(act) && earlierThan(act));
+  // A second call to a provider overwrites nothing, so a write to a table explains more.
+  const last =
+    overwrites.find((act) => unreadColumns(earlierThan(act)!, act, runnable).length > 0) ??
+    overwrites.findLast(({ access }) => access.table?.box !== OUTSIDE) ??
+    overwrites.at(-1);
+  const earlier = last && earlierThan(last);
+  if (!last || !earlier) return undefined;
+  const [who, other] = [last, earlier].map(({ actor }) => nameOf(actor, runnable));
+  const unread = unreadColumns(earlier, last, runnable).map((column) => `"${column}"`);
+  if (unread.length > 0)
+    return `${who} runs ${quote(last)} without checking ${listed(unread, 'or')}, which ${other} has changed.`;
+  return `${who} still runs ${quote(last)} after ${owned(nounFor(earlier), earlier.actor, runnable)}.`;
+}
+
+/** The columns that one write sets, if the other write's operation neither selects nor tests any of them. */
+function unreadColumns({ access: { statement, table } }: Act, { actor }: Act, { program }: Runnable): string[] {
+  if (statement?.kind !== 'update' || !table) return [];
+  const columns = statement.set.map(([column]) => column);
+  const isRead = program.operations[actor.operation]!.instructions.flatMap((each) =>
+    'query' in each && each.query.table === table ? [each.query.where, ...each.query.outputs] : [],
+  )
+    .flatMap(within)
+    .some((each) => each.kind === 'column' && columns.includes(each.index));
+  return isRead || table.checks.length > 0 ? [] : columns.map((column) => table.columns[column]!);
+}
+
+function idleWrite({ events, acts, runnable }: Run): string | undefined {
+  for (const act of acts.filter(({ access }) => access.kind !== 'select' && access.rows === 0)) {
+    const answer = events.find((event) => event.kind === 'answer' && event.actor.id === act.actor.id);
+    if (answer?.kind === 'answer' && act.event.step.line !== undefined)
+      return `${quote(act)} changes no row, and ${nameOf(act.actor, runnable)} gets a ${answer.status}.`;
+  }
+  return undefined;
+}
+
+function lastWrite({ events, writes, runnable }: Run): string | undefined {
+  const last = writes.at(-1);
+  if (!last) return undefined;
+  const answer = events.find((event) => event.kind === 'answer' && event.actor.request === last.actor.request);
+  const end = answer?.kind === 'answer' ? `, and the request ends with a ${answer.status}` : '';
+  return `The last step that affects ${last.object} is ${owned(quote(last), last.actor, runnable)}${end}.`;
+}
