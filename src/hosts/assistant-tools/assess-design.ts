@@ -3,9 +3,10 @@ import * as v from 'valibot';
 import { UserError } from '../../shared/util/user-error.ts';
 import { checksOf } from '../../course/pack/design-checks.ts';
 import type { DistributedSystemsTopic } from '../../course/pack/model.ts';
-import { approachesFrom, refuseStrayAnswers } from '../../design/checks/answers.ts';
+import { approachesFrom, refuseStrayAnswers, type Answers } from '../../design/checks/answers.ts';
 import type { Assessment } from '../../design/checks/assess.ts';
 import { OWN_CHECKS, type Check } from '../../design/checks/check.ts';
+import { answersFor, findTest, tellTest, type Test } from '../../design/checks/one-test.ts';
 import { readDesign } from '../../design/drawing/reading/read-design.ts';
 import { buildCapacityReport } from '../../design/report/capacity/report.ts';
 import { findCaveats } from '../../design/report/caveats.ts';
@@ -23,6 +24,8 @@ const IN_TROUBLE = 'in trouble at assumed numbers' as const;
 
 const NO_TIME = 'Draw fewer boxes, or give the flow fewer steps.';
 
+const TIME_IS_UP = { verdict: VERDICTS.open, report: `The time is up, so nothing was checked. ${NO_TIME}` };
+
 export const assessDesign = defineTool({
   name: 'dsim_assess_design',
   title: 'Assess a Design',
@@ -32,7 +35,7 @@ By itself, the drawing runs at its own load against its own goals, then at a ris
 
 ${EXAMPLE_DESIGN}
 
-With "question", the id of one of the course's design questions such as "url-shortener", it has to meet that question's responsibilities, loads, incidents and race instead. "Undecided" means that the drawing leaves something open: ask the user, and call the tool again with "answers".
+With "question", the id of one of the course's design questions such as "url-shortener", it has to meet that question's responsibilities, loads, incidents and race instead. "Undecided" means that the drawing leaves something open: ask the user, and call the tool again with "answers". In an interview, add "test" to run only one load, incident or race, which is much faster.
 
 Always pass on what is listed under "Not checked".`,
   verdicts: [...Object.values(VERDICTS), IN_TROUBLE],
@@ -40,6 +43,9 @@ Always pass on what is listed under "Not checked".`,
     design: v.pipe(v.string(), v.description('The whole text of a Mermaid flowchart of an architecture.')),
     quick: v.optional(v.pipe(v.boolean(), v.description('Leaves out "What breaks first?", which takes longest.'))),
     question: v.optional(v.pipe(v.string(), v.description('The id of a design question, or TOPIC/ID.'))),
+    test: v.optional(
+      v.pipe(v.string(), v.description("The id or title of one of the question's tests. An unknown name lists them.")),
+    ),
     answers: v.optional(
       v.pipe(
         v.record(v.string(), v.string()),
@@ -49,13 +55,16 @@ Always pass on what is listed under "Not checked".`,
       ),
     ),
   }),
-  run: async ({ design, quick = false, question, answers = {} }, means, signal) => {
+  run: async ({ design, quick = false, question, test, answers = {} }, means, signal) => {
     if (question === undefined && Object.keys(answers).length > 0) throw new UserError('"answers" needs "question".');
+    if (question === undefined && test !== undefined) throw new UserError('"test" needs "question".');
     const checks = question === undefined ? OWN_CHECKS : findChecks(question, await means.topics());
+    if (test !== undefined)
+      return withPool(means, [], signal, (pool) => runTest(design, findTest(checks, test), answers, pool));
     const submission = { text: design, approaches: approachesFrom(answers, checks) };
     return withPool(means, [], signal, async (pool) => {
       const assessment: Assessment | undefined = await pool.assess(submission, checks);
-      if (!assessment) return { verdict: VERDICTS.open, report: `The time is up, so nothing was checked. ${NO_TIME}` };
+      if (!assessment) return TIME_IS_UP;
       const judgment = judgmentIn(assessment);
       if (judgment && judgment.operations.length + judgment.questions.length === 0)
         throw new UserError(`That isn’t a design. ${judgment.reason}`);
@@ -73,6 +82,14 @@ Always pass on what is listed under "Not checked".`,
     });
   },
 });
+
+async function runTest(text: string, test: Test, given: Answers, pool: DesignPool) {
+  const answers = answersFor(test, given);
+  const assessment = await pool.assess({ text, approaches: approachesFrom(answers, [test]) }, [test]);
+  if (!assessment) return TIME_IS_UP;
+  refuseStrayAnswers(answers, [test], assessment.results);
+  return { verdict: VERDICTS[assessment.outcome], report: tellTest(assessment.results[0]) };
+}
 
 /** Describes a design's capacity. Returns no lines unless the drawing has run at its own load. */
 function tellCapacity(text: string, { results }: Assessment): readonly string[] {

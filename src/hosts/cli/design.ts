@@ -38,6 +38,7 @@ const USAGE = `usage: dsim design FILE [FILE] [options]
               judges each FILE against a design question of the course, such as url-shortener
   --pack FOLDER
               takes that question from another pack
+  --test ID   runs only that load, incident or race of the question, and prints a short result
   --answer ID=OPTION
               answers one of its open questions; can be repeated
   --require-flows, --require-challenges
@@ -56,6 +57,7 @@ const OPTIONS = {
   mermaid: { type: 'boolean', default: false },
   question: { type: 'string' },
   pack: { type: 'string' },
+  test: { type: 'string' },
   answer: { type: 'string', multiple: true },
   'require-flows': { type: 'boolean', default: false },
   'require-challenges': { type: 'boolean', default: false },
@@ -100,8 +102,8 @@ export async function runDesign(args: readonly string[], context: CommandContext
       .map((name) => ({ name, text: readCharts(name, context)[0]!.text }));
     return (await import('./judge-design.ts')).judgeDrawings(drawings, { ...values, question }, context);
   }
-  if (question === undefined && (values.pack ?? values.answer))
-    throw new UsageError('--pack and --answer need --question.');
+  if (question === undefined && (values.pack ?? values.answer ?? values.test))
+    throw new UsageError('--pack, --test and --answer need --question.');
   const required = (['require-flows', 'require-challenges'] as const).find((flag) => values[flag]);
   if (question === undefined && required) throw new UsageError(`--${required} needs --question.`);
   if (positionals.length === 0 || positionals.length > 2)

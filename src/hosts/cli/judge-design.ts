@@ -2,6 +2,8 @@
 import { checksOf, checksWithTryoutOf } from '../../course/pack/design-checks.ts';
 import { approachesFrom, refuseStrayAnswers } from '../../design/checks/answers.ts';
 import type { Assessment } from '../../design/checks/assess.ts';
+import type { Result } from '../../design/checks/check.ts';
+import { answersFor, findTest, tellTest, type Test } from '../../design/checks/one-test.ts';
 import { assessmentAsJson, judgmentIn, tellAssessment } from './assessment-report.ts';
 import { INTERRUPTED, type CommandContext } from './command-context.ts';
 import { findDesignQuestion } from './design-question.ts';
@@ -17,6 +19,8 @@ export interface JudgeOptions {
   readonly pack?: string | undefined;
   /** The values of `--answer`, each of the form `ID=OPTION`. */
   readonly answer?: readonly string[] | undefined;
+  /** The only test to run. */
+  readonly test?: string | undefined;
   readonly quick?: boolean | undefined;
   readonly json?: boolean | undefined;
 }
@@ -33,8 +37,10 @@ export async function judgeDrawings(
   context: CommandContext,
 ): Promise<number> {
   const question = await findDesignQuestion(options.question, options.pack ?? context.builtInPack);
-  const checks = (options.quick ? checksOf : checksWithTryoutOf)(question);
-  const answers = Object.fromEntries((options.answer ?? []).map(parseAnswer));
+  const test = options.test === undefined ? undefined : findTest(checksOf(question), options.test);
+  const checks = test ? [test] : (options.quick ? checksOf : checksWithTryoutOf)(question);
+  const given = Object.fromEntries((options.answer ?? []).map(parseAnswer));
+  const answers = test ? answersFor(test, given) : given;
   const approaches = approachesFrom(answers, checks);
   const assessed: (Drawn & { readonly assessment: Assessment })[] = [];
   const pool = await context.pool([], 1);
@@ -43,8 +49,9 @@ export async function judgeDrawings(
     for (const { name, text } of drawings) {
       const assessment = await pool.assess({ text, approaches }, checks);
       if (!assessment) return INTERRUPTED;
-      const { operations, questions, reason } = judgmentIn(assessment)!;
-      if (operations.length + questions.length === 0) throw new UsageError(`${name} isn’t a design. ${reason}`);
+      const judgment = judgmentIn(assessment);
+      if (judgment && judgment.operations.length + judgment.questions.length === 0)
+        throw new UsageError(`${name} isn’t a design. ${judgment.reason}`);
       refuseStrayAnswers(answers, checks, assessment.results);
       assessed.push({ name, text, assessment });
     }
@@ -59,7 +66,12 @@ export async function judgeDrawings(
           null,
           2,
         )
-      : assessed.map(({ name, text, assessment }) => `${name}: ${tellAssessment(text, assessment)}`).join('\n\n'),
+      : assessed
+          .map(
+            ({ name, text, assessment }) =>
+              `${name}: ${test ? tellTest(assessment.results[0] as Result<Test['kind']>) : tellAssessment(text, assessment)}`,
+          )
+          .join('\n\n'),
   );
   const outcomes = assessed.map(({ assessment }) => assessment.outcome);
   return EXIT_CODES[(['flawed', 'open'] as const).find((outcome) => outcomes.includes(outcome)) ?? 'sound'];
