@@ -17,6 +17,8 @@ export interface Entry {
   /** A remark that stands after the title. */
   readonly note?: string;
   readonly paragraphs?: readonly string[];
+  /** The question that each paragraph answers. */
+  readonly questions?: readonly string[];
 }
 
 export interface Section {
@@ -69,10 +71,10 @@ export function sectionsFor(material: Material): Section[] {
 function rulesIn(material: Material): Entry[] {
   const mistakes = material.mistakes.toSorted((one, other) => Number('mock' in other) - Number('mock' in one));
   const rules = mistakes.flatMap((mistake) => ruleFor(mistake, material) ?? []);
-  return [...groupBy(rules, ({ subject }) => subject)].map(([title, same]) => ({
-    title,
-    paragraphs: [...new Set(same.map(({ text }) => text))],
-  }));
+  return [...groupBy(rules, ({ subject }) => subject)].map(([title, same]) => {
+    const distinct = same.filter(({ text }, index) => same.findIndex((each) => each.text === text) === index);
+    return { title, paragraphs: distinct.map(({ text }) => text), questions: distinct.map(({ question }) => question) };
+  });
 }
 
 /** The interview questions that were missed, then one of each topic with a mistake, and then the most useful others. */

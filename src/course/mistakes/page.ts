@@ -49,9 +49,12 @@ function folded(title: string, entries: readonly Entry[]): string {
   return `<details class="extra"><summary>${escapeXml(title)}</summary>\n${articles}\n</details>\n`;
 }
 
-function htmlOf({ title, note, paragraphs = [] }: Entry): string {
+function htmlOf({ title, note, paragraphs = [], questions = [] }: Entry): string {
   const heading = `<strong>${escapeXml(title)}</strong>${note ? ` · ${escapeXml(note)}` : ''}`;
-  return [heading, ...paragraphs.map(escapeXml)].map((line) => `<p>${line}</p>`).join('');
+  const lines = paragraphs.map(
+    (text, index) => (questions[index] ? `<em>${escapeXml(questions[index])}</em><br>` : '') + escapeXml(text),
+  );
+  return [heading, ...lines].map((line) => `<p>${line}</p>`).join('');
 }
 
 /** The sections take turns, so that each has its most important entries on the sheet. */
@@ -69,7 +72,9 @@ function chooseEntriesToPrint(sections: readonly Section[]): Set<Entry> {
   return printed;
 }
 
-function linesOf({ title, note = '', paragraphs = [] }: Entry): number {
-  const lines = [`${title} ${note}`, ...paragraphs].map(({ length }) => Math.ceil(length / SHEET.charactersPerLine));
+function linesOf({ title, note = '', paragraphs = [], questions = [] }: Entry): number {
+  const lines = [`${title} ${note}`, ...questions, ...paragraphs].map(({ length }) =>
+    Math.ceil(length / SHEET.charactersPerLine),
+  );
   return lines.reduce((sum, each) => sum + each, SHEET.linesBetween * Math.max(1, paragraphs.length));
 }

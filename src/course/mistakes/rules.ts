@@ -1,7 +1,7 @@
 /** What to remember from a mistake. It's always a text that was written for that very question, challenge or test. */
 import { isInterviewQuestion } from '../pack/interview-questions.ts';
 import { parseMarkdownSections } from '../pack/markdown.ts';
-import type { DistributedSystemsTopic, DistributedSimulation } from '../pack/model.ts';
+import type { DistributedSimulation, DistributedSystemsTopic, Question } from '../pack/model.ts';
 import type { Mistake } from './mistake.ts';
 
 export interface Sources {
@@ -13,6 +13,8 @@ export interface Sources {
 
 export interface Rule {
   readonly subject: string;
+  /** What the learner was asked. A rule was written as its answer, and makes little sense alone. */
+  readonly question: string;
   readonly text: string;
 }
 
@@ -21,32 +23,48 @@ export interface Rule {
  * question that wasn't asked.
  */
 export function ruleFor(mistake: Mistake, { explanations }: Sources): Rule | undefined {
-  const rule = (subject: string | undefined, text: string | undefined) =>
-    subject && text ? { subject, text } : undefined;
+  const rule = (subject: string | undefined, question: string, text: string | undefined) =>
+    subject && text ? { subject, question, text } : undefined;
   switch (mistake.kind) {
     case 'challenge':
-      return rule(mistake.subject, mistake.fix);
+      return rule(mistake.subject, `${mistake.mock}: ${mistake.title}`, mistake.fix);
     case 'estimate':
-      return rule('Estimates', `${mistake.ask.replace(/(?<![.?:])$/, ':')} ${mistake.because}`);
+      return rule('Estimates', mistake.ask, mistake.because);
     case 'question': {
       const { topic, question } = mistake.practice;
       const paragraphs = proseIn(question.solution);
       // The whole answer to an interview question is among the answers to rehearse.
-      return rule(topic.title, isInterviewQuestion(question) ? paragraphs[0] : paragraphs.join(' '));
+      if (isInterviewQuestion(question)) return rule(topic.title, question.title, paragraphs[0]);
+      return rule(
+        topic.title,
+        proseIn(question.prompt).join(' '),
+        [...listRightOptions(question), ...paragraphs].join(' '),
+      );
     }
     case 'puzzle':
-      return rule(mistake.topic.title, explanations.get(mistake.scene));
+      return rule(mistake.topic.title, mistake.scene.description, explanations.get(mistake.scene));
     case 'exercise':
       return rule(
         mistake.exercise.title,
+        mistake.failed.title,
         proseIn(mistake.failed.hints?.at(-1) ?? mistake.failed.description).join(' '),
       );
     case 'drill':
-      return rule(mistake.drill.problem, mistake.drill.fix);
+      return rule(mistake.drill.problem, proseIn(mistake.drill.situation).join(' '), mistake.drill.fix);
     case 'stage':
     case 'unasked':
       return undefined;
   }
+}
+
+/** A solution explains the right options, but rarely repeats them. */
+function listRightOptions(question: Question): string[] {
+  const right = question.kind === 'choice' ? question.options.filter((option) => option.right) : [];
+  return right.map(({ text }) =>
+    proseIn(text)
+      .join(' ')
+      .replace(/(?<![.?!])$/, '.'),
+  );
 }
 
 /** The paragraphs and list items of a lesson's section, as plain text. @param heading in lower case */

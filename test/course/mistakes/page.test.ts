@@ -16,6 +16,7 @@ const linesOf = (html) =>
   html
     .slice(html.indexOf('</header>'))
     .replaceAll('</p><p>', ' | ')
+    .replaceAll('<br>', ' → ')
     .replace(/<[^>]*>/g, '')
     .split('\n')
     .filter(Boolean);
@@ -33,11 +34,16 @@ const lessons = new Map([[topic, '## Summary\n- Reads and writes overlap.\n- A m
 const missed = (question) => ({ kind: 'question', topic, practice: { topic, question } });
 
 describe('the page "Before the Interview"', () => {
-  it("has each mistake's own explanation, calculation or fix, and never a line of the lesson", () => {
-    const scene = { title: 'Lose a write' };
+  it("has each mistake's own explanation, calculation or fix under its question, and never a line of the lesson", () => {
+    const scene = { title: 'Lose a write', description: 'Make a write vanish.' };
     const mistakes = [
       missed({ prompt: '| a | b |\n| - | - |\n| 1 | 2 |\n\nWhich *overlap*?', solution: '' }),
-      missed({ prompt: 'How many?', solution: 'A majority of 5,999 is 3,000.' }),
+      missed({
+        kind: 'choice',
+        prompt: 'How many?',
+        options: [{ text: '3,000', right: true }, { text: '2' }],
+        solution: 'That is a majority of 5,999.',
+      }),
       { kind: 'estimate', ask: 'The majority', given: '9', because: '180 ÷ 2 = 90.', topic },
       { ...race, subject: 'Failover', wrong: ['A majority was lost.'], fix: '', topic },
       { kind: 'puzzle', topic: { title: 'CAP', questions: [] }, scene },
@@ -46,11 +52,11 @@ describe('the page "Before the Interview"', () => {
     ];
     assert.deepEqual(linesOf(pageOf({ mistakes, lessons, explanations: new Map([[scene, 'Wait for a replica.']]) })), [
       'Rules from your mistakes',
-      'Races | Lock it.',
-      'Quorums | A majority of 5,999 is 3,000.',
-      'Estimates | The majority: 180 ÷ 2 = 90.',
-      'CAP | Wait for a replica.',
-      'Raft | Vote once.',
+      'Races | Hotel: The last room → Lock it.',
+      'Quorums | How many? → 3,000. That is a majority of 5,999.',
+      'Estimates | The majority → 180 ÷ 2 = 90.',
+      'CAP | Make a write vanish. → Wait for a replica.',
+      'Raft | One vote → Vote once.',
       'The mistakes behind the rules',
       'Quorums | Which overlap?',
       'Quorums | How many?',
@@ -66,7 +72,7 @@ describe('the page "Before the Interview"', () => {
     const mistakes = [missed({ prompt: 'Why?', solution: '| a |\n| - |\n| 1 |\n\nThey overlap.' })];
     const page = pageOf({ mistakes, lessons: new Map([[topic, '## How to say it in an interview\nAsk two.']]) });
     assert.deepEqual(linesOf(page).slice(1), [
-      'Quorums | They overlap.',
+      'Quorums | Why? → They overlap.',
       'Answers to rehearse',
       'Quorums | Ask two.',
       'The mistakes behind the rules',
