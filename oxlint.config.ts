@@ -101,6 +101,21 @@ export default defineConfig({
       },
     },
     {
+      // Export, import and reset only know the data that src/hosts/vscode/storage/kinds.ts lists.
+      files: ['src/hosts/vscode/**/*.ts', 'src/*.ts'],
+      // The launcher for assistants is a program, not the learner's data.
+      excludeFiles: ['src/hosts/vscode/storage/**', 'src/hosts/vscode/assistants/mcp-setup.ts'],
+      rules: {
+        'no-restricted-properties': [
+          'error',
+          ...['globalState', 'workspaceState', 'globalStorageUri', 'storageUri'].map((property) => ({
+            property,
+            message: 'Declare the data in src/hosts/vscode/storage/kinds.ts, and use its store.',
+          })),
+        ],
+      },
+    },
+    {
       // A test that asserts how long something takes, or sleeps, fails on a machine that has other work.
       files: ['test/**/*.test.ts'],
       excludeFiles: ['test/full/**'],

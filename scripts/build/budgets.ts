@@ -26,7 +26,7 @@ const PANELS = [
 ];
 
 const budgets: readonly { readonly entries: readonly string[]; readonly bytes: number }[] = [
-  { entries: ['dist/extension.cjs', 'dist/extension.js'], bytes: 250 * kilobyte },
+  { entries: ['dist/extension.cjs', 'dist/extension.js'], bytes: 265 * kilobyte },
   ...PANELS.map((panel) => ({
     entries: [`dist/webviews/${panel}.js`, 'dist/webviews/toolkit.js'],
     bytes: 400 * kilobyte,

@@ -130,6 +130,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.runs('openHome');
     yield* editor.asks('act', { action: 'resetProgress' });
     yield* editor.asks('act', { action: 'prepare' });
+    yield* editor.asks('act', { action: 'prepare' }, { answers: [''] });
     yield* editor.asks('act', { action: 'skip sample/clocks/lesson/lesson' });
     yield* editor.runsOn('markDone', { kind: 'simulation', ...CLOCKS, itemId: 'tick' });
     yield* editor.runs('skipStep');

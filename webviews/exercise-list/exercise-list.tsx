@@ -7,7 +7,13 @@ import type { Panel } from '../kit/panel.tsx';
 import { StepBars } from '../kit/step-bars.tsx';
 import { Filter, Filters, matches } from './filters.tsx';
 
-const TICKS: Partial<Record<ExerciseRow['standing'], string>> = { solved: '✓ Solved', passing: '✓ Tests pass' };
+const RESULTS: Partial<Record<ExerciseRow['standing'], string>> = {
+  solved: '✓ Solved',
+  'solved-earlier': 'Solved earlier',
+  passing: '✓ Tests pass',
+  'passed-earlier': 'Passed earlier',
+  failing: '✗ Tests fail',
+};
 
 export function ExerciseList({ panel }: { readonly panel: Panel<ExerciseListContract> }) {
   const { languages, next, levels, groups } = panel.state.value;
@@ -16,7 +22,9 @@ export function ExerciseList({ panel }: { readonly panel: Panel<ExerciseListCont
     .map(({ title, rows }) => ({ title, rows: rows.filter((row) => matches(row, title, filter)) }))
     .filter(({ rows }) => rows.length > 0);
   const open = (id: string): void => void panel.attempt('open', { id });
-  const solved = groups.flatMap(({ rows }) => rows).filter(({ standing }) => standing === 'solved').length;
+  const solved = groups
+    .flatMap(({ rows }) => rows)
+    .filter(({ standing }) => standing === 'solved' || standing === 'solved-earlier').length;
   return (
     <main class="exercise-list">
       <header>
@@ -80,8 +88,8 @@ function Row({ row, open }: { readonly row: ExerciseRow; readonly open: (id: str
         <p>{`${level} · ${minutes} min`}</p>
         {caveat && <p class="small">{caveat}</p>}
       </div>
-      <span class="exercise-list-standing">
-        {TICKS[standing] ?? <StepBars {...steps} isBegun={standing === 'begun'} />}
+      <span class="exercise-list-standing" data-standing={standing}>
+        {RESULTS[standing] ?? <StepBars {...steps} isBegun={standing === 'begun'} />}
       </span>
     </li>
   );

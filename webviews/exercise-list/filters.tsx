@@ -15,7 +15,7 @@ type FilterSignals = LookSignals<v.InferOutput<typeof Filter>>;
 export function matches(row: ExerciseRow, group: string, { text, level, hidesSolved }: FilterSignals): boolean {
   const searched = `${row.title} ${row.summary} ${group}`.toLowerCase();
   const words = text.value.toLowerCase().split(/\s+/);
-  const isSolved = row.standing === 'solved' || row.standing === 'passing';
+  const isSolved = !['new', 'begun', 'failing'].includes(row.standing);
   return (
     words.every((word) => searched.includes(word)) &&
     (level.value === '' || level.value === row.level) &&

@@ -14,9 +14,17 @@ interface ActionsProps extends PageProps, Pick<ExerciseState, 'actions'> {
   readonly children?: ComponentChildren;
 }
 
+/** A second press within this time belongs to a double click, or to a key that is held down. */
+const REPEAT_MS = 600;
+
 export function Actions({ panel, actions, hasPrimary = false, before, children }: ActionsProps) {
   const row = useRef<HTMLDivElement>(null);
-  const press = (id: ActionId): void => {
+  const pressedAt = useRef(-Infinity);
+  const press = (id: ActionId, { detail, timeStamp }: MouseEvent): void => {
+    const isRepeat = detail > 1 || timeStamp - pressedAt.current < REPEAT_MS;
+    pressedAt.current = timeStamp;
+    // Leaving a part of a round can't be undone, and the first press may have moved that button under the pointer.
+    if (id === 'moveOn' && isRepeat) return;
     // Cancel is about to disappear, so Run Tests before it takes the focus.
     if (id === 'cancel') (row.current?.querySelector(':focus')?.previousElementSibling as HTMLElement | null)?.focus();
     void panel.attempt('act', { id });
@@ -25,7 +33,11 @@ export function Actions({ panel, actions, hasPrimary = false, before, children }
     <div ref={row} class="exercise-actions">
       {before}
       {actions.map(({ id, title }, index) => (
-        <Button key={id} appearance={hasPrimary && index === 0 ? 'primary' : 'secondary'} onClick={() => press(id)}>
+        <Button
+          key={id}
+          appearance={hasPrimary && index === 0 ? 'primary' : 'secondary'}
+          onClick={(event) => press(id, event)}
+        >
           {title}
         </Button>
       ))}

@@ -80,7 +80,7 @@ export function AnsweredQuestion({ question, answer, note }: FollowUp) {
 export function Restart({ panel, note, actions }: PageProps & NonNullable<ExerciseState['restart']>) {
   return (
     <section>
-      <h2>Solve it again</h2>
+      <h2>Start again</h2>
       <p>{note}</p>
       <Actions panel={panel} actions={actions} />
     </section>

@@ -22,6 +22,8 @@ export function Exercise({ panel }: PageProps) {
     setIsReading(false);
   }, [turn, step?.number]);
   const showsFailure = failure !== null && !isReading;
+  // While the learner is still working, the task comes before the offer to start again.
+  const isDebrief = actions.some(({ id }) => id === 'next');
   const revealed = <Hints hints={hints} firstNumber={failure?.hint ? 2 : 1} />;
   return (
     <main class="exercise">
@@ -84,8 +86,9 @@ export function Exercise({ panel }: PageProps) {
       {comparison && <Comparison panel={panel} {...comparison} />}
       {review && <FollowUps followUps={review.followUps} />}
       <NextQuestions panel={panel} />
-      {restart && <Restart panel={panel} {...restart} />}
+      {restart && isDebrief && <Restart panel={panel} {...restart} />}
       <Html class="prose" html={instructions} />
+      {restart && !isDebrief && <Restart panel={panel} {...restart} />}
     </main>
   );
 }

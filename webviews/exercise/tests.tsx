@@ -10,9 +10,9 @@ export function Tests({ panel }: PageProps) {
   return (
     <>
       <ul class="exercise-tests" aria-label="Tests">
-        {tests.map(({ id, title, state, hasFailure, isShown }) => (
+        {tests.map(({ id, title, state, isEarlier, hasFailure, isShown }) => (
           <li key={id} aria-current={isShown || undefined}>
-            <span role="img" aria-label={LABELS[state]} data-state={state}>
+            <span role="img" aria-label={LABELS[state]} data-state={isEarlier ? 'open' : state}>
               {SIGNS[state]}
             </span>
             {hasFailure ? (
@@ -22,6 +22,7 @@ export function Tests({ panel }: PageProps) {
             ) : (
               title
             )}
+            {isEarlier && <small class="muted">earlier code</small>}
           </li>
         ))}
       </ul>

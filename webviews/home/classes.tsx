@@ -44,7 +44,7 @@ export function Classes({ classes, act }: { readonly classes: readonly ClassCard
       {passing.length > 0 && (
         <details>
           <summary>
-            {passing.length === 1 ? '1 exercise passes' : `${passing.length} exercises pass`} the visible tests
+            {passing.length === 1 ? '1 exercise has' : `${passing.length} exercises have`} passed the visible tests
           </summary>
           <Links links={passing} act={act} />
         </details>

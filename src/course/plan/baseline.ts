@@ -2,21 +2,15 @@
  * Compares a plan with those of earlier days. The later days are planned anew after every change, so their least
  * important tasks come and go, and totals that counted them would drift.
  */
-import * as v from 'valibot';
 import type { Plan } from './model.ts';
 import { deduplicate, isDone, topicOf, type Task } from './task.ts';
-
-export const Baseline = v.object({
-  /** The IDs of the tasks that the plan had on its first morning. */
-  first: v.array(v.string()),
-  /** The IDs of the tasks that it has had on any morning. */
-  all: v.array(v.string()),
-});
-export type Baseline = v.InferOutput<typeof Baseline>;
+import type { Baseline } from './todays-list.ts';
 
 export interface Scope {
   /** The tasks that the learner's totals count, including dropped ones. Only the learner's own work adds to them. */
   readonly counted: readonly Task[];
+  /** Those of them that can't leave the plan unnoticed: the tasks of its first morning, and the finished ones. */
+  readonly settled: readonly Task[];
   /** The unfinished tasks that an earlier plan had and this one doesn't, the most useful first. */
   readonly dropped: readonly Task[];
 }
@@ -34,7 +28,7 @@ export function compareWithBaseline(
   others: readonly Task[],
 ): Scope {
   // A plan without a date never runs out of time, and grows only by the learner's choice.
-  if (position.unit === 'week') return { counted: path, dropped: [] };
+  if (position.unit === 'week') return { counted: path, settled: path, dropped: [] };
   const [first, all] = [new Set(baseline.first), new Set(baseline.all)];
   const known = deduplicate([...path, ...[...leftOut, ...others].filter(({ id }) => all.has(id))]);
   const findTopics = (tasks: readonly Task[]) =>
@@ -43,8 +37,10 @@ export function compareWithBaseline(
   // A topic that joined the plan later counts once the learner has begun it.
   const hasJoined = (task: Task): boolean =>
     path.includes(task) && [...findTopics([task])].some((topic) => begun.has(topic) && !original.has(topic));
+  const isSettled = (task: Task): boolean => first.has(task.id) || isDone(task);
   return {
-    counted: known.filter((task) => first.has(task.id) || isDone(task) || hasJoined(task)),
+    counted: known.filter((task) => isSettled(task) || hasJoined(task)),
+    settled: known.filter(isSettled),
     dropped: known.slice(path.length).filter((task) => !isDone(task)),
   };
 }

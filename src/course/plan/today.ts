@@ -1,26 +1,16 @@
 /** Today's list is chosen once and stored, so that it stays the same while the learner works. Its ticks aren't stored. */
-import * as v from 'valibot';
 import type { Pack } from '../pack/model.ts';
 import { startOfDay } from '../practice/days.ts';
 import { topicsOf } from '../practice/syllabus.ts';
 import { readPreparation } from '../progress/preparation.ts';
 import { interviewDate, itemsOf, type Progress } from '../progress/progress.ts';
 import type { Learner } from '../progress/weaknesses.ts';
-import { Baseline, compareWithBaseline, extendBaseline, type Scope } from './baseline.ts';
+import { compareWithBaseline, extendBaseline, type Scope } from './baseline.ts';
 import type { Plan } from './model.ts';
 import { buildPlan } from './plan.ts';
 import { wasDoneBeforeToday } from './task.ts';
 import { TopicTasks } from './topic-tasks.ts';
-
-const TodaysList = v.object({
-  /** The goal and the packs for which the tasks were chosen. */
-  basis: v.string(),
-  day: v.number(),
-  ids: v.array(v.string()),
-  /** The baseline outlasts the day and updates of the packs, until the goal changes. */
-  baseline: Baseline,
-});
-type TodaysList = v.InferOutput<typeof TodaysList>;
+import type { TodaysList } from './todays-list.ts';
 
 /**
  * Builds the plan around the stored list, or chooses a new list if that one is missing or outdated.
@@ -30,11 +20,10 @@ export function planAroundToday(
   learner: Learner,
   packs: readonly Pack[],
   now: number,
-  stored: unknown,
+  stored: TodaysList | undefined,
 ): { readonly plan: Plan; readonly scope: Scope; readonly list?: TodaysList } {
-  const [goal, day] = [describeGoal(learner.progress), startOfDay(now)];
-  const basis = goal + describeContents(packs);
-  const earlier = v.is(TodaysList, stored) && stored.basis.startsWith(goal) ? stored : undefined;
+  const [basis, day] = [describeGoal(learner.progress) + describeContents(packs), startOfDay(now)];
+  const earlier = stored && fitsGoal(stored, learner.progress) ? stored : undefined;
   const tasks = new TopicTasks(learner.progress, packs);
   const lessons = topicsOf(packs).flatMap((topic) => tasks.study(topic));
   if (earlier?.day === day && earlier.basis === basis) {
@@ -47,6 +36,11 @@ export function planAroundToday(
   const ids = plan.days[0]!.flatMap((task) => (plan.doneAhead.includes(task) ? [] : task.id));
   const baseline = extendBaseline(earlier?.baseline, plan);
   return { plan, scope: compareWithBaseline(plan, baseline, lessons), list: { basis, day, ids, baseline } };
+}
+
+/** Whether a list was chosen for the learner's present goal. */
+export function fitsGoal({ basis }: TodaysList, progress: Progress): boolean {
+  return basis.startsWith(describeGoal(progress));
 }
 
 /** A basis is one JSON array. It begins with the goal, and ends with the contents. */

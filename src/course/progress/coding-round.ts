@@ -38,8 +38,6 @@ export const CodingRound = v.object({
   /** When the clock was last read. The time since then isn't in any part's `spent` yet. It is null while paused. */
   since: v.nullable(v.number()),
   isOver: v.boolean(),
-  /** The cases whose latest result is a pass. */
-  passing: v.array(v.string()),
   /** The case to fix next. */
   failing: v.nullable(v.string()),
   obstacles: v.array(Obstacle),
@@ -55,7 +53,7 @@ export interface RoundResult {
 const NEW_PART = { spent: 0, passed: 0, wasSolved: false };
 
 export function startRound(now: number): CodingRound {
-  return { parts: [NEW_PART], since: now, isOver: false, passing: [], failing: null, obstacles: [] };
+  return { parts: [NEW_PART], since: now, isOver: false, failing: null, obstacles: [] };
 }
 
 /** Adds the time until now to the current part, and to the failure that the learner is working on. */
@@ -90,32 +88,30 @@ export function advance(round: CodingRound, cases: readonly ExerciseCase[], now:
 /**
  * Records the results of running some or all tests. The round advances once the current part passes, unless a part that
  * was solved is now broken. A part that the learner has skipped only keeps the round from ending by itself.
+ * @param passing the cases that have passed on the code that was tested, in this run or another
  */
 export function recordTestRun(
   round: CodingRound,
   cases: readonly ExerciseCase[],
   results: readonly RoundResult[],
+  passing: readonly string[],
   now: number,
 ): CodingRound {
   const steps = stepsOf(cases);
-  const passing = [
-    ...round.passing.filter((id) => !results.some((result) => result.id === id)),
-    ...results.filter(({ failure }) => !failure).map(({ id }) => id),
-  ];
   const due = steps
     .filter((_, index) => index === round.parts.length - 1 || round.parts[index]?.wasSolved)
     .flatMap(({ caseIds }) => caseIds);
   const failed = results.filter(({ failure }) => failure);
   const first = failed.find(({ id }) => due.includes(id)) ?? failed[0];
   const failing = first?.id ?? null;
-  if (round.isOver) return { ...round, passing, failing };
+  if (round.isOver) return { ...round, failing };
   const running = resumeRound(round, now);
   const parts = running.parts.map((part, index) => {
     const ids = steps[index]?.caseIds ?? [];
     const passed = ids.filter((id) => passing.includes(id)).length;
     return { ...part, passed, wasSolved: part.wasSolved || passed === ids.length };
   });
-  const next = { ...running, parts, passing, failing, obstacles: recordObstacle(running.obstacles, first) };
+  const next = { ...running, parts, failing, obstacles: recordObstacle(running.obstacles, first) };
   const needed = parts.length >= steps.length ? cases.map(({ id }) => id) : due;
   return needed.every((id) => passing.includes(id)) ? advance(next, cases, now) : next;
 }

@@ -10,7 +10,7 @@ import type { DistributedSystemsTopic, ItemState, Question } from '../pack/model
 
 export const PROGRESS_VERSION = 1;
 
-const CaseState = v.picklist(['passed', 'failed', 'errored', 'skipped']);
+export const CaseState = v.picklist(['passed', 'failed', 'errored', 'skipped']);
 export type CaseState = v.InferOutput<typeof CaseState>;
 
 const common = { state: v.picklist(['in-progress', 'done']), changedAt: v.number() };
@@ -96,9 +96,10 @@ export function setItemDone(
 }
 
 /**
- * Records that some or all test cases were run. An exercise is done once the latest result of every case is a pass, and
+ * Records that some or all test cases were run. An exercise is done once every case has passed on the same code, and
  * it stays done even if later experiments fail.
  * @param caseIds all cases of the exercise
+ * @param results all that one version of the code has earned
  */
 export function recordGrade(
   progress: Progress,
@@ -108,7 +109,8 @@ export function recordGrade(
   now: number,
 ): Progress {
   const cases = { ...caseStates(progress, key), ...Object.fromEntries(results.map(({ id, state }) => [id, state])) };
-  const done = itemState(progress, key) === 'done' || caseIds.every((id) => cases[id] === 'passed');
+  const passes = (id: string): boolean => results.some((result) => result.id === id && result.state === 'passed');
+  const done = itemState(progress, key) === 'done' || caseIds.every(passes);
   return withItem(progress, key, { kind: 'exercise', state: done ? 'done' : 'in-progress', changedAt: now, cases });
 }
 

@@ -19,7 +19,6 @@ import { PlanService } from './course/plan-service.ts';
 import { NextStep } from './course/next-step.ts';
 import { packReader } from './course/pack-reader.ts';
 import { ProgressService } from './course/progress-service.ts';
-import { createStorage } from './course/storage.ts';
 import { WrittenAnswers } from './course/written-answers.ts';
 import { designSupport } from './designs/support.ts';
 import { Disposables } from './disposables.ts';
@@ -46,6 +45,7 @@ import { ProgramWords } from './scenario/program-words.ts';
 import { scenarioLenses } from './scenario/lenses.ts';
 import { ScenarioTesting } from './scenario/testing.ts';
 import { uriHandler } from './sharing/uri-handler.ts';
+import { openStorage } from './storage/storage.ts';
 import { ExerciseTesting } from './testing/controller.ts';
 import { lazyGrader } from './testing/lazy-grader.ts';
 import { registerTestsWhenNeeded } from './testing/registration.ts';
@@ -83,20 +83,18 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
   const vscode = withPlainMessages(host);
   const disposables = new Disposables();
   context.subscriptions.push(disposables);
-  const { extensionUri, globalState } = context;
+  const { extensionUri } = context;
   const log = disposables.add(vscode.window.createOutputChannel('Distributed Systems Mastery', { log: true }));
   const course = disposables.add(
     new CourseService(vscode, context, packReader(vscode, context), (error) =>
       log.error('The packs could not be read.', messageOf(error)),
     ),
   );
-  const { journal, answers, predictions, pictures, today, drafts, runs, failures, catchUp } = createStorage(
-    vscode,
-    context,
-  );
-  disposables.add(course.onDidChange(() => inBackground(vscode, catchUp())));
+  const storage = openStorage(vscode, context);
+  disposables.add(course.onDidChange(() => inBackground(vscode, storage.catchUp())));
+  const { state, journal } = storage.progress;
   const progress = disposables.add(
-    new ProgressService(vscode, context.globalState, Date.now, journal, predictions, pictures),
+    new ProgressService(vscode, state, Date.now, journal, storage.predictions, storage.pictures),
   );
   disposables.add(inheritProgress(vscode, course, progress));
   disposables.add(
@@ -110,31 +108,31 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
     }),
   );
   // Mock interviews are kept among the written answers.
-  const written = new WrittenAnswers(answers, context.globalState, () => plan.refresh());
-  const plan: PlanService = disposables.add(new PlanService({ vscode, course, progress, written }, today));
+  const written = new WrittenAnswers(storage.answers, () => plan.refresh());
+  const plan: PlanService = disposables.add(new PlanService({ vscode, course, progress, written }, storage.plan));
   const next = new NextStep(vscode, course, progress, plan);
   const tree = disposables.add(new CourseTree(vscode, course, progress, next));
-  const closed = new ClosedPanels(context.workspaceState);
-  const work = new SavedWork(drafts, closed, () => plan.refresh());
+  const closed = new ClosedPanels(storage.closedPanels);
+  const work = new SavedWork(storage.drafts, closed, () => plan.refresh());
   disposables.add(publishProblems(vscode, course));
   const checked = disposables.add(vscode.languages.createDiagnosticCollection('distributedSystemsMastery.checked'));
   disposables.add(vscode.workspace.onDidSaveTextDocument(({ uri }) => checked.delete(uri)));
-  const words = disposables.add(new ProgramWords(vscode, context.workspaceState));
+  const words = disposables.add(new ProgramWords(vscode, storage.programWords));
   disposables.add(scenarioLanguage(vscode, extensionUri, log, words, course));
   disposables.add(scenarioLenses(vscode));
   disposables.add(designSupport(vscode));
-  const copies = disposables.add(new ExerciseCopies(vscode));
+  const copies = disposables.add(new ExerciseCopies(vscode, storage));
   disposables.add(nodeLenses(vscode, copies, course));
   disposables.add(typesFix(vscode, context.extensionUri));
   const grader = disposables.add(lazyGrader(vscode, extensionUri, log));
   const testing = disposables.add(
-    new ExerciseTesting({ vscode, log, course, progress, copies, globalState, grader: () => grader.get() }),
+    new ExerciseTesting({ vscode, log, course, progress, copies, storage, grader: () => grader.get() }),
   );
   const workerScript = scriptOf(vscode, extensionUri, 'scenario-worker');
   const programScript = scriptOf(vscode, extensionUri, 'program-child');
-  const consent = new Consent(vscode, context.workspaceState);
+  const consent = new Consent(vscode, storage.startedPrograms);
   const runService = disposables.add(
-    new RunService({ vscode, course, workerScript, programScript, runs, words, consent }),
+    new RunService({ vscode, course, workerScript, programScript, runs: storage.runs, words, consent }),
   );
   const scenarios = disposables.add(new ScenarioTesting({ vscode, log, course, runService, status: testing.status }));
   disposables.add(registerTestsWhenNeeded(vscode, course, [testing, scenarios]));
@@ -154,11 +152,10 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       next,
       copies,
       testing,
-      globalState,
-      failures,
+      storage,
     }),
   );
-  disposables.add(watchCopies(vscode, copies, globalState));
+  disposables.add(watchCopies(vscode, copies, storage.whereabouts));
   disposables.add(watchJavaCopies(vscode, copies, log));
   disposables.add(solutionFiles(vscode, course));
   disposables.add(vscode.workspace.onDidChangeWorkspaceFolders(() => inBackground(vscode, exercises.resume())));
@@ -173,12 +170,13 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       log,
       closed,
       work,
+      lastReset: () => storage.lastReset.get('lastReset'),
       course,
       progress,
       next,
       plan,
       written,
-      models: disposables.add(new LanguageModels(vscode, context.globalState)),
+      models: disposables.add(new LanguageModels(vscode, storage.languageModel)),
       tools,
       screen,
       choices,
@@ -213,6 +211,8 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       checked,
       progress,
       next,
+      plan,
+      storage,
       written,
       choices,
       exercises,

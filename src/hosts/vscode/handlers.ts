@@ -18,6 +18,7 @@ import type { CourseIndex } from './course/course-index.ts';
 import { commandTo } from './course/item-commands.ts';
 import type { NextStep } from './course/next-step.ts';
 import { AUTHORS_GUIDE, documentationPage } from './course/documentation.ts';
+import type { PlanService } from './course/plan-service.ts';
 import type { ProgressService } from './course/progress-service.ts';
 import type { ItemRef, MarkableRef, QuestionsRef } from './course/refs.ts';
 import type { WrittenAnswers } from './course/written-answers.ts';
@@ -28,6 +29,7 @@ import type { Panels } from './panels/panels.ts';
 import type { SimulationSubject } from './panels/simulation/subject.ts';
 import { isScenario } from './scenario/files.ts';
 import type { ScenarioTesting } from './scenario/testing.ts';
+import type { Stores } from './storage/storage.ts';
 import type { ExerciseTesting } from './testing/controller.ts';
 import type { FailedTest } from './testing/failing-runs.ts';
 import type { GradableCopy } from './testing/items.ts';
@@ -51,6 +53,8 @@ export interface HandlerServices {
   readonly progress: ProgressService;
   readonly written: WrittenAnswers;
   readonly next: NextStep;
+  readonly plan: PlanService;
+  readonly storage: Stores;
   readonly choices: Choices;
   readonly exercises: Exercises;
   readonly testing: ExerciseTesting;
@@ -71,6 +75,8 @@ export function commandHandlers({
   progress,
   written,
   next,
+  plan,
+  storage,
   choices,
   exercises,
   testing,
@@ -140,7 +146,20 @@ export function commandHandlers({
     );
   };
   const progressFiles = async () =>
-    new (await import('./course/progress-files.ts')).ProgressFiles(vscode, progress, written);
+    new (await import('./storage/progress-files.ts')).ProgressFiles({
+      vscode,
+      storage,
+      progress,
+      async closeViews() {
+        await testing.forgetRuns();
+        await panels.closeAll();
+      },
+      refreshViews() {
+        plan.refresh();
+        testing.revealRounds();
+      },
+      openHome: panels.openHome,
+    });
   const authoring = { vscode, extensionUri, course };
   /** Packs are folders on a disk. */
   const asAuthor =
@@ -268,7 +287,9 @@ export function commandHandlers({
       (await import('./course/save-partner-sheet.ts')).savePartnerSheet(vscode, await course.catalog()),
     setInterviewDate: async () => {
       const { setInterviewDate } = await import('./course/interview-date.ts');
-      if (await setInterviewDate(vscode, progress, (await course.catalog()).packs)) await panels.openHome();
+      const outcome = await setInterviewDate(vscode, progress, (await course.catalog()).packs);
+      if (outcome === 'date') await panels.openHome();
+      return outcome;
     },
     exportProgress: async () => (await progressFiles()).export(),
     importProgress: async () => (await progressFiles()).import(),

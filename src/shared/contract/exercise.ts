@@ -61,6 +61,8 @@ const TestRow = v.object({
   id: v.string(),
   title: v.string(),
   state: v.picklist(['passed', 'failed', 'open']),
+  /** Whether other code than the present one has earned this result. */
+  isEarlier: v.exactOptional(v.boolean()),
   /** Whether the page can show this test's failure. */
   hasFailure: v.boolean(),
   isShown: v.boolean(),

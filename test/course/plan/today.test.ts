@@ -30,11 +30,10 @@ for (const [name, date] of [
     it('has what was stored, and not what would be chosen now', () =>
       assert.equal(replan(start, { stored: { ...list, ids: ['core/e/lesson/lesson', 'gone'] } }), 'stored: e'));
 
-    it("is chosen again on the next day, after a change of the goal or the packs, and if it's damaged", () => {
+    it('is chosen again on the next day, and after a change of the goal or the packs', () => {
       assert.equal(replan(read(start, 0), { now: noon + DAY }), 'new: b c');
       assert.equal(replan(withDailyMinutes(start, 30, 2)), 'new: a');
       assert.equal(replan(start, { from: [{ ...packs[0], modules: [{ topics: topics.slice(1) }] }] }), 'new: b c');
-      assert.equal(replan(start, { stored: { ...list, ids: 7 } }), 'new: a b');
     });
 
     it('is chosen again if imported progress shows that one of its tasks was done on an earlier day', () =>

@@ -12,13 +12,14 @@ const MINUTE = 60_000;
 const step = { title: 'Part', task: 'Do it.' };
 const cases = [{ id: 'a', step }, { id: 'b' }, { id: 'c', step }, { id: 'd', step }];
 
-/** Records a test run. "a" passes, "!a" fails a check, and "?a" throws. */
-function run(round, minute: number, results: string) {
+/** Records a test run. "a" passes, "!a" fails a check, and "?a" throws. @param passedBefore on the same code */
+function run(round, minute: number, results: string, passedBefore = '') {
   const each = results.split(' ').map((word) => ({
     id: word.at(-1),
     failure: word.length > 1 ? { message: word, failsCheck: word.startsWith('!') } : undefined,
   }));
-  return recordTestRun(round, cases, each, minute * MINUTE);
+  const passing = each.filter(({ failure }) => !failure).map(({ id }) => id);
+  return recordTestRun(round, cases, each, [...passedBefore, ...passing], minute * MINUTE);
 }
 
 const minutesOf = ({ parts }) => parts.map(({ spent }) => spent / MINUTE);
@@ -27,7 +28,7 @@ describe('a coding round', () => {
   it('shows the next part once all tests of the current one pass, and ends after the last', () => {
     let round = run(startRound(0), 4, 'a !b');
     assert.deepEqual({ minutes: minutesOf(round), failing: round.failing }, { minutes: [4], failing: 'b' });
-    round = run(run(round, 10, 'b'), 25, 'a b c');
+    round = run(run(round, 10, 'b', 'a'), 25, 'a b c');
     assert.deepEqual({ minutes: minutesOf(round), isOver: round.isOver }, { minutes: [10, 15, 0], isOver: false });
     round = run(round, 45, 'a b c d');
     assert.deepEqual(
@@ -60,10 +61,7 @@ describe('a coding round', () => {
   it('keeps its times and counts after the end', () => {
     const over = [1, 2, 3].reduce((round, minute) => advance(round, cases, minute * MINUTE), startRound(0));
     const later = run(resumeRound(over, 5 * MINUTE), 9, 'a b c d');
-    assert.deepEqual(
-      { parts: later.parts, since: later.since, passing: later.passing },
-      { parts: over.parts, since: null, passing: ['a', 'b', 'c', 'd'] },
-    );
+    assert.deepEqual({ parts: later.parts, since: later.since }, { parts: over.parts, since: null });
   });
 
   it("doesn't count a pause, which a test run ends", () => {

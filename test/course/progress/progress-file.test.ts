@@ -19,8 +19,7 @@ const lesson = { kind: 'lesson', packId: 'core', topicId: 'raft', itemId: 'lesso
 const exercise = { kind: 'exercise', packId: 'core', topicId: 'raft', itemId: 'log' } as const satisfies ItemKey;
 const record = {
   progress: withInterview(recordAnswer(NO_PROGRESS, question, true, at), '2026-02-01', at),
-  written: { 'core/raft/question/why': 'Because.' },
-  predictions: [{ at: 7 }],
+  data: { written: { 'core/raft/question/why': 'Because.', at: '2027-01-05' }, predictions: [{ at: 7 }] },
 };
 
 describe('a progress file', () => {

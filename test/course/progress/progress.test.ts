@@ -35,14 +35,16 @@ describe('progress', () => {
     assert.deepEqual(NO_PROGRESS, { version: 1, items: {} });
   });
 
-  it('of an exercise keeps the latest result of each case, and is done once all have passed', () => {
+  it('of an exercise keeps the latest result of each case, and is done once all have passed on the same code', () => {
     const results = [
       { id: 'a', state: 'passed' },
       { id: 'b', state: 'failed' },
     ] as const;
     const first = recordGrade(NO_PROGRESS, exercise, ['a', 'b'], results, 1);
     assert.equal(itemState(first, exercise), 'in-progress');
-    const second = recordGrade(first, exercise, ['a', 'b'], [{ id: 'b', state: 'passed' }], 2);
+    const other = recordGrade(first, exercise, ['a', 'b'], [{ id: 'b', state: 'passed' }], 2);
+    assert.equal(itemState(other, exercise), 'in-progress');
+    const second = recordGrade(other, exercise, ['a', 'b'], [results[0], { id: 'b', state: 'passed' }], 2);
     assert.equal(itemState(second, exercise), 'done');
     const third = recordGrade(second, exercise, ['a', 'b'], [{ id: 'a', state: 'errored' }], 3);
     assert.equal(itemState(third, exercise), 'done');

@@ -52,6 +52,22 @@ describe("a student's Home", () => {
     assert.equal((await cardOf(learner)).open[0].points, '3.5 points, plus hidden tests');
   });
 
+  it('only lists an exercise as passing while no later run has failed, and says if its code has changed', async () => {
+    const learner = await enrolled();
+    await grade(learner, 'passed');
+    const details = [];
+    for (const verdict of ['passes', 'passed earlier', 'fails']) {
+      learner.verdicts = [verdict];
+      const { open, passing } = await cardOf(learner);
+      details.push([open, passing].map((links) => links.map(({ detail }) => detail)));
+    }
+    assert.deepEqual(details, [
+      [[], ['']],
+      [[], ['on earlier code']],
+      [['tests fail'], []],
+    ]);
+  });
+
   it('builds no plan until the student asks, even after a look at another course', async () => {
     const learner = await enrolled();
     const agenda = learner.plan.agenda.bind(learner.plan);

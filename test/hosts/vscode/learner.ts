@@ -50,6 +50,8 @@ export class Learner {
   now = noon;
   /** Whether an answer is right. */
   knows = (_topic, _question) => true;
+  /** The verdicts on the copies of each solved exercise. */
+  verdicts = ['passes'];
   /** The challenges of each mock. */
   challenges = [
     {
@@ -72,10 +74,20 @@ export class Learner {
     const catalog = new Catalog(loaded);
     const course = { current: catalog, catalog: async () => catalog, onDidChange: new vscode.EventEmitter().event };
     const progress = new ProgressService(vscode, createMemento(), () => this.now);
-    const written = new WrittenAnswers(createMemento(), undefined, () => plan.refresh());
+    const written = new WrittenAnswers(createMemento(), () => plan.refresh());
     const plan = new PlanService({ vscode, course, progress, written }, createMemento());
     const next = new NextStep(vscode, course, progress, plan);
-    const services = { vscode, course, progress, written, plan, next, work: { all: () => [] } };
+    const services = {
+      vscode,
+      course,
+      progress,
+      written,
+      plan,
+      next,
+      work: { all: () => [] },
+      copies: { contains: () => false, onDidChange: course.onDidChange },
+      judge: async () => this.verdicts,
+    };
     Object.assign(this, { ...services, services, catalog, content: homeContent(services) });
   }
 
@@ -122,7 +134,9 @@ export class Learner {
 
   // The commands
 
-  setInterviewDate() {}
+  setInterviewDate() {
+    return 'no date';
+  }
 
   openLesson(ref) {
     return this.update((before, now) => setLessonDone(before, this.catalog.topic(ref).topic, true, now));

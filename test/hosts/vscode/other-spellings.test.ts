@@ -10,6 +10,7 @@ import { locateEntry } from '../../../src/hosts/vscode/new-files.ts';
 import { CodeMarks } from '../../../src/hosts/vscode/testing/code-marks.ts';
 import { accountWith } from '../../course/grader/account/support.ts';
 import { createFake, FakeUri } from './fake.ts';
+import { createStores } from './storage/in-memory.ts';
 
 describe('a folder with two spellings', () => {
   let root;
@@ -34,7 +35,7 @@ describe('a folder with two spellings', () => {
     const ref = { packId: 'core', topicId: 'time', exerciseId: 'clocks' };
     files.set(manifest.path, JSON.stringify({ ...ref, id: crypto.randomUUID(), language: 'go' }));
     Object.assign(vscode.workspace, { workspaceFolders: [{ uri: at() }], findFiles: async () => [manifest] });
-    const copies = new ExerciseCopies(vscode);
+    const copies = new ExerciseCopies(vscode, createStores());
     assert.equal(await copies.languageIn(at('written')), 'go');
     assert.deepEqual(await copies.folderAt(at('written', 'solution.go')), at('found'));
     copies.dispose();

@@ -56,7 +56,8 @@ export class Window {
             (text) => this.note(text),
             () => this.presses('Cancel'),
           ),
-        invalidateTestResults: ({ label: name }: vscode.TestItem) => this.fake.logged.push(`outdated results: ${name}`),
+        invalidateTestResults: (item?: vscode.TestItem) =>
+          this.fake.logged.push(`outdated results: ${item?.label ?? 'all'}`),
       }),
     });
   }
@@ -115,7 +116,7 @@ export class Window {
         const file = shown instanceof FakeUri ? shown : shown.uri;
         this.note(joined([`editor: ${file.path}`, options && inWords(options)], ' '));
         if ('isUntitled' in shown) this.note(indented(`(${shown.languageId})\n${shown.getText()}`));
-        return { revealRange: (range: Range) => this.note(`it scrolls to ${inWords(range)}`) };
+        return { visibleRanges: [], revealRange: (range: Range) => this.note(`it scrolls to ${inWords(range)}`) };
       },
     };
   }

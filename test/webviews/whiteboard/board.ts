@@ -10,12 +10,12 @@ export function boardOpener() {
   const contents = [];
   afterEach(() => contents.splice(0).forEach((content) => content.dispose()));
 
-  /** @param isRun false spares the thread that would run the design after each edit */
-  return async (text, width = 922, isRun = true) => {
+  /** @param isRun false spares the thread that would run the design after each edit @param kept by an earlier page */
+  return async (text, width = 922, isRun = true, kept = {}) => {
     const desk = new Desk('shop.mmd', text);
     const model = await desk.open(0, undefined, isRun ? undefined : () => new Promise(() => {}));
     contents.push(model);
-    const panel = await open({ panel: 'design', contract: designContract, model, width, height: 700 });
+    const panel = await open({ panel: 'design', contract: designContract, model, width, height: 700, kept });
     model.onDidChange(() => panel.pushState());
     const { page } = panel;
 

@@ -17,32 +17,32 @@ import type { ProgressService } from './progress-service.ts';
 /**
  * Asks the learner about their interview, and stores or clears its date. Nothing changes unless every question is
  * answered.
- * @returns whether the learner has set a date
+ * @returns whether the learner has set a date or left it empty; undefined if they canceled
  */
 export async function setInterviewDate(
   vscode: VsCode,
   progress: ProgressService,
   packs: readonly Pack[],
-): Promise<boolean> {
+): Promise<'date' | 'no date' | undefined> {
   const given = await askDate(vscode, progress);
-  if (given === undefined) return false;
+  if (given === undefined) return undefined;
   const day = parseDateAtNoon(given);
   if (day === undefined) {
     await progress.update((current, now) => withInterview(current, undefined, now));
-    return false;
+    return 'no date';
   }
   const before = interviewGoal(progress.current);
   const level = await askLevel(vscode, before);
   const rounds = level && (await askRounds(vscode, before));
   const company = rounds && (await askCompany(vscode, before, packs));
-  if (level === undefined || rounds === undefined || company === undefined) return false;
+  if (level === undefined || rounds === undefined || company === undefined) return undefined;
   const minutes = await askMinutes(vscode, dailyMinutes(progress.current));
-  if (minutes === undefined) return false;
+  if (minutes === undefined) return undefined;
   await progress.update((current, now) => {
     const prepared = withGoal(withInterview(current, dateOf(day), now), { level, rounds, company }, now);
     return withDailyMinutes(prepared, minutes, now);
   });
-  return true;
+  return 'date';
 }
 
 /** Asks a learner without an interview for their time, and stores it. */
@@ -85,7 +85,7 @@ function showDateInput(
     title: l10n.t('Interview Date'),
     prompt:
       before === undefined
-        ? l10n.t("You'll get a plan up to that day, and see everything once more before it.")
+        ? l10n.t("You'll get a plan up to that day. If you have no date yet, leave it empty for a weekly plan.")
         : l10n.t('Clear the field to remove the date.'),
     placeHolder: l10n.t('Year, month and day, such as 2027-01-15'),
     value: draft ?? before ?? '',

@@ -3,12 +3,12 @@ import * as v from 'valibot';
 import type { DistributedSystemsTopic, Question } from '../../../course/pack/model.ts';
 import type { ItemKey } from '../../../course/progress/progress.ts';
 import { SavedSession } from '../../../simulation/catalog/saved.ts';
-import type { Kept } from './kept-files.ts';
+import type { Kept } from '../storage/kept.ts';
 
 /** The most missed predictions that are kept. The oldest go first. */
 export const MAX_KEPT = 200;
 
-const MissedPrediction = v.object({
+export const MissedPrediction = v.object({
   packId: v.string(),
   topicId: v.string(),
   /** The simulation's title. */
@@ -46,22 +46,8 @@ export class MissedPredictions {
 
   /** If the same question was asked several times, only the latest moment is kept. */
   async keep(...missed: readonly unknown[]): Promise<void> {
-    for (const each of missed.flatMap((data) => read(data) ?? []))
-      await this.kept.update(keyOf(each, missedId(each)), each);
-    await this.remove(this.all.slice(0, -MAX_KEPT));
-  }
-
-  /**
-   * Adds the predictions of a progress file while there is room, preferring the latest. None of the learner's own goes.
-   */
-  async add(others: readonly unknown[]): Promise<void> {
-    const room = MAX_KEPT - this.all.length;
-    const news = others.flatMap((data) => read(data) ?? []).filter((each) => !this.at(keyOf(each, missedId(each))));
-    await this.keep(...news.slice(Math.max(0, news.length - room)));
-  }
-
-  async clear(): Promise<void> {
-    await this.remove(this.all);
+    for (const each of missed.flatMap((data) => read(data) ?? [])) await this.kept.update(predictionKey(each), each);
+    for (const oldest of this.all.slice(0, -MAX_KEPT)) await this.kept.update(predictionKey(oldest), undefined);
   }
 
   /** Topics with the learner's wrong predictions added to their questions. */
@@ -94,15 +80,15 @@ export class MissedPredictions {
   private at(key: string): MissedPrediction | undefined {
     return read(this.kept.get(key));
   }
-
-  private async remove(missed: readonly MissedPrediction[]): Promise<void> {
-    for (const each of missed) await this.kept.update(keyOf(each, missedId(each)), undefined);
-  }
 }
 
 function read(data: unknown): MissedPrediction | undefined {
   const parsed = v.safeParse(MissedPrediction, data);
   return parsed.success ? parsed.output : undefined;
+}
+
+export function predictionKey(missed: MissedPrediction): string {
+  return keyOf(missed, missedId(missed));
 }
 
 function keyOf({ packId, topicId }: Pick<MissedPrediction, 'packId' | 'topicId'>, questionId: string): string {

@@ -2,8 +2,8 @@
 import type * as vscode from 'vscode';
 import { yieldToEventLoop } from '../../../shared/os/platform.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
+import type { Stores } from '../storage/storage.ts';
 import type { Agenda } from './agenda.ts';
-import type { Kept } from './kept-files.ts';
 import type { PlanServices, TodaysListStore } from './plan-services.ts';
 
 const TODAY = 'today';
@@ -19,7 +19,7 @@ export class PlanService implements Disposable {
   private known: { readonly day: string; readonly agenda: Promise<Agenda> } | undefined;
   private loading: Promise<typeof import('./agenda.ts')> | undefined;
 
-  constructor(services: PlanServices, kept: Pick<Kept, 'get' | 'update'>) {
+  constructor(services: PlanServices, kept: Stores['plan']) {
     this.services = services;
     this.store = {
       read: () => kept.get(TODAY),
@@ -30,15 +30,9 @@ export class PlanService implements Disposable {
     this.onDidChange = this.changed.event;
     for (const source of [services.course, services.progress])
       this.disposables.add(source.onDidChange(() => (this.known = undefined)));
-    // A reset leaves no progress, and has to plan today again even if the goal stays the same.
-    this.disposables.add(
-      services.progress.onDidChange(() => {
-        if (Object.keys(services.progress.current.items).length === 0) this.store.write(undefined);
-      }),
-    );
   }
 
-  /** Discards the cached plan after a change in the mock interviews or the stories, on which the plan depends. */
+  /** Discards the cached plan after a change in the mock interviews, the stories or the stored list. */
   refresh(): void {
     this.known = undefined;
     this.changed.fire();

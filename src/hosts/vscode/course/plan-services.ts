@@ -1,3 +1,4 @@
+import type { TodaysList } from '../../../course/plan/todays-list.ts';
 import type { VsCode } from '../host.ts';
 import type { CourseService } from './course-service.ts';
 import type { ProgressService } from './progress-service.ts';
@@ -13,6 +14,6 @@ export interface PlanServices {
 
 /** Keeps today's list on this computer, for all of its windows. */
 export interface TodaysListStore {
-  read(): unknown;
-  write(list: object | undefined): void;
+  read(): TodaysList | undefined;
+  write(list: TodaysList): void;
 }

@@ -5,7 +5,7 @@ import { ProgressStore, SYNCED_KEYS } from '../../../course/progress/progress-st
 import type { Progress } from '../../../course/progress/progress.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
-import type { Kept } from './kept-files.ts';
+import type { Kept } from '../storage/kept.ts';
 import { MissedPredictions } from './missed-predictions.ts';
 
 export type SyncedMemento = Pick<vscode.Memento, 'get' | 'update' | 'keys'> & {

@@ -1,15 +1,19 @@
 /** The actions for exercises in the tree, the palette and the Testing view. */
 import type * as vscode from 'vscode';
+import * as v from 'valibot';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { isSameFile } from '../../../shared/os/same-file.ts';
 import type { PatternName } from '../../../course/pack/patterns.ts';
 import { itemState, recordStart } from '../../../course/progress/progress.ts';
+import type { CopyVerdict } from '../../../course/progress/results.ts';
 import { requirePrograms } from '../computer.ts';
 import type { FoundExercise } from '../course/catalog.ts';
 import type { ItemRef, SolutionRef } from '../course/refs.ts';
 import { inBackground } from '../errors.ts';
+import { exists } from '../new-files.ts';
 import type { GradableCopy } from '../testing/items.ts';
 import type { FailedTest } from '../testing/failing-runs.ts';
+import { readCode } from '../testing/request.ts';
 import type { GradedRun } from '../testing/run.ts';
 import { leaveDesk, lendRoomTo, revealPage, showInCodeColumn } from './arrangement.ts';
 import { Desk } from './desk.ts';
@@ -17,7 +21,7 @@ import { isSolutionHidden } from './hidden-solutions.ts';
 import type { Page } from './page/page.ts';
 import { RoundPage } from './page/round-page.ts';
 import { StartPage } from './page/start-page.ts';
-import { READING_COLUMN, type ExerciseSubject } from './page/subject.ts';
+import { READING_COLUMN, SavedPage, type ExerciseSubject } from './page/subject.ts';
 import { WorkPage, type WorkServices } from './page/work-page.ts';
 import { inLanguage } from './languages.ts';
 import { restoreFailures, saveFailures } from './last-failures.ts';
@@ -190,8 +194,35 @@ export class ExerciseActions {
     const { pages } = this.services;
     const { copy, isNewlySolved } = graded;
     await Promise.all([forgetChanges(this.services, copy), saveFailures(this.services, graded)]);
-    if (isNewlySolved) await pages.openInBackground({ folder: copy.folder.toString() }, READING_COLUMN);
-    this.pageOf(copy)?.follow(graded);
+    // The folder may have been renamed during the run.
+    const folder = await this.services.copies.folderWith(copy.id);
+    if (!folder) return;
+    if (isNewlySolved) await pages.openInBackground({ folder: folder.toString() }, READING_COLUMN);
+    this.pageOf({ folder })?.follow(graded);
+  }
+
+  /** Points each open page at the folder to which its copy has moved. */
+  async followMoves(): Promise<void> {
+    const { pages } = this.services;
+    for (const { subject, content } of pages.opened)
+      await pages.redirect(subject, await this.locate(subject, content.restoreData()));
+  }
+
+  /** Finds where the copy of a page is now. @param saved what that page has kept */
+  async locate(subject: ExerciseSubject, saved: unknown): Promise<ExerciseSubject> {
+    const folder = v.is(SavedPage, saved) ? await this.services.copies.folderWith(saved.copy) : undefined;
+    return folder ? { folder: folder.toString() } : subject;
+  }
+
+  /** Judges each of this workspace's copies of an exercise by its files as they are now. */
+  async judge(original: FoundExercise): Promise<CopyVerdict[]> {
+    const { vscode, copies, testing } = this.services;
+    const { packId, topicId, exerciseId: itemId } = original.exercise;
+    const judged = (await copies.foldersOf({ packId, topicId, itemId })).map(async (folder) => {
+      const copy = await this.copyIn(folder, original);
+      return testing.copyResults.judge(copy, await readCode(vscode, copy));
+    });
+    return Promise.all(judged);
   }
 
   /** Tells a student what an update of their class's pack has changed. */
@@ -206,20 +237,20 @@ export class ExerciseActions {
 
   async createPage(subject: ExerciseSubject, webview: vscode.Webview): Promise<Page> {
     const { services } = this;
-    const { vscode, copies, progress, globalState } = services;
+    const { vscode, copies, progress, storage } = services;
     if ('folder' in subject) {
       const folder = vscode.Uri.parse(subject.folder);
       const ref = await copies.exerciseAt(vscode.Uri.joinPath(folder, 'README.md'));
       if (!ref) throw this.notAnExercise(folder);
       const original = await this.find(ref);
-      const found = inLanguage(original, await copies.languageIn(folder));
-      const copy = { folder, found };
+      const copy = await this.copyIn(folder, original);
+      const { found } = copy;
       // An author's own exercise changes all the time, which is no news.
       if (found.pack.origin.kind === 'built-in' || found.exercise.isForStudents)
         await this.update(copy).catch(() => undefined);
       const work: WorkServices = {
         ...services,
-        runTests: () => this.grade(folder),
+        runTests: async () => this.grade(await this.findFolder(copy)),
         showSolution: (isAlternative) => this.compare(copy, isAlternative),
         restart: async (language) =>
           void (await this.settleIn(await restartExercise(services, original, found.exercise.language, language))),
@@ -233,7 +264,7 @@ export class ExerciseActions {
     if (subject.isPreview) return new StartPage(services, found, webview, { isPreview: true });
     const isBegun = itemState(progress.current, { kind: 'exercise', ...subject }) !== 'new';
     return new StartPage(services, found, webview, {
-      elsewhere: isBegun ? lastSeenIn(globalState, subject) : undefined,
+      elsewhere: isBegun ? lastSeenIn(storage.whereabouts, subject) : undefined,
     });
   }
 
@@ -288,7 +319,8 @@ export class ExerciseActions {
     await testing.discover();
     const item = testing.items.itemOf(folder);
     const copy = item && testing.items.copyOf(item);
-    if (!item || (copy && !(await isComplete(this.services, copy)))) return;
+    if (!item) throw this.notAnExercise(folder);
+    if (copy && !(await isComplete(this.services, copy))) return;
     if (copy) await revealPage(this.services, copy);
     const isShownOnPage = copy !== undefined;
     const request = new vscode.TestRunRequest([item], undefined, undefined, false, isShownOnPage);
@@ -301,6 +333,21 @@ export class ExerciseActions {
 
   private pageOf({ folder }: Pick<GradableCopy, 'folder'>): WorkPage | undefined {
     return this.workPages.find((page) => isSameFile(page.folder, folder));
+  }
+
+  /** A copy's folder may have moved a moment ago, before the watcher has noticed. */
+  private async findFolder({ id, folder }: GradableCopy): Promise<vscode.Uri> {
+    const { vscode, copies } = this.services;
+    if (await exists(vscode, folder)) return folder;
+    await copies.refresh();
+    return (await copies.folderWith(id)) ?? folder;
+  }
+
+  private async copyIn(folder: vscode.Uri, original: FoundExercise): Promise<GradableCopy> {
+    const { copies } = this.services;
+    const id = await copies.idIn(folder);
+    if (id === undefined) throw this.notAnExercise(folder);
+    return { id, folder, found: inLanguage(original, await copies.languageIn(folder)) };
   }
 
   private async folderAt(file: vscode.Uri): Promise<vscode.Uri> {

@@ -1,19 +1,23 @@
 /** Finds the learner's copies of exercises in the workspace by their manifests, and watches for changes. */
 import type * as vscode from 'vscode';
 import { messageOf } from '../../../shared/contract/errors.ts';
-import { decode } from '../../../course/pack/files.ts';
+import { decode } from '../../../shared/util/decode.ts';
 import { isOnDisk } from '../../../shared/os/platform.ts';
 import { isInside, isSameFile, pathInside } from '../../../shared/os/same-file.ts';
 import type { ItemRef } from '../course/refs.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { FileWatch } from '../file-watch.ts';
 import type { VsCode } from '../host.ts';
+import { identify, type CopyStores } from './copy-ids.ts';
 import { MANIFEST_NAME, parseManifest, type Manifest } from './manifest.ts';
 
 /** A folder with a manifest, or with the reason why that can't be read. */
-export type ExerciseCopy =
+type Found =
   | { readonly folder: vscode.Uri; readonly manifest: Manifest; readonly problem: null }
   | { readonly folder: vscode.Uri; readonly manifest: null; readonly problem: string };
+
+/** A copy has an id if its manifest can be read. */
+export type ExerciseCopy = Found & { readonly id?: string };
 
 const MAX_COPIES = 500;
 /** How many levels of folders to search if VS Code can't search the file system. */
@@ -24,13 +28,16 @@ const SKIPPED_FOLDERS = /^(\.git|node_modules)$/;
 export class ExerciseCopies implements Disposable {
   readonly onDidChange: vscode.Event<readonly ExerciseCopy[]>;
   private readonly vscode: VsCode;
+  private readonly stores: CopyStores;
   private readonly changed: vscode.EventEmitter<readonly ExerciseCopy[]>;
   private readonly disposables = new Disposables();
   private readonly watch: FileWatch;
   private copies: readonly ExerciseCopy[] | undefined;
+  private searching: Promise<unknown> = Promise.resolve();
 
-  constructor(vscode: VsCode) {
+  constructor(vscode: VsCode, stores: CopyStores) {
     this.vscode = vscode;
+    this.stores = stores;
     this.changed = this.disposables.add(new vscode.EventEmitter<readonly ExerciseCopy[]>());
     this.onDidChange = this.changed.event;
     this.watch = this.disposables.add(
@@ -48,12 +55,27 @@ export class ExerciseCopies implements Disposable {
     return this.copies ?? this.refresh();
   }
 
-  async refresh(): Promise<readonly ExerciseCopy[]> {
+  /** Searches run one at a time, because each may give a duplicate a new id. */
+  refresh(): Promise<readonly ExerciseCopy[]> {
     this.watch.begin();
-    const manifests = await this.findManifests();
-    this.copies = await Promise.all(manifests.map((manifest) => this.read(manifest)));
-    this.changed.fire(this.copies);
-    return this.copies;
+    const search = this.searching.then(() => this.find());
+    this.searching = search.catch(() => undefined);
+    return search;
+  }
+
+  /** The id of the copy in a folder; undefined if there is none. */
+  async idIn(folder: vscode.Uri): Promise<string | undefined> {
+    return (await this.all()).find((each) => isSameFile(each.folder, folder))?.id;
+  }
+
+  /** Whether a file is in one of the copies that have been found so far. */
+  contains(file: vscode.Uri): boolean {
+    return (this.copies ?? []).some(({ folder }) => isInside(folder, file));
+  }
+
+  /** Where a copy is now; undefined if it isn't in this workspace. */
+  async folderWith(id: string): Promise<vscode.Uri | undefined> {
+    return (await this.all()).find((each) => each.id === id)?.folder;
   }
 
   /** The folders with copies of one exercise. */
@@ -97,6 +119,17 @@ export class ExerciseCopies implements Disposable {
     // A file of an unrelated project must not start the search and the watchers.
     if (!this.copies && !(await this.hasManifestAbove(file))) return undefined;
     return (await this.all()).find(({ folder }) => isInside(folder, file));
+  }
+
+  private async find(): Promise<readonly ExerciseCopy[]> {
+    const found = await Promise.all((await this.findManifests()).map((manifest) => this.read(manifest)));
+    const readable = found.filter((copy) => copy.manifest !== null);
+    const copies: ExerciseCopy[] = [];
+    for (const copy of found)
+      copies.push(copy.manifest ? { ...copy, id: await identify(this.vscode, this.stores, copy, readable) } : copy);
+    this.copies = copies;
+    this.changed.fire(copies);
+    return copies;
   }
 
   private async hasManifestAbove(file: vscode.Uri): Promise<boolean> {
@@ -148,7 +181,7 @@ export class ExerciseCopies implements Disposable {
     return found;
   }
 
-  private async read(manifest: vscode.Uri): Promise<ExerciseCopy> {
+  private async read(manifest: vscode.Uri): Promise<Found> {
     const { workspace, Uri, l10n } = this.vscode;
     const folder = Uri.joinPath(manifest, '..');
     try {

@@ -7,10 +7,10 @@ import type { ExerciseActions } from './actions.ts';
 import type { ActionServices } from './services.ts';
 import { ExerciseSubject } from './page/subject.ts';
 import { TASK_SCHEME } from './solution-scheme.ts';
-import { PENDING_START } from './state-keys.ts';
+import { PENDING_START } from './records.ts';
 import { TrustRequest } from './trust.ts';
 
-export type Exercises = Omit<ExerciseActions, 'follow' | 'noticeUpdate' | 'createPage'> &
+export type Exercises = Omit<ExerciseActions, 'follow' | 'followMoves' | 'noticeUpdate' | 'createPage' | 'locate'> &
   Pick<ActionServices, 'pages' | 'trust'>;
 
 export function lazyExercises(
@@ -29,6 +29,7 @@ export function lazyExercises(
       drawsDiagrams: false,
       subject: ExerciseSubject,
       choose: async () => void (await vscode.commands.executeCommand('workbench.view.testing.focus')),
+      locate: async (subject, saved) => (await load()).locate(subject, saved),
       open: async (subject, _, webview) => (await load()).createPage(subject, webview),
     }),
   );
@@ -44,6 +45,9 @@ export function lazyExercises(
     }),
   );
   const later = (work: (actions: ExerciseActions) => Promise<void>): void => inBackground(vscode, load().then(work));
+  disposables.add(
+    services.copies.onDidChange(() => pages.panels.length > 0 && later((actions) => actions.followMoves())),
+  );
   disposables.add(testing.onDidGrade((graded) => later((actions) => actions.follow(graded))));
   disposables.add(
     testing.onDidFind((copy) => copy.found.exercise.isForStudents && later((actions) => actions.noticeUpdate(copy))),
@@ -53,7 +57,8 @@ export function lazyExercises(
     trust,
     dispose: () => disposables.dispose(),
     // Every activation asks for this.
-    resume: async () => (services.globalState.get(PENDING_START) === undefined ? undefined : (await load()).resume()),
+    resume: async () =>
+      services.storage.pendingExercise.get(PENDING_START) === undefined ? undefined : (await load()).resume(),
     start: async (ref) => (await load()).start(ref),
     open: async (ref) => (await load()).open(ref),
     preview: async (ref) => (await load()).preview(ref),
@@ -63,6 +68,7 @@ export function lazyExercises(
     runAt: async (file) => (await load()).runAt(file),
     openInstructions: async (copy) => (await load()).openInstructions(copy),
     openInstructionsAt: async (file) => (await load()).openInstructionsAt(file),
+    judge: async (found) => (await load()).judge(found),
     showHint: async (copy, caseId) => (await load()).showHint(copy, caseId),
     showSolution: async (copy) => (await load()).showSolution(copy),
     showFailure: async (failed) => (await load()).showFailure(failed),

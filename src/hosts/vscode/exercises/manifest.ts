@@ -1,6 +1,6 @@
 /**
  * The file that identifies a learner's copy of an exercise, even after its folder was moved or renamed. Copying the
- * folder also copies the manifest; such copies are distinguished by their folders.
+ * folder also copies the manifest, so the duplicate gets a new id (`copy-ids.ts`).
  */
 import * as v from 'valibot';
 import { UserError } from '../../../shared/util/user-error.ts';

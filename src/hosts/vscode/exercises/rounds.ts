@@ -1,15 +1,15 @@
 /** The learner's coding rounds. Each copy of a round's exercise is one attempt. */
 import type * as vscode from 'vscode';
-import * as v from 'valibot';
 import { casesThrough } from '../../../course/pack/exercise-steps.ts';
 import type { ExerciseCase } from '../../../course/pack/model.ts';
-import { startRound, CodingRound } from '../../../course/progress/coding-round.ts';
+import { startRound, type CodingRound } from '../../../course/progress/coding-round.ts';
 import type { FoundExercise } from '../course/catalog.ts';
 import type { Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
-import type { GlobalState } from './whereabouts.ts';
+import type { Kept } from '../storage/kept.ts';
 
 interface Copy {
+  readonly id: string;
   readonly folder: vscode.Uri;
   readonly found: FoundExercise;
 }
@@ -17,13 +17,13 @@ interface Copy {
 export class Rounds implements Disposable {
   readonly onDidChange: vscode.Event<Copy>;
   private readonly changed: vscode.EventEmitter<Copy>;
-  private readonly state: GlobalState;
+  private readonly store: Kept<CodingRound>;
   private readonly clock: () => number;
 
-  constructor(vscode: VsCode, state: GlobalState, clock: () => number) {
+  constructor(vscode: VsCode, store: Kept<CodingRound>, clock: () => number) {
     this.changed = new vscode.EventEmitter<Copy>();
     this.onDidChange = this.changed.event;
-    this.state = state;
+    this.store = store;
     this.clock = clock;
   }
 
@@ -33,8 +33,7 @@ export class Rounds implements Disposable {
    */
   of(copy: Copy): CodingRound | undefined {
     if (!copy.found.exercise.round) return undefined;
-    const stored = this.state.get(keyOf(copy));
-    return v.is(CodingRound, stored) ? stored : { ...startRound(0), since: null };
+    return this.store.get(copy.id) ?? { ...startRound(0), since: null };
   }
 
   /** The cases that the learner may know of. */
@@ -46,15 +45,11 @@ export class Rounds implements Disposable {
   async update(copy: Copy, change: (round: CodingRound, now: number) => CodingRound): Promise<void> {
     const round = this.of(copy);
     if (!round) return;
-    await this.state.update(keyOf(copy), change(round, this.clock()));
+    await this.store.update(copy.id, change(round, this.clock()));
     this.changed.fire(copy);
   }
 
   dispose(): void {
     this.changed.dispose();
   }
-}
-
-function keyOf({ folder }: Copy): string {
-  return `codingRound/${folder.toString()}`;
 }

@@ -28,8 +28,9 @@ async function isLeftBehind(
   if (solution) return itemState(progress.current, { kind: 'exercise', ...solution }) === 'done';
   const [folder, ref] = await Promise.all([copies.folderAt(file), copies.exerciseAt(file)]);
   const found = ref && (await course.catalog()).exercise(ref);
-  if (!folder || !found || !isLeft(folder)) return false;
+  const id = folder && (await copies.idIn(folder));
+  if (!folder || !id || !found || !isLeft(folder)) return false;
   // Another copy of the same exercise may be the solved one.
-  const states = testing.copyResults.of({ folder, found });
+  const states = testing.copyResults.latest({ id, folder, found });
   return found.exercise.cases.every(({ id }) => states[id] === 'passed');
 }

@@ -11,13 +11,12 @@ import { carriedOver } from '../../../course/grader/carried-over.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
 import { columnBeside } from '../columns.ts';
 import type { FoundExercise } from '../course/catalog.ts';
-import type { Kept } from '../course/kept-files.ts';
 import type { ItemRef } from '../course/refs.ts';
 import type { VsCode } from '../host.ts';
 import { chooseWorkspaceFolder, exists, locateEntry, writeNew } from '../new-files.ts';
 import type { ExerciseContract } from '../../../shared/contract/exercise.ts';
-import { isSameFile } from '../../../shared/os/same-file.ts';
 import type { PanelManager } from '../panels/manager.ts';
+import type { Stores } from '../storage/storage.ts';
 import type { ExerciseTesting } from '../testing/controller.ts';
 import type { GradableCopy } from '../testing/items.ts';
 import type { Desk } from './desk.ts';
@@ -25,11 +24,9 @@ import { chooseOrigin, type EarlierWorkServices } from './earlier-work.ts';
 import { READING_COLUMN, type ExerciseSubject } from './page/subject.ts';
 import { MANIFEST_NAME, writeManifest } from './manifest.ts';
 import { chooseLanguage, chooseOtherLanguage, inLanguage, languageOf } from './languages.ts';
-import { forgetFailures } from './last-failures.ts';
 import { readInstructions, readStarter } from './pack-content.ts';
 import { locateFile, readSources } from './sources.ts';
 import { readSupport } from './support-files.ts';
-import type { GlobalState } from './whereabouts.ts';
 
 /** The workspace folder for exercises. */
 export const EXERCISES_FOLDER = 'exercises';
@@ -42,12 +39,13 @@ export const MARKER_NAME = '.dsim-exercises';
 
 export interface StartServices extends EarlierWorkServices {
   readonly extensionUri: vscode.Uri;
-  readonly globalState: GlobalState;
-  readonly failures: Kept;
-  readonly testing: Pick<ExerciseTesting, 'rounds' | 'copyResults' | 'status'>;
+  readonly storage: Stores;
+  readonly testing: Pick<ExerciseTesting, 'rounds' | 'status'>;
   readonly desk: Desk;
   readonly pages: PanelManager<ExerciseContract, ExerciseSubject>;
 }
+
+type Place = Pick<GradableCopy, 'folder' | 'found'>;
 
 /** The user's choice if the exercise's folder already exists. */
 type Choice = 'open' | 'complete' | 'beside';
@@ -125,15 +123,14 @@ async function startIn(
     );
   await writeMarker(vscode, parent);
   await progress.update((before, now) => recordStart(before, { kind: 'exercise', ...ref }, now));
+  await copies.refresh();
   const copy = { folder: target.folder, found };
-  if (target.isNew) {
+  const id = await copies.idIn(target.folder);
+  if (target.isNew && id !== undefined) {
     // The status bar names only the exercise, so an earlier copy's result would pass for this one's.
     services.testing.status.clear();
-    await services.testing.copyResults.clear(copy);
-    await forgetFailures(services.failures, copy);
-    await services.testing.rounds.update(copy, (_, now) => startRound(now));
+    await services.testing.rounds.update({ ...copy, id }, (_, now) => startRound(now));
   }
-  await copies.refresh();
   await openExercise(services, copy);
   if (earlier)
     void vscode.window.showInformationMessage(
@@ -146,7 +143,7 @@ async function startIn(
 }
 
 /** Shows the instructions, with the file to edit next to them. */
-export async function openExercise(services: StartServices, copy: GradableCopy): Promise<void> {
+export async function openExercise(services: StartServices, copy: Place): Promise<void> {
   const { vscode, pages, desk } = services;
   const { folder, found } = copy;
   await pages.openInBackground({ folder: folder.toString() }, READING_COLUMN);
@@ -156,24 +153,25 @@ export async function openExercise(services: StartServices, copy: GradableCopy):
   const pageColumn = pages.panelFor({ folder: folder.toString() })?.viewColumn ?? READING_COLUMN;
   const codeColumn = columnBeside(vscode, pageColumn);
   await vscode.window.showTextDocument(file, { viewColumn: codeColumn, preview: false });
-  await closeTabOf(vscode, file, pageColumn);
+  await closeExerciseTabs(services, pageColumn);
   await desk.widen(codeColumn);
 }
 
-/** Showing a file in another column leaves its old tab behind. */
-async function closeTabOf(
-  { window, TabInputText }: VsCode,
-  file: vscode.Uri,
-  column: vscode.ViewColumn,
-): Promise<void> {
-  const tab = window.tabGroups.all
-    .find(({ viewColumn }) => viewColumn === column)
-    ?.tabs.find(({ input }) => input instanceof TabInputText && isSameFile(input.uri, file));
-  if (tab && !tab.isPinned && !tab.isDirty) await window.tabGroups.close(tab, true);
+/**
+ * Closes the files of exercises in the page's narrow column, unless they are pinned or have unsaved changes. Showing a
+ * file in another column leaves its old tab behind, and so does dividing columns that were joined.
+ */
+async function closeExerciseTabs({ vscode, copies }: StartServices, column: vscode.ViewColumn): Promise<void> {
+  const { window, TabInputText } = vscode;
+  const left: vscode.Tab[] = [];
+  for (const tab of window.tabGroups.all.find(({ viewColumn }) => viewColumn === column)?.tabs ?? [])
+    if (tab.input instanceof TabInputText && !tab.isPinned && !tab.isDirty && (await copies.folderAt(tab.input.uri)))
+      left.push(tab);
+  if (left.length > 0) await window.tabGroups.close(left, true);
 }
 
 /** Whether the copy has its main file. If not, offers to restore that. */
-export async function isComplete(services: StartServices, { folder, found }: GradableCopy): Promise<boolean> {
+export async function isComplete(services: StartServices, { folder, found }: Place): Promise<boolean> {
   const { vscode } = services;
   const { window, workspace, l10n } = vscode;
   const { files, entry, packId, topicId, exerciseId } = found.exercise;

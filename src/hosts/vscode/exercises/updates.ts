@@ -1,6 +1,5 @@
 /** Notices when an update of its pack changes an exercise that a student has started. */
-import * as v from 'valibot';
-import { decode } from '../../../course/pack/files.ts';
+import { decode } from '../../../shared/util/decode.ts';
 import { exerciseKey } from '../../../course/progress/exercises.ts';
 import type { Progress } from '../../../course/progress/progress.ts';
 import { testsOf, withTests } from '../../../course/progress/test-versions.ts';
@@ -11,36 +10,23 @@ import type { GradableCopy } from '../testing/items.ts';
 import type { ActionServices } from './services.ts';
 import { digestTests, readInstructions, readStarter } from './pack-content.ts';
 import { READING_COLUMN } from './page/subject.ts';
+import type { Revision } from './records.ts';
 import { TASK_SCHEME } from './solution-scheme.ts';
-import type { GlobalState } from './whereabouts.ts';
 
-/** An exercise as the student last had it. Its task, tests and starter are digests. */
-const Revision = v.object({
-  task: v.string(),
-  tests: v.string(),
-  starter: v.string(),
-  caseIds: v.array(v.string()),
-  /** What the latest update has changed, until the tests are run again. */
-  changes: v.optional(v.string()),
-  /** The README from before the task changed, until all tests pass. */
-  earlierTask: v.optional(v.string()),
-});
-type Revision = v.InferOutput<typeof Revision>;
-
-type UpdateServices = Pick<ActionServices, 'vscode' | 'globalState' | 'progress' | 'testing'>;
+type UpdateServices = Pick<ActionServices, 'vscode' | 'storage' | 'progress' | 'testing'>;
 
 /**
  * Renews an unedited README, and sets aside the results of a class's earlier tests.
  * @returns what has changed, if anything
  */
 export async function applyUpdate(services: UpdateServices, copy: GradableCopy): Promise<string | undefined> {
-  const { vscode, globalState } = services;
+  const { vscode, storage } = services;
   const { found, folder } = copy;
   const { cases, isForStudents } = found.exercise;
   const [task, tests, starter] = await Promise.all([readInstructions(found), digestTests(found), readStarter(found)]);
   const caseIds = cases.map(({ id }) => id);
   const now = { task: digestOf(task), tests, starter: digestOf(starter), caseIds };
-  const before = revisionOf(globalState, copy);
+  const before = storage.revisions.get(copy.id);
   const { fs } = vscode.workspace;
   const readme = vscode.Uri.joinPath(folder, 'README.md');
   const own = await fs.readFile(readme).then(decode, () => undefined);
@@ -51,7 +37,7 @@ export async function applyUpdate(services: UpdateServices, copy: GradableCopy):
   // If the learner hasn't run the tests since the previous update, they may not have seen that one either.
   const unseen = before?.changes === undefined ? undefined : before.earlierTask;
   const earlierTask = changes && before?.task !== now.task ? (unseen ?? own) : before?.earlierTask;
-  await globalState.update(keyOf(copy), { ...now, changes, earlierTask });
+  await storage.revisions.update(copy.id, { ...now, changes, earlierTask });
   if (!before) return changes;
   // Git for Windows may have changed the line ends of a README that the learner never touched.
   const isUntouched = own !== undefined && [own, own.replaceAll('\r\n', '\n')].map(digestOf).includes(before.task);
@@ -59,31 +45,25 @@ export async function applyUpdate(services: UpdateServices, copy: GradableCopy):
   return changes;
 }
 
-export function changesIn(state: GlobalState, copy: GradableCopy): string | undefined {
-  return revisionOf(state, copy)?.changes;
-}
-
-export function earlierTaskOf(state: GlobalState, copy: GradableCopy): string | undefined {
-  return revisionOf(state, copy)?.earlierTask;
-}
-
 /** Opens the earlier and the current task in VS Code's diff editor, beside the exercise's page. */
-export async function showTaskChanges({ vscode, globalState }: UpdateServices, copy: GradableCopy): Promise<void> {
+export async function showTaskChanges({ vscode, storage }: UpdateServices, copy: GradableCopy): Promise<void> {
   const { Uri, commands, l10n } = vscode;
-  const versions = [earlierTaskOf(globalState, copy) ?? '', await readInstructions(copy.found)].map((query) =>
-    Uri.file('/README.md').with({ scheme: TASK_SCHEME, query }),
+  const versions = [storage.revisions.get(copy.id)?.earlierTask ?? '', await readInstructions(copy.found)].map(
+    (query) => Uri.file('/README.md').with({ scheme: TASK_SCHEME, query }),
   );
   const viewColumn = columnBeside(vscode, READING_COLUMN);
   await commands.executeCommand('vscode.diff', ...versions, l10n.t('Changes to the Task'), { viewColumn });
 }
 
 /** Ends the news of an update after a run. The earlier task stays while tests fail, because it may explain why. */
-export async function forgetChanges({ globalState, testing }: UpdateServices, copy: GradableCopy): Promise<void> {
-  const { changes, earlierTask, ...revision } = revisionOf(globalState, copy) ?? {};
+export async function forgetChanges({ storage, testing }: UpdateServices, copy: GradableCopy): Promise<void> {
+  const stored = storage.revisions.get(copy.id);
+  if (!stored) return;
+  const { changes, earlierTask, ...revision } = stored;
   if (changes === undefined && earlierTask === undefined) return;
-  const states = testing.copyResults.of(copy);
+  const states = testing.copyResults.latest(copy);
   const passes = copy.found.exercise.cases.every(({ id }) => states[id] === 'passed');
-  await globalState.update(keyOf(copy), passes ? revision : { ...revision, earlierTask });
+  await storage.revisions.update(copy.id, passes ? revision : { ...revision, earlierTask });
 }
 
 /** @param before the digest of the tests that this copy had last */
@@ -98,7 +78,6 @@ async function switchTests(
     withTests(withTests(current, key, testsOf(current, key) ?? before, at), key, digest, at);
   if (before !== digest) {
     await testing.copyResults.clear(copy);
-    await testing.rounds.update(copy, (round) => ({ ...round, passing: [] }));
     testing.controller.invalidateTestResults(testing.items.itemOf(copy.folder));
   }
   if (change(progress.current, progress.clock()) !== progress.current) await progress.update(change);
@@ -133,13 +112,4 @@ function describeChanges(
     before.tests !== now.tests && l10n.t('The tests have changed, so your results are out of date. Run them again.'),
   ].filter(Boolean);
   return changes.length > 0 ? [l10n.t('"{0}" was updated.', title), ...changes].join(' ') : undefined;
-}
-
-function revisionOf(state: GlobalState, copy: GradableCopy): Revision | undefined {
-  const stored = state.get(keyOf(copy));
-  return v.is(Revision, stored) ? stored : undefined;
-}
-
-function keyOf({ folder, found }: GradableCopy): string {
-  return `exerciseRevision/${found.exercise.language ?? ''}/${folder.toString()}`;
 }

@@ -1,19 +1,17 @@
 /** Remembers where the learner's copies are, and tells VS Code's menus. */
 import type * as vscode from 'vscode';
-import type { Kept } from '../course/kept-files.ts';
 import type { ItemRef } from '../course/refs.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { inBackground } from '../errors.ts';
 import type { VsCode } from '../host.ts';
+import type { Kept } from '../storage/kept.ts';
 import type { ExerciseCopies, ExerciseCopy } from './copies.ts';
 import { refOf } from './manifest.ts';
 
 /** The editors of files in these folders get a Run Tests button. */
 const FOLDERS = 'distributedSystemsMastery.exerciseFolders';
 
-export type GlobalState = Pick<Kept, 'get' | 'update'>;
-
-export function watchCopies(vscode: VsCode, copies: ExerciseCopies, state: GlobalState): Disposable {
+export function watchCopies(vscode: VsCode, copies: ExerciseCopies, store: Kept<string>): Disposable {
   const disposables = new Disposables();
   let announced = '';
   const note = async (found: readonly ExerciseCopy[]): Promise<void> => {
@@ -22,8 +20,12 @@ export function watchCopies(vscode: VsCode, copies: ExerciseCopies, state: Globa
     if (paths.join() === announced) return;
     announced = paths.join();
     await vscode.commands.executeCommand('setContext', FOLDERS, paths);
-    for (const { folder, manifest } of found)
-      if (manifest) await state.update(keyOf(refOf(manifest)), vscode.workspace.asRelativePath(folder, true));
+    const names = new Map(
+      found.flatMap(({ folder, manifest }) =>
+        manifest ? [[keyOf(refOf(manifest)), vscode.workspace.asRelativePath(folder, true)] as const] : [],
+      ),
+    );
+    for (const [key, name] of names) if (store.get(key) !== name) await store.update(key, name);
   };
   // The search for copies waits until an editor shows a file of one.
   const search = (editors: readonly vscode.TextEditor[]): void => {
@@ -36,11 +38,10 @@ export function watchCopies(vscode: VsCode, copies: ExerciseCopies, state: Globa
 }
 
 /** The folder in which a window last saw the learner's copy, beginning with the name of its workspace folder. */
-export function lastSeenIn(state: GlobalState, ref: ItemRef): string | undefined {
-  const folder = state.get(keyOf(ref));
-  return typeof folder === 'string' ? folder : undefined;
+export function lastSeenIn(store: Kept<string>, ref: ItemRef): string | undefined {
+  return store.get(keyOf(ref));
 }
 
 function keyOf({ packId, topicId, itemId }: ItemRef): string {
-  return `exerciseFolder/${packId}/${topicId}/${itemId}`;
+  return `${packId}/${topicId}/${itemId}`;
 }

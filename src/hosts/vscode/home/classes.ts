@@ -5,6 +5,7 @@ import { topicsOf } from '../../../course/practice/syllabus.ts';
 import { exerciseKey } from '../../../course/progress/exercises.ts';
 import { nextStep } from '../../../course/progress/next-step.ts';
 import { hasFailed, itemState, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
+import { judgeSolved } from '../../../course/progress/results.ts';
 import { followsOnlyClass, withPlan } from '../../../course/progress/students.ts';
 import { wasEverSolved } from '../../../course/progress/test-versions.ts';
 import type { ClassCard, HomeLink, StudentState } from '../../../shared/contract/home.ts';
@@ -19,17 +20,18 @@ import type { HomeServices } from './services.ts';
 
 /** Builds a student's whole Home, or only the cards that go above their plan. */
 export async function buildClasses(
-  { vscode, progress }: HomeServices,
+  services: HomeServices,
   catalog: Catalog,
   actions: HomeActions,
 ): Promise<StudentState | Pick<StudentState, 'classes'>> {
+  const { vscode, progress } = services;
   const { l10n } = vscode;
   await followClasses(catalog, progress);
   const { current } = progress;
   const packs = catalog.packs.filter(isClass);
   const hasPlan = !followsOnlyClass(current, catalog.packs);
   const next = hasPlan ? undefined : nextStep(current, topicsOf(packs));
-  const classes = await Promise.all(packs.map((pack) => buildCard(vscode, catalog, pack, current, next, actions)));
+  const classes = await Promise.all(packs.map((pack) => buildCard(services, catalog, pack, current, next, actions)));
   if (hasPlan) return { classes };
   const plans = [
     { label: l10n.t('Get a daily plan'), action: actions.offer('plan', () => progress.update(withPlan)) },
@@ -39,7 +41,7 @@ export async function buildClasses(
 }
 
 async function buildCard(
-  vscode: VsCode,
+  { vscode, judge }: HomeServices,
   catalog: Catalog,
   pack: Pack,
   progress: Progress,
@@ -48,13 +50,20 @@ async function buildCard(
 ): Promise<ClassCard> {
   const { l10n } = vscode;
   const exercises = catalog.exercises.filter((found) => found.pack === pack);
-  const passing = exercises.filter(({ exercise }) => itemState(progress, exerciseKey(exercise)) === 'done');
+  const solved = exercises.filter(({ exercise }) => itemState(progress, exerciseKey(exercise)) === 'done');
+  const verdicts = new Map(
+    await Promise.all(solved.map(async (found) => [found, judgeSolved(await judge(found))] as const)),
+  );
+  const passing = solved.filter((found) => verdicts.get(found) !== 'fails');
   const link = ({ topic, exercise }: FoundExercise, detail = ''): HomeLink =>
     actions.link({ label: exercise.title, detail, command: commandTo(vscode, topic, exerciseKey(exercise)) });
   const open = exercises
     .filter((found) => !passing.includes(found))
     .map(async (found) => ({
-      ...link(found, describeAttempt(vscode, progress, exerciseKey(found.exercise))),
+      ...link(
+        found,
+        verdicts.has(found) ? l10n.t('tests fail') : describeAttempt(vscode, progress, exerciseKey(found.exercise)),
+      ),
       points: await pointsInWords(vscode, found),
     }));
   const command = next?.packId === pack.packId ? commandTo(vscode, catalog.topic(next)!.topic, next) : undefined;
@@ -64,7 +73,7 @@ async function buildCard(
     title: pack.title,
     detail: [l10n.t('Version {0}', pack.version), upcoming].filter(Boolean).join(' · '),
     open: await Promise.all(open),
-    passing: passing.map((found) => link(found)),
+    passing: passing.map((found) => link(found, verdicts.get(found) === 'passes' ? '' : l10n.t('on earlier code'))),
     next: command ? actions.command(command) : null,
   };
 }

@@ -4,7 +4,8 @@ import { hasOnlyPlayed } from '../../../course/progress/levels.ts';
 import type { HomeContract } from '../../../shared/contract/home.ts';
 import { commandId } from '../commands.ts';
 import { describeShortcut } from '../course/shortcuts.ts';
-import { Disposables } from '../disposables.ts';
+import { Disposables, type Disposable } from '../disposables.ts';
+import { watchCode } from '../exercises/code-watch.ts';
 import type { PanelContent } from '../panels/content.ts';
 import { HomeActions } from './actions.ts';
 import { firstLevelOf, hostLevel } from './first-level.ts';
@@ -14,17 +15,18 @@ import type { HomeServices } from './services.ts';
 const MORE_PRACTICE = ['codingExercises', 'findRace', 'drawDesign'] as const;
 
 export function homeContent(services: HomeServices): PanelContent<HomeContract> {
-  const { vscode, course, progress, plan, written, work } = services;
+  const { vscode, course, progress, plan, written, work, copies } = services;
   const disposables = new Disposables();
   const changed = disposables.add(new vscode.EventEmitter<void>());
   for (const source of [course, progress, plan]) disposables.add(source.onDidChange(() => changed.fire()));
+  let watching: Disposable | undefined;
   const actions = new HomeActions(vscode, services.next);
   const { methods, figureOf } = hostLevel(services, actions, disposables);
   let hasChosen = false;
   const hasWorked = (): boolean => Object.keys(written.all).length > 0 || work.all().length > 0;
-  /** A candidate without a date goes on to the whole page. */
+  /** A candidate who leaves the date empty goes on to the whole page. One who cancels stays on the welcome. */
   const prepare = async (): Promise<void> => {
-    await vscode.commands.executeCommand(commandId('setInterviewDate'));
+    if ((await vscode.commands.executeCommand(commandId('setInterviewDate'))) === undefined) return;
     hasChosen = true;
     changed.fire();
   };
@@ -35,6 +37,13 @@ export function homeContent(services: HomeServices): PanelContent<HomeContract> 
     async state() {
       const catalog = await course.catalog();
       if (catalog.packs.some(isClass)) {
+        watching ??= disposables.add(
+          watchCode(
+            vscode,
+            (file) => copies.contains(file),
+            () => changed.fire(),
+          ),
+        );
         const student = await (await import('./classes.ts')).buildClasses(services, catalog, actions);
         return 'plans' in student ? student : { ...(await buildPlan()), ...student };
       }

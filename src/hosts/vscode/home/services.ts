@@ -1,9 +1,12 @@
+import type { CopyVerdict } from '../../../course/progress/results.ts';
+import type { FoundExercise } from '../course/catalog.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { PlanService } from '../course/plan-service.ts';
 import type { NextStep } from '../course/next-step.ts';
 import type { ProgressService } from '../course/progress-service.ts';
 import type { ItemRef } from '../course/refs.ts';
 import type { WrittenAnswers } from '../course/written-answers.ts';
+import type { ExerciseCopies } from '../exercises/copies.ts';
 import type { VsCode } from '../host.ts';
 import type { ClosedPanels } from '../panels/closed-panels.ts';
 import type { ScenePlace } from '../panels/figures/handover.ts';
@@ -22,6 +25,9 @@ export interface HomeServices {
   readonly next: Pick<NextStep, 'open' | 'openItem' | 'step' | 'go'>;
   readonly runService: Threads;
   readonly closed: ClosedPanels;
+  readonly copies: Pick<ExerciseCopies, 'contains'>;
+  /** Judges each of this workspace's copies of an exercise by its files as they are now. */
+  judge(found: FoundExercise): Promise<readonly CopyVerdict[]>;
   /** Opens a puzzle in the simulation panel. @param place from the figure in which it has been playing */
   openLevel(level: ItemRef, place?: ScenePlace): Promise<void>;
   openInterview(subject: InterviewSubject): Promise<void>;

@@ -91,6 +91,8 @@ export interface PanelKind<C extends PanelContract, Subject> {
    * @throws Error with a message for users if the subject can't be shown, or `saved` can't be restored
    */
   open(subject: Subject, saved: unknown, webview: vscode.Webview): Promise<PanelContent<C>>;
+  /** Finds where the subject of a restored panel is now, for subjects that can move. */
+  locate?(subject: Subject, saved: unknown): Promise<Subject>;
   /** Whether a subject resumes without a notification, because its page has a button to start over. */
   resumesQuietly?(subject: Subject): boolean;
   /** Asks the user what to open. Offered if a panel can't be restored. */

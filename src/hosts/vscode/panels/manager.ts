@@ -21,7 +21,7 @@ import { canKeep, type ClosedPanels } from './closed-panels.ts';
 import { viewType, type PanelContent, type PanelKind } from './content.ts';
 import type { ScenePlace } from './figures/handover.ts';
 import type { SavedWork } from './saved-work.ts';
-import { Placement, type Where } from './placement.ts';
+import { closeHiddenTabs, Placement, type Where } from './placement.ts';
 import { pack, renderNotice, renderShell, type Address, type Packed } from './shell.ts';
 
 /**
@@ -38,6 +38,8 @@ const RestoreData = v.object({
   subject: v.unknown(),
   /** Whether the learner's storage has followed this panel, and so has its latest state. */
   isSaved: v.optional(v.boolean()),
+  /** The time of the learner's last reset, as of when the panel was opened. */
+  lastReset: v.optional(v.number()),
   ...Kept.entries,
 });
 
@@ -49,6 +51,7 @@ export interface PanelEnvironment {
   readonly screen?: Pick<Screen, 'watch' | 'explain'>;
   /** Panels in which learners write or draw keep their state here, instead of in `closed`. */
   readonly work?: SavedWork;
+  lastReset?(): number | undefined;
   /** Restores the panels of earlier versions whose subjects now belong to another kind. */
   readonly successor?: { restore(panel: vscode.WebviewPanel, restored: unknown): Promise<void> };
   /** Called when a panel has opened to be read by itself, and not beside something else. */
@@ -155,12 +158,26 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
     this.placement.close([...this.openPanels].filter(([, { subject }]) => isGone(subject)).map(([panel]) => panel));
   }
 
+  /** Closes all panels, even pinned and busy ones. Each saves its work as it closes. */
+  closeAll(): void {
+    for (const panel of this.panels) panel.dispose();
+  }
+
+  /** Makes a subject's panel show another subject, in the same tab. */
+  async redirect(from: Subject, to: Subject): Promise<void> {
+    const panel = this.panelFor(from);
+    if (panel && keyOf(from) !== keyOf(to)) await this.fill(panel, to, undefined);
+  }
+
   /**
    * Call it before the learner moves on, because VS Code reports what a move has hidden only some time later.
-   * @returns closes the panels that had the focus or were hidden, except one that the move has shown
+   * @param isLeft whether a hidden panel belongs to what the learner is leaving
+   * @returns closes those panels and the one that had the focus, except one that the move has shown
    */
-  leave(): () => void {
-    const left = [...this.openPanels].filter(([{ active, visible }]) => active || !visible);
+  leave(isLeft: (subject: Subject) => boolean = () => true): () => void {
+    const left = [...this.openPanels].filter(
+      ([{ active, visible }, { subject }]) => active || (!visible && isLeft(subject)),
+    );
     const before = this.lastShown;
     return () => {
       const target = this.lastShown === before ? undefined : this.lastShown?.key;
@@ -217,6 +234,9 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
 
   private async create(subject: Subject, where: Where, preserveFocus: boolean): Promise<void> {
     const { vscode } = this.environment;
+    // After a reload, VS Code restores a tab only when it's shown, so a hidden Home or list would become a second one.
+    if (keyOf(subject) === '{}' && this.panels.length === 0)
+      inBackground(vscode, closeHiddenTabs(vscode, viewType(this.kind.name)));
     const kept = this.keptOf(subject);
     const replaced = this.placement.replacedBy(where);
     const viewColumn = this.placement.columnFor(where, this.panels);
@@ -346,9 +366,12 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
       return;
     }
     const latest = v.safeParse(Kept, data.output.isSaved && work?.of(this.nameOf(subject.output)));
-    const { saved, look } = latest.success ? latest.output : data.output;
+    // A tab of another folder, which was closed during a reset, must not bring its answers back.
+    const isObsolete = data.output.lastReset !== this.environment.lastReset?.();
+    const { saved, look }: Kept = latest.success ? latest.output : isObsolete ? {} : data.output;
     try {
-      await this.fill(panel, subject.output, { saved, look });
+      const { locate } = this.kind;
+      await this.fill(panel, locate ? await locate(subject.output, saved) : subject.output, { saved, look });
     } catch (error) {
       await this.startAfresh(panel, subject.output, messageOf(error));
     }
@@ -495,6 +518,7 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
     onActivity: () => void,
   ): Channel<C> {
     const { vscode, log, work, screen } = this.environment;
+    const lastReset = this.environment.lastReset?.();
     let hasReloaded = false;
     const channel = new Channel<C>({
       contract,
@@ -510,6 +534,7 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
           subject,
           saved: content.restoreData(),
           ...(work && { isSaved: true }),
+          ...(lastReset !== undefined && { lastReset }),
         }),
       },
       onVersionMismatch: (version) => {

@@ -56,7 +56,7 @@ import { interviewPanel } from './interview/kind.ts';
 import { lessonPanel } from './lesson/kind.ts';
 import { viewType } from './content.ts';
 import { PanelManager } from './manager.ts';
-import { closeHiddenTabs } from './placement.ts';
+import { closeAllTabs } from './placement.ts';
 import { Mentioned, type MentionedServices } from './lesson/mentioned.ts';
 import { mockListPanel } from './mock-list/kind.ts';
 import { questionListPanel } from './question-list/kind.ts';
@@ -80,6 +80,7 @@ export interface PanelsServices {
   readonly log: vscode.LogOutputChannel;
   readonly closed: ClosedPanels;
   readonly work: SavedWork;
+  lastReset(): number | undefined;
   readonly course: CourseService;
   readonly index: CourseIndex;
   readonly progress: ProgressService;
@@ -137,6 +138,8 @@ export interface Panels extends Disposable {
   takeAssessment(module?: ModuleRef): Promise<void>;
   openStories(part: StoriesPart): Promise<void>;
   openProject(step?: string): Promise<void>;
+  /** Closes every page that shows the learner's data. A design and a plot show a file, so they stay. */
+  closeAll(): Promise<void>;
   /** The lesson or simulation whose panel has the focus. */
   activeItem(): MarkableRef | undefined;
 }
@@ -148,6 +151,7 @@ export function createPanels({
   log,
   closed,
   work,
+  lastReset,
   course,
   index,
   progress,
@@ -168,7 +172,7 @@ export function createPanels({
     const showsOwnCode = 'learner' in subject || 'program' in subject;
     if (!showsOwnCode) await exercises.leaveDesk();
   };
-  const environment = { vscode, extensionUri, log, closed, screen, onDidOpen };
+  const environment = { vscode, extensionUri, log, closed, lastReset, screen, onDidOpen };
   const services = { vscode, course, progress, next };
   const searchScript = scriptOf(vscode, extensionUri, 'search-worker');
   const measuringScript = scriptOf(vscode, extensionUri, 'measuring-worker');
@@ -398,14 +402,20 @@ export function createPanels({
   const openDesignDrill = (ref?: DrillRef): Promise<void> =>
     ref?.drillId === undefined ? drillList.open({}, Active) : drill.open(ref, Active);
   const drillServices = { ...services, runService, openDrill: openDesignDrill, choose: () => openDesignDrill() };
-  const drill: Panels['drill'] = disposables.add(new PanelManager(environment, drillPanel(drillServices)));
+  const drill: Panels['drill'] = disposables.add(new PanelManager({ ...environment, work }, drillPanel(drillServices)));
   const drillList: Panels['drillList'] = disposables.add(
     new PanelManager(environment, drillListPanel({ ...drillServices, openRace: (ref) => openQuestions(ref) })),
   );
   const exerciseList: Panels['exerciseList'] = disposables.add(
     new PanelManager(
       environment,
-      exerciseListPanel({ ...services, openExercise: exercises.open, choose: () => exerciseList.open({}, Active) }),
+      exerciseListPanel({
+        ...services,
+        copies,
+        judge: exercises.judge,
+        openExercise: exercises.open,
+        choose: () => exerciseList.open({}, Active),
+      }),
     ),
   );
   const plots: Panels['plots'] = disposables.add(
@@ -453,11 +463,7 @@ export function createPanels({
   const stories: Panels['stories'] = disposables.add(new PanelManager(environment, storiesPanel(experience)));
   const project: Panels['project'] = disposables.add(new PanelManager(environment, projectPanel(experience)));
 
-  const openHome = async (): Promise<void> => {
-    // After a reload, VS Code restores a tab only when it's shown, so a hidden Home would become a second one.
-    if (home.panels.length === 0) await closeHiddenTabs(services.vscode, viewType('home'));
-    await home.open({}, Active);
-  };
+  const openHome = (): Promise<void> => home.open({}, Active);
   const home: Panels['home'] = disposables.add(
     new PanelManager(
       environment,
@@ -467,6 +473,8 @@ export function createPanels({
         work,
         plan,
         closed,
+        copies,
+        judge: exercises.judge,
         runService,
         openLevel: (level, place) => simulation.open(level, Active, place),
         openInterview: (subject) => interview.open(subject, Active),
@@ -484,9 +492,12 @@ export function createPanels({
   );
 
   const summary = disposables.add(new PanelManager(environment, summaryPanel({ ...services, plan, choose: openHome })));
+  const steps = [lesson, simulation, questions, summary, exercises.pages, stories, project, drill];
   next.leave = () => {
-    const managers = [lesson, simulation, questions, summary, exercises.pages, stories, project, drill];
-    const closers = managers.map((manager) => manager.leave());
+    // Moving on from a topic's page leaves that topic, and not what the learner has open from others.
+    const topic = steps.map(({ activeSubject }) => topicOf(activeSubject)).find(Boolean);
+    const isLeft = (subject: object): boolean => topic === undefined || topicOf(subject) === topic;
+    const closers = steps.map((manager) => manager.leave(isLeft));
     return () => closers.forEach((close) => close());
   };
 
@@ -538,7 +549,16 @@ export function createPanels({
     takeAssessment,
     openStories,
     openProject,
+    async closeAll() {
+      for (const manager of [...steps, interview, home, gallery, questionList, mockList, drillList, exerciseList])
+        manager.closeAll();
+      await closeAllTabs(vscode, [viewType('design'), viewType('plots')]);
+    },
     activeItem,
     dispose: () => disposables.dispose(),
   };
+}
+
+function topicOf(subject: object | undefined): unknown {
+  return subject && 'topicId' in subject ? subject.topicId : undefined;
 }

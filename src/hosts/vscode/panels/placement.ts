@@ -1,6 +1,7 @@
 /** Decides where a new panel goes, and which panels of its kind it replaces. */
 import type * as vscode from 'vscode';
 import { columnBeside } from '../columns.ts';
+import { COMMAND_PREFIX } from '../commands.ts';
 import type { VsCode } from '../host.ts';
 
 /**
@@ -66,6 +67,16 @@ export class Placement {
           isPinned && label === title && input instanceof TabInputWebview && input.viewType.endsWith(viewType),
       );
   }
+}
+
+/** Closes the extension's tabs, including those that VS Code hasn't restored yet, except for some kinds of panels. */
+export async function closeAllTabs({ window, TabInputWebview }: VsCode, except: readonly string[]): Promise<void> {
+  const isOurs = (type: string): boolean =>
+    type.includes(COMMAND_PREFIX) && !except.some((each) => type.endsWith(each));
+  const ours = window.tabGroups.all
+    .flatMap(({ tabs }) => tabs)
+    .filter(({ input }) => input instanceof TabInputWebview && isOurs(input.viewType));
+  if (ours.length > 0) await window.tabGroups.close(ours, true);
 }
 
 /** Closes the hidden tabs of a kind of panel, unless they are pinned. */

@@ -3,7 +3,7 @@
  * only for its folder, and only every few seconds.
  */
 import * as v from 'valibot';
-import type { Kept } from '../course/kept-files.ts';
+import type { Kept } from '../storage/kept.ts';
 import type { ClosedPanels } from './closed-panels.ts';
 
 const Finished = v.object({ finished: v.unknown() });

@@ -2,9 +2,9 @@
  * Decides whether a program that a scenario names may start. The text may come from a pack, or have changed since a
  * person last ran it, so any program that nobody has started in this workspace needs a yes.
  */
-import type * as vscode from 'vscode';
 import type { Scene } from '../../../engine/scene/scene.ts';
 import type { VsCode } from '../host.ts';
+import type { Kept } from '../storage/kept.ts';
 
 const KEY = 'startedPrograms';
 /** The programs that were started last are remembered. */
@@ -12,19 +12,18 @@ const MAX_PROGRAMS = 100;
 
 export class Consent {
   private readonly vscode: VsCode;
-  private readonly memento: Pick<vscode.Memento, 'get' | 'update'>;
+  private readonly store: Kept<string[]>;
 
-  /** @param memento for the workspace */
-  constructor(vscode: VsCode, memento: Pick<vscode.Memento, 'get' | 'update'>) {
+  constructor(vscode: VsCode, store: Kept<string[]>) {
     this.vscode = vscode;
-    this.memento = memento;
+    this.store = store;
   }
 
   /** Records that a person has chosen to run this scenario's own file. */
   async give({ system }: Scene): Promise<void> {
     if (system.program === undefined || !this.vscode.workspace.isTrusted) return;
     const others = this.started.filter((each) => each !== keyOf(system));
-    await this.memento.update(KEY, [...others, keyOf(system)].slice(-MAX_PROGRAMS));
+    await this.store.update(KEY, [...others, keyOf(system)].slice(-MAX_PROGRAMS));
   }
 
   /** @throws CancellationError unless the scenario names no program, or a person agrees to it */
@@ -44,9 +43,8 @@ export class Consent {
     await this.give(scene);
   }
 
-  private get started(): readonly unknown[] {
-    const kept = this.memento.get(KEY);
-    return Array.isArray(kept) ? (kept as unknown[]) : [];
+  private get started(): readonly string[] {
+    return this.store.get(KEY) ?? [];
   }
 }
 

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { ShownWords, type ShownByPrograms, type ShownWord } from '../../../simulation/catalog/program/shown.ts';
 import type { Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
+import type { Kept } from '../storage/kept.ts';
 
 const KEY = 'programWords';
 /** The programs that ran last are kept. */
@@ -11,7 +12,7 @@ const MAX_PROGRAMS = 20;
 /** Some programs number their messages or timers, and nobody wants to choose among thousands. */
 const MAX_WORDS = 300;
 
-const Kept = v.record(
+export const WordsByProgram = v.record(
   v.string(),
   v.array(
     v.object({
@@ -23,12 +24,11 @@ const Kept = v.record(
 );
 
 export class ProgramWords implements Disposable {
-  private readonly memento: Pick<vscode.Memento, 'get' | 'update'>;
+  private readonly store: Kept<ShownByPrograms>;
   private readonly changed: vscode.EventEmitter<void>;
 
-  /** @param memento for the workspace */
-  constructor({ EventEmitter }: VsCode, memento: Pick<vscode.Memento, 'get' | 'update'>) {
-    this.memento = memento;
+  constructor({ EventEmitter }: VsCode, store: Kept<ShownByPrograms>) {
+    this.store = store;
     this.changed = new EventEmitter<void>();
   }
 
@@ -36,17 +36,15 @@ export class ProgramWords implements Disposable {
     return this.changed.event;
   }
 
-  /** Words in another version's format are dropped: the next run brings them back. */
   get all(): ShownByPrograms {
-    const parsed = v.safeParse(Kept, this.memento.get(KEY));
-    return parsed.success ? parsed.output : {};
+    return this.store.get(KEY) ?? {};
   }
 
   /** @param program its absolute path */
   async keep(program: string, words: readonly ShownWord[]): Promise<void> {
     const others = Object.entries(this.all).filter(([each]) => each !== program);
     const kept = [...others, [program, words.slice(0, MAX_WORDS)] as const].slice(-MAX_PROGRAMS);
-    await this.memento.update(KEY, Object.fromEntries(kept));
+    await this.store.update(KEY, Object.fromEntries(kept));
     this.changed.fire();
   }
 

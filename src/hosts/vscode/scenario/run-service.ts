@@ -18,7 +18,7 @@ import type { SavedSession } from '../../../simulation/catalog/saved.ts';
 import type { Session } from '../../../simulation/sessions/session.ts';
 import type { StoredRun } from '../../../simulation/sessions/stored-run.ts';
 import { requirePrograms } from '../computer.ts';
-import type { Kept } from '../course/kept-files.ts';
+import type { Kept } from '../storage/kept.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { Disposable } from '../disposables.ts';
 import { saveProgram } from '../exercises/sources.ts';

@@ -1,12 +1,13 @@
 /** Stores a run's results, and tells whether they have completed a step or the exercise. */
 import type { CaseResult } from '../../../course/grader/verdict.ts';
-import { currentStep } from '../../../course/pack/exercise-steps.ts';
+import { currentStep, stepsOf } from '../../../course/pack/exercise-steps.ts';
 import { exerciseKey } from '../../../course/progress/exercises.ts';
 import { itemState } from '../../../course/progress/progress.ts';
+import type { CaseStates } from '../../../course/progress/results.ts';
 import type { ProgressService } from '../course/progress-service.ts';
 import type { Rounds } from '../exercises/rounds.ts';
 import type { VsCode } from '../host.ts';
-import type { CaseStates, CopyResults } from './copy-results.ts';
+import type { CopyResults } from './copy-results.ts';
 import type { GradableCopy } from './items.ts';
 import { recordRound } from './round-results.ts';
 
@@ -24,28 +25,40 @@ export interface Achievement {
   readonly isNewlySolved?: boolean;
 }
 
+/** @param code the digest of the files that were tested */
 export async function saveResults(
   services: AchievementServices,
   copy: GradableCopy,
+  code: string,
   results: readonly CaseResult[],
 ): Promise<Achievement> {
-  const achievement = await saveStates(services, copy, Object.fromEntries(results.map(({ id, state }) => [id, state])));
-  return copy.found.exercise.round ? recordRound(services.vscode, services.rounds, copy, results) : achievement;
+  const achievement = await saveStates(
+    services,
+    copy,
+    code,
+    Object.fromEntries(results.map(({ id, state }) => [id, state])),
+  );
+  if (!copy.found.exercise.round) return achievement;
+  return recordRound(services.vscode, services.rounds, copy, results, services.copyResults.on(copy, code));
 }
 
 export async function saveStates(
   { vscode, progress, copyResults }: AchievementServices,
   copy: GradableCopy,
+  code: string,
   states: CaseStates,
 ): Promise<Achievement> {
   const isDone = (): boolean => itemState(progress.current, exerciseKey(copy.found.exercise)) === 'done';
   const wasDone = isDone();
-  const news = describeAdvance(vscode, copy, copyResults.of(copy), states);
-  await copyResults.record(copy, states);
+  const news = describeAdvance(vscode, copy, copyResults.latest(copy), { ...copyResults.on(copy, code), ...states });
+  await copyResults.record(copy, code, states);
   return { news, isNewlySolved: isDone() && !wasDone };
 }
 
-/** Names the step that new results have completed, unless it is the last one. */
+/**
+ * Names the step that new results have completed, unless it is the last one.
+ * @param added the results of the present code, which has to pass all tests of that step
+ */
 export function describeAdvance(
   { l10n }: VsCode,
   { found: { exercise } }: GradableCopy,
@@ -54,5 +67,7 @@ export function describeAdvance(
 ): string | undefined {
   const from = currentStep(exercise.cases, before)?.number ?? Infinity;
   const to = currentStep(exercise.cases, { ...before, ...added })?.number ?? 0;
-  return to > from ? l10n.t('Step {0} is done.', to - 1) : undefined;
+  const passed = stepsOf(exercise.cases).slice(from - 1, Math.max(0, to - 1));
+  const last = passed.findLast(({ caseIds }) => caseIds.every((id) => added?.[id] === 'passed'));
+  return last && l10n.t('Step {0} is done.', last.number);
 }

@@ -3,7 +3,7 @@
  * learner works on one exercise.
  */
 import type * as vscode from 'vscode';
-import { isInside } from '../../../shared/os/same-file.ts';
+import { isInside, isSameFile } from '../../../shared/os/same-file.ts';
 import type { Grader } from '../../../course/grader/verdict.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { ProgressService } from '../course/progress-service.ts';
@@ -12,8 +12,8 @@ import { Disposables, type Disposable } from '../disposables.ts';
 import type { ExerciseCopies } from '../exercises/copies.ts';
 import { Rounds } from '../exercises/rounds.ts';
 import { saveSources } from '../exercises/sources.ts';
-import type { GlobalState } from '../exercises/whereabouts.ts';
 import type { VsCode } from '../host.ts';
+import type { Stores } from '../storage/storage.ts';
 import { CodeMarks } from './code-marks.ts';
 import { CompilerErrors } from './compiler-errors.ts';
 import { CopyResults } from './copy-results.ts';
@@ -35,7 +35,7 @@ export interface TestingServices {
   readonly course: CourseService;
   readonly progress: ProgressService;
   readonly copies: ExerciseCopies;
-  readonly globalState: GlobalState;
+  readonly storage: Pick<Stores, 'results' | 'rounds'>;
   grader(): Promise<Grader>;
 }
 
@@ -70,13 +70,13 @@ export class ExerciseTesting implements Disposable {
 
   constructor(services: TestingServices) {
     this.services = services;
-    const { vscode, course, copies, globalState, progress } = services;
+    const { vscode, course, copies, storage, progress } = services;
     this.gradeEmitter = this.disposables.add(new vscode.EventEmitter<GradedRun>());
     this.onDidGrade = this.gradeEmitter.event;
     this.findEmitter = this.disposables.add(new vscode.EventEmitter<GradableCopy>());
     this.onDidFind = this.findEmitter.event;
-    this.rounds = this.disposables.add(new Rounds(vscode, globalState, () => progress.clock()));
-    this.copyResults = new CopyResults(globalState, progress);
+    this.rounds = this.disposables.add(new Rounds(vscode, storage.rounds, () => progress.clock()));
+    this.copyResults = new CopyResults(storage.results, progress);
     this.marks = this.disposables.add(new CodeMarks(vscode));
     this.compilerErrors = this.disposables.add(new CompilerErrors(vscode));
     this.running = this.disposables.add(new RunningTests(vscode));
@@ -192,15 +192,34 @@ export class ExerciseTesting implements Disposable {
     });
   }
 
+  /** Ends all runs, and takes back what this window shows of earlier ones. */
+  async forgetRuns(): Promise<void> {
+    await Promise.all(this.shownCopies.map(({ folder }) => this.running.cancel(folder)));
+    this.failingRuns.forget(() => true);
+    this.marks.clear();
+    this.status.clear();
+    this.registration?.controller.invalidateTestResults();
+  }
+
+  /** Lists the tests of each coding round's parts again, after the rounds were imported or reset. */
+  revealRounds(): void {
+    for (const copy of this.shownCopies) this.items.reveal(copy);
+  }
+
   dispose(): void {
     this.disposables.dispose();
+  }
+
+  private get shownCopies(): readonly GradableCopy[] {
+    return this.registration?.items.all().flatMap((item) => this.items.copyOf(item) ?? []) ?? [];
   }
 
   private invalidateResults({ document, contentChanges }: vscode.TextDocumentChangeEvent): void {
     for (const item of this.registration?.items.all() ?? []) {
       const copy = this.items.copyOf(item);
-      if (copy && isInside(copy.folder, document.uri) && contentChanges.length > 0)
-        this.controller.invalidateTestResults(item);
+      if (!copy || !isInside(copy.folder, document.uri) || contentChanges.length === 0) continue;
+      this.controller.invalidateTestResults(item);
+      this.status.outdate(copy.found.exercise.title);
     }
   }
 
@@ -214,7 +233,10 @@ export class ExerciseTesting implements Disposable {
     const { course, copies } = this.services;
     const [catalog, found] = await Promise.all([course.catalog(), copies.all()]);
     this.items.show(found, catalog);
-    for (const copy of this.items.all().flatMap((item) => this.items.copyOf(item) ?? [])) this.findEmitter.fire(copy);
+    this.failingRuns.forget(
+      ({ id, folder }) => !found.some((copy) => copy.id === id && isSameFile(copy.folder, folder)),
+    );
+    for (const copy of this.shownCopies) this.findEmitter.fire(copy);
   }
 
   private async startRun(request: vscode.TestRunRequest, token: vscode.CancellationToken): Promise<void> {

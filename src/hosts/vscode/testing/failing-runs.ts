@@ -44,9 +44,12 @@ interface Recorded {
   readonly simulation: number;
 }
 
+/** A run that is restored after a reload knows its copy only by the folder. */
+type Place = Pick<GradableCopy, 'folder' | 'found'>;
+
 interface Failure {
   readonly name: LearnerRun;
-  readonly copy: GradableCopy;
+  readonly copy: Place;
   readonly request: GradeRequest;
   /** Stops a recording that nobody needs anymore. */
   readonly stop: AbortController;
@@ -124,6 +127,17 @@ export class FailingRuns {
     this.failures.set(key, { name, copy, request: { ...request, cases: [id], seed }, stop: new AbortController() });
   }
 
+  /** Forgets the failures of some copies, so that another copy in the same folder doesn't inherit them. */
+  forget(isGone: (copy: GradableCopy) => boolean): void {
+    for (const [key, { copy }] of this.failedTests) {
+      if (!isGone(copy)) continue;
+      this.failures.get(key)?.stop.abort();
+      this.failures.delete(key);
+      this.failedTests.delete(key);
+    }
+    if (this.failedTest && isGone(this.failedTest.copy)) this.failedTest = undefined;
+  }
+
   /**
    * Makes a failure the one that assistants are told about.
    * @param caseId a case, or the exercise's own item for its first case that failed
@@ -137,7 +151,7 @@ export class FailingRuns {
   }
 
   /** The hints for a case, beginning with the one for its latest failure. */
-  hintsOf(copy: GradableCopy, caseId: string): readonly string[] {
+  hintsOf(copy: Place, caseId: string): readonly string[] {
     const latest = this.failedTests.get(keyOf(copy, caseId))?.result.hint;
     const { hints = [] } = copy.found.exercise.cases.find(({ id }) => id === caseId) ?? {};
     return [...new Set(latest ? [latest, ...hints] : hints)];
@@ -326,7 +340,7 @@ export class FailingRuns {
   }
 }
 
-function keyOf({ folder }: GradableCopy, caseId: string): string {
+function keyOf({ folder }: Place, caseId: string): string {
   return `${folder.toString()} ${caseId}`;
 }
 

@@ -12,6 +12,8 @@ import type { VsCode } from '../host.ts';
 
 /** A learner's folder for an exercise, with that exercise's definition from a loaded pack. */
 export interface GradableCopy {
+  /** Identifies the copy, wherever its folder is. */
+  readonly id: string;
   readonly folder: vscode.Uri;
   readonly found: FoundExercise;
 }
@@ -88,7 +90,7 @@ export class ExerciseItems {
     item.canResolveChildren = Boolean(found);
     if (found) {
       item.error = undefined;
-      this.copies.set(item, { folder: copy.folder, found });
+      this.copies.set(item, { id: copy.id!, folder: copy.folder, found });
       item.tags = [found.exercise.difficulty, found.topic.topicId].map((tag) => new this.vscode.TestTag(tag));
       this.resolve(item);
     } else {

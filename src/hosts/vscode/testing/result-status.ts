@@ -17,6 +17,8 @@ export class ResultStatus implements Disposable {
   private readonly vscode: VsCode;
   private item: vscode.StatusBarItem | undefined;
   private button: vscode.StatusBarItem | undefined;
+  /** The subject whose tests are shown as passing. */
+  private passing: string | undefined;
 
   constructor(vscode: VsCode) {
     this.vscode = vscode;
@@ -36,6 +38,12 @@ export class ResultStatus implements Disposable {
     if (news) this.show(`${count}. ${news}`);
     else if (failure) this.show(l10n.t('{0}. Failed: {1}', count, failure.title), failure.message, failure.run);
     else this.show(count);
+    if (!failure) this.passing = subject;
+  }
+
+  /** Takes back a pass after an edit. A failure stays, because the learner is fixing it. */
+  outdate(subject: string): void {
+    if (this.passing === subject) this.clear();
   }
 
   cancel(subject: string): void {
@@ -58,6 +66,7 @@ export class ResultStatus implements Disposable {
 
   private show(text: string, details?: string, run?: vscode.TestItem): void {
     const { window, l10n, StatusBarAlignment } = this.vscode;
+    this.passing = undefined;
     // The button comes first, so a long result can't push it out of sight.
     this.button ??= window.createStatusBarItem('failingRun', StatusBarAlignment.Left, 1);
     this.item ??= window.createStatusBarItem('result', StatusBarAlignment.Left, 0);

@@ -10,10 +10,12 @@ import type { VsCode } from '../host.ts';
 
 /** How many lines come into view below a method's declaration. */
 const METHOD_LINES = 12;
+/** Sticky scroll covers up to this many lines at the top of an editor, which VS Code still counts as visible. */
+const STICKY_LINES = 5;
 
 /**
- * Shows the line that threw or is at fault, or else the method that the check or the picture names. If the failure names
- * no place, nothing moves.
+ * Shows the line that threw or is at fault, or else the method that the check or the picture names. Marked lines just
+ * above it come into view, too. If the failure names no place, nothing moves.
  */
 export async function revealFailure(vscode: VsCode, folder: vscode.Uri, result: CaseResult): Promise<void> {
   const { account, namedMethod } = result;
@@ -23,7 +25,9 @@ export async function revealFailure(vscode: VsCode, folder: vscode.Uri, result: 
   if (!place) return;
   const file = vscode.Uri.joinPath(folder, place.file);
   const editor = findEditor(vscode, file) ?? (await openInPlace(vscode, folder, file));
-  if (editor) scroll(vscode, editor, place.line, line ? 0 : METHOD_LINES);
+  const marked = evidence.flatMap((each) => (each.place?.file === place.file ? each.place.line : []));
+  const first = Math.min(place.line, ...marked.filter((each) => each >= place.line - METHOD_LINES));
+  if (editor) scroll(vscode, editor, first, place.line - first + (line ? 0 : METHOD_LINES));
 }
 
 /** Scrolls to a place, if its file is on the screen. */
@@ -50,5 +54,8 @@ async function openInPlace(
 }
 
 function scroll({ Range, TextEditorRevealType }: VsCode, editor: vscode.TextEditor, line: number, below: number): void {
-  editor.revealRange(new Range(line - 1, 0, line - 1 + below, 0), TextEditorRevealType.InCenterIfOutsideViewport);
+  const top = editor.visibleRanges[0]?.start.line ?? 0;
+  const mayBeCovered = top > 0 && line - 1 < top + STICKY_LINES;
+  const { InCenter, InCenterIfOutsideViewport } = TextEditorRevealType;
+  editor.revealRange(new Range(line - 1, 0, line - 1 + below, 0), mayBeCovered ? InCenter : InCenterIfOutsideViewport);
 }

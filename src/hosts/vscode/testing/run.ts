@@ -19,7 +19,7 @@ import { inBackground } from '../errors.ts';
 import type { VsCode } from '../host.ts';
 import { describeAdvance, saveResults, saveStates, type Achievement, type AchievementServices } from './achievement.ts';
 import type { CompilerErrors } from './compiler-errors.ts';
-import { isFailure } from './copy-results.ts';
+import { digestCode, isFailure } from '../../../course/progress/results.ts';
 import { debuggerFor } from './debuggers.ts';
 import { isEditedSince, type FailingRuns } from './failing-runs.ts';
 import type { ExerciseItems, GradableCopy } from './items.ts';
@@ -162,7 +162,8 @@ async function gradeBatch(
   const itemsById = new Map(cases.map((item) => [item.id, item]));
   const mode = { isPartialRun: only !== undefined };
   const report = new RunReporter(vscode, run, copy, wording, itemsById, endedIds, mode);
-  const before = copyResults.of(copy);
+  const code = digestCode(request.sources);
+  const before = copyResults.latest(copy);
   const stepIds = currentStep(exercise.cases, before)?.caseIds.filter((id) => itemsById.has(id)) ?? [];
   // A coding round runs no tests beyond its current part, so it has nothing to show early.
   const isTracked = !only && more === undefined && !exercise.round;
@@ -246,13 +247,13 @@ async function gradeBatch(
         failingRuns.ended(copy, request, result);
       }
       const results = verdict.cases.filter(({ id }) => !unrunIds.includes(id));
-      return await concludeRun(services, copy, results, { report, itemsById, isRecorded: true, stoppedAfter });
+      return await concludeRun(services, copy, results, { report, itemsById, code, isRecorded: true, stoppedAfter });
     }
     const { outcome } = verdict;
     if (outcome.kind === 'cancelled') {
       const states = step?.states;
       const failedId = ids.find((id) => isFailure(states?.[id]));
-      services.announce({ copy, failedId, ...(states && (await saveStates(services, copy, states))) });
+      services.announce({ copy, failedId, ...(states && (await saveStates(services, copy, code, states))) });
       return status.cancel(exercise.title);
     }
     // A fault of the machine or of the exercise is shown, but changes neither the progress nor a round's record.
@@ -272,7 +273,7 @@ async function gradeBatch(
       );
       return status.fail(exercise.title, outcome.message);
     }
-    await concludeRun(services, copy, verdict.cases, { report, itemsById, isRecorded: more === undefined });
+    await concludeRun(services, copy, verdict.cases, { report, itemsById, code, isRecorded: more === undefined });
   } finally {
     disposables.dispose();
   }
@@ -300,6 +301,8 @@ async function withdrawError(
 interface Conclusion extends Pick<GradedRun, 'stoppedAfter'> {
   readonly report: RunReporter;
   readonly itemsById: ReadonlyMap<string, vscode.TestItem>;
+  /** The digest of the files that were tested. */
+  readonly code: string;
   /** Whether the results count for the learner's progress, which those of additional seeds don't. */
   readonly isRecorded: boolean;
 }
@@ -309,11 +312,11 @@ async function concludeRun(
   services: RunServices,
   copy: GradableCopy,
   results: readonly CaseResult[],
-  { report, itemsById, isRecorded, stoppedAfter }: Conclusion,
+  { report, itemsById, code, isRecorded, stoppedAfter }: Conclusion,
 ): Promise<void> {
   const { rounds, failingRuns, status } = services;
   const judged = results.filter(({ isUngraded }) => !isUngraded);
-  const achievement = isRecorded && judged.length > 0 ? await saveResults(services, copy, judged) : {};
+  const achievement = isRecorded && judged.length > 0 ? await saveResults(services, copy, code, judged) : {};
   const counted = results.filter(({ id }) => report.counts(id));
   status.end(
     copy.found.exercise.title,

@@ -2,7 +2,7 @@
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { casesThrough, stepWith, type ExerciseStep } from '../../../course/pack/exercise-steps.ts';
 import type { ExerciseCase } from '../../../course/pack/model.ts';
-import { isFailure } from './copy-results.ts';
+import { isFailure } from '../../../course/progress/results.ts';
 
 export class StepGate {
   private readonly cases: readonly ExerciseCase[];

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { MissedPredictions, MAX_KEPT } from '../../../../src/hosts/vscode/course/missed-predictions.ts';
+import { mergeAll } from '../../../../src/hosts/vscode/storage/transfer.ts';
+import { NO_PROGRESS } from '../../../../src/course/progress/progress.ts';
 import { createSession } from '../../../harness/sessions.ts';
 import { createMemento } from '../fake.ts';
+import { createStores } from '../storage/in-memory.ts';
 import type { DistributedSystemsTopic } from '../../../../src/course/pack/model.ts';
 
 describe('a wrong prediction from a progress file', () => {
@@ -15,27 +18,34 @@ describe('a wrong prediction from a progress file', () => {
     explanation: '',
   };
   const naming = { ...asked, session: { ...session, program: '/downloads/node.py' } };
+  let storage;
+  beforeEach(() => void (storage = createStores()));
+  const add = (predictions) =>
+    mergeAll(
+      { storage, progress: { update: async () => undefined } },
+      { progress: NO_PROGRESS, data: { predictions } },
+    );
 
   it('names no program that its moment would start', async () => {
-    const missed = new MissedPredictions(createMemento());
-    await missed.add([naming]);
+    const missed = new MissedPredictions(storage.predictions);
+    await add([naming]);
     assert.deepEqual(missed.all, [{ ...asked, session }]);
   });
 
   it("pushes out none of the learner's own", async () => {
-    const missed = new MissedPredictions(createMemento());
+    const missed = new MissedPredictions(storage.predictions);
     const some = (whose: string, count: number) =>
       Array.from({ length: count }, (_, index) => ({ ...asked, question: `${whose} ${index}`, session }));
     const own = some('Own', MAX_KEPT - 2);
     await missed.keep(...own);
-    await missed.add([{ ...own[0], explanation: 'Older' }, ...some('Imported', 30)]);
-    await missed.add(some('Later', 1));
+    await add([{ ...own[0], explanation: 'Older' }, ...some('Imported', 30)]);
+    await add(some('Later', 1));
     assert.deepEqual(missed.all, [...own, ...some('Imported', 30).slice(-2)]);
   });
 
   it('is asked only in its own topic', async () => {
-    const missed = new MissedPredictions(createMemento());
-    await missed.add([naming]);
+    const missed = new MissedPredictions(storage.predictions);
+    await add([naming]);
     const topics = ['core/raft', 'core/paxos', 'other/raft'].map((key) => {
       const [packId, topicId] = key.split('/');
       return { packId, topicId, questions: [] } as unknown as DistributedSystemsTopic;

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { ExerciseCopies } from '../../../../src/hosts/vscode/exercises/copies.ts';
 import { createFake } from '../fake.ts';
+import { createStores } from '../storage/in-memory.ts';
 
 describe('copies of exercises', () => {
   it('are recognized exactly by the files in their folder', async () => {
@@ -15,7 +16,7 @@ describe('copies of exercises', () => {
       // The manifest is in UTF-16, as some programs on Windows save it.
       fs: { stat: async () => ({}), readFile: async () => Buffer.from(`\ufeff${manifest}`, 'utf16le') },
     });
-    const copies = new ExerciseCopies(vscode);
+    const copies = new ExerciseCopies(vscode, createStores());
     assert.deepEqual(await copies.exerciseAt(Uri.joinPath(folder, 'index.ts')), { ...names, itemId: 'clocks' });
     assert.equal(await copies.exerciseAt(Uri.file('/home/learner/exercises/lamport-clocks-2/index.ts')), undefined);
     copies.dispose();
@@ -33,7 +34,7 @@ describe('copies of exercises', () => {
       workspaceFolders: [{ uri: Uri.parse('remote:/class'), name: 'class', index: 0 }],
       fs: { readDirectory, readFile: async () => Buffer.from('{}') },
     });
-    const copies = new ExerciseCopies(vscode);
+    const copies = new ExerciseCopies(vscode, createStores());
     assert.deepEqual(
       (await copies.all()).map(({ folder }) => folder.path).sort(),
       [0, 1, 2, 3, 4, 5].map((depth) => `/class${'/a'.repeat(depth)}`),

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { NO_PROGRESS } from '../../../../src/course/progress/progress.ts';
 import { restoreFailures, saveFailures } from '../../../../src/hosts/vscode/exercises/last-failures.ts';
 import { WorkPage } from '../../../../src/hosts/vscode/exercises/page/work-page.ts';
+import { withoutSources } from '../../../../src/hosts/vscode/exercises/records.ts';
 import { accountWith } from '../../../course/grader/account/support.ts';
-import { createMemento } from '../fake.ts';
+import { createStores } from '../storage/in-memory.ts';
 import { exerciseInTestingView, failed, passed } from '../testing/exercise.ts';
 
 const FAILURES = [
@@ -13,17 +13,10 @@ const FAILURES = [
 
 /** Runs the tests in one window. The second window shares only what is stored. */
 async function reloadAfter(runs, outcome = { kind: 'completed' }) {
-  const stored = new Map();
-  const failures = {
-    get: (key) => JSON.parse(stored.get(key) ?? 'null'),
-    update: async (key, value) => void stored.set(key, JSON.stringify(value)),
-  };
+  const storage = createStores();
+  const stored = storage.failures.values;
   const openWindow = async () => {
-    const view = {
-      ...(await exerciseInTestingView({ hints: [], files: ['index.ts'] })),
-      failures,
-      globalState: createMemento(),
-    };
+    const view = await exerciseInTestingView({ hints: [], files: ['index.ts'] }, storage);
     return { ...view, page: new WorkPage(view, view, {}) };
   };
   const first = await openWindow();
@@ -35,7 +28,6 @@ async function reloadAfter(runs, outcome = { kind: 'completed' }) {
     await saving;
   }
   const second = await openWindow();
-  await second.progress.update(() => first.progress.current);
   const restore = async () => {
     const restored = await restoreFailures(second, second);
     if (restored) second.page.follow(restored);
@@ -66,19 +58,22 @@ describe('after a window reload, the last failure', () => {
 
   it('is gone once the tests pass', async () => {
     const { stored } = await reloadAfter([FAILURES, [passed('positive'), passed('negative')]]);
-    assert.deepEqual([...stored.values()], [undefined]);
+    assert.deepEqual([...stored.values()], []);
   });
 
-  it('is gone after the progress was reset', async () => {
-    const { second, restore } = await reloadAfter([FAILURES]);
-    await second.progress.update(() => NO_PROGRESS);
-    assert.equal((await restore()).failure, null);
+  it("is only shown after an import if the files still have the code that failed, because the file's own code must not run", async () => {
+    for (const isEdited of [false, true]) {
+      const { second, stored, restore } = await reloadAfter([FAILURES]);
+      for (const [key, record] of stored) stored.set(key, withoutSources(record));
+      if (isEdited) second.edit('other code');
+      assert.equal((await restore()).failure === null, isEdited);
+    }
   });
 
-  for (const field of ['version', 'tests', 'failures'])
+  for (const field of ['version', 'tests'])
     it(`is ignored if the record has other ${field}`, async () => {
       const { stored, restore } = await reloadAfter([FAILURES]);
-      for (const [key, text] of stored) stored.set(key, JSON.stringify({ ...JSON.parse(text), [field]: 'other' }));
+      for (const [key, record] of stored) stored.set(key, { ...record, [field]: 'other' });
       assert.equal((await restore()).failure, null);
     });
 });

@@ -27,7 +27,7 @@ describe('moving on from an exercise', () => {
       close: async (some) => closed.push(...some.map(({ input }) => input.uri.path)),
     };
     const inCopy = (answer) => async (file) => (file.path.startsWith('/copy/') ? answer : undefined);
-    const copies = { folderAt: inCopy(view.folder), exerciseAt: inCopy({}) };
+    const copies = { folderAt: inCopy(view.folder), exerciseAt: inCopy({}), idIn: async () => view.id };
     await closeSolvedFiles({ ...view, copies, vscode: { window: { tabGroups }, TabInputText } }, isLeft);
     return closed;
   }

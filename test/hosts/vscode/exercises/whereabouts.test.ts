@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { ExerciseCopies } from '../../../../src/hosts/vscode/exercises/copies.ts';
 import { watchCopies } from '../../../../src/hosts/vscode/exercises/whereabouts.ts';
 import { createFake, createMemento, FakeUri } from '../fake.ts';
+import { createStores } from '../storage/in-memory.ts';
 
 describe('the search for copies of exercises', () => {
   /** @returns how often the workspace is searched while an editor shows this file */
@@ -13,7 +14,7 @@ describe('the search for copies of exercises', () => {
     files.set('/project/mine/.dsim-exercise.json', '{}');
     Object.assign(vscode.workspace, { workspaceFolders: [{ uri: FakeUri.file('/project') }], findFiles });
     Object.assign(vscode.window, { visibleTextEditors: [{ document: { uri: FakeUri.file(file) } }] });
-    watchCopies(vscode, new ExerciseCopies(vscode), createMemento());
+    watchCopies(vscode, new ExerciseCopies(vscode, createStores()), createMemento());
     await setImmediate();
     return findFiles.mock.callCount();
   }

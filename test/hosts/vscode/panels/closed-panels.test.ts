@@ -22,13 +22,6 @@ describe('the state of closed panels', () => {
     assert.equal(closed.take('1'), undefined);
   });
 
-  it('from another version is ignored', async () => {
-    const closed = new ClosedPanels(createMemento({ closedPanels: { one: 1 } }));
-    assert.equal(closed.take('one'), undefined);
-    await closed.keep('one', 2);
-    assert.equal(closed.take('one'), 2);
-  });
-
   it('is kept if they were under way, however many others were only looked at', async () => {
     const closed = new ClosedPanels(createMemento());
     await closed.keep('begun', 'step 7');

@@ -50,9 +50,6 @@ describe('what a workspace remembers of programs', () => {
     assert.equal(changes, 1);
   });
 
-  it("is no words in another version's format", () =>
-    assert.deepEqual(new ProgramWords(createFake().vscode, createMemento({ programWords: 'unknown' })).all, {}));
-
   it("is the latest eight runs that can't be repeated", async () => {
     const runs = createMemento();
     const service = runServiceFor(createFake().vscode, runs);

@@ -16,6 +16,7 @@ function openEditors() {
       lineCount: 200,
       lineAt: (index) => ({ range: index + 1, text: 'x'.repeat(index + 1 === LONG_LINE ? 79 : 20) }),
     },
+    visibleRanges: [],
     revealRange({ start, end }) {
       this.revealed = [start.line + 1, end.line + 1];
     },

@@ -14,7 +14,12 @@ describe('a continuous run', () => {
   it('runs those of its exercises whose files were saved, until it is stopped', async () => {
     const { vscode, fire } = createFake();
     const quiet = { onDidChange: () => ({ dispose() {} }) };
-    const testing = new ExerciseTesting({ vscode, copies: quiet, course: quiet } as unknown as TestingServices);
+    const testing = new ExerciseTesting({
+      vscode,
+      copies: quiet,
+      course: quiet,
+      storage: {},
+    } as unknown as TestingServices);
     const runs: unknown[] = [];
     testing.run = async ({ include, continuous }) => void runs.push(continuous && include?.map(({ uri }) => uri?.path));
     const manifest = { packId: 'sample', topicId: 'clocks', exerciseId: 'counter', id: '' };

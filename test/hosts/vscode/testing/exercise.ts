@@ -3,6 +3,7 @@ import { inProject } from '../../../../scripts/lib/project.ts';
 import { ExerciseTesting } from '../../../../src/hosts/vscode/testing/controller.ts';
 import { createFake, createMemento } from '../fake.ts';
 import { ProgressService } from '../../../../src/hosts/vscode/course/progress-service.ts';
+import { createStores } from '../storage/in-memory.ts';
 import { FakeTestRun } from '../test-run.ts';
 
 export const SECONDS_FOR_A_CASE = 3;
@@ -11,10 +12,13 @@ export const passed = (id: string) => ({ id, state: 'passed', message: '', durat
 export const failed = (id: string, details = {}) => ({ ...passed(id), state: 'failed', message: 'No.', ...details });
 
 /** The exercise "Double" in the Testing view. Its cases are "Positive" and "Negative", and its grader is a stub. */
-export async function exerciseInTestingView(changes = {}) {
+export async function exerciseInTestingView(changes = {}, storage = createStores()) {
   const fake = createFake();
   const { vscode } = fake;
   const folder = vscode.Uri.file('/copy');
+  const id = 'first';
+  const edit = (code: string) => fake.files.set('/copy/index.ts', code);
+  edit('');
   const exercise = {
     packId: 'tiny',
     topicId: 'doubling',
@@ -52,7 +56,7 @@ export async function exerciseInTestingView(changes = {}) {
     },
   };
   const onDidChange = () => ({ dispose() {} });
-  const copies = [{ folder, manifest: {} }];
+  const copies = [{ id, folder, manifest: {} }];
   const exercises = [found];
   const course = { onDidChange, catalog: async () => ({ exercise: () => found, topic: () => found, exercises }) };
   const progress = new ProgressService(vscode, createMemento());
@@ -62,7 +66,7 @@ export async function exerciseInTestingView(changes = {}) {
     course,
     copies: { onDidChange, all: async () => copies },
     progress,
-    globalState: createMemento(),
+    storage,
     grader: async () => grader,
   });
   await testing.discover();
@@ -74,6 +78,9 @@ export async function exerciseInTestingView(changes = {}) {
   }
   return {
     ...fake,
+    id,
+    edit,
+    storage,
     folder,
     found,
     course,

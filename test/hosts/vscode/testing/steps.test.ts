@@ -72,7 +72,7 @@ describe('an exercise in steps', () => {
     it('stops after the whole of the first failing step, and records nothing for later ones', async () => {
       const view = await runOnPage([failed('a'), passed('b'), passed('c')]);
       assert.deepEqual(view.started, ['a', 'b']);
-      assert.deepEqual(view.testing.copyResults.of(view), { a: 'failed', b: 'passed' });
+      assert.deepEqual(view.testing.copyResults.latest(view), { a: 'failed', b: 'passed' });
       assert.deepEqual(view.run.states, { '1.1 A': 'failed', '1.2 B': 'passed', '2.1 C': 'skipped' });
       assert.match(view.run.output, /2.1 C: Not run, because step 1 fails\./);
       assert.match(view.statusBarItem.text, /1 of 2 tests pass/);
@@ -91,7 +91,7 @@ describe('an exercise in steps', () => {
 
   it('records every step in a run from the Testing view', async () => {
     const view = await afterRun(failed('a'), passed('b'), passed('c'));
-    assert.equal(view.testing.copyResults.of(view).c, 'passed');
+    assert.equal(view.testing.copyResults.latest(view).c, 'passed');
   });
 
   it('keeps a step whose first case is hidden', () => {

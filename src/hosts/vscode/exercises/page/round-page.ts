@@ -43,7 +43,6 @@ export class RoundPage extends WorkPage {
     const { l10n } = vscode;
     const { exercise } = this.found;
     const count = stepsOf(exercise.cases).length;
-    const cases = testing.rounds.casesOf(this.copy);
     const isRunning = round.since !== null;
     const clock = {
       title: isRunning ? l10n.t('Pause') : l10n.t('Resume'),
@@ -58,12 +57,13 @@ export class RoundPage extends WorkPage {
         }),
       },
       step: this.describeStep(step, wording),
-      count: l10n.t('{0} of {1} tests pass', cases.filter(({ id }) => round.passing.includes(id)).length, cases.length),
+      count: this.describeCount(),
+      restart: this.restart,
       actions: this.offer({
         ...this.testing,
         moveOn: {
           title: step.number < count ? l10n.t('Skip to Part {0}', step.number + 1) : l10n.t('End the Round'),
-          run: () => this.moveOn(),
+          run: () => (step.number < count ? this.moveOn(step) : this.end(step)),
         },
       }),
     };
@@ -73,8 +73,31 @@ export class RoundPage extends WorkPage {
     return this.services.testing.rounds.of(this.copy)!;
   }
 
-  private async moveOn(): Promise<void> {
+  private describeCount(): string {
+    const { vscode, testing } = this.services;
+    const { l10n } = vscode;
+    const cases = testing.rounds.casesOf(this.copy);
+    const { current } = this;
+    const latest = testing.copyResults.latest(this.copy);
+    const passed = cases.filter(({ id }) => latest[id] === 'passed');
+    const { length: earlier } = passed.filter(({ id }) => current[id] === undefined);
+    if (earlier === 0) return l10n.t('{0} of {1} tests pass', passed.length, cases.length);
+    if (earlier === passed.length) return l10n.t('{0} of {1} tests passed earlier', earlier, cases.length);
+    return l10n.t('{0} of {1} tests pass, and {2} more passed earlier', passed.length - earlier, cases.length, earlier);
+  }
+
+  private async end(part: ExerciseStep): Promise<void> {
+    const { window, l10n } = this.services.vscode;
+    const end = l10n.t('End the Round');
+    const detail = l10n.t("The clock stops for good, and the review may show the solution's key decisions.");
+    if ((await window.showWarningMessage(l10n.t('End the round now?'), { modal: true, detail }, end)) === end)
+      await this.moveOn(part);
+  }
+
+  /** @param from the part that the learner wants to leave. A run may have completed it in the meantime */
+  private async moveOn(from: ExerciseStep): Promise<void> {
     const { copy } = this;
+    if (this.round.isOver || this.partsSeen() !== from.number) return;
     await this.services.testing.rounds.update(copy, (round, now) => advance(round, copy.found.exercise.cases, now));
     if (this.round.isOver)
       await this.services.progress.update((before, now) =>
@@ -88,14 +111,16 @@ export class RoundPage extends WorkPage {
     const { l10n } = vscode;
     const { exercise } = this.found;
     const { round } = this;
-    const isSolved = this.latest.failedId === undefined && exercise.cases.every(({ id }) => round.passing.includes(id));
+    const verdict = this.latest.failedId === undefined ? this.verdict : 'fails';
     return {
-      ...(isSolved
+      ...(verdict === 'passes'
         ? await this.success(wording)
-        : {
-            remark: l10n.t('The round is over. You can keep working on your code.'),
-            comparison: this.comparison(wording),
-          }),
+        : verdict === 'passed earlier'
+          ? await this.earlierSuccess(wording)
+          : {
+              remark: l10n.t('The round is over. You can keep working on your code.'),
+              comparison: this.comparison(wording),
+            }),
       review: reviewOf(vscode, exercise, round, wording),
       actions: this.offer({
         next: await offerNext(this.services, this.copy),

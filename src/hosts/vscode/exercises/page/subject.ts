@@ -10,3 +10,6 @@ export const ExerciseSubject = v.union([
 ]);
 
 export type ExerciseSubject = v.InferOutput<typeof ExerciseSubject>;
+
+/** What a page keeps across a reload: the id by which it finds its copy if the folder has moved. */
+export const SavedPage = v.object({ copy: v.string() });

@@ -11,24 +11,26 @@ import {
 import type { ExerciseState, TestRow } from '../../../../shared/contract/exercise.ts';
 import type { Failure } from '../../../../shared/contract/failure.ts';
 import { isOnDisk } from '../../../../shared/os/platform.ts';
-import { isSameFile } from '../../../../shared/os/same-file.ts';
+import { isInside, isSameFile } from '../../../../shared/os/same-file.ts';
 import { columnBeside } from '../../columns.ts';
 import { commandId, commandOf } from '../../commands.ts';
 import { inBackground } from '../../errors.ts';
-import { isFailure, type CaseStates } from '../../testing/copy-results.ts';
+import { isFailure, type CaseStates, type CopyVerdict } from '../../../../course/progress/results.ts';
 import { isEditedSince, type FailedTest } from '../../testing/failing-runs.ts';
 import type { GradableCopy } from '../../testing/items.ts';
+import { readCode } from '../../testing/request.ts';
 import { revealFailure } from '../../testing/reveal.ts';
 import type { GradedRun } from '../../testing/run.ts';
 import type { Running } from '../../testing/running.ts';
 import type { ActionServices } from '../services.ts';
+import { watchCode } from '../code-watch.ts';
 import { isSolutionHidden } from '../hidden-solutions.ts';
 import { findLanguageProblem, languageChoice } from '../languages.ts';
 import { listFollowUps } from './follow-ups.ts';
 import { describeFailure, findPlace } from './failure-view.ts';
 import { countHiddenCases } from './hidden-cases.ts';
 import { loadWording } from '../pack-content.ts';
-import { changesIn, earlierTaskOf, showTaskChanges } from '../updates.ts';
+import { showTaskChanges } from '../updates.ts';
 import { listHints } from './hints.ts';
 import { offerInstallation, offerNext, offerPlay } from './onward.ts';
 import { Page, type Offer } from './page.ts';
@@ -42,6 +44,9 @@ export interface WorkServices extends ActionServices {
 
 export class WorkPage extends Page {
   readonly folder: vscode.Uri;
+  private readonly id: string;
+  /** The digest of the learner's files as of the latest state. */
+  private code: string | undefined;
   declare protected readonly services: WorkServices;
   protected latest: Omit<GradedRun, 'copy'> = {};
   /** Identifies the last run that the page has seen begin. */
@@ -56,16 +61,17 @@ export class WorkPage extends Page {
   private marked: FailedTest | undefined;
   /** The turn and the test whose failure was last brought into view in the code. */
   private scrolledFor: string | undefined;
-  /** The hints that the learner has asked for, by the number of their step. */
-  private readonly revealedByStep = new Map<number | undefined, readonly string[]>();
 
-  constructor(services: WorkServices, { folder, found }: GradableCopy, webview: vscode.Webview) {
+  constructor(services: WorkServices, { id, folder, found }: GradableCopy, webview: vscode.Webview) {
     super(services, found, webview);
     const { vscode, progress, testing } = services;
+    this.id = id;
     this.folder = folder;
+    const isCode = (file: vscode.Uri): boolean => isInside(folder, file);
+    this.disposables.add(watchCode(vscode, isCode, () => inBackground(vscode, this.followEdits())));
     this.disposables.add(progress.onDidChange(() => this.changed.fire()));
     this.disposables.add(testing.running.onDidChange(() => this.followRunning()));
-    this.disposables.add(testing.onDidGrade((graded) => isSameFile(graded.copy.folder, folder) && this.follow(graded)));
+    this.disposables.add(testing.onDidGrade((graded) => graded.copy.id === id && this.follow(graded)));
     // A setting may hide the solutions.
     this.disposables.add(vscode.workspace.onDidChangeConfiguration(() => this.changed.fire()));
     this.disposables.add(this.onDidChange(() => this.mark(this.failed)));
@@ -73,7 +79,11 @@ export class WorkPage extends Page {
   }
 
   get copy(): GradableCopy {
-    return { folder: this.folder, found: this.found };
+    return { id: this.id, folder: this.folder, found: this.found };
+  }
+
+  override restoreData(): unknown {
+    return { copy: this.id };
   }
 
   async onLoaded(): Promise<void> {
@@ -116,7 +126,10 @@ export class WorkPage extends Page {
   override showHint(): void {
     const { hints, revealed, step } = this;
     const next = hints.find((hint) => !revealed.includes(hint));
-    if (next !== undefined) this.revealedByStep.set(step?.number, [...revealed, next]);
+    const { vscode, storage } = this.services;
+    if (next === undefined) return;
+    const byStep = { ...storage.hints.get(this.id), [step?.number ?? 0]: [...revealed, next] };
+    inBackground(vscode, storage.hints.update(this.id, byStep));
     this.changed.fire();
   }
 
@@ -143,6 +156,8 @@ export class WorkPage extends Page {
   protected async top(): Promise<Partial<ExerciseState>> {
     const { vscode } = this.services;
     const wording = await loadWording(this.found);
+    // A run reports many times a second, and shows only its own results.
+    if (!this.running) this.code = await readCode(vscode, this.copy);
     const { failed, turn, remark, hints, revealed, latest } = this;
     this.failure = failed ? describeFailure(failed, wording) : null;
     return {
@@ -160,7 +175,7 @@ export class WorkPage extends Page {
       ...(!failed && this.pendingFailure),
       ...(await this.standing(wording)),
       // A round's results are from before the update, or gone.
-      ...(changesIn(this.services.globalState, this.copy) !== undefined && { count: null }),
+      ...(remark !== null && { count: null }),
       ...(latest.isLoadError && {
         count: vscode.l10n.t('No tests ran'),
         failureActions: [],
@@ -173,21 +188,47 @@ export class WorkPage extends Page {
 
   /** How far the learner has come, and what they can do next. */
   protected async standing(wording: Wording): Promise<Partial<ExerciseState>> {
-    const { services, states, step } = this;
-    const { exercise } = this.found;
-    const passes = (id: string): boolean => states[id] === 'passed';
-    const isSolved = !this.running && !this.failure && exercise.cases.every(({ id }) => passes(id));
+    const { services, step, restart, remark } = this;
+    const { l10n } = services.vscode;
+    const verdict = this.running || this.failure || this.latest.problem !== undefined ? 'open' : this.verdict;
     // During a run, Cancel needs the room.
     const play = services.testing.running.in(this.folder) ? undefined : await offerPlay(services.vscode, this.copy);
-    if (isSolved && this.latest.problem === undefined) {
+    if (verdict === 'passes') {
       const actions = this.offer({ play, next: await offerNext(services, this.copy), ...this.testing });
-      const { remark, restart } = this;
       return { actions, restart, ...(await this.success(wording)), ...(remark && { remark }) };
     }
+    if (verdict === 'passed earlier') {
+      const actions = this.offer({ ...this.testing, play, next: await offerNext(services, this.copy) });
+      return { actions, restart, ...(await this.earlierSuccess(wording)), ...(remark && { remark }) };
+    }
+    const { cases } = this.found.exercise;
+    const isMixed = !this.running && !this.failure && cases.every(({ id }) => this.states[id] === 'passed');
     return {
       actions: this.offer({ ...this.testing, play: !this.missing && play }),
       step: step ? this.describeStep(step, wording) : null,
+      restart,
+      ...(isMixed &&
+        this.verdict === 'open' && {
+          remark: l10n.t("Some tests haven't run on your code as it is now. Press Run Tests to run them all."),
+        }),
     };
+  }
+
+  /** What the results say about the files as they are now. */
+  protected get verdict(): CopyVerdict {
+    return this.services.testing.copyResults.judge(this.copy, this.code);
+  }
+
+  /** The results that the files have earned as they are now. */
+  protected get current(): CaseStates {
+    return this.services.testing.copyResults.on(this.copy, this.code);
+  }
+
+  /** The debrief stays after an edit, but nothing claims that the code still passes. */
+  protected async earlierSuccess(wording: Wording): Promise<Partial<ExerciseState>> {
+    const { l10n } = this.services.vscode;
+    const remark = l10n.t('All tests passed earlier. Press Run Tests to check your code as it is now.');
+    return { ...(await this.success(wording)), news: null, remark };
   }
 
   protected describeStep({ number, title, task }: ExerciseStep, wording: Wording): ExerciseState['step'] {
@@ -199,7 +240,7 @@ export class WorkPage extends Page {
     const { services } = this;
     const { l10n } = services.vscode;
     const running = services.testing.running.in(this.folder);
-    const hasChanges = !running && earlierTaskOf(services.globalState, this.copy) !== undefined;
+    const hasChanges = !running && services.storage.revisions.get(this.id)?.earlierTask !== undefined;
     return {
       test: { title: l10n.t('Run Tests'), run: () => services.runTests() },
       cancel: running && { title: l10n.t('Cancel'), run: async () => running.stop.abort() },
@@ -214,7 +255,7 @@ export class WorkPage extends Page {
   /** The last step stays until its run has ended, because an earlier test may still fail. */
   protected get step(): ExerciseStep | undefined {
     const { cases } = this.found.exercise;
-    return currentStep(cases, this.states) ?? currentStep(cases, this.services.testing.copyResults.of(this.copy));
+    return currentStep(cases, this.states) ?? currentStep(cases, this.services.testing.copyResults.latest(this.copy));
   }
 
   protected get generalHints(): readonly string[] {
@@ -232,7 +273,7 @@ export class WorkPage extends Page {
   }
 
   private get remark(): string | null {
-    return changesIn(this.services.globalState, this.copy) ?? null;
+    return this.services.storage.revisions.get(this.id)?.changes ?? null;
   }
 
   /** The run that is replacing the results. */
@@ -277,7 +318,7 @@ export class WorkPage extends Page {
       : l10n.t("The steps after step {0} weren't run, because it fails.", stoppedAfter);
   }
 
-  private get restart(): ExerciseState['restart'] {
+  protected get restart(): ExerciseState['restart'] {
     const { services } = this;
     const { l10n, workspace } = services.vscode;
     const hasLanguages = languageChoice(services.vscode, [this.found.exercise]) !== null;
@@ -299,7 +340,7 @@ export class WorkPage extends Page {
   }
 
   private get states(): CaseStates {
-    return { ...this.services.testing.copyResults.of(this.copy), ...this.running?.states };
+    return { ...this.services.testing.copyResults.latest(this.copy), ...this.running?.states };
   }
 
   private get failed(): FailedTest | undefined {
@@ -323,7 +364,16 @@ export class WorkPage extends Page {
   }
 
   private get revealed(): readonly string[] {
-    return this.revealedByStep.get(this.step?.number) ?? [];
+    return this.services.storage.hints.get(this.id)?.[this.step?.number ?? 0] ?? [];
+  }
+
+  /** Only an edit that changes which results count changes the page. */
+  private async followEdits(): Promise<void> {
+    const { vscode, testing } = this.services;
+    const code = await readCode(vscode, this.copy);
+    const hasResults = (each: string | undefined): boolean =>
+      Object.keys(testing.copyResults.on(this.copy, each)).length > 0;
+    if (code !== this.code && (hasResults(code) || hasResults(this.code))) this.changed.fire();
   }
 
   private followRunning(): void {
@@ -347,13 +397,16 @@ export class WorkPage extends Page {
     const { running, stepIds, shownId } = this;
     const { cases } = this.found.exercise;
     const states = running ? running.states : this.states;
+    const { current } = this;
     const rows = cases
       .filter(({ id }) => stepIds.includes(id) || id === shownId)
       .map((testCase): TestRow => {
         const { id } = testCase;
         const hasFailure = this.findFailure(id) !== undefined;
         const state = hasFailure || isFailure(states?.[id]) ? 'failed' : states?.[id] === 'passed' ? 'passed' : 'open';
-        return { id, title: labelOfCase(cases, testCase), state, hasFailure, isShown: id === shownId };
+        const isEarlier = !running && states?.[id] !== undefined && state !== 'open' && current[id] === undefined;
+        const row: TestRow = { id, title: labelOfCase(cases, testCase), state, hasFailure, isShown: id === shownId };
+        return isEarlier ? { ...row, isEarlier } : row;
       });
     return rows.some(({ state }) => state !== 'open') ? rows : [];
   }

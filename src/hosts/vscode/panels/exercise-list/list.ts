@@ -1,21 +1,28 @@
 /** Lists all exercises by module, with the learner's standing in each. */
+import { isClass } from '../../../../course/pack/classes.ts';
 import { currentStep, stepsOf } from '../../../../course/pack/exercise-steps.ts';
 import type { Exercise, Pack } from '../../../../course/pack/model.ts';
 import { exerciseKey, nameOfExercise, suggestExercise } from '../../../../course/progress/exercises.ts';
 import { caseStates, itemState, type ItemKey, type Progress } from '../../../../course/progress/progress.ts';
+import { judgeSolved, type CopyVerdict } from '../../../../course/progress/results.ts';
 import { minutesOf } from '../../../../course/progress/steps.ts';
 import type { ExerciseListState, ExerciseRow } from '../../../../shared/contract/exercise-list.ts';
 import { languageChoice, languageOf } from '../../exercises/languages.ts';
 import type { VsCode } from '../../host.ts';
 
-/** @param planned the plan's next exercise */
+/**
+ * @param verdicts for each solved exercise, those on its copies in this workspace
+ * @param planned the plan's next exercise
+ */
 export function listExercises(
   vscode: VsCode,
   packs: readonly Pack[],
   progress: Progress,
+  verdicts: ReadonlyMap<Exercise, readonly CopyVerdict[]>,
   planned?: ItemKey,
 ): ExerciseListState {
-  const modules = packs.flatMap((pack) =>
+  const classesFirst = packs.toSorted((one, other) => Number(isClass(other)) - Number(isClass(one)));
+  const modules = classesFirst.flatMap((pack) =>
     pack.modules.map(({ title, topics }) => ({
       title: pack.origin.kind === 'built-in' ? title : `${pack.title}: ${title}`,
       exercises: topics.flatMap(({ exercises }) => exercises),
@@ -34,7 +41,9 @@ export function listExercises(
       .filter(({ exercises }) => exercises.length > 0)
       .map(({ title, exercises }) => ({
         title,
-        rows: exercises.map((exercise) => describeRow(vscode, exercise, progress, languages?.chosen)),
+        rows: exercises.map((exercise) =>
+          describeRow(vscode, exercise, progress, verdicts.get(exercise) ?? [], languages?.chosen),
+        ),
       })),
   };
 }
@@ -59,12 +68,12 @@ function describeRow(
   vscode: VsCode,
   exercise: Exercise,
   progress: Progress,
+  verdicts: readonly CopyVerdict[],
   languageId: string | null | undefined,
 ): ExerciseRow {
   const { l10n } = vscode;
-  const { title, summary, cases, languages, isForStudents } = exercise;
+  const { title, summary, cases, languages } = exercise;
   const key = exerciseKey(exercise);
-  const standings = { new: 'new', 'in-progress': 'begun', done: isForStudents ? 'passing' : 'solved' } as const;
   const language = languageId ? languageOf({ language: languageId }) : undefined;
   const step = currentStep(cases, caseStates(progress, key));
   return {
@@ -74,9 +83,22 @@ function describeRow(
     level: nameLevels(vscode)[levelOf(exercise)],
     minutes: minutesOf(exercise),
     caveat: language && !languages.includes(language.id) ? l10n.t('Not in {0}', language.title) : null,
-    standing: standings[itemState(progress, key)],
+    standing: findStanding(exercise, progress, verdicts),
     steps: { done: step ? step.number - 1 : stepsOf(cases).length, total: Math.max(1, stepsOf(cases).length) },
   };
+}
+
+function findStanding(
+  exercise: Exercise,
+  progress: Progress,
+  verdicts: readonly CopyVerdict[],
+): ExerciseRow['standing'] {
+  const state = itemState(progress, exerciseKey(exercise));
+  if (state !== 'done') return state === 'new' ? 'new' : 'begun';
+  const verdict = judgeSolved(verdicts);
+  if (verdict === 'fails') return 'failing';
+  if (exercise.isForStudents) return verdict === 'passes' ? 'passing' : 'passed-earlier';
+  return verdict === 'passes' ? 'solved' : 'solved-earlier';
 }
 
 function describeNext({ l10n }: VsCode, exercise: Exercise, progress: Progress): ExerciseListState['next'] {

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import { readPreparation } from '../../../../../src/course/progress/preparation.ts';
 import { RoundPage } from '../../../../../src/hosts/vscode/exercises/page/round-page.ts';
-import { createMemento } from '../../fake.ts';
 import { exerciseInTestingView, failed, passed } from '../../testing/exercise.ts';
 
 const cases = [
@@ -19,8 +18,9 @@ async function opened() {
     minutes: 40,
     round: { followUps },
   });
+  view.answers.message = 'End the Round';
   const next = { command: async () => ({ command: 'next', title: 'Stacks' }), hasLedTo: async () => false };
-  const services = { ...view, next, globalState: createMemento() };
+  const services = { ...view, next };
   const page = new RoundPage(services, view, {});
   const after = async (...results) => {
     view.grader.results = results;
@@ -127,6 +127,31 @@ describe('the page of a coding round', () => {
     view.grader.outcome = { kind: 'compile-error', message: 'No.', location: { file: 'index.ts', line: 1, column: 1 } };
     assert.notEqual((await view.after(failed('a'), failed('b'))).failure, null);
     assert.deepEqual(view.testing.rounds.of(view), before);
+  });
+
+  it("doesn't complete a part with passes of earlier code, and counts those apart", async () => {
+    const { after, edit, page } = await opened();
+    await after(passed('a'));
+    edit('other code');
+    assert.equal((await page.state()).count, '1 of 2 tests passed earlier');
+    const { count, review } = await after(passed('b'));
+    assert.deepEqual([count, review], ['1 of 2 tests pass, and 1 more passed earlier', null]);
+    assert.equal((await after(passed('a'))).news, 'Solved. All tests pass.');
+  });
+
+  it('asks before it ends, but not before it skips a part', async () => {
+    const { press, answers, shown } = await opened();
+    delete answers.message;
+    await press('moveOn');
+    assert.deepEqual([(await press('moveOn')).review, shown], [null, ['End the round now?']]);
+  });
+
+  it('skips one part for two presses of the same button', async () => {
+    const { page, shown } = await opened();
+    await page.state();
+    await Promise.all([page.methods.act({ id: 'moveOn' }), page.methods.act({ id: 'moveOn' })]);
+    await setImmediate();
+    assert.deepEqual([(await page.state()).step.number, shown], [2, []]);
   });
 
   it('pauses and resumes its clock', async () => {

@@ -3,13 +3,13 @@ import { appendFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { inProject } from '../../../../../scripts/lib/project.ts';
-import { itemState, NO_PROGRESS } from '../../../../../src/course/progress/progress.ts';
+import { exerciseKey } from '../../../../../src/course/progress/exercises.ts';
+import { itemState } from '../../../../../src/course/progress/progress.ts';
 import { readInstructions } from '../../../../../src/hosts/vscode/exercises/pack-content.ts';
 import { WorkPage } from '../../../../../src/hosts/vscode/exercises/page/work-page.ts';
 import { applyUpdate, forgetChanges } from '../../../../../src/hosts/vscode/exercises/updates.ts';
 import { accountWith } from '../../../../course/grader/account/support.ts';
 import { hidePrograms } from '../../../../course/grader/languages/machine.ts';
-import { createMemento } from '../../fake.ts';
 import { exerciseInTestingView, failed, passed } from '../../testing/exercise.ts';
 
 const cases = [
@@ -21,7 +21,7 @@ const WITHOUT_STEPS = cases.map(({ id, title }) => ({ id, title }));
 async function opened(changes = {}) {
   const view = await exerciseInTestingView({ cases, hints: ['Read.'], files: ['index.ts'], ...changes });
   const next = { command: async () => ({ command: 'next', title: 'Stacks' }), hasLedTo: async () => false };
-  const services = { ...view, next, globalState: createMemento() };
+  const services = { ...view, next };
   const page = new WorkPage(services, view, {});
   const after = async (...results) => {
     view.grader.results = results;
@@ -61,6 +61,39 @@ describe('the page beside the code', () => {
     assert.deepEqual(top(await after(passed('a'), failed('b'))), [null, 'Mind the sign.', '2.1 B']);
     assert.deepEqual(top(await after(passed('a'), passed('b'))), ['Solved. All tests pass.', undefined, undefined]);
     assert.deepEqual(top(await after(failed('a'))), [null, 'Double it.', '1.1 A']);
+  });
+
+  it("isn't solved by one passing test after an edit, and marks the other results as earlier", async () => {
+    const { after, edit, progress, found } = await opened();
+    await after(passed('a'), failed('b'));
+    edit('fixes b, and breaks a');
+    const { news, remark, tests, comparison } = await after(passed('b'));
+    assert.deepEqual([news, comparison, tests.map(({ isEarlier }) => isEarlier)], [null, null, [true, undefined]]);
+    assert.match(remark, /haven't run on your code as it is now/);
+    assert.equal(itemState(progress.current, exerciseKey(found.exercise)), 'in-progress');
+    assert.equal((await after(passed('a'))).news, 'Solved. All tests pass.');
+  });
+
+  it('says that the tests passed earlier once solved code is edited, while the exercise stays done', async () => {
+    const { after, edit, page, progress, found, notices, vscode } = await opened();
+    await after(passed('a'), passed('b'));
+    edit('// A comment');
+    const changed = new Promise((resolve) => page.onDidChange(resolve));
+    notices('Change', vscode.Uri.file('/copy/index.ts'));
+    await changed;
+    const state = await page.state();
+    assert.deepEqual([state.news, idsOf(state)[0]], [null, 'test']);
+    assert.match(state.remark, /^All tests passed earlier/);
+    assert.equal(itemState(progress.current, exerciseKey(found.exercise)), 'done');
+    edit('');
+    assert.equal((await page.state()).news, 'Solved. All tests pass.');
+  });
+
+  it('keeps its hints for the next page, and offers to start again before the exercise is solved', async () => {
+    const view = await opened();
+    view.page.showHint();
+    const { hints, restart } = await new WorkPage(view, view, {}).state();
+    assert.deepEqual([hints, restart.actions[0].id], [['Think.'], 'again']);
   });
 
   it("says so if the exercise's language is missing, and offers the ways out", async () => {
@@ -143,16 +176,12 @@ describe('the page beside the code', () => {
     assert.deepEqual([step.number, count, tests, failure !== null], [2, 'No tests ran', [], true]);
   });
 
-  it('stays solved when it is opened again, but not for a fresh copy or after a reset', async () => {
+  it('stays solved when it is opened again, but not for another copy', async () => {
     const view = await opened();
     const newsOf = async (copy) => (await new WorkPage(view, copy, {}).state()).news;
     await view.after(passed('a'), passed('b'));
-    const fresh = { found: view.found, folder: view.vscode.Uri.file('/fresh') };
-    assert.equal(await newsOf(fresh), 'Solved. All tests pass.', 'a copy from an earlier version');
-    await view.testing.copyResults.clear(fresh);
+    const fresh = { ...view, id: 'second' };
     assert.deepEqual([await newsOf(view), await newsOf(fresh)], ['Solved. All tests pass.', null]);
-    await view.progress.update(() => NO_PROGRESS);
-    assert.equal(await newsOf(view), null);
   });
 
   it('puts the hints away once it is solved', async () => {
@@ -305,20 +334,31 @@ describe('the page beside the code', () => {
     async function withEditor(isDirty = false) {
       const view = await opened();
       const { window, Uri } = view.vscode;
-      const seen = [];
+      const [seen, ways] = [[], []];
       const editorOf = (uri) => ({
         document: { uri, isDirty, lineCount: 0 },
         viewColumn: 2,
         setDecorations() {},
-        revealRange: ({ start }) => seen.push(`${uri.path}:${start.line + 1}`),
+        visibleRanges: [{ start: { line: 100 } }],
+        revealRange: ({ start }, how) => (seen.push(`${uri.path}:${start.line + 1}`), ways.push(how)),
       });
       window.visibleTextEditors = [editorOf(Uri.file('/copy/index.ts'))];
       window.showTextDocument = async (uri, options) => {
         assert.deepEqual(options, { viewColumn: 2, preserveFocus: true });
         return editorOf(uri);
       };
-      return { ...view, seen };
+      return { ...view, seen, ways };
     }
+
+    it('a line that sticky scroll may cover, but leaves one below it in place', async () => {
+      const { after, page, ways, vscode } = await withEditor();
+      for (const line of [105, 106]) {
+        await after(failed('a', { state: 'errored', location: at(line) }));
+        await page.state();
+      }
+      const { InCenter, InCenterIfOutsideViewport } = vscode.TextEditorRevealType;
+      assert.deepEqual(ways, [InCenter, InCenterIfOutsideViewport]);
+    });
     const causedAt = (place, isAtFault) =>
       accountWith({ sentence: 'Lost.', finding: { remark: 'lost', role: 'cause', isAtFault }, place });
 

@@ -17,7 +17,7 @@ const double = {
   ],
 };
 
-function listAfter(passing: readonly string[], changes = {}) {
+function listAfter(passing: readonly string[], changes = {}, verdicts = ['passes']) {
   const { vscode, settings } = createFake();
   settings.set('distributedSystemsMastery.exerciseLanguage', 'java');
   const exercises = [
@@ -30,6 +30,7 @@ function listAfter(passing: readonly string[], changes = {}) {
     vscode,
     [pack],
     recordGrade(NO_PROGRESS, exerciseKey(double), ['a', 'b'], results, 1),
+    new Map([[exercises[0], verdicts]]),
   );
   return { next, rows: groups[0].rows };
 }
@@ -49,6 +50,30 @@ describe('the list of exercises', () => {
   it('calls an exercise solved, unless an instructor may run more tests', () => {
     assert.equal(listAfter(['a', 'b']).rows[0].standing, 'solved');
     assert.equal(listAfter(['a', 'b'], { isForStudents: true }).rows[0].standing, 'passing');
+  });
+
+  it('only says that an exercise passes if the code of one of its copies does now', () => {
+    const standings = (...verdicts) =>
+      [false, true].map((isForStudents) => listAfter(['a', 'b'], { isForStudents }, verdicts).rows[0].standing);
+    assert.deepEqual(standings('fails', 'passes'), ['solved', 'passing']);
+    assert.deepEqual(standings('fails'), ['failing', 'failing']);
+    for (const verdicts of [[], ['open'], ['passed earlier', 'fails']])
+      assert.deepEqual(standings(...verdicts), ['solved-earlier', 'passed-earlier']);
+  });
+
+  it("has a student's class before the built-in course", () => {
+    const packOf = (kind, title, isForStudents) => ({
+      title,
+      isForStudents,
+      origin: { kind },
+      modules: [{ title: 'Basics', topics: [{ isForStudents, exercises: [{ ...double, isForStudents }] }] }],
+    });
+    const packs = [packOf('built-in', 'Course', false), packOf('folder', 'Class', true)];
+    const { groups } = listExercises(createFake().vscode, packs, NO_PROGRESS, new Map());
+    assert.deepEqual(
+      groups.map(({ title }) => title),
+      ['Class: Basics', 'Basics'],
+    );
   });
 
   it("says which exercises lack the learner's language", () => {

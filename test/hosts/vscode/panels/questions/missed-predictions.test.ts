@@ -57,8 +57,6 @@ describe('a prediction that was wrong', () => {
     assert.equal(feedback?.correct, true);
     const next = await learner.open({ practice: { packId: 'sample', moduleId: 'basics' } });
     assert.ok((await next.state()).questions.every(({ moment }) => moment === ''));
-    await learner.progress.missed.clear();
-    assert.deepEqual(learner.progress.missed.all, []);
   });
 });
 

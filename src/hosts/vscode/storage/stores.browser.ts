@@ -1,24 +1,18 @@
 /** In a browser, everything lives in VS Code's state, which its tabs share. */
 import * as v from 'valibot';
-import type { Kept } from './kept-files.ts';
-import type * as inNode from './storage.ts';
+import type { Kept } from './kept.ts';
+import type * as inNode from './stores.ts';
 
 /** The stored keys and values, the latest last. */
 const Entries = v.fallback(v.array(v.tuple([v.string(), v.unknown()])), []);
 
 type State = Pick<Kept, 'get' | 'update'>;
 
-export const createStorage: typeof inNode.createStorage = (_, { globalState, workspaceState }) => {
+export const openFileStores: typeof inNode.openFileStores = (_, { globalState, workspaceState }) => {
   const global = oneWriteAtATime(globalState);
   return {
     journal: undefined,
-    answers: keptIn(global, 'kept.answers'),
-    predictions: keptIn(global, 'kept.predictions'),
-    pictures: keptIn(global, 'kept.pictures'),
-    today: keptIn(global, 'kept.plan'),
-    drafts: keptIn(global, 'kept.drafts'),
-    runs: keptIn(workspaceState, 'kept.runs'),
-    failures: keptIn(workspaceState, 'kept.failures'),
+    open: (name, { place }) => keptIn(place === 'files' ? global : workspaceState, `kept.${name}`),
     catchUp: async () => undefined,
   };
 };

@@ -2,54 +2,39 @@
 import type * as vscode from 'vscode';
 import { decode } from '../../../shared/util/decode.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { mergeProgress, NO_PROGRESS } from '../../../course/progress/progress.ts';
+import { readProgressFile, writeProgressFile } from '../../../course/progress/progress-file.ts';
 import { usualFolder } from '../computer.ts';
 import { inBackground } from '../errors.ts';
 import type { VsCode } from '../host.ts';
 import { saveFile } from '../files.ts';
-import type { ProgressService } from './progress-service.ts';
-import type { WrittenAnswers } from './written-answers.ts';
+import { clearAll, mergeAll, readAll, type LearnerData } from './transfer.ts';
 
 const FILE_NAME = 'distributed-systems-progress.json';
 
+export interface ProgressFileServices extends LearnerData {
+  readonly vscode: VsCode;
+  /** Closes the pages and ends the test runs that show the learner's data. Each stores what it has as it ends. */
+  closeViews(): Promise<void>;
+  /** Makes the views that are still open read the data again. */
+  refreshViews(): void;
+  openHome(): Promise<void>;
+}
+
 export class ProgressFiles {
   private readonly vscode: VsCode;
-  private readonly progress: ProgressService;
-  private readonly written: WrittenAnswers;
+  private readonly services: ProgressFileServices;
 
-  constructor(vscode: VsCode, progress: ProgressService, written: WrittenAnswers) {
-    this.vscode = vscode;
-    this.progress = progress;
-    this.written = written;
-  }
-
-  /** @returns the file; undefined if the user cancelled */
-  async save(): Promise<vscode.Uri | undefined> {
-    const { workspace, window, l10n, Uri } = this.vscode;
-    const { writeProgressFile } = await import('../../../course/progress/progress-file.ts');
-    const file = await window.showSaveDialog({
-      defaultUri: Uri.joinPath(usualFolder(this.vscode), FILE_NAME),
-      filters: { [l10n.t('Progress')]: ['json'] },
-    });
-    if (!file) return undefined;
-    await saveFile(
-      workspace,
-      file,
-      new TextEncoder().encode(
-        writeProgressFile({
-          progress: this.progress.current,
-          written: this.written.all,
-          predictions: this.progress.missed.all,
-        }),
-      ),
-    );
-    return file;
+  constructor(services: ProgressFileServices) {
+    this.vscode = services.vscode;
+    this.services = services;
   }
 
   async export(): Promise<void> {
     const { window, l10n } = this.vscode;
-    const file = await this.save();
-    if (file) void window.showInformationMessage(l10n.t('Your progress is saved in "{0}".', nameOf(file)));
+    const file = await this.chooseFile();
+    if (!file) return;
+    await this.save(file);
+    void window.showInformationMessage(l10n.t('Your progress is saved in "{0}".', nameOf(file)));
   }
 
   /** Merges a file into the existing progress. @throws UserError that says why it can't be read */
@@ -64,7 +49,6 @@ export class ProgressFiles {
         })
       )?.[0];
     if (!file) return;
-    const { readProgressFile } = await import('../../../course/progress/progress-file.ts');
     const read = readProgressFile(decode(await workspace.fs.readFile(file)));
     if (read === 'damaged')
       throw new UserError(
@@ -80,15 +64,13 @@ export class ProgressFiles {
           nameOf(file),
         ),
       );
-    await this.progress.missed.add(read.predictions);
-    await this.written.add(read.written);
-    // Progress comes last, because its change rebuilds the plan and Home.
-    await this.progress.update((before) => mergeProgress(before, read.progress));
+    let { leftOut } = read;
+    await this.replaceData(async () => void (leftOut += await mergeAll(this.services, read)));
     const added = l10n.t('The progress in "{0}" was added to yours.', nameOf(file));
-    if (read.leftOut === 0) void window.showInformationMessage(added);
+    if (leftOut === 0) void window.showInformationMessage(added);
     else
       void window.showWarningMessage(
-        `${added} ${l10n.t('{0} of its entries are damaged or come from a newer version, and were left out.', read.leftOut)}`,
+        `${added} ${l10n.t('{0} of its entries are damaged or come from a newer version, and were left out.', leftOut)}`,
       );
   }
 
@@ -100,11 +82,12 @@ export class ProgressFiles {
       'Everything you have done and written is saved to a file first. "Import Progress" restores it from there. Your exercise files stay as they are.',
     );
     if ((await window.showWarningMessage(l10n.t('Reset your progress?'), { modal: true, detail }, go)) !== go) return;
-    const file = await this.save();
+    const file = await this.chooseFile();
     if (!file) return;
-    await this.progress.missed.clear();
-    await this.written.clear();
-    await this.progress.update(() => ({ ...NO_PROGRESS }));
+    await this.replaceData(async () => {
+      await this.save(file);
+      await clearAll(this.services);
+    });
     const undo = l10n.t('Restore');
     const answered = window.showInformationMessage(
       l10n.t('Your progress is reset. It is still in "{0}".', nameOf(file)),
@@ -114,6 +97,26 @@ export class ProgressFiles {
       this.vscode,
       answered.then((choice) => (choice === undo ? this.import(file) : undefined)),
     );
+  }
+
+  /** An open page would write its own state over the new data, so the pages close first, and Home opens afterward. */
+  private async replaceData(change: () => Promise<void>): Promise<void> {
+    await this.services.closeViews();
+    await change();
+    this.services.refreshViews();
+    await this.services.openHome();
+  }
+
+  private chooseFile(): Thenable<vscode.Uri | undefined> {
+    const { window, l10n, Uri } = this.vscode;
+    return window.showSaveDialog({
+      defaultUri: Uri.joinPath(usualFolder(this.vscode), FILE_NAME),
+      filters: { [l10n.t('Progress')]: ['json'] },
+    });
+  }
+
+  private async save(file: vscode.Uri): Promise<void> {
+    await saveFile(this.vscode.workspace, file, new TextEncoder().encode(writeProgressFile(readAll(this.services))));
   }
 }
 

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, rmSync, truncateSync, utimesSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { keptFiles } from '../../../src/hosts/vscode/course/kept-files.ts';
-import { WrittenAnswers } from '../../../src/hosts/vscode/course/written-answers.ts';
-import { createMemento } from './fake.ts';
+import { keptFiles } from '../../../../src/hosts/vscode/storage/kept-files.ts';
+import { WrittenAnswers } from '../../../../src/hosts/vscode/course/written-answers.ts';
 
 describe('values stored in files', () => {
   let folder: string;
@@ -19,17 +18,6 @@ describe('values stored in files', () => {
     for (const window of windows) assert.deepEqual(Object.keys(window.all).toSorted(), ids.toSorted());
     await windows[0]?.keep('core/raft/question/0', 'Later');
     assert.equal(windows[1]?.of('core/raft/question/0'), 'Later');
-  });
-
-  it('include the answers that earlier versions kept in the global state', async () => {
-    const memento = createMemento({ writtenAnswers: { old: 'Then', both: 'Then' } });
-    const written = new WrittenAnswers(keptFiles(path.dirname(folder), path.basename(folder)), memento);
-    await written.keep('both', 'Now');
-    assert.equal(written.of('old'), 'Then');
-    assert.deepEqual(written.all, { old: 'Then', both: 'Now' });
-    await written.clear();
-    assert.equal(written.of('old'), '');
-    assert.deepEqual(written.all, {});
   });
 
   it('are distinguished by letter case, and may have any characters in their names', async () => {
@@ -51,6 +39,13 @@ describe('values stored in files', () => {
       for (const file of files()) if (!before.has(file)) utimesSync(file, time, time);
     }
     assert.deepEqual(kept.keys(), ['second', 'third', 'first']);
+  });
+
+  it('keep their order if they are written at once', async () => {
+    const kept = keptFiles(path.dirname(folder), path.basename(folder));
+    const keys = Array.from({ length: 50 }, (_, index) => `key ${index}`);
+    await Promise.all(keys.map((key) => kept.update(key, true)));
+    assert.deepEqual(kept.keys(), keys);
   });
 
   it("are gone once they are removed, and a damaged one doesn't hide others", async () => {

@@ -3,10 +3,14 @@ import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { BackedUp } from '../../../../src/hosts/vscode/course/backup.ts';
-import { keptFiles } from '../../../../src/hosts/vscode/course/kept-files.ts';
-import { createStorage } from '../../../../src/hosts/vscode/course/storage.ts';
-import { createMemento } from '../fake.ts';
+import { deflateRawSync } from 'node:zlib';
+import { BackedUp } from '../../../../src/hosts/vscode/storage/backed-up.ts';
+import { Backup } from '../../../../src/hosts/vscode/storage/backup.ts';
+import { keptFiles } from '../../../../src/hosts/vscode/storage/kept-files.ts';
+import { openStorage } from '../../../../src/hosts/vscode/storage/storage.ts';
+import { createFake, createMemento } from '../fake.ts';
+
+const incompressible = (bytes: number) => createHash('shake256', { outputLength: bytes }).digest('base64');
 
 describe("the copies of a learner's files in VS Code's state", () => {
   let folder: string;
@@ -21,7 +25,10 @@ describe("the copies of a learner's files in VS Code's state", () => {
   function container(name: string, written: Readonly<Record<string, number>> = {}) {
     const files = keptFiles(path.join(folder, name), 'answers');
     for (const [key, at] of Object.entries(written)) files.restore(key, `${key} in ${name}`, at);
-    const kept = new BackedUp(files, state, 'answers');
+    const kept = new BackedUp(
+      files,
+      new Backup(state, 230_000).section('answers', () => 0),
+    );
     return { files, kept, values: () => kept.keys().map((key) => kept.get(key)) };
   }
 
@@ -90,7 +97,6 @@ describe("the copies of a learner's files in VS Code's state", () => {
 
   it('are the latest ones that fit', async () => {
     const { files, kept } = container('old');
-    const incompressible = (bytes: number) => createHash('shake256', { outputLength: bytes }).digest('base64');
     files.restore('small', incompressible(10), 1000);
     files.restore('large and earlier', incompressible(100_000), 2000);
     files.restore('large and later', incompressible(100_000), 3000);
@@ -99,31 +105,60 @@ describe("the copies of a learner's files in VS Code's state", () => {
     assert.deepEqual(container('new').kept.keys(), ['small', 'large and later']);
   });
 
-  const storageWith = (workspaceState: object, remoteName?: string) =>
-    createStorage(
-      { env: { remoteName } },
-      { globalState: state, workspaceState, globalStorageUri: { fsPath: folder } },
-    );
-
-  it('include answers and predictions, in the global state', async () => {
-    for (const name of ['answers', 'predictions']) keptFiles(folder, name).restore('a', 1, 1000);
-    await storageWith(createMemento()).catchUp();
-    assert.deepEqual(state.keys(), ['backup.answers', 'backup.predictions']);
+  it('are read as earlier versions wrote them', async () => {
+    await state.update('backup.answers', [
+      { key: 'a', at: 1000, deflated: deflateRawSync('"Then"').toString('base64') },
+    ]);
+    assert.deepEqual(container('new').values(), ['Then']);
   });
 
-  it('stay well below the 512 KB of global state at which VS Code warns', async () => {
-    const storage = storageWith(createMemento());
-    const value = createHash('shake256', { outputLength: 20_000 }).digest('base64');
-    for (const kept of [storage.answers, storage.drafts, storage.predictions])
-      for (let key = 0; key < 16; key++) await kept.update(String(key), value);
-    assert.ok(JSON.stringify(state.keys().map((key) => state.get(key))).length < 360_000);
+  function open(disk: string, remoteName?: string, workspaceState = createMemento()) {
+    const fake = createFake();
+    Object.assign(fake.vscode.env, { remoteName });
+    const globalStorageUri = { fsPath: path.join(folder, disk) };
+    return { ...fake, ...openStorage(fake.vscode, { globalState: state, workspaceState, globalStorageUri }) };
+  }
+  const sizeOfState = () => JSON.stringify(Object.fromEntries(state.values)).length;
+  const LARGE = incompressible(20_000);
+
+  it('leave out replays, then the oldest conversations, and keep stories and answers that are older still', async () => {
+    const { answers, predictions } = open('old', 'dev-container');
+    await answers.update('experience/story/1', LARGE);
+    await answers.update('core/raft/question/why', LARGE);
+    const mocks = Array.from({ length: 20 }, (_, index) => `interview/${index}`);
+    for (const key of mocks.slice(0, 14)) await answers.update(key, LARGE);
+    await predictions.update('replay', LARGE);
+    await answers.update(mocks[14], LARGE);
+    const rebuilt = open('new');
+    assert.deepEqual([rebuilt.answers.keys().length, rebuilt.predictions.keys()], [17, []]);
+    for (const key of mocks.slice(15)) await answers.update(key, LARGE);
+    assert.deepEqual(rebuilt.answers.keys(), ['experience/story/1', 'core/raft/question/why', ...mocks.slice(5)]);
+  });
+
+  it('keep the whole global state below the 512 KB at which VS Code warns', async () => {
+    await state.update('progress', 'x'.repeat(200_000));
+    const { answers, drafts, predictions } = open('old');
+    for (const kept of [answers, drafts, predictions])
+      for (let key = 0; key < 8; key++) await kept.update(String(key), LARGE);
+    assert.ok(sizeOfState() > 400_000 && sizeOfState() < 500_000, `It has ${sizeOfState()} characters.`);
+  });
+
+  it('lead to one offer of an export before anything is left out, but only on a remote machine', async () => {
+    const { answers, shown } = open('old', 'dev-container');
+    let count = 0;
+    while (shown.length === 0) await answers.update(String(count++), LARGE);
+    assert.equal(open('new').answers.keys().length, count);
+    const local = open('local');
+    for (const kept of [answers, local.answers]) for (const key of 'abc') await kept.update(key, LARGE);
+    assert.deepEqual([shown.length, local.shown], [1, []]);
+    assert.match(shown[0], /Export your progress/);
   });
 
   it('include runs only on a remote machine, in the state of the workspace', async () => {
     const workspaceState = createMemento();
-    await storageWith(workspaceState).runs.update('a', 1);
+    await open('old', undefined, workspaceState).runs.update('a', 1);
     assert.deepEqual(workspaceState.keys(), []);
-    await storageWith(workspaceState, 'dev-container').runs.update('a', 1);
+    await open('old', 'dev-container', workspaceState).runs.update('a', 1);
     assert.deepEqual(workspaceState.keys(), ['backup.runs']);
     assert.deepEqual(state.keys(), []);
   });

@@ -7,15 +7,7 @@ import { readdirSync, readFileSync, rmSync, statSync, utimesSync } from 'node:fs
 import path from 'node:path';
 import * as v from 'valibot';
 import { writeWhole } from '../../../shared/os/write-whole.ts';
-
-/** A store of values by key, like VS Code's Memento. */
-export interface Kept {
-  /** Lists the keys in the order of writing, the latest last. */
-  keys(): readonly string[];
-  get(key: string): unknown;
-  /** Stores a value. Passing undefined removes the value. */
-  update(key: string, value: unknown): Thenable<void>;
-}
+import type { Kept } from './kept.ts';
 
 export interface KeptFiles extends Kept {
   /** Returns when a value was written, in milliseconds since 1970; 0 if there is no such file. */
@@ -35,6 +27,7 @@ export function keptFiles(storage: string, name: string): KeptFiles {
   // File names are hashes, because keys contain any characters, and some file systems ignore case.
   const fileOf = (key: string): string =>
     path.join(storage, name, `${createHash('sha256').update(key).digest('hex')}${ENDING}`);
+  let latest = 0;
   return {
     keys: () => filesIn(storage, name).flatMap((file) => entryIn(() => file)?.key ?? []),
     get: (key) => entryIn(() => fileOf(key))?.value,
@@ -48,6 +41,10 @@ export function keptFiles(storage: string, name: string): KeptFiles {
         return;
       }
       writeWhole(file, JSON.stringify({ key, value }));
+      // Writes within one tick of the file system's clock, as in an import, would lose their order.
+      const writtenAt = readModifiedTime(() => file);
+      if (writtenAt > latest) latest = writtenAt;
+      else utimesSync(file, ++latest / 1000, latest / 1000);
     },
     restore(key, value, at) {
       writeWhole(fileOf(key), JSON.stringify({ key, value }));

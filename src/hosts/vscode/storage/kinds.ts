@@ -1,0 +1,124 @@
+/**
+ * Every kind of data that the extension stores. Export, import, reset and the backup go through this list, so a new kind
+ * only needs an entry here. The progress record is the one exception, because it also syncs (`ProgressStore`).
+ * docs/learning/workspaces.md has the table for users.
+ */
+import * as v from 'valibot';
+import { TodaysList } from '../../../course/plan/todays-list.ts';
+import { CodingRound } from '../../../course/progress/coding-round.ts';
+import type { Progress } from '../../../course/progress/progress.ts';
+import { Results, ofUnknownCode } from '../../../course/progress/results.ts';
+import type { ShownByPrograms } from '../../../simulation/catalog/program/shown.ts';
+import { MAX_KEPT, MissedPrediction, predictionKey } from '../course/missed-predictions.ts';
+import { LastFailures, PendingStart, RevealedHints, Revision, withoutSources } from '../exercises/records.ts';
+import { ClosedStates, mergeClosedStates } from '../panels/closed-panels.ts';
+import { WordsByProgram } from '../scenario/program-words.ts';
+
+/** How much a value is worth keeping when the backup is full. The lowest rank is left out first. */
+export const RANKS = { replay: 0, conversation: 1, work: 2 } as const;
+
+export interface Kind<Value = unknown> {
+  /** A stored or imported value that doesn't match counts as missing. */
+  readonly schema: v.GenericSchema<unknown, Value>;
+  /**
+   * Files are in a folder with the kind's name, one for each key. A browser has none, and uses VS Code's global state
+   * instead, or the workspace's state for large files. A kind in VS Code's state has one key, which is its name.
+   */
+  readonly place: 'files' | 'large files' | 'global state' | 'workspace state';
+  /** Gives files a copy in VS Code's state, which outlives a dev container, and returns the rank of each. */
+  backup?(key: string): number;
+  /** Whether Export Progress saves it. */
+  readonly travels: boolean;
+  /** Its name in an exported file, if released versions know it under another one. */
+  readonly field?: string;
+  /** Derives a value's key, so that an exported file can hold a plain list. */
+  keyOf?(value: Value): string;
+  /** An import adds values only up to this number. */
+  readonly limit?: number;
+  /** Decides what to store for an imported value. By default, the learner's own value stays. */
+  merge?(own: Value | undefined, imported: Value, progress: Progress): Value | undefined | Promise<Value | undefined>;
+  /** Whether it's computed anew when the progress changes, so that an import or a reset has to write it last. */
+  readonly isDerived?: boolean;
+  /** The prefix of the keys under which earlier versions kept it in the global state, and how to convert a value. */
+  readonly formerly?: { readonly prefix: string; convert?(value: unknown): unknown };
+}
+
+const kind = <Value>(declared: Kind<Value>): Kind<Value> => declared;
+
+/** Data in a format that belongs to a panel, which validates it before showing it. */
+const OfPanel = v.looseObject({});
+
+const OWN_WORK = { place: 'files', backup: () => RANKS.work, travels: true } as const;
+
+export const KINDS = {
+  /** Written answers, stories, projects and finished interviews. */
+  answers: kind({
+    ...OWN_WORK,
+    schema: v.pipe(v.string(), v.nonEmpty()),
+    backup: (key) => (key.startsWith('interview/') ? RANKS.conversation : RANKS.work),
+    field: 'written',
+  }),
+  /** What is typed or drawn in a panel, and not handed in yet. */
+  drafts: kind<unknown>({
+    ...OWN_WORK,
+    schema: OfPanel,
+    backup: (panel) => (panel.startsWith('interview ') ? RANKS.conversation : RANKS.work),
+  }),
+  /** Wrong predictions in scenes, each with the run that replays its moment. */
+  predictions: kind({
+    ...OWN_WORK,
+    schema: MissedPrediction,
+    backup: () => RANKS.replay,
+    keyOf: predictionKey,
+    limit: MAX_KEPT,
+  }),
+  /** Today's list, and the baseline for the totals and the dropped tasks. */
+  plan: kind({
+    ...OWN_WORK,
+    schema: TodaysList,
+    async merge(own, imported, progress) {
+      const { fitsGoal } = await import('../../../course/plan/today.ts');
+      return fitsGoal(imported, progress) ? imported : own;
+    },
+    isDerived: true,
+  }),
+  /** The pictures of the runs in which the learner broke something. */
+  pictures: kind<unknown>({ schema: OfPanel, place: 'files', travels: true }),
+
+  // These belong to a copy of an exercise, and are kept under its id.
+  results: kind({ ...OWN_WORK, schema: Results, formerly: { prefix: 'exerciseResults/', convert: ofUnknownCode } }),
+  rounds: kind({ ...OWN_WORK, schema: CodingRound, formerly: { prefix: 'codingRound/' } }),
+  hints: kind({ ...OWN_WORK, schema: RevealedHints }),
+  revisions: kind({ ...OWN_WORK, schema: Revision, formerly: { prefix: 'exerciseRevision/' } }),
+  failures: kind({
+    schema: LastFailures,
+    place: 'large files',
+    travels: true,
+    merge: (own, imported) => own ?? withoutSources(imported),
+  }),
+  /** The address of each copy's folder, which tells the copy from its duplicates. */
+  folders: kind({ ...OWN_WORK, schema: v.string(), travels: false }),
+  /** For each exercise, the folder in which a window last saw a copy, as the learner would name it. */
+  whereabouts: kind({ ...OWN_WORK, schema: v.string(), formerly: { prefix: 'exerciseFolder/' } }),
+  /** An exercise that waits for a folder to open. */
+  pendingExercise: kind({ schema: PendingStart, place: 'global state', travels: false }),
+
+  /** The state of the simulations, lessons and lists that were closed halfway through. */
+  closedPanels: kind({ schema: ClosedStates, place: 'workspace state', travels: true, merge: mergeClosedStates }),
+  /** Runs of the learner's programs that can't be repeated. */
+  runs: kind({ schema: v.unknown(), place: 'large files', backup: () => RANKS.replay, travels: false }),
+  /** The programs that a person has agreed to start. A file must never grant that. */
+  startedPrograms: kind({ schema: v.array(v.string()), place: 'workspace state', travels: false }),
+  programWords: kind<ShownByPrograms>({ schema: WordsByProgram, place: 'workspace state', travels: false }),
+  /** The language model that was used last. */
+  languageModel: kind({ schema: v.string(), place: 'global state', travels: true }),
+  /** When the progress was reset. What VS Code has kept of a tab from before that time is ignored. */
+  lastReset: kind({ schema: v.number(), place: 'global state', travels: false }),
+};
+
+export type KindName = keyof typeof KINDS;
+
+export const ALL_KINDS = Object.entries(KINDS) as readonly (readonly [KindName, Kind])[];
+
+/** The kinds that belong to a copy of an exercise, and that earlier versions kept under its folder. */
+export const OF_COPY = ['results', 'rounds', 'revisions', 'failures'] as const satisfies readonly KindName[];

@@ -1,0 +1,58 @@
+/** The stores for the kinds of data that are kept in files. */
+import { fileJournal } from '../../../course/progress/journal-files.ts';
+import type { Journal } from '../../../course/progress/progress-journal.ts';
+import type * as vscode from 'vscode';
+import { commandId } from '../commands.ts';
+import { inBackground } from '../errors.ts';
+import type { VsCode } from '../host.ts';
+import { BackedUp } from './backed-up.ts';
+import { Backup } from './backup.ts';
+import { keptFiles } from './kept-files.ts';
+import type { Kept } from './kept.ts';
+import type { Kind } from './kinds.ts';
+
+export interface FileStores {
+  readonly journal: Journal | undefined;
+  open(name: string, kind: Kind): Kept;
+  catchUp(): Promise<void>;
+}
+
+/** VS Code writes an extension's whole global state at each change, and warns if it exceeds 512 KB. */
+const GLOBAL_STATE_CHARACTERS = 480_000;
+const WORKSPACE_STATE_CHARACTERS = 2_000_000;
+
+export function openFileStores(
+  vscode: VsCode,
+  places: Pick<vscode.ExtensionContext, 'globalState' | 'globalStorageUri' | 'workspaceState'>,
+): FileStores {
+  const folder = places.globalStorageUri.fsPath;
+  // On the user's own computer, the files are as safe as VS Code's state.
+  const isRemote = vscode.env.remoteName !== undefined;
+  const global = new Backup(places.globalState, GLOBAL_STATE_CHARACTERS, () => {
+    if (isRemote) inBackground(vscode, offerExport(vscode));
+  });
+  const ofWorkspace = isRemote ? new Backup(places.workspaceState, WORKSPACE_STATE_CHARACTERS) : undefined;
+  const shared: BackedUp[] = [];
+  return {
+    journal: fileJournal(folder),
+    open(name, { place, backup: rankOf }) {
+      const files = keptFiles(folder, name);
+      const backup = place === 'files' ? global : ofWorkspace;
+      if (!rankOf || !backup) return files;
+      const store = new BackedUp(files, backup.section(name, rankOf));
+      if (backup === global) shared.push(store);
+      return store;
+    },
+    async catchUp() {
+      for (const store of shared) await store.catchUp();
+    },
+  };
+}
+
+async function offerExport({ commands, l10n, window }: VsCode): Promise<void> {
+  const message = l10n.t(
+    'Your work is about to outgrow its backup in VS Code. Replays and your oldest mock interviews will then be only on this remote machine, so rebuilding a dev container would delete them. Export your progress to keep everything.',
+  );
+  if (await window.showWarningMessage(message, l10n.t('Export Progress')))
+    await commands.executeCommand(commandId('exportProgress'));
+}

@@ -1,0 +1,97 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { judgeCopy } from '../../../../src/course/progress/results.ts';
+import { migrateCopy } from '../../../../src/hosts/vscode/storage/migration.ts';
+import { openStorage } from '../../../../src/hosts/vscode/storage/storage.ts';
+import { mergeAll } from '../../../../src/hosts/vscode/storage/transfer.ts';
+import { createFake, createMemento } from '../fake.ts';
+
+const FOLDER = 'file:///work/exercises/pace';
+const PARTS = [
+  { spent: 433_000, passed: 1, wasSolved: true },
+  { spent: 611_000, passed: 0, wasSolved: false },
+];
+const REVISION = {
+  task: '3caac28899d81126',
+  tests: 'b84ac11c6e44484f',
+  starter: '2b6257f8e77f165e',
+  caseIds: ['three-ships'],
+  changes: '"Set the pace" was updated. The task has changed.',
+  earlierTask: '# Set the pace\n\nThe convoy sails as fast as its slowest ship.\n',
+};
+/** The keys and formats of 0.9.0, and the written answers of the first releases. */
+const RELEASED = {
+  writtenAnswers: { old: 'Then', both: 'Then' },
+  [`exerciseResults/${FOLDER}`]: { 'three-ships': 'passed' },
+  [`codingRound/${FOLDER}`]: { parts: PARTS, since: null, isOver: false, passing: [], failing: null, obstacles: [] },
+  [`exerciseRevision/java/${FOLDER}`]: REVISION,
+  'exerciseFolder/convoy/sailing/pace': 'work/exercises/pace',
+};
+
+describe('the storage', () => {
+  let folder: string;
+  beforeEach(() => void (folder = mkdtempSync(path.join(tmpdir(), 'storage-'))));
+  afterEach(() => rmSync(folder, { recursive: true }));
+  const open = (globalState, workspaceState = createMemento(), fsPath = folder) =>
+    openStorage(createFake().vscode, { globalState, workspaceState, globalStorageUri: { fsPath } });
+
+  it("moves the answers out of an earlier version's global state, and keeps those that were written since", async () => {
+    await open(createMemento()).answers.update('both', 'Now');
+    const state = createMemento(RELEASED);
+    const { answers } = open(state);
+    assert.deepEqual([answers.get('old'), answers.get('both')], ['Then', 'Now']);
+    await setImmediate();
+    assert.deepEqual(
+      state.keys().filter((key) => !key.startsWith('backup.')),
+      [],
+    );
+  });
+
+  it('gives a copy the results, the round and the earlier task that were kept under its folder, also on another port', async () => {
+    open(createMemento(RELEASED));
+    const storage = open(createMemento());
+    await migrateCopy(storage, { id: 'id', folder: FOLDER, language: 'java' });
+    assert.equal(judgeCopy(storage.results.get('id'), ['three-ships'], 'code'), 'passed earlier');
+    assert.deepEqual([storage.rounds.get('id').parts, storage.revisions.get('id')], [PARTS, REVISION]);
+    assert.deepEqual(
+      [storage.results.keys(), storage.rounds.keys(), storage.revisions.keys()],
+      [['id'], ['id'], ['id']],
+    );
+    assert.equal(storage.whereabouts.get('convoy/sailing/pace'), 'work/exercises/pace');
+  });
+
+  it("leaves in the global state what it can't write to the disk", async () => {
+    writeFileSync(path.join(folder, 'file'), 'A file is in the way of the folder.');
+    const state = createMemento(RELEASED);
+    open(state, createMemento(), path.join(folder, 'file'));
+    await setImmediate();
+    assert.deepEqual(state.get('writtenAnswers'), RELEASED.writtenAnswers);
+  });
+
+  it("treats a value in another version's format as missing", async () => {
+    const { closedPanels, programWords, plan } = open(
+      createMemento(),
+      createMemento({ closedPanels: {}, programWords: 1 }),
+    );
+    await plan.update('today', { basis: '', day: 0, ids: 7 });
+    assert.equal(plan.get('today'), undefined);
+    assert.deepEqual([closedPanels.get('closedPanels'), programWords.get('programWords')], [undefined, undefined]);
+  });
+
+  it('takes nothing from an imported file that would start a program, and counts what is damaged', async () => {
+    const storage = open(createMemento());
+    const lesson = { panel: 'lesson', saved: { look: 1 } };
+    const data = {
+      startedPrograms: { startedPrograms: ['["node.py",null]'] },
+      closedPanels: { closedPanels: [lesson, { panel: 'simulation', saved: { saved: [{ program: 'node.py' }] } }] },
+      failures: { id: { version: '1', tests: '', sources: [{ path: 'index.ts', text: 'run()' }], failures: [] } },
+      rounds: { id: 'damaged' },
+    };
+    assert.equal(await mergeAll({ storage, progress: { update: async () => undefined } }, { data }), 1);
+    assert.deepEqual([storage.startedPrograms.keys(), storage.closedPanels.get('closedPanels')], [[], [lesson]]);
+    assert.doesNotMatch(JSON.stringify(storage.failures.get('id')), /run\(\)/);
+  });
+});

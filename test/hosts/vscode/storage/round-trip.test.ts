@@ -1,0 +1,143 @@
+/** Export, reset and import, for learners who have used every feature in a random order. */
+import assert from 'node:assert/strict';
+import { designDrillsOf } from '../../../../src/course/pack/design-drills/offered.ts';
+import { experimentKey } from '../../../../src/course/progress/experiments.ts';
+import { setItemDone } from '../../../../src/course/progress/progress.ts';
+import { Random } from '../../../../src/engine/sim/random.ts';
+import { simulationRecord } from '../../../../src/hosts/vscode/panels/simulation/record.ts';
+import { ALL_KINDS } from '../../../../src/hosts/vscode/storage/kinds.ts';
+import { STORY } from '../../../course/experience/invented.ts';
+import { linesOf } from '../../../harness/expected.ts';
+import { seeds } from '../../../harness/seeds.ts';
+import { createSession } from '../../../harness/sessions.ts';
+import { openWindow, ROUND } from './whole-window.ts';
+
+const QUIZ = { packId: 'core', topicId: 'dynamo-to-dynamodb' };
+const MOCK = { packId: 'core', topicId: 'amazon-designs', questionId: 'shopping-cart' };
+
+/** Each uses one feature. */
+function listFeatures({ editor, run, ask, panel, shows }, random: Random) {
+  const { progress, course } = editor.parts;
+  const pick = (items) => items[random.integer(items.length)];
+  return [
+    async () => {
+      await run('openQuestions', QUIZ);
+      for (const [question, { kind, options }] of (await panel('questions').state()).questions.entries()) {
+        await ask('questions', 'show', { question });
+        if (kind === 'choice') await ask('questions', 'answer', { kind, chosen: [random.integer(options.length)] });
+        else if (kind === 'short-answer') await ask('questions', 'answer', { kind: 'text', text: 'A quorum.' });
+      }
+    },
+    async () => {
+      const { packId, topicId } = pick(course.current.topics.filter(({ topic }) => topic.lesson)).topic;
+      await run('markDone', { kind: 'lesson', packId, topicId, itemId: 'lesson' });
+    },
+    async () => {
+      await run('openStoryBank');
+      await ask('stories', 'newStory', { principle: 'core/ownership' });
+      for (const [field, text] of Object.entries(STORY)) await ask('stories', 'write', { field, text });
+    },
+    async () => {
+      await run('mockInterview', MOCK);
+      await ask('interview', 'begin', { minutes: 45, mode: 'mock' });
+    },
+    async () => {
+      await run('designDrills', designDrillsOf(course.current.packs)[0]);
+      await ask('drill', 'move', { kind: 'give-up' });
+    },
+    async () => {
+      await run('startExercise', ROUND);
+      await panel('exercise').state();
+      await ask('exercise', 'act', { id: 'moveOn' });
+      await shows('exercise', ({ step }) => step.number === 2);
+      await run('runExercise', ROUND);
+      await shows('exercise', ({ failure, running }) => failure && !running);
+      await ask('exercise', 'showHint');
+    },
+    async () => {
+      const record = simulationRecord(progress, QUIZ, { simulationId: 'log-replica', title: 'Two replicas fail' });
+      await record.markStarted();
+      await record.missed({ question: 'Who?', options: [], explanation: 'Ana.' }, createSession('gossip').save());
+      const key = experimentKey({ packId: 'core', id: 'dynamodb' }, 'failover');
+      await progress.pictures.update('core/simulators/dynamodb/simulation/failover', { kind: 'none' });
+      await progress.update((before, now) => setItemDone(before, key, true, now));
+    },
+    async () => {
+      await run('openSimulation', { ...QUIZ, itemId: 'log-replica' });
+      await ask('simulation', 'setDown', { answers: {}, predictions: {}, bookmarks: [] });
+      await ask('simulation', 'seek', { step: 5 + random.integer(20) });
+    },
+    () => editor.context.globalState.update('languageModel', 'test::stand-in'),
+    // Days without work make the plan drop tasks.
+    async () => {
+      await editor.parts.panels.closeAll();
+      await linesOf(editor.waitsDays(3 + random.integer(4)));
+    },
+  ];
+}
+
+/** @param hasCopy whether to look at the round's page, too */
+async function lookAtScreens({ editor, run, panel }, hasCopy: boolean) {
+  const screens = { tree: (await linesOf(editor.looksAtEverything())).join('\n') };
+  const pages = [
+    ['home', 'openHome'],
+    ['exerciseList', 'codingExercises'],
+    ['questionList', 'interviewQuestions'],
+    ['mockList', 'mockInterview'],
+    ['drillList', 'designDrills'],
+    ['gallery', 'showPuzzles'],
+    ['stories', 'openStoryBank'],
+    ['questions', 'openQuestions', QUIZ],
+    ['drill', 'designDrills', designDrillsOf(editor.parts.course.current.packs)[0]],
+    ...(hasCopy
+      ? [['exercise', 'openInstructions', editor.file(`workspace/exercises/${ROUND.itemId}/README.md`)]]
+      : []),
+  ];
+  await editor.parts.panels.closeAll();
+  for (const [kind, command, argument] of pages) {
+    await run(command, argument);
+    screens[kind] = JSON.parse(JSON.stringify(await panel(kind).state()));
+  }
+  return screens;
+}
+
+const readWorkspace = ({ disk }) => disk.files('workspace').map((file) => [file, disk.read(file)]);
+
+describe("a learner's data", function () {
+  this.timeout(180_000);
+  for (let seed = 0; seed < seeds(5); seed++)
+    it(`is gone after a reset, and whole again after an import (seed ${seed})`, async () => {
+      const window = await openWindow();
+      const { editor, run } = window;
+      try {
+        const random = Random.fromSeed(seed);
+        const ofNewUser = await lookAtScreens(window, false);
+        await run('setInterviewDate', undefined, '2026-02-19', 'Senior', 'System design + Coding', 'Amazon', '1 hour');
+        const features = listFeatures(window, random);
+        while (features.length > 0) await features.splice(random.integer(features.length), 1)[0]();
+        const [before, files] = [await lookAtScreens(window, true), readWorkspace(editor)];
+        assert.match(before.home.standing.pace, /without/);
+
+        await run('resetProgress', undefined, 'Save and Reset', 'progress.json');
+        const exported = JSON.parse(editor.disk.read('progress.json'));
+        const unused = ALL_KINDS.filter(
+          ([name, { travels, field = name }]) => travels && Object.keys(exported[field]).length === 0,
+        );
+        assert.deepEqual(
+          unused.map(([name]) => name),
+          [],
+          'The learner has to use every kind of data.',
+        );
+        assert.deepEqual(await lookAtScreens(window, false), ofNewUser);
+        assert.deepEqual(readWorkspace(editor), files);
+        await run('openInstructions', editor.file(`workspace/exercises/${ROUND.itemId}/README.md`));
+        const { step, tests, hints } = await window.panel('exercise').state();
+        assert.deepEqual([step.number, tests, hints], [1, [], []]);
+
+        await run('importProgress', undefined, 'progress.json');
+        assert.deepEqual(await lookAtScreens(window, true), before);
+      } finally {
+        window.close();
+      }
+    });
+});
