@@ -76,7 +76,11 @@ describe('the Home panel', () => {
 
   it('opens a topic from the line of its module by keyboard, is accessible, and fits a narrow panel', async () => {
     const { panel, asked } = await show(UNDER_WAY);
-    await panel.page.getByRole('listitem').filter({ hasText: '1 of 2 topics' }).getByRole('button').press('Enter');
+    await panel.page
+      .getByRole('listitem')
+      .filter({ hasText: '1 of 2 planned tasks' })
+      .getByRole('button')
+      .press('Enter');
     await until(() => asked.length > 0, 'the extension is asked');
     assert.deepEqual(asked, ['open Clocks']);
     await panel.audit();

@@ -101,6 +101,11 @@ export function Questions({ panel }: { readonly panel: Panel<QuestionsContract> 
         figure={figure}
         spoken={spoken}
       >
+        {question.isMissed && feedback?.correct === true && (
+          <p>
+            Only the day's first answer counts, so this question stays missed until you get it right on a later day.
+          </p>
+        )}
         {comingBack && <NextReview comingBack={comingBack} onRate={(ease) => void rate(ease)} />}
         {canRetry && (
           <Button appearance="secondary" onClick={() => void retry()}>

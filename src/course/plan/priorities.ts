@@ -9,7 +9,7 @@ import { buildAssessmentTask } from './assessments.ts';
 import type { Mocks } from './mocks.ts';
 import { buildCheckTask } from './quick-check.ts';
 import { buildOwnWork, listCodingRounds } from './rounds.ts';
-import { isSkipped, type Task } from './task.ts';
+import { isSkipped, topicOf, type Task } from './task.ts';
 import { TopicTasks } from './topic-tasks.ts';
 
 /** Tasks that a plan takes together, or not at all. */
@@ -40,8 +40,10 @@ export function rankTasks(
   const { stories, rounds, project } = buildOwnWork(learner, preparation, packs);
   const coding = goal.rounds.includes('coding') ? listCodingRounds(progress, preparation, packs) : [];
   const [syllabus, relevant, all] = [recommended(packs), relevantTopics(packs, goal), topicsOf(packs)];
-  const essential = syllabus.filter((entry) => entry.essential).map(({ topic }) => topic);
-  const modules = packs.flatMap((pack) => pack.modules).filter(({ topics }) => topics.length > 0);
+  const isForOtherCompany = (topic: DistributedSystemsTopic | undefined): boolean =>
+    syllabus.some((entry) => entry.topic === topic && entry.company !== undefined && entry.company !== goal.company);
+  const essential = syllabus.flatMap(({ topic, essential }) => (essential && !isForOtherCompany(topic) ? topic : []));
+  const modules = packs.flatMap((pack) => pack.modules).filter(({ topics }) => !topics.every(isForOtherCompany));
   const isCompanyTopic = (topic: DistributedSystemsTopic): boolean =>
     syllabus.some((entry) => entry.topic === topic && entry.company === goal.company);
   const resultOf = latestResults(progress, modules);
@@ -104,9 +106,9 @@ export function rankTasks(
     ...relevant.map((topic) => [...study(topic), ...tasks.shortQuiz(topic)]),
     ...relevant.map((topic) => [...study(topic), ...tasks.exercises(topic)]),
   ];
-  const withoutSkips = (units: readonly Unit[]): Unit[] =>
-    units.map((unit) => unit.filter((task) => !isSkipped(progress, task)));
-  return { methods, basics: withoutSkips(basics), further: withoutSkips(further) };
+  const keepWanted = (units: readonly Unit[]): Unit[] =>
+    units.map((unit) => unit.filter((task) => !isSkipped(progress, task) && !isForOtherCompany(topicOf(task))));
+  return { methods, basics: keepWanted(basics), further: keepWanted(further) };
 }
 
 function isRequired({ optional }: DistributedSystemsTopic): boolean {

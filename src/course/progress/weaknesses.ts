@@ -51,7 +51,7 @@ const STORY_DAYS = 3;
 /** A short plan has time for one story in this many days. */
 const DAYS_PER_STORY = 2;
 
-/** Ranks the biggest weakness first, and of equal ones the older. */
+/** Ranks weaknesses by their own mistakes. Those in related topics only break a tie, and then the older comes first. */
 export function rankWeaknesses(learner: Learner, packs: readonly Pack[], now: number): Weakness[] {
   // A scene is written to surprise, so wrong predictions are left out.
   const mistakes = collectMistakes({ progress: learner.progress, past: learner.past }, packs);
@@ -60,8 +60,9 @@ export function rankWeaknesses(learner: Learner, packs: readonly Pack[], now: nu
     mistake.kind === 'estimate' &&
     mistake !== mistakes.find(({ kind, at }) => kind === 'estimate' && at === mistake.at);
   const counted = mistakes.filter((each) => weigh([each]) > 0 && !isRepeat(each));
+  const ownWeight = ({ weight, related }: Weakness): number => weight - RELATED_SHARE * weigh(related);
   return [...weighTopics(counted), ...weighStories(learner, packs, now)].toSorted(
-    (one, other) => other.weight - one.weight || one.at - other.at,
+    (one, other) => ownWeight(other) - ownWeight(one) || other.weight - one.weight || one.at - other.at,
   );
 }
 

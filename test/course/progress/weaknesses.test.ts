@@ -42,6 +42,15 @@ describe("the ranking of a learner's weaknesses", () => {
     );
   });
 
+  it("puts a topic's own misses before what another one borrows from its neighbors", () => {
+    const progress = after([base, '-'], [left, '--'], [right, '--'], [other, '---']);
+    const ranked = rankWeaknesses({ progress, past: [] }, packs, noon);
+    assert.deepEqual(
+      ranked.map(({ topic }) => topic.topicId),
+      ['other', 'left', 'right', 'base'],
+    );
+  });
+
   it('puts the older of two equal ones first', () => {
     assert.equal(gapOf(after([other, '--'], [base, '--'])), 'other');
     assert.equal(gapOf(after([base, '--'], [other, '--'])), 'base');

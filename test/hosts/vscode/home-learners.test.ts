@@ -4,14 +4,13 @@ import { DESIGN_DRILL_MINUTES } from '../../../src/course/pack/design-drills/dri
 import { designDrillsOf } from '../../../src/course/pack/design-drills/offered.ts';
 import { plannedMinutes } from '../../../src/course/plan/calendar.ts';
 import { reviewMinutes } from '../../../src/course/plan/review.ts';
-import { isDone, isRound, isSkipped, sumTaskMinutes } from '../../../src/course/plan/task.ts';
+import { isDone, isRound, isStudy, isSkipped, sumTaskMinutes } from '../../../src/course/plan/task.ts';
 import { designScenarios } from '../../../src/course/practice/interview.ts';
 import { topicsOf } from '../../../src/course/practice/syllabus.ts';
 import { isGap } from '../../../src/course/progress/weaknesses.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { shortTitle } from '../../../src/hosts/vscode/course/plan-lines.ts';
 import { drillListContent } from '../../../src/hosts/vscode/panels/drill-list/content.ts';
-import { summaryContent } from '../../../src/hosts/vscode/panels/summary/content.ts';
 import { treeItem } from '../../../src/hosts/vscode/tree/items.ts';
 import { rootNodes } from '../../../src/hosts/vscode/tree/nodes.ts';
 import { corePack } from '../../course/pack/loaded.ts';
@@ -93,7 +92,7 @@ async function assertNothingHidden(learner, first, where: string) {
 
 /** Asserts that the tree, Whole plan and a topic's summary agree with Home. */
 async function assertAgreement(learner, where: string) {
-  const { vscode, catalog, progress, services } = learner;
+  const { vscode, catalog, progress } = learner;
   const [{ today, targets }, rows, next] = [await learner.home(), await rowsOf(learner), await learner.next.inTree()];
   const tree = rootNodes(catalog).map((node) => treeItem(vscode, node, progress.current, next));
   for (const module of catalog.packs[0].modules) {
@@ -101,9 +100,9 @@ async function assertAgreement(learner, where: string) {
     assert.doesNotMatch(elsewhere.join(), /\d/, `${where}: ${module.title} has a second count`);
     const row = rows.find(({ title }) => title.label === module.title);
     if (!row) continue;
-    const { stops } = (await (await summaryContent(services, { ...module.topics[0] })).state()).path;
-    const done = stops.filter(({ state }) => state === 'done' || state === 'missed');
-    assert.deepEqual([done.length, stops.length], [row.done, row.of], `${where}: the summary of ${module.title}`);
+    const { settled } = (await learner.plan.agenda()).scope;
+    const tasks = settled.filter((task) => isStudy(task) && module.topics.includes(task.topic));
+    assert.deepEqual([row.done, row.of], [tasks.filter(({ doneAt }) => doneAt).length, tasks.length], where);
   }
   const action = today.next ?? today.more;
   if (action && !next.isOnHome)

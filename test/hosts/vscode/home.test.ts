@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import {
   lessonKey,
-  NO_PROGRESS,
   recordAnswer,
   recordGrade,
   recordStart,
@@ -68,7 +67,7 @@ describe('Home', () => {
     assert.equal((await learner.home()).standing, null);
     await learner.finishDay();
     assert.deepEqual(standingInWords((await learner.home()).standing).slice(1), [
-      'Basics: 2 of 2 topics.',
+      'Basics: 4 of 4 planned tasks.',
       'Coding exercises: 1 of 1 solved.',
     ]);
   });
@@ -85,7 +84,7 @@ describe('Home', () => {
   it('leads with the practice that is done while no topic is completed', async () => {
     const { standing } = await (await withOwnExercise()).home();
     assert.match(standingInWords(standing)[1], /^Coding exercises: 1 of \d+ solved/);
-    assert.equal(standing.folded.title, 'Topics');
+    assert.equal(standing.folded.title, 'Modules');
   });
 
   it("doesn't pass off the rest of the day's time as that of the open tasks", async () => {
@@ -122,15 +121,48 @@ describe('Home', () => {
     );
   });
 
-  it('plans today again after a reset', async () => {
+  it('stays on the welcome if the learner cancels the setup for an interview', async () => {
     const learner = await newcomer();
-    const labels = async () => (await learner.home()).today.rows.map(({ label }) => label);
-    const first = await labels();
-    await learner.finishDay();
-    learner.sleep();
-    assert.notDeepEqual(await labels(), first);
-    await learner.update(() => ({ ...NO_PROGRESS }));
-    assert.deepEqual(await labels(), first);
+    learner.setInterviewDate = () => undefined;
+    const before = await learner.content.state();
+    await learner.press(before.welcome.prepare);
+    assert.deepEqual(await learner.content.state(), before);
+  });
+
+  const candidateFor = async (company: string) => {
+    const learner = new Learner({ kind: 'loaded', pack: await corePack(), problems: [] });
+    await learner.prepare(21, 90, { level: 'senior', rounds: ['design'], company });
+    return learner;
+  };
+
+  it("plans a company's systems only for its own candidates", async () => {
+    const countFor = async (company: string) => {
+      const { plan, catalog } = await candidateFor(company);
+      const { topics } = catalog.module({ packId: 'core', moduleId: 'amazon' });
+      return (await plan.agenda()).plan.path.filter(({ topic }) => topics.includes(topic)).length;
+    };
+    assert.deepEqual([await countFor(''), (await countFor('Amazon')) > 0], [0, true]);
+  });
+
+  it("names a gap's link after what it opens", async () => {
+    const learner = await candidateFor('Amazon');
+    const ref = { packId: 'core', topicId: 'dynamo-to-dynamodb' };
+    const linkOf = async () => (await learner.home()).today.gap.at(-1);
+    await learner.home();
+    learner.knows = () => false;
+    await learner.openQuestions(ref);
+    assert.match(Object.values(await linkOf()).join(' '), /^Read the lesson +openLesson core\/dynamo-to-dynamodb/);
+    await learner.openLesson(ref);
+    assert.match(Object.values(await linkOf()).join(' '), /^Practice now +practice/);
+  });
+
+  it("leads from a lesson of the learner's own choice through its topic, although today has other tasks", async () => {
+    const learner = await candidateFor('Amazon');
+    const ref = { packId: 'core', topicId: 'dynamo-to-dynamodb' };
+    await learner.home();
+    await learner.openLesson(ref);
+    assert.equal((await learner.next.step(ref)).arguments[0].topicId, ref.topicId);
+    assert.notEqual((await learner.next.step()).arguments[0]?.topicId, ref.topicId);
   });
 
   it('lists the targets of the path, without the answers that the learner has marked', async () => {

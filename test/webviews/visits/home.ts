@@ -28,8 +28,8 @@ const today = {
 };
 
 const modules = [
-  { title: text('Basics'), done: 1, of: 2, count: '1 of 2 topics', note: [text('Revisit '), link('Clocks')] },
-  { title: text('Later'), done: 0, of: 3, count: '0 of 3 topics', note: [] },
+  { title: text('Basics'), done: 1, of: 2, count: '1 of 2 planned tasks', note: [text('Revisit '), link('Clocks')] },
+  { title: text('Later'), done: 0, of: 3, count: '0 of 3 planned tasks', note: [] },
 ];
 const standing = { pace: '', rows: modules, folded: { title: 'Practice', rows: [] } };
 
@@ -77,11 +77,11 @@ export const home: Script<typeof homeContract> = {
               note: [link('Last review')],
             },
           ],
-          folded: { title: 'Topics', rows: modules },
+          folded: { title: 'Modules', rows: modules },
         },
       },
     ],
-    'click Practice now; click System design; click Last review; enter Topics',
+    'click Practice now; click System design; click Last review; enter Modules',
     'audit',
     'click See what no longer fits; click Course targets; click 1 more left out; click Lesson Z; audit',
     'click Back to today; click Whole plan',

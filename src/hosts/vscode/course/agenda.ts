@@ -60,6 +60,11 @@ export class Agenda {
     return this.linesOn(0);
   }
 
+  /** Whether today still has something to do. */
+  get hasOpenTasks(): boolean {
+    return this.today.some(isOpen);
+  }
+
   /** The first line of a later day, which a learner who has finished today can start early. */
   get ahead(): PlanLine | undefined {
     return this.findOnLaterDay(() => true);

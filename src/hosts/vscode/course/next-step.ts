@@ -83,16 +83,18 @@ export class NextStep {
   }
 
   /**
-   * Returns the command for the next task. Once today is done, it continues a topic that the learner has chosen outside
-   * the plan, or offers an optional item after the whole course. Otherwise, it returns undefined.
+   * Returns the command for the next task. A topic that the learner has chosen outside the plan comes first. After
+   * the whole course, it offers an optional item. Otherwise, it returns undefined once today is done.
    * @param from the topic of the page that the learner is on. Its open tasks come first
    */
   async step(from?: TopicRef): Promise<vscode.Command | undefined> {
     const agenda = await this.plan.agenda();
     const current = this.topicAt(from);
-    const line = agenda.next(current);
+    const detour = this.findItemOnDetour(agenda, current);
+    // Once today is done, a learner who works ahead follows the plan.
+    const line = detour && agenda.hasOpenTasks ? undefined : agenda.next(current);
     if (line) return line.command;
-    const item = this.findItemOnDetour(agenda, current) ?? this.findItemBeyondPlan(agenda, current);
+    const item = detour ?? this.findItemBeyondPlan(agenda, current);
     const topic = this.topicAt(item);
     return item && topic && commandTo(this.vscode, topic, item);
   }
@@ -148,7 +150,7 @@ export class NextStep {
     closePreviousPages();
   }
 
-  /** An interview plan takes only parts of most topics. Once today is done, a topic of one's own choice leads on. */
+  /** An interview plan takes only parts of most topics. A topic of one's own choice leads on to its end. */
   private findItemOnDetour(agenda: Agenda, topic: DistributedSystemsTopic | undefined): ItemKey | undefined {
     if (!topic || !agenda.hasDate || !agenda.isDetour(topic)) return undefined;
     const [first, ...rest] = itemsInOrder(coreOf(topic));

@@ -46,10 +46,13 @@ export function noteOnGap(vscode: VsCode, candidate: Candidate): Note {
     describeWeakness(vscode, candidate, gap),
     day === undefined ? [] : l10n.t("It's planned for {0}.", day),
   ];
-  return [
-    `${sentences.flat().join(' ')} `,
-    { label: l10n.t('Practice now'), command: planned?.line.command ?? otherwise },
-  ];
+  const label =
+    planned?.line.task.kind === 'learn'
+      ? l10n.t('Read the lesson')
+      : gap.topic
+        ? l10n.t('Practice now')
+        : l10n.t('Write a story');
+  return [`${sentences.flat().join(' ')} `, { label, command: planned?.line.command ?? otherwise }];
 }
 
 /** A gap is only the biggest if there is another weak topic, or another gap, to compare it with. */

@@ -1,4 +1,4 @@
-/** A line of "Where you stand" for each module: how many of the plan's topics are completed. */
+/** A line of "Where you stand" for each module: how many of the plan's tasks in it are done. */
 import { topicOf, type Task } from '../../../course/plan/task.ts';
 import { isGap } from '../../../course/progress/weaknesses.ts';
 import { shortTitle } from '../course/plan-lines.ts';

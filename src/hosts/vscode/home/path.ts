@@ -1,7 +1,7 @@
 /** The topics of a module that the learner's plan has, and where the learner stands in each. */
 import type { CourseModule, DistributedSystemsTopic } from '../../../course/pack/model.ts';
 import { standingOn, tasksOn, type Standing } from '../../../course/plan/standing.ts';
-import { isDone, topicOf } from '../../../course/plan/task.ts';
+import { isDone, isStudy, topicOf } from '../../../course/plan/task.ts';
 import { missedQuestions, type Tally } from '../../../course/progress/mastery.ts';
 import { itemsInOrder } from '../../../course/progress/steps.ts';
 import type { PathRow, PathStop } from '../../../shared/contract/home.ts';
@@ -43,12 +43,13 @@ export class PathView {
     return standingOn(tasksOn(this.agenda.scope.counted, topic), topic, current, missed.heldAgainst);
   }
 
-  /** Counts a module's completed topics. Every page that shows a module's progress shows this count. */
-  tally(module: CourseModule): Tally & { readonly count: string } {
+  /** Counts the plan's tasks in a module, which may be a small part of it. Home and a topic's summary show this count. */
+  tally({ topics }: CourseModule): Tally & { readonly count: string } {
     const { l10n } = this.vscode;
-    const states = this.topicsOf(module).map((topic) => this.standingOf(topic).state);
-    const [done, of] = [states.filter((state) => state === 'completed' || state === 'mastered').length, states.length];
-    return { done, of, count: of === 1 ? l10n.t('{0} of 1 topic', done) : l10n.t('{0} of {1} topics', done, of) };
+    const tasks = topics.flatMap((topic) => tasksOn(this.agenda.scope.settled, topic)).filter(isStudy);
+    const [done, of] = [tasks.filter(isDone).length, tasks.length];
+    const count = of === 1 ? l10n.t('{0} of 1 planned task', done) : l10n.t('{0} of {1} planned tasks', done, of);
+    return { done, of, count };
   }
 
   /** The module's dots, for the last page of a topic. */

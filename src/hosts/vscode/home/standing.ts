@@ -19,7 +19,10 @@ export function buildStanding(
   const { hasDate, plan, scope } = candidate.agenda;
   const [rounds, modules] = [listRoundRows(vscode, candidate), listModuleRows(vscode, candidate, path)];
   const hasNews = ({ done, note }: Row): boolean => done > 0 || note.some((part) => typeof part !== 'string');
-  const hasCompletedTopic = modules.some(({ done }) => done > 0);
+  const hasCompletedTopic = candidate.packs
+    .flatMap(({ modules }) => modules)
+    .flatMap((module) => path.topicsOf(module))
+    .some((topic) => ['completed', 'mastered'].includes(path.standingOf(topic).state));
   if (plan.daysBehind + scope.dropped.length === 0 && !rounds.some(hasNews) && !hasCompletedTopic) return null;
   // Without a date, the modules lead, unless they would be a line of zeros above the practice that has been done.
   const [rows, folded] = hasDate || !hasCompletedTopic ? [rounds, modules] : [modules, rounds];
@@ -34,7 +37,7 @@ export function buildStanding(
   return {
     pace: hasDate ? (without ? l10n.t('{0}, without {1}', pace, without) : pace) : '',
     rows: rows.map(link),
-    folded: { title: folded === modules ? l10n.t('Topics') : l10n.t('Practice'), rows: folded.map(link) },
+    folded: { title: folded === modules ? l10n.t('Modules') : l10n.t('Practice'), rows: folded.map(link) },
   };
 }
 

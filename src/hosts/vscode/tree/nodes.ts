@@ -8,6 +8,7 @@ import type {
   PackProblem,
   PackResult,
 } from '../../../course/pack/model.ts';
+import { experimentKey } from '../../../course/progress/experiments.ts';
 import {
   masteryOf,
   type Predictions,
@@ -22,6 +23,7 @@ import {
   itemsOf,
   itemState,
   lessonKey,
+  NO_PROGRESS,
   topicState,
   type ItemKey,
   type Progress,
@@ -37,6 +39,7 @@ export type CourseNode =
   | ModuleNode
   | TopicNode
   | DeeperNode
+  | PredictionsNode
   | StepNode
   | FaultyPackNode
   | ProblemNode;
@@ -49,13 +52,20 @@ interface ModuleNode {
   readonly module: CourseModule;
   /** Whether it's in a pack that the user has added or is writing. */
   readonly isOwn: boolean;
+  readonly handsOn: Pack['handsOn'];
 }
 interface InTopic {
   readonly packId: string;
   readonly topicId: string;
   readonly topic: DistributedSystemsTopic;
 }
-type TopicNode = InTopic & { readonly kind: 'topic' };
+type TopicNode = InTopic & {
+  readonly kind: 'topic';
+  /** The experiment that the plan has for the topic. It takes place in a simulator, so it has no row. */
+  readonly experiment?: ItemKey | undefined;
+};
+/** Stands for the predictions that the learner got wrong in the topic's scenes, while there are any. */
+type PredictionsNode = InTopic & { readonly kind: 'predictions'; readonly missed: number };
 /** Holds what isn't in the topic's core. */
 type DeeperNode = InTopic & { readonly kind: 'deeper' };
 /** A step of a topic. It doubles as the key of its first item, because menus pass the node to their commands. */
@@ -93,14 +103,18 @@ function placeOf({ origin }: Pack): number {
   return origin.kind === 'built-in' ? 1 : 0;
 }
 
-export function childNodes(node: CourseNode): CourseNode[] {
+export function childNodes(
+  node: CourseNode,
+  progress: Progress = NO_PROGRESS,
+  predictions?: Predictions,
+): CourseNode[] {
   switch (node.kind) {
     case 'pack':
       return moduleNodes(node.pack);
     case 'module':
-      return node.module.topics.map((topic) => ({ kind: 'topic', ...inTopic(topic) }));
+      return topicNodes(node);
     case 'topic':
-      return topicChildren(node.topic);
+      return topicChildren(node.topic, progress, predictions);
     case 'deeper':
       return partNodes(node.topic, 'deeper');
     case 'faulty-pack':
@@ -110,22 +124,38 @@ export function childNodes(node: CourseNode): CourseNode[] {
   }
 }
 
-/** Where the learner stands; undefined for nodes that can't be worked on. */
+/** Where the learner stands; undefined for nodes that can't be worked on. A count of misses is the sum of the rows under it. */
 export function standingOf(node: CourseNode, progress: Progress, predictions?: Predictions): Mastery | undefined {
   if ('step' in node) {
     const { topic, step } = node;
     const quiz = step.kind === 'quiz' ? questionsIn(topic, step) : [];
     return { state: stepState(progress, step), missed: missedQuestions(progress, topic, quiz).length };
   }
-  if (node.kind === 'topic') return masteryOf(progress, node.topic, predictions);
-  if (node.kind === 'deeper') return { state: topicState(progress, partOf(node.topic, 'deeper')), missed: 0 };
-  const states = requiredTopics(node)?.map((topic) => masteryOf(progress, topic, predictions).state);
+  if (node.kind === 'predictions') return { state: 'in-progress', missed: node.missed };
+  if (node.kind === 'topic' || node.kind === 'deeper') {
+    const state =
+      node.kind === 'topic'
+        ? stateOfTopic(node, progress, predictions)
+        : topicState(progress, partOf(node.topic, 'deeper'));
+    const rows = state === 'new' ? [] : childNodes(node, progress, predictions);
+    return { state, missed: rows.reduce((sum, row) => sum + standingOf(row, progress, predictions)!.missed, 0) };
+  }
+  const states = requiredTopics(node)?.map((topic) => stateOfTopic(topic, progress, predictions));
   return states && { state: combinedState(states.map((state) => (state === 'skipped' ? 'new' : state))), missed: 0 };
 }
 
-function requiredTopics(node: CourseNode): DistributedSystemsTopic[] | undefined {
-  const modules = node.kind === 'pack' ? node.pack.modules : node.kind === 'module' ? [node.module] : undefined;
-  return modules?.flatMap(({ topics }) => topics.filter(({ optional }) => !optional));
+export function hasDoneExperiment({ experiment }: TopicNode, progress: Progress): boolean {
+  return experiment !== undefined && itemState(progress, experiment) === 'done';
+}
+
+function stateOfTopic(node: TopicNode, progress: Progress, predictions?: Predictions): Mastery['state'] {
+  const { state } = masteryOf(progress, node.topic, predictions);
+  return state === 'new' && hasDoneExperiment(node, progress) ? 'in-progress' : state;
+}
+
+function requiredTopics(node: CourseNode): TopicNode[] | undefined {
+  const modules = node.kind === 'pack' ? moduleNodes(node.pack) : node.kind === 'module' ? [node] : undefined;
+  return modules?.flatMap(topicNodes).filter(({ topic }) => !topic.optional);
 }
 
 export function hasOpenedLesson({ module }: ModuleNode, progress: Progress): boolean {
@@ -152,7 +182,7 @@ function keysOf(node: CourseNode): readonly ItemKey[] {
 }
 
 /** A module without topics is hidden until it gets one. */
-function moduleNodes(pack: Pack): CourseNode[] {
+function moduleNodes(pack: Pack): ModuleNode[] {
   return pack.modules
     .filter(({ topics }) => topics.length > 0)
     .map((module) => ({
@@ -161,12 +191,27 @@ function moduleNodes(pack: Pack): CourseNode[] {
       moduleId: module.moduleId,
       module,
       isOwn: pack.origin.kind === 'folder',
+      handsOn: pack.handsOn,
     }));
 }
 
-function topicChildren(topic: DistributedSystemsTopic): CourseNode[] {
+function topicNodes({ module, packId, handsOn = [] }: ModuleNode): TopicNode[] {
+  return module.topics.map((topic) => {
+    const { experiment } = handsOn.find(({ topicId }) => topicId === topic.topicId) ?? {};
+    const key = experiment && experimentKey({ packId, id: experiment.simulator }, experiment.id);
+    return { kind: 'topic', ...inTopic(topic), experiment: key };
+  });
+}
+
+function topicChildren(topic: DistributedSystemsTopic, progress: Progress, predictions?: Predictions): CourseNode[] {
+  const isBegun = topicState(progress, topic) !== 'new';
+  const missed = isBegun ? missedQuestions(progress, topic, predictions?.(topic) ?? []).length : 0;
   const hasMore = partNodes(topic, 'deeper').length > 0;
-  return [...partNodes(topic, 'core'), ...(hasMore ? [{ kind: 'deeper' as const, ...inTopic(topic) }] : [])];
+  return [
+    ...partNodes(topic, 'core'),
+    ...(missed > 0 ? [{ kind: 'predictions' as const, ...inTopic(topic), missed }] : []),
+    ...(hasMore ? [{ kind: 'deeper' as const, ...inTopic(topic) }] : []),
+  ];
 }
 
 function partNodes(topic: DistributedSystemsTopic, part: TopicPart): CourseNode[] {

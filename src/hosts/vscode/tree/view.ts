@@ -47,7 +47,7 @@ export class CourseTree implements vscode.TreeDataProvider<CourseNode>, Disposab
   }
 
   async getChildren(node?: CourseNode): Promise<CourseNode[]> {
-    if (node) return childNodes(node);
+    if (node) return childNodes(node, this.progress.current, this.progress.missed.heldAgainst);
     let roots: CourseNode[] = [];
     try {
       const catalog = await this.course.catalog();

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { withDone } from '../../../../src/course/progress/experiments.ts';
 import { nextStep } from '../../../../src/course/progress/next-step.ts';
 import { recordSkips } from '../../../../src/course/progress/path.ts';
 import {
@@ -57,6 +58,35 @@ describe('the topic tree', () => {
   const key = (kind: string, itemId = 'same') => ({ kind, packId: 'core', topicId: 'first', itemId });
   const read = setItemDone(NO_PROGRESS, key('lesson', 'lesson'), true, 1);
   const watched = setItemDone(read, key('simulation'), true, 2);
+
+  describe("shows a topic's work:", () => {
+    const loaded = packOf('core');
+    loaded.pack.handsOn = [{ topicId: 'first', experiment: { simulator: 'raft', id: 'crash' } }];
+    const module = rootNodes(new Catalog([loaded])).find(({ kind }) => kind === 'module');
+    const [topic] = childNodes(module);
+    const describeNode = (node, progress, predictions?) =>
+      treeItem(vscode, node, progress, {}, predictions).description;
+
+    it('its experiment, although that has no row', () => {
+      const progress = withDone(NO_PROGRESS, { packId: 'core', id: 'raft' }, 'crash', 1);
+      assert.deepEqual(
+        [module, ...childNodes(module).slice(0, 2)].map((node) => describeNode(node, progress)),
+        ['in progress', 'in progress, experiment done', undefined],
+      );
+    });
+
+    it('its misses, as the sum of the rows under it', () => {
+      const predictions = () => [{ questionId: 'Scene: Who?' }, { questionId: 'Scene: When?' }];
+      const progress = ['same', 'hard', 'Scene: Who?', 'Scene: When?'].reduce(
+        (before, id) => recordAnswer(before, key('question', id), false, 3),
+        watched,
+      );
+      const missed = [topic, ...childNodes(topic, progress, predictions)]
+        .map((node) => `${node.kind} ${describeNode(node, progress, predictions)}`)
+        .filter((line) => line.includes('missed'));
+      assert.deepEqual(missed, ['topic 4 missed', 'question 1 missed', 'predictions 2 missed', 'deeper 1 missed']);
+    });
+  });
   const twoPacks = [packOf('core'), packOf('mine', 'folder')];
 
   /** Every row, from top to bottom. */

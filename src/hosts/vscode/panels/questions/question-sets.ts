@@ -16,6 +16,7 @@ import {
 } from '../../../../course/progress/progress.ts';
 import { PosedQuestion } from '../../../../shared/contract/any-question.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
+import { missedQuestions } from '../../../../course/progress/mastery.ts';
 import type { Catalog } from '../../course/catalog.ts';
 import type { ProgressService } from '../../course/progress-service.ts';
 import type { ModuleRef, QuestionsRef, TopicRef } from '../../course/refs.ts';
@@ -233,7 +234,12 @@ export function stateIn(
   progress: Progress,
 ): QuestionResult {
   const key = questionKey(topic, question);
-  if (since === null) return hasFailed(progress, key) ? 'missed' : itemState(progress, key);
+  if (since === null) {
+    // The tree counts the same misses. Designs and flows are meant to be improved until they pass.
+    const isMissed =
+      question.kind !== 'design' && question.kind !== 'flow' && missedQuestions(progress, topic, [question]).length > 0;
+    return isMissed || hasFailed(progress, key) ? 'missed' : itemState(progress, key);
+  }
   const first = reviewsOf(progress, key).find(({ at }) => at >= since);
   if (first) return first.right ? 'done' : 'missed';
   return 'new';
