@@ -1,6 +1,7 @@
 /** Creates new packs, topics, exercises and simulations from the skeletons in samples/pack. Never overwrites anything. */
 import type * as vscode from 'vscode';
 import { UserError } from '../../../shared/util/user-error.ts';
+import { BUILT_IN_ID } from '../../../course/pack/built-in.ts';
 import { FORMAT_VERSION } from '../../../course/pack/schema/pack.ts';
 import {
   fillIn,
@@ -52,7 +53,8 @@ export async function newPack(services: AuthoringServices): Promise<vscode.Uri |
   const title = await askTitle(vscode, l10n.t('New Course Pack'), l10n.t('Title of the pack, such as "Queues"'));
   if (title === undefined) return undefined;
   const parent = Uri.joinPath(workspaceFolder.uri, PACKS_FOLDER);
-  const id = idFrom(title, 'pack', await readFolderNames(vscode, parent));
+  const loadedIds = [BUILT_IN_ID, ...(await services.course.catalog()).packs.map(({ packId }) => packId)];
+  const id = idFrom(title, 'pack', [...loadedIds, ...(await readFolderNames(vscode, parent))]);
   const pack = Uri.joinPath(parent, id);
   const topic = { id: idFrom(title, 'topic', []), title };
   await copySkeleton(services, 'pack', pack, { pack: { id, title }, topic }, (file, text) =>
