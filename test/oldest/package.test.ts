@@ -84,7 +84,7 @@ for (const hasApi of [true, false])
       await (hasApi ? talk : write)(interview);
       await button(interview, 'The whole solution').waitFor();
       await button(interview, 'Copy for an assistant').waitFor();
-      if (hasApi) await interview.getByText('This model flatters').waitFor();
+      if (hasApi) await interview.getByText('You led the interview.').waitFor();
       else assert.equal(await button(interview, /^Ask .* for a review/u).count(), 0);
     });
   });
@@ -97,10 +97,7 @@ async function talk(interview: Frame): Promise<void> {
   await interview.getByRole('textbox', { name: 'Your answer' }).fill('A CDN answers most redirects.');
   await interview.getByRole('button', { name: 'Send', exact: true, disabled: false }).click();
   await interview.locator('.said-interviewer').nth(1).waitFor();
-  for (const name of ['Estimates', 'High-level design']) await button(interview, `Next: ${name}`).click();
-  await button(interview, 'Hand in the design').click();
-  await giveUpUntil(interview, button(interview, 'Finish and get the review'));
-  await button(interview, 'Finish and get the review').click();
+  for (const name of ['End the interview', 'End it, and get the feedback']) await button(interview, name).click();
 }
 
 async function write(interview: Frame): Promise<void> {

@@ -56,7 +56,7 @@ function lendModel({ window }: Editor, ...replies: (string | object)[]): void {
 async function* waitsFor(editor: Editor, method: string, params: unknown = null): AsyncIterable<string> {
   yield* editor.asks(method, params, {
     isOver: ({ reader, conversation, runs, findings }: QuestionsState) =>
-      !reader?.isReading && !conversation?.isAnswering && !runs?.progress && !findings?.isChecking,
+      !reader?.isReading && !conversation?.isBusy && !runs?.progress && !findings?.isChecking,
   });
 }
 
@@ -352,43 +352,39 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
 
   async *'interview-with-a-model'(editor) {
     await editor.install(COURSE);
-    const points = [
-      { point: 1, verdict: 'met', quote: 'First I ask who buys there.', note: 'Good start.' },
-      { point: 2, verdict: 'met', quote: 'I draw boxes.', note: 'Never said.' },
-      { point: 3, verdict: 'partly', quote: 'I would add more servers behind it.', note: 'How many?' },
+    const race = {
+      do: 'race',
+      title: 'Two buyers, one lamp',
+      topic: 'order',
+      tables: [{ name: 'stock', columns: ['id', 'lamps'], rows: [[1, 1]] }],
+      requests: ['buy x2'],
+      promises: [{ holds: 'succeeded(buy) <= 1', harm: 'Two buyers get the last lamp.' }],
+      faults: ['race'],
+    };
+    const lines = [
+      { code: 'buy:' },
+      { code: '  select lamps from stock where id = 1\n  if lamps = 0 return 409', quote: 'I check the stock' },
+      { code: '  update stock set lamps = lamps - 1 where id = 1', quote: 'take one off' },
     ];
-    const review = { points, hire: false, summary: 'Say how it fails.', practice: ['order', 'magic'] };
     lendModel(
       editor,
       new Error('The line is dead.'),
-      'Five thousand.',
-      'And then?',
-      { answers: [] },
-      'I am only a language model.',
-      'I really am.',
-      review,
+      'Welcome. Where would you like to start?',
+      `Let me run that.\n${JSON.stringify(race)}`,
+      { lines },
+      'How did that happen?',
+      `Right.\n${JSON.stringify({ do: 'show', run: 1 })}`,
+      'Say how it fails.\n{"hire": false, "defended": true, "topics": ["clocks", "magic"]}',
     );
     yield* editor.choosesInterview('Design a shop');
-    const say = (text: string, design = '') => waitsFor(editor, 'say', { text, design, model: 'stand-in' });
-    const ends = (stage: string) => briefly(waitsFor(editor, 'endStage', { stage, text: '', design: SHOP }));
+    const say = (text: string) => waitsFor(editor, 'say', { text, design: SHOP, model: 'stand-in' });
     yield* briefly(editor.asks('begin', { mode: 'mock', minutes: 45 }));
     yield* waitsFor(editor, 'converse', { model: 'stand-in', level: 'senior' });
-    yield* say('First I ask who buys there.\n2 TB / 1 TB = 20.', SHOP);
     yield* waitsFor(editor, 'askAgain', {});
+    yield* say('I check the stock, and then take one off.');
     yield* editor.reloads();
-    for (const stage of ['requirements', 'estimates', 'api', 'data-model']) yield* ends(stage);
-    yield* say('I would add more servers behind it.', SHOP);
-    yield* ends('design');
-    yield* challenges(editor);
-    yield* briefly(editor.asks('answer', { kind: 'text', text: 'Ten times the servers.', design: SHOP }));
-    yield* ends('wrap-up');
-    await editor.waitsUntil(({ reader }: QuestionsState) => !reader?.isReading);
-    yield* editor.asks('show', { question: 0 });
-    yield* waitsFor(editor, 'read', { model: 'stand-in', level: 'mid' });
-    for (const question of [0, 1]) {
-      yield* briefly(editor.asks('show', { question }));
-      yield* editor.asks('judge', { marks: [true, false] });
-    }
+    yield* say('Both read it before either writes.');
+    yield* waitsFor(editor, 'endConversation', { text: '', design: SHOP });
   },
 
   async *'progress-files'(editor) {

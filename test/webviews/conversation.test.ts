@@ -9,7 +9,7 @@ import { LanguageModels } from '../../src/hosts/vscode/language-model/language-m
 import { interviewPanel } from '../../src/hosts/vscode/panels/interview/kind.ts';
 import { load, SAMPLE } from '../course/pack/packs.ts';
 import { runServiceFor } from '../hosts/vscode/run-service.ts';
-import { createFake, createMemento, fakeModel, noInterviewerTools } from '../hosts/vscode/fake.ts';
+import { createFake, createMemento, fakeModel, readGuide } from '../hosts/vscode/fake.ts';
 import type { PanelPage } from './panel-page.ts';
 import { eventually, panelOpener } from './panels.ts';
 
@@ -46,7 +46,7 @@ describe('an interview with a language model', () => {
       written: new WrittenAnswers(createMemento()),
       next: { after: async () => ({}), onDidChange: new vscode.EventEmitter().event },
       models: new LanguageModels(vscode, createMemento()),
-      interviewerTools: noInterviewerTools,
+      readGuide,
       runService: runServiceFor(vscode),
       openScenario: async () => undefined,
       openDesign: async () => undefined,
@@ -61,12 +61,10 @@ describe('an interview with a language model', () => {
 
   const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
   const answer = (): Locator => page.getByRole('textbox', { name: 'Your answer' });
-  /** Begins the conversation with a question, which gets this reply. */
+  /** Begins the conversation, whose first words are these. */
   const begin = async (...parts: (string | Promise<string>)[]): Promise<void> => {
     replies.push(parts);
     await button('Talk with Stand-in').click();
-    await answer().fill('Who buys there?');
-    await button('Send').click();
   };
 
   it('keeps the latest reply, the field and the board in view, side by side', async () => {
@@ -76,7 +74,7 @@ describe('an interview with a language model', () => {
     replies.push(['Why a queue?']);
     await answer().fill('A queue.');
     await page.getByRole('button', { name: 'Send', disabled: false }).click();
-    await page.getByText('2 of 30 requests').waitFor();
+    await page.getByText('Why a queue?').waitFor();
     await eventually(async () => {
       const parts = [page.getByText('Why a queue?'), answer(), page.locator('.whiteboard-frame')];
       const [reply, field, board] = await Promise.all(parts.map((part) => part.boundingBox()));
@@ -86,6 +84,17 @@ describe('an interview with a language model', () => {
     });
     await panel.expectNoSidewaysScroll();
     await panel.expectAccessible();
+  });
+
+  it('stays where the candidate has scrolled to, while the interviewer speaks', async () => {
+    const rest = Promise.withResolvers<string>();
+    await begin('Go on.\n\n'.repeat(60), rest.promise);
+    const log = page.getByRole('log');
+    await eventually(async () => assert.ok((await log.evaluate(({ scrollTop }) => scrollTop)) > 500));
+    await log.evaluate((element) => (element.scrollTop = 100));
+    rest.resolve('And then?');
+    await button('Stop').waitFor({ state: 'detached' });
+    assert.equal(await log.evaluate(({ scrollTop }) => scrollTop), 100);
   });
 
   it('goes on with another model', async () => {
@@ -115,11 +124,14 @@ describe('an interview with a language model', () => {
     assert.equal(await page.getByText('Not sent yet').count(), 0);
     await answer().press('Control+Enter');
     await page.getByText('5,000 a second.').waitFor();
-    assert.deepEqual((await page.locator('.said').allInnerTexts()).slice(2), [
-      'Interviewer\n\nWe need <b>a shop</b>. Where do you start? (command:x) With 2*3*4?',
-      'You\n\nHow many orders?',
-      'Interviewer\n\n5,000 a second.',
-    ]);
+    assert.deepEqual(
+      (await page.locator('.said').allInnerTexts()).map((text) => text.replace('\n\n', '\n')),
+      [
+        'Interviewer\nWe need <b>a shop</b>. Where do you start? (command:x) With 2*3*4?',
+        'You\nHow many orders?',
+        'Interviewer\n5,000 a second.',
+      ],
+    );
     assert.equal(await answer().inputValue(), '');
   });
 
@@ -137,11 +149,11 @@ describe('an interview with a language model', () => {
       field.dispatchEvent(new InputEvent('input', { bubbles: true }));
     });
     await page.getByText('5,000 a second.').waitFor();
-    assert.deepEqual(await page.locator('.said-candidate p').allInnerTexts(), ['Who buys there?', 'How many orders?']);
+    assert.deepEqual(await page.locator('.said-candidate p').allInnerTexts(), ['How many orders?']);
     assert.equal(await answer().inputValue(), ' From where?');
   });
 
-  it('can be stopped, and continues in writing with what was said in the stage', async () => {
+  it('can be stopped, and continues in writing at the design, with what was said', async () => {
     await begin('We need', new Promise<string>(() => undefined));
     await page.getByText('We need', { exact: true }).waitFor();
     await button('Stop').click();
@@ -149,21 +161,20 @@ describe('an interview with a language model', () => {
     await page.getByRole('button', { name: 'Send', disabled: false }).click();
     await page.getByText('The language model gave no answer. What you said is kept.').waitFor();
     await button('Go on in writing').click();
-    const written = page.getByRole('textbox', { name: 'Sum up the requirements' });
-    assert.equal(await written.inputValue(), 'Who buys there?\n\nI assume one country.');
+    await button('Hand in the design').waitFor();
+    await page.getByText('The conversation, and your notes').click();
+    assert.deepEqual(await page.locator('.said p').allInnerTexts(), ['We need', 'I assume one country.']);
   });
 
-  it('goes through the stages, and ends with the review', async () => {
-    await begin('And then?');
-    await page.getByText('And then?').waitFor();
-    const points = [{ point: 1, verdict: 'met', quote: 'Who buys there?' }];
-    replies.push([JSON.stringify({ points, hire: true, summary: 'You ask first.' })]);
-    for (const stage of ['Estimates', 'High-level design']) await button(`Next: ${stage}`).click();
-    await button('Hand in the design').click();
-    await button('Finish and get the review').click();
-    await page.getByRole('heading', { name: "The language model's opinion: at the senior bar" }).waitFor();
-    await page.getByText('You ask first.').waitFor();
-    await button('The whole solution').click();
-    await page.getByText('And then?').waitFor();
+  it('ends only after a second click, and has the unsent words in its review', async () => {
+    await begin('Welcome.');
+    await page.getByText('Welcome.').waitFor();
+    replies.push(['You ask first.\n{"hire": true, "topics": []}']);
+    await answer().fill('Who buys there?');
+    await button('End the interview').dblclick();
+    await button('End it, and get the feedback').click();
+    await page.getByRole('region', { name: 'Feedback' }).getByText('You ask first.', { exact: true }).waitFor();
+    await page.getByRole('region', { name: 'Comparison' }).getByText('Who buys there?').waitFor();
+    await panel.expectAccessible();
   });
 });

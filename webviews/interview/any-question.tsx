@@ -4,11 +4,13 @@ import type { Signal } from '@preact/signals';
 import * as v from 'valibot';
 import { MAX_CHOSEN_DIVES, type PosingState } from '../../src/shared/contract/any-question.ts';
 import type { InterviewContract } from '../../src/shared/contract/interview.ts';
+import type { Level } from '../../src/shared/contract/questions.ts';
 import { LENGTHS } from '../../src/shared/contract/stages.ts';
 import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';
 import { useUnconfirmed } from '../kit/unconfirmed.ts';
 import type { Drafts } from '../questions/drafts.ts';
+import { Invitation } from './talk/invitation.tsx';
 
 interface AnyQuestionProps {
   readonly panel: Panel<InterviewContract>;
@@ -24,11 +26,15 @@ export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
   const [prompt, load, p99] = [typed('prompt'), typed('load'), typed('p99')];
   const dives = useUnconfirmed('posing/dives', v.array(v.string()), posing.dives);
   const minutes = useUnconfirmed('posing/minutes', v.picklist(LENGTHS), posing.minutes);
+  const pose = (interviewer?: { model: string; level: Level }): void => {
+    const texts = { prompt: prompt.value, load: load.value, p99: p99.value };
+    void panel.attempt('pose', { ...texts, dives: dives.value, minutes: minutes.value, design, interviewer });
+  };
   const start = (event: Event): void => {
     event.preventDefault();
-    const texts = { prompt: prompt.value, load: load.value, p99: p99.value };
-    void panel.attempt('pose', { ...texts, dives: dives.value, minutes: minutes.value, design });
+    pose();
   };
+  const canTalk = !design && panel.state.value.interviewers !== undefined;
   return (
     <form
       class="any-question"
@@ -39,6 +45,8 @@ export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
         {design ? 'Your system' : 'The question'}
         <textarea rows={4} placeholder="Design a package tracking system." data-first-focus {...boundTo(prompt)} />
       </label>
+      {!design && <Length minutes={minutes} />}
+      {canTalk && [<Invitation key="talk" panel={panel} onTalk={pose} />, <h2 key="write">Or take it in writing</h2>]}
       <div class="any-question-row">
         <label>
           Peak load in req/s
@@ -48,21 +56,6 @@ export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
           Latency goal (p99)
           <input type="text" placeholder="such as 300 ms" {...boundTo(p99)} />
         </label>
-        {!design && (
-          <label>
-            Length
-            <select
-              value={minutes.value}
-              onChange={({ currentTarget }) => (minutes.value = LENGTHS[currentTarget.selectedIndex]!)}
-            >
-              {LENGTHS.map((length) => (
-                <option key={length} value={length}>
-                  {length} minutes
-                </option>
-              ))}
-            </select>
-          </label>
-        )}
       </div>
       <p class="muted">
         Incidents strike a database, an outside service and a queue's consumer, if your drawing has them. We can't check
@@ -70,9 +63,31 @@ export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
       </p>
       {subjects.length > 0 && <Subjects subjects={subjects} chosen={dives} />}
       <div>
-        <Button type="submit">Start</Button>
+        <Button type="submit" appearance={canTalk ? 'secondary' : 'primary'}>
+          {canTalk ? 'Start in writing' : 'Start'}
+        </Button>
       </div>
     </form>
+  );
+}
+
+function Length({ minutes }: { readonly minutes: Signal<(typeof LENGTHS)[number]> }) {
+  return (
+    <div class="any-question-row">
+      <label>
+        Length
+        <select
+          value={minutes.value}
+          onChange={({ currentTarget }) => (minutes.value = LENGTHS[currentTarget.selectedIndex]!)}
+        >
+          {LENGTHS.map((length) => (
+            <option key={length} value={length}>
+              {length} minutes
+            </option>
+          ))}
+        </select>
+      </label>
+    </div>
   );
 }
 

@@ -18,9 +18,8 @@ import { Review } from './review/review.tsx';
 import { FormatChoice } from './stages/format-choice.tsx';
 import { StageBar } from './stages/stage-bar.tsx';
 import { CurrentStage } from './stages/stages.tsx';
-import { TalkedChallenge } from './talk/challenge.tsx';
+import { Conversation } from './talk/conversation.tsx';
 import { Transcript } from './talk/transcript.tsx';
-import { UsageCount } from './talk/usage.tsx';
 import { TimeLeft } from './time-left.tsx';
 
 /**
@@ -30,11 +29,14 @@ import { TimeLeft } from './time-left.tsx';
 const SAME_LAYOUT = { layoutRoom: { width: 540, height: 360 }, loads: [] };
 
 export function Interview({ panel }: { readonly panel: Panel<InterviewContract> }) {
-  const { title, scenario, questions, interview, usage, budget, stages, challenge, posing, report, endsAt, current } =
+  const { title, scenario, questions, interview, conversation, stages, challenge, posing, report, endsAt, current } =
     panel.state.value;
   const [drafts] = useState(() => new Drafts(panel));
-  const moves = useMoves(answeringPart(panel), challenge !== undefined || Boolean(stages?.stage));
-  const talk = challenge ? (
+  const isTalking = conversation !== undefined && !report;
+  const moves = useMoves(answeringPart(panel), isTalking || challenge !== undefined || Boolean(stages?.stage));
+  const talk = isTalking ? (
+    <Conversation panel={panel} conversation={conversation} drafts={drafts} />
+  ) : challenge ? (
     <CurrentChallenge panel={panel} view={challenge} drafts={drafts} />
   ) : posing ? (
     <AnyQuestion panel={panel} posing={posing} drafts={drafts} />
@@ -47,12 +49,11 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
   return (
     <main class={`questions ${isWide ? 'questions-wide' : ''} ${talk ? 'questions-talk' : ''}`}>
       <header>
-        <h1 class={stages?.stage || report ? 'visually-hidden' : undefined}>
+        <h1 class={stages?.stage || isTalking || report ? 'visually-hidden' : undefined}>
           {scenario && !posing ? `Mock interview: ${scenario}` : title}
         </h1>
         {stages?.stage && <StageBar stages={stages} />}
         {endsAt === null || stages === null ? null : <TimeLeft endsAt={endsAt} />}
-        {usage && budget && !report && <UsageCount usage={usage} budget={budget} />}
         {talk || interview.isOver || questions.length === 1 ? null : (
           <Navigation questions={questions} current={current} onShow={(index) => void moves.show(index)} />
         )}
@@ -75,8 +76,7 @@ function CurrentChallenge({ panel, view, drafts }: Omit<QuestionsProps, 'moves'>
   const design = typed('design');
   // Their walkthrough kept an edit under the name of its step, until it was handed in.
   const revision = drafts.findText((id) => id.endsWith('/revision'));
-  const { conversation } = panel.state.value;
-  const screen = (
+  return (
     <Challenge
       key={view.position}
       panel={answeringPart(panel)}
@@ -86,15 +86,8 @@ function CurrentChallenge({ panel, view, drafts }: Omit<QuestionsProps, 'moves'>
       reply={typed(view.id)}
       ownWords={(question) => typed(`choice/${question}`)}
       move={(move) => void panel.attempt('move', { step: view.id, move, design: design.value })}
-      askAgain={() => void panel.attempt('askAgain', {})}
       fetchPlayback={() => panel.attempt('playback', null)}
     />
-  );
-  if (!conversation) return screen;
-  return (
-    <TalkedChallenge panel={panel} conversation={conversation} drafts={drafts} view={view} design={design}>
-      {screen}
-    </TalkedChallenge>
   );
 }
 

@@ -187,11 +187,8 @@ export class Answers {
     return shares.reduce((sum, share) => sum + share, 0) / shares.length;
   }
 
-  /**
-   * All written answers, for somebody who reviews them.
-   * @param transcript the transcript of a conversation that gave the answers
-   */
-  written(transcript: Answered['transcript']): (Answered & { readonly id: string })[] {
+  /** All written answers, for somebody who reviews them. */
+  written(): (Answered & { readonly id: string })[] {
     const told = this.feedback;
     return this.asked.flatMap((asked, index) => {
       const { id, question } = asked;
@@ -203,7 +200,6 @@ export class Answers {
           id,
           question,
           answer: answer.text,
-          ...(transcript !== undefined && answer.numbers === undefined && { transcript }),
           numbers: estimates.flatMap(({ ask, given }) => (given === null ? [] : [`${ask}: ${given}`])),
           wrongNumbers: wrongNumbersIn(told[index]),
         },

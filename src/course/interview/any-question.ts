@@ -18,7 +18,8 @@ const P99 = { min: 0.05, max: 10 };
 /** The question with the points that every design needs. */
 export function anyQuestion({ prompt, load, p99 }: PosedQuestion): WrittenQuestion {
   // A pasted prompt is plain text, whose punctuation must not become Markdown.
-  const lines = [...prompt.trim().split(/\s*\n\s*/u), `Peak load in req/s: ${load}. Latency goal (p99): ${p99}.`];
+  const goals = load === '' ? [] : [`Peak load in req/s: ${load}. Latency goal (p99): ${p99}.`];
+  const lines = [...prompt.trim().split(/\s*\n\s*/u), ...goals];
   const escaped = lines.map((line) => line.replaceAll(/[\\`*_[\]<>~#&|]/gu, String.raw`\$&`));
   return { ...ownSystem(''), prompt: escaped.join('\n\n'), turns: [] };
 }
@@ -30,9 +31,13 @@ export function nameOfQuestion({ prompt }: PosedQuestion): string {
   return `${sentence.slice(0, MAX_NAME_LENGTH).replace(/\s+\S*$/u, '')}…`;
 }
 
-/** The load and the latency goal as numbers. @throws UserError that says which field to correct */
-export function readGoals({ prompt, load, p99 }: PosedQuestion): StatedGoals {
+/** @throws UserError if there is no question */
+export function requirePrompt({ prompt }: PosedQuestion): void {
   if (prompt.trim() === '') throw new UserError('There is no question yet.', 'Paste or type it first.');
+}
+
+/** The load and the latency goal as numbers. @throws UserError that says which field to correct */
+export function readGoals({ load, p99 }: PosedQuestion): StatedGoals {
   return { load: readLoad(load), p99: readLatency(p99) };
 }
 

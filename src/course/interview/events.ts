@@ -7,6 +7,7 @@ import type { Marker } from '../progress/open-answers.ts';
 import type { Asked } from './answers.ts';
 import type { Marks } from './coverage.ts';
 import type { Review } from './review.ts';
+import type { Result } from './talk/conversation.ts';
 
 export type InterviewEvent =
   /** The first event of a new or a stored interview. */
@@ -20,10 +21,12 @@ export type InterviewEvent =
   | { kind: 'answer'; answer: Answer }
   | { kind: 'converse'; model: string; level: Level }
   | { kind: 'say'; text: string; design: string; model: string }
-  /** Asks a language model for what it still has to do, whatever the budget says. */
+  /** Asks a language model for what it still has to do, even beyond the limit on requests. */
   | { kind: 'askAgain'; model?: string | undefined }
-  /** Answers "Is this what you meant?" */
-  | { kind: 'confirm'; isAccepted: boolean }
+  | { kind: 'showRun'; run: number | null }
+  /** A conversation's run has ended. A text says why it has failed. */
+  | { kind: 'played'; result: Result | string }
+  | { kind: 'endConversation'; text: string; design: string }
   | { kind: 'write' }
   | { kind: 'move'; step: string; move: ChallengeMove; design: string }
   /** The run of a challenge has ended, or its thread has failed. */
@@ -34,8 +37,6 @@ export type InterviewEvent =
   // The following events come from a language model.
   /** A model has taken a request, with so many input tokens. */
   | { kind: 'sent'; tokens: number }
-  /** What the model says or runs before its reply. */
-  | { kind: 'interject'; from: 'interviewer' | 'run'; text: string }
   | { kind: 'replied'; text: string }
   | { kind: 'reviewed'; review: Review; level: Level | null; practice: string[] };
 
@@ -46,5 +47,5 @@ export type Effect =
   | { kind: 'keepInterview' }
   /** Sends the request for what the conversation awaits, which leads to `replied`. */
   | { kind: 'ask' }
-  /** Asks a language model for its review, which leads to `reviewed`. */
-  | { kind: 'review'; model: string; level: Level };
+  /** Has the next practice begin with these topics. */
+  | { kind: 'practice'; topics: readonly string[] };

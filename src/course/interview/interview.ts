@@ -1,16 +1,15 @@
 /** Reads the state of an interview in its context. It never changes; `step` makes the next one. */
-import type { Level, Said } from '../../shared/contract/questions.ts';
+import type { Level } from '../../shared/contract/questions.ts';
 import { Answers, type Asked } from './answers.ts';
 import type { Flaw } from './challenges/walked.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
-import { isInWords } from './challenges/round.ts';
 import type { Entry } from './entry.ts';
-import { isWritten } from './material.ts';
+import { isWritten, type WrittenQuestion } from './material.ts';
 import { areDecisive } from './report/standings.ts';
 import { Stages } from './stages/stages.ts';
 import type { Context, InterviewSet, State } from './state.ts';
 import type { InterviewStep } from './steps.ts';
-import { answerOf, designOf, type Conversation } from './talk/conversation.ts';
+import type { Conversation, Line } from './talk/conversation.ts';
 
 export class Interview {
   readonly state: State;
@@ -38,11 +37,6 @@ export class Interview {
 
   withConversation(changes: Partial<Conversation>): Interview {
     return this.with({ conversation: { ...this.state.conversation!, ...changes } });
-  }
-
-  /** Whether the candidate has covered a stage or a deep dive in a conversation before it was asked. */
-  hasCovered(id: string): boolean {
-    return this.state.conversation?.covered.includes(id) === true;
   }
 
   /** Whether such a step is the current one, or still to come. */
@@ -78,8 +72,13 @@ export class Interview {
     return this.state.design || (this.entries.at(-1)?.design ?? '');
   }
 
-  get said(): Said[] {
+  get said(): Line[] {
     return this.state.conversation?.said ?? [];
+  }
+
+  /** The scenario of a design interview. */
+  get writtenScenario(): WrittenQuestion {
+    return this.scenario.question as WrittenQuestion;
   }
 
   /** Whether a language model could take over, which it can until the first stage has ended. */
@@ -92,12 +91,6 @@ export class Interview {
   get isSpoken(): boolean {
     const { conversation } = this.state;
     return conversation !== undefined && !conversation.isLeft;
-  }
-
-  /** Whether the candidate's next words go to the conversation. A deep dive takes them as moves. */
-  get isListening(): boolean {
-    const { phase, state } = this;
-    return this.isSpoken && ['stage', 'questions', 'challenges'].includes(phase.kind) && !isInWords(state);
   }
 
   get isGuided(): boolean {
@@ -130,14 +123,8 @@ export class Interview {
     return review?.level ?? conversation?.level ?? level ?? decision?.level ?? this.context.level;
   }
 
-  /** All that the candidate has said or written. */
-  get text(): string {
-    const texts = Object.values(this.state.answers).flatMap((each) => (each.kind === 'text' ? each.text : []));
-    return [...new Set([answerOf(this.said), ...texts])].join('\n\n').trim();
-  }
-
   /** The design under the scenario and under each change, as it was drawn. */
   get entries(): readonly Entry[] {
-    return this.answers.entries(designOf(this.said));
+    return this.answers.entries(this.state.conversation?.board ?? '');
   }
 }

@@ -8,8 +8,6 @@ import { withoutPictures } from '../pack/solution-pictures.ts';
 export interface Answered {
   readonly question: WrittenQuestion;
   readonly answer: string;
-  /** For a conversation, everything that was said, with the candidate's words quoted. */
-  readonly transcript?: string;
   /** The numbers that the candidate entered beside the text, such as `Writes a second: 40 /s`. */
   readonly numbers: readonly string[];
   /** The mistakes that our own checks found in the numbers. */
@@ -43,7 +41,7 @@ export function pointsOf({ rubric, essential = [], areas = {} }: WrittenQuestion
 export function formatMaterial(steps: readonly Answered[]): string {
   let point = 0;
   return steps
-    .map(({ question, answer, transcript, numbers, wrongNumbers, discussion, design, happened }, step) =>
+    .map(({ question, answer, numbers, wrongNumbers, discussion, design, happened }, step) =>
       [
         `## Question ${step + 1}`,
         question.prompt.trim(),
@@ -52,14 +50,7 @@ export function formatMaterial(steps: readonly Answered[]): string {
         '### One good answer, among others',
         withoutPictures(wholeSolutionOf(question)).trim(),
         '### What the candidate answered',
-        ...(transcript === undefined || step > 0
-          ? []
-          : [
-              'Lines that begin with "|" are the interviewer\'s, and earn nothing. The candidate\'s last word counts: who corrects a mistake has not made it.',
-            ]),
-        step > 0 && transcript !== undefined
-          ? 'See the conversation under question 1.'
-          : (transcript ?? quoted([answer, ...numbers].join('\n'))),
+        quoted([answer, ...numbers].join('\n')),
         ...(discussion === undefined
           ? []
           : [

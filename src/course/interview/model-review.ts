@@ -9,7 +9,7 @@ export const SavedReview = v.object({
   ...Reviewed.entries,
   /** The reviewed points by step, except for those that the learner has judged since. */
   points: v.record(v.string(), v.array(ReviewedPoint)),
-  /** The estimates that the model found in a conversation, by id. */
+  /** The estimates that a model found in a conversation of a stored format before 6, by id. */
   estimates: v.optional(v.record(v.string(), v.string())),
   level: v.nullish(Level),
   opinion: v.optional(Opinion),

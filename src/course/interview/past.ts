@@ -46,6 +46,8 @@ const PastInterview = v.object({
   /** The result of a design interview. */
   challenges: v.optional(v.array(PastChallenge)),
   isGuided: v.optional(v.boolean()),
+  /** Whether the candidate of a conversation presented a design, and defended it. */
+  isDefended: v.optional(v.boolean()),
   /** In place of challenges, earlier versions kept the points and a verdict. */
   score: v.optional(Score),
   grade: v.optional(Grade),
@@ -100,9 +102,9 @@ export function missedPointsOf({ panel }: PastInterview): MarkedRow[] {
   return readRecord(panel).compared.filter(({ mark }) => mark === 'missed');
 }
 
-/** Whether the candidate skipped so much of a mock that it doesn't count toward their plan. */
+/** Whether the candidate left out so much of a mock that it doesn't count toward their plan. */
 export function isIncomplete(mock: PastInterview): boolean {
-  return hasTooManySkips(challengesOfMock(mock) ?? []);
+  return mock.isDefended === false || hasTooManySkips(challengesOfMock(mock) ?? []);
 }
 
 /** Parses a stored interview. Returns undefined if it's damaged or comes from a newer version. */

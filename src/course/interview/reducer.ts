@@ -3,6 +3,7 @@ import type { Answer } from '../../shared/contract/questions.ts';
 import type { Format, StageWork } from '../../shared/contract/stages.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { isBlank } from '../../design/drawing/board/board.ts';
+import { challengesOf } from '../pack/design-checks.ts';
 import { checkEstimates } from '../practice/estimates.ts';
 import { isCovered } from '../practice/questions.ts';
 import type { Marker } from '../progress/open-answers.ts';
@@ -24,8 +25,8 @@ import type { Context, State } from './state.ts';
 import { stagedSteps, WRITTEN_STEPS, type InterviewStep } from './steps.ts';
 import { withPoints } from './score.ts';
 import { answerOf } from './talk/conversation.ts';
-import { isGivenEarly, isLeftBehind } from './talk/coverage.ts';
-import { advanceConversation, inConversation, withLastWords } from './talk/turns.ts';
+import { beginConversation, endConversation, goOnInWriting, withRuns } from './talk/ends.ts';
+import { advanceConversation, isAtLimit } from './talk/turns.ts';
 
 /** Handles an event in one phase. Returns undefined for an event that its phase doesn't take. It adds to `effects`. */
 type Handler = (interview: Interview, event: InterviewEvent, effects: Effect[]) => Interview | undefined;
@@ -36,6 +37,7 @@ const HANDLERS: Readonly<Record<InterviewStep['kind'], Handler>> = {
   feedback: inFeedback,
   questions: inQuestions,
   challenges: inChallenges,
+  talk: inTalk,
   review: inReview,
 };
 
@@ -46,12 +48,19 @@ const HANDLERS: Readonly<Record<InterviewStep['kind'], Handler>> = {
 export function step(state: State, event: InterviewEvent, context: Context): { state: State; effects: Effect[] } {
   const before = new Interview(state, context);
   const effects: Effect[] = [];
-  const handled =
-    inAnyPhase(before, event) ?? inConversation(before, event) ?? HANDLERS[before.phase.kind](before, event, effects);
+  const handled = inAnyPhase(before, event) ?? HANDLERS[before.phase.kind](before, event, effects);
   if (!handled) return { state, effects };
-  const after = advanceConversation(before, event, settle(handled), effects);
+  const after = settle(handled);
+  if (event.kind !== 'open' && needsRequest(before, after)) effects.unshift({ kind: 'ask' });
   const hasEnded = after.phase.kind === 'review' && before.phase.kind !== 'review';
-  return { state: (hasEnded ? beginReview(after, effects) : after).state, effects };
+  return { state: (hasEnded ? beginReview(withRuns(after), effects) : after).state, effects };
+}
+
+/** Whether a conversation awaits something new from its language model. The request is then under way before the page gets its state. */
+function needsRequest(before: Interview, after: Interview): boolean {
+  const awaited = after.state.conversation?.awaited;
+  if (!awaited || awaited === before.state.conversation?.awaited) return false;
+  return awaited.kind !== 'result' && !isAtLimit(after);
 }
 
 /** Goes on to the first step that needs the candidate. That also skips what a changed pack no longer has. */
@@ -62,11 +71,9 @@ function settle(interview: Interview): Interview {
       return interview.canHaveStages ? interview : interview.with({ steps: WRITTEN_STEPS });
     case 'stage': {
       if (stages?.isNote(phase.stage)) return settle(leave(interview));
-      const isLeft = isLeftBehind(interview, phase.stage);
-      if (stages && phase.stage !== 'deep-dives' && !isLeft && !isGivenEarly(interview, phase.stage)) return interview;
+      if (stages && phase.stage !== 'deep-dives') return interview;
       // Its work was done before this step, so it only stops the clock.
-      const text = isLeft ? withLastWords(interview, '')[1] : '';
-      const work = { stage: phase.stage, text, numbers: [], design: '' };
+      const work = { stage: phase.stage, text: '', numbers: [], design: '' };
       return settle(leave(interview, { stages: stages?.afterEnding(work, context.now) }));
     }
     case 'feedback':
@@ -90,6 +97,10 @@ function leave(interview: Interview, changes: Partial<State> = {}): Interview {
 function inAnyPhase(interview: Interview, event: InterviewEvent): Interview | undefined {
   const { state, stages, context } = interview;
   if (event.kind === 'open') return show(interview.with({ stages: stages?.resumedAt(context.now) }), state.current);
+  if (event.kind === 'sent' && state.conversation) {
+    const { requests, tokens } = state.conversation.usage;
+    return interview.withConversation({ usage: { requests: requests + 1, tokens: tokens + event.tokens } });
+  }
   return event.kind === 'show' ? show(interview, event.question) : undefined;
 }
 
@@ -123,22 +134,18 @@ function give(interview: Interview, answer: Answer, effects: Effect[]): Intervie
 }
 
 function inQuestions(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
-  if (event.kind !== 'answer') return undefined;
-  if (!interview.isSpoken || event.answer.kind !== 'text') return give(interview, event.answer, effects);
-  const [heard, text] = withLastWords(interview, event.answer.text);
-  const { design = '' } = event.answer;
-  return give(heard, { kind: 'text', text, design }, effects);
+  return event.kind === 'answer' ? give(interview, event.answer, effects) : undefined;
 }
 
 function inStage(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
   const stages = interview.stages!;
+  if (event.kind === 'converse') return interview.canTalk ? beginConversation(interview, event) : undefined;
   if (event.kind === 'ask') return interview.with({ stages: stages.afterAsking(event.question) });
   if (event.kind === 'correct') return interview.with({ stages: stages.afterCorrecting(event.correction) });
   if (event.kind !== 'endStage' || event.work.stage !== stages.current) return undefined;
-  const [heard, written] = withLastWords(interview, event.work.text);
-  const work = { ...event.work, text: written };
+  const { work } = event;
   if (work.stage === 'estimates') checkEstimates(stages.question.estimates, work.numbers, new Map());
-  const ended = leave(heard, { stages: stages.afterEnding(work, interview.context.now, event.notes) });
+  const ended = leave(interview, { stages: stages.afterEnding(work, interview.context.now, event.notes) });
   if (work.stage === 'design' && ended.awaits('review')) return handIn(ended, work, effects);
   const { scenario, state } = ended;
   const answer = state.answers[scenario.id];
@@ -155,18 +162,22 @@ function handIn(interview: Interview, { design }: StageWork, effects: Effect[]):
   const text = textOf(interview);
   if (text === '' && isBlank(design)) throw new UserError('Draw your design first, or explain it.');
   const { numbers = [] } = stages.workOf('estimates') ?? {};
-  // A conversation has no fields for numbers. Its reviewer finds them in what was said.
-  const answer = {
-    kind: 'text',
-    text: text || '(Said aloud.)',
-    ...(!interview.isSpoken && { numbers }),
-    design,
-  } as const;
-  return give(interview, answer, effects);
+  return give(interview, { kind: 'text', text: text || '(Said aloud.)', numbers, design }, effects);
 }
 
-function textOf({ isSpoken, said, stages }: Interview): string {
-  return isSpoken ? answerOf(said) : stages!.text;
+/** What the candidate has said before they went on in writing is a part of their answer. */
+function textOf({ said, stages }: Interview): string {
+  return [answerOf(said), stages!.text].join('\n\n').trim();
+}
+
+function inTalk(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+  if (event.kind === 'write') return goOnInWriting(interview);
+  const conversation = advanceConversation(interview, event);
+  if (conversation?.awaited?.kind !== 'feedback') return conversation && interview.with({ conversation });
+  const ended = endConversation(interview.with({ conversation }));
+  const text = answerOf(conversation.said);
+  if (text !== '') effects.push({ kind: 'keepText', asked: ended.scenario, text });
+  return ended;
 }
 
 function inFeedback(interview: Interview, event: InterviewEvent): Interview | undefined {
@@ -188,7 +199,7 @@ function inChallenges(interview: Interview, event: InterviewEvent): Interview | 
 
 /** Results are recorded only now, because the tree shows them at once. */
 function beginReview(interview: Interview, effects: Effect[]): Interview {
-  const { answers, scenario, challenges, flaws, level, isGuided, isSpoken, state, stages } = interview;
+  const { answers, scenario, challenges, flaws, level, isGuided, isSpoken, stages } = interview;
   const wrongEstimates = answers.numbers().estimates.filter(({ right }) => right === false).length;
   const key = stages && countKeyQuestions(stages);
   const fewQuestions = key?.areTooFew ? { asked: key.asked, of: key.of } : undefined;
@@ -201,12 +212,13 @@ function beginReview(interview: Interview, effects: Effect[]): Interview {
   if (scenario.question.kind === 'design' && !isGuided) {
     // Only a flaw in the design can fail a scenario. One with a missed deep dive just stays open.
     const isFlawed = flaws.length > 0 || challenges.some(isOpenFlaw);
-    const isRight = isFlawed ? false : (areDecisive(challenges) && isCleared(challenges)) || null;
+    // A what-if or a part of a race can find a flaw, but only the scenario's own tests can clear it.
+    const isTested =
+      !isSpoken || challenges.some(({ id }) => challengesOf(stages!.question).some((each) => each.id === id));
+    const isRight = isFlawed ? false : (isTested && areDecisive(challenges) && isCleared(challenges)) || null;
     const markedBy = challenges.find(({ dive }) => dive?.markedBy)?.dive?.markedBy;
     effects.push({ kind: 'record', asked: scenario, isRight, ...(markedBy && { markedBy }) });
   }
-  if (isSpoken && state.conversation && interview.said.some(({ from }) => from === 'candidate'))
-    effects.push({ kind: 'review', model: state.conversation.model, level: state.conversation.level });
   return ended;
 }
 
@@ -225,14 +237,25 @@ function inReview(interview: Interview, event: InterviewEvent, effects: Effect[]
     const { point } = findRow(event.row, interview) ?? {};
     return marked && conclude(point ? tick(marked, point, event.mark === 'does', effects) : marked, effects);
   }
-  if (event.kind !== 'reviewed') return undefined;
+  if (event.kind !== 'reviewed') return interview.isSpoken ? awaitFeedback(interview, event, effects) : undefined;
   const { level, practice } = event;
-  const { estimates, summary, opinion } = event.review;
+  const { summary, opinion } = event.review;
+  const { estimates } = state.review ?? {};
   const written = answers.asked.filter((asked) => isWritten(asked.question) && answers.to(asked)?.kind === 'text');
   const points = Object.fromEntries(written.map(({ id }, index) => [id, [...(event.review.points[index] ?? [])]]));
   let reviewed = interview.with({ review: { points, estimates, summary, level, practice, ...(level && { opinion }) } });
   for (const asked of written) reviewed = cover(reviewed, asked, metPoints(points[asked.id]!), 'model', effects);
   return conclude(reviewed, effects);
+}
+
+/** The review of a conversation is there at once, and the interviewer's feedback joins it. */
+function awaitFeedback(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+  const conversation = advanceConversation(interview, event);
+  if (!conversation) return undefined;
+  const { feedback } = conversation;
+  if (feedback && feedback !== interview.state.conversation!.feedback)
+    effects.push({ kind: 'practice', topics: feedback.topics });
+  return conclude(interview.with({ conversation }), effects);
 }
 
 /** Stores a mark on the comparison. Returns undefined if there is no such row. */

@@ -28,15 +28,8 @@ const ClaimedPoint = v.object({
 });
 export type ClaimedPoint = v.InferOutput<typeof ClaimedPoint>;
 
-const ClaimedEstimate = v.object({
-  id: v.string(),
-  number: v.pipe(v.union([v.string(), v.number()]), v.transform(String)),
-  quote: Text,
-});
-
 const Part = v.object({
   points: v.fallback(v.array(v.unknown()), []),
-  estimates: v.fallback(v.array(v.fallback(v.nullable(ClaimedEstimate), null)), []),
   hire: v.fallback(v.optional(meaningIn(DECISIONS)), undefined),
   practice: v.fallback(v.array(Text), []),
   summary: Text,
@@ -45,7 +38,6 @@ const Part = v.object({
 export interface Claims {
   /** The claimed points, by their numbers in the prompt. */
   readonly points: ReadonlyMap<number, ClaimedPoint>;
-  readonly estimates: readonly v.InferOutput<typeof ClaimedEstimate>[];
   readonly hire: boolean | undefined;
   readonly practice: readonly string[];
   readonly summary: string;
@@ -62,7 +54,6 @@ export function claimsIn(replies: readonly string[]): Claims {
     .flatMap((result) => (result.success ? [result.output] : []));
   return {
     points: new Map(points.map((entry) => [entry.point, entry])),
-    estimates: parts.flatMap(({ estimates }) => estimates.filter((each) => each !== null)),
     hire: parts.findLast(({ hire }) => hire !== undefined)?.hire,
     practice: parts.findLast(({ practice }) => practice.length > 0)?.practice ?? [],
     summary: parts.findLast(({ summary }) => summary !== '')?.summary ?? '',

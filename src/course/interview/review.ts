@@ -9,7 +9,6 @@ import { controlPoints } from './controls.ts';
 import { Evidence, type Finding } from './evidence.ts';
 import { ABOUT_QUOTES, formatMaterial, pointsOf, quoted, type Answered } from './material.ts';
 import { claimsIn, type ClaimedPoint, type Claims } from './review-reply.ts';
-import { askForEstimates, estimatesFound } from './spoken-estimates.ts';
 
 /** Whether the model would hire the candidate, or that it was caught awarding a control point. */
 export const Opinion = v.picklist(['hire', 'no-hire', 'flattery']);
@@ -18,8 +17,6 @@ export type Opinion = v.InferOutput<typeof Opinion>;
 export interface Review {
   /** For each question, its points in the order of the rubric. */
   readonly points: readonly (readonly ReviewedPoint[])[];
-  /** The estimates of a conversation, by id, as the candidate said them. */
-  readonly estimates: Readonly<Record<string, string>>;
   /** Says what is right, missing and wrong. */
   readonly summary: string;
   /** The model's hiring opinion, or undefined if it gave none. */
@@ -45,9 +42,8 @@ export const LEVEL_NAMES: Readonly<Record<Level, string>> = {
 
 /** The whole prompt, then shorter ones for smaller models. Each has all that the candidate said. */
 export function reviewPrompts(request: ReviewRequest): string[] {
-  const withoutInterviewer = request.answers.map(({ transcript, discussion, ...step }) => ({
+  const withoutInterviewer = request.answers.map(({ discussion, ...step }) => ({
     ...step,
-    ...(transcript !== undefined && { transcript: quoted(step.answer) }),
     ...(discussion && { discussion: { ...discussion, transcript: quoted(discussion.words) } }),
   }));
   const withoutSolutions = withoutInterviewer.map((step) => ({
@@ -80,7 +76,7 @@ Reply with one JSON object and nothing else:
       : `
 - "hire" says whether you would hire the candidate as a ${LEVEL_NAMES[level]} engineer after these answers. The summary gives the reason.${levels.map((expected) => ` From that level we expect: ${expected}`).join('')}
 - "practice" has the ids of up to three topics that would have helped the candidate most: ${topics.map(({ topicId, title }) => `${topicId} (${title})`).join(', ')}.`
-  }${askForEstimates(steps)}
+  }
 
 ${formatMaterial(steps)}${extraPointsOf(steps)}
 
@@ -120,7 +116,7 @@ export function gapsInReview(replies: readonly string[], { answers, level }: Rev
  * @returns undefined if it judged no point
  */
 export function readReview(replies: readonly string[], { answers: steps }: ReviewRequest): Review | undefined {
-  const { points: claimed, estimates, hire, practice, summary } = claimsIn(replies);
+  const { points: claimed, hire, practice, summary } = claimsIn(replies);
   const entryFor = (index: number) => claimed.get(index + 1);
   const rubric = steps.flatMap(({ question }) => pointsOf(question));
   if (!rubric.some((_, index) => entryFor(index))) return undefined;
@@ -136,7 +132,6 @@ export function readReview(replies: readonly string[], { answers: steps }: Revie
   let first = 0;
   return {
     points: steps.map(({ question }) => points.slice(first, (first += question.rubric.length))),
-    estimates: estimatesFound(steps, estimates),
     summary:
       control === undefined
         ? summary

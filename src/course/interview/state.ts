@@ -15,7 +15,7 @@ import { SavedStages } from './stages/stages.ts';
 import { InterviewStep } from './steps.ts';
 import { Conversation } from './talk/conversation.ts';
 
-export const VERSION = 5;
+export const VERSION = 6;
 
 /** The stored state of an interview. Only `migrate` knows the earlier formats. */
 export const State = v.object({
@@ -71,7 +71,7 @@ export interface Context {
   readonly level: Level;
   /** Whether a language model is available. */
   readonly hasModel: boolean;
-  /** How many requests an interview may send to the model, if not the default. */
+  /** After how many requests a conversation asks whether to go on, if not the default. */
   readonly requests?: number;
   readonly outcomes: Outcomes;
 }

@@ -10,12 +10,16 @@ export const InterviewStep = v.variant('kind', [
   /** All unanswered questions. After the stages, those are the changes to the scenario. */
   v.object({ kind: v.literal('questions') }),
   v.object({ kind: v.literal('challenges') }),
+  /** A conversation, in which a language model decides what comes next. */
+  v.object({ kind: v.literal('talk') }),
   v.object({ kind: v.literal('review') }),
 ]);
 export type InterviewStep = v.InferOutput<typeof InterviewStep>;
 
 /** The steps of an interview without stages. A technical round has no challenges, so that step ends at once. */
 export const WRITTEN_STEPS: InterviewStep[] = [{ kind: 'questions' }, { kind: 'challenges' }, { kind: 'review' }];
+
+export const SPOKEN_STEPS: InterviewStep[] = [{ kind: 'talk' }, { kind: 'review' }];
 
 /** The steps of a mock, a guided round or a one-stage mock. */
 export function stagedSteps(format: Format): InterviewStep[] {

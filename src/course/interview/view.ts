@@ -16,9 +16,8 @@ import { isCleared } from './report/standings.ts';
 import { feedbackOnStage } from './stages/feedback.ts';
 import { outlookOf } from './stages/outlook.ts';
 import { viewOfStages } from './stages/view.ts';
-import { budgetOf, explainShortage } from './talk/budget.ts';
 import { answerOf } from './talk/conversation.ts';
-import { listEarlierLines, viewOfConversation, type Speaking } from './talk/view.ts';
+import { listSaid, viewOfConversation, type Speaking } from './talk/view.ts';
 
 /** What only the host knows. */
 export interface Viewer {
@@ -38,7 +37,7 @@ export function viewOfInterview(
   interview: Interview,
   { speaking = { partial: undefined, problem: null }, runs, learnerId, reader, complaint }: Viewer,
 ): InterviewState {
-  const { set, phase, answers, shown, entries, said, stages, challenges, flaws, scenario } = interview;
+  const { set, phase, answers, shown, entries, said, stages, challenges, flaws, scenario, isSpoken } = interview;
   const { current, review, decision, design, conversation } = interview.state;
   const isOver = phase.kind === 'review';
   const told = isOver ? answers.feedback : [];
@@ -47,10 +46,7 @@ export function viewOfInterview(
   const isRight = report && !interview.isDecidedByMarks ? isSolved : decision && decision.grade === 'hire';
   const challenge = phase.kind === 'challenges' && viewOfChallenge(buildInterviewAgenda(interview), interview.state);
   const models = reader?.models ?? [];
-  // In a deep dive, and for the feedback on estimates, the model reads without a conversation on the screen.
-  const unseen = interview.isListening ? undefined : speaking;
-  const isReading = unseen?.partial !== undefined;
-  const canRead = isOver && answers.hasWritten;
+  const canRead = isOver && answers.hasWritten && !isSpoken;
   const questions = answers.asked.slice(0, answers.reached).map((asked, index): QuestionView => {
     const { id, topic, question } = asked;
     const isMissed = isOver && !(isRight ?? answers.isRight(asked, told[index] ?? null));
@@ -86,33 +82,24 @@ export function viewOfInterview(
       ...answers.toRepeat(told),
       ...(isOver && { marks: [...answers.marksOf(shown)] }),
       ...(decision && { decision }),
-      ...(isOver && said.length > 0 && { record: said }),
+      ...(conversation && (isOver || !isSpoken) && { record: listSaid(conversation) }),
     },
     endsAt: isOver || stages ? null : set.endsAt,
     current,
     answer: answers.to(shown),
     feedback: told[current] ?? null,
     ...((interview.canTalk || interview.canHaveStages) && models.length > 0 && { interviewers: models }),
-    ...(interview.isListening && { conversation: viewOfConversation(interview, speaking, models) }),
-    ...(conversation && conversation.usage.requests > 0 && { usage: conversation.usage }),
-    ...((conversation || models.length > 0) && { budget: budgetOf(interview) }),
+    ...(isSpoken && { conversation: viewOfConversation(interview, speaking, models) }),
     ...(interview.canHaveStages && { stages: null, scenario: titleOf(scenario.question) }),
     ...(interview.canHaveStages && set.posed && { posing: { ...set.posed, subjects } }),
-    ...(stages && {
-      stages: {
-        ...viewOfStages(stages, unread, unread && buildFeedback(unread, interview)),
-        outlook: outlookOf(interview),
-      },
-    }),
-    ...(phase.kind === 'feedback' && conversation?.awaited && { unread: { isReading, problem: speaking.problem } }),
-    ...(challenge && {
-      challenge: {
-        ...challenge,
-        ...(unseen && interview.isSpoken && { earlier: listEarlierLines(interview) }),
-        isReading,
-        problem: complaint ?? unseen?.problem ?? (unseen && explainShortage(interview)),
-      },
-    }),
+    ...(stages &&
+      !isSpoken && {
+        stages: {
+          ...viewOfStages(stages, unread, unread && buildFeedback(unread, interview)),
+          outlook: outlookOf(interview),
+        },
+      }),
+    ...(challenge && { challenge: { ...challenge, problem: complaint } }),
     ...(report && { report }),
     ...(isOver && entries.length > 0 && { dives: challenges.flatMap(({ dive }) => dive ?? []) }),
     ...(canRead && reader && { reader }),

@@ -17,9 +17,10 @@ export function findWhyNotCounted(
   mock: PastInterview,
   past: readonly PastInterview[],
   progress: Progress,
-): 'guided' | 'mostly skipped' | 'solution just read' | undefined {
+): 'guided' | 'not defended' | 'mostly skipped' | 'solution just read' | undefined {
   if (mock.kind !== 'design') return undefined;
   if (mock.isGuided) return 'guided';
+  if (mock.isDefended === false) return 'not defended';
   if (isIncomplete(mock)) return 'mostly skipped';
   const ref = scenarioOf(mock);
   const readAt = ref && solutionReadAt(progress, { ...ref, kind: 'question', itemId: ref.questionId });

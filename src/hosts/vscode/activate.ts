@@ -138,7 +138,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
   disposables.add(registerTestsWhenNeeded(vscode, course, [testing, scenarios]));
   const index = new CourseIndex(course);
   const screen = new Screen(vscode, testing.failingRuns);
-  const tools = disposables.add(
+  disposables.add(
     new AssistantTools({ vscode, extensionUri, extensionId: context.extension.id, runService, course, index, screen }),
   );
   const exercises = disposables.add(
@@ -177,7 +177,6 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       plan,
       written,
       models: disposables.add(new LanguageModels(vscode, storage.languageModel)),
-      tools,
       screen,
       choices,
       exercises,

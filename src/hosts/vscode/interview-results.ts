@@ -50,6 +50,7 @@ export function countingInWords(
   const why = findWhyNotCounted(mock, past, progress);
   const reasons = {
     guided: l10n.t('it was guided'),
+    'not defended': l10n.t('it ended before you had presented and defended a design'),
     'mostly skipped': l10n.t('you skipped most of its challenges or tests'),
     'solution just read': l10n.t('you had seen its solution that day or the day before'),
   };

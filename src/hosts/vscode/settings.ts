@@ -11,8 +11,8 @@ export const settingDefaults = {
   timeLimitFactor: 1,
   /** Offers to let a language model from VS Code read the learner's answers. */
   useLanguageModel: true,
-  /** How many requests a mock interview may send to the language model. */
-  requestsPerMock: 30,
+  /** After how many requests to the language model a mock interview asks whether to go on. */
+  requestsPerMock: 100,
   /** Keeps the solutions of exercises from a class. */
   hideSolutions: false,
   /** The language for exercises: "typescript", "python" and so on; empty until the learner has been asked. */

@@ -4,7 +4,6 @@ import { AppliedMechanism, MECHANISM_IDS, Sizing } from './challenge.ts';
 import { DiveLine, DiveMove, DiveStep } from './dives.ts';
 import { FieldRef, TestFields } from './fields.ts';
 import { FlowReport } from './flow-report.ts';
-import { Said } from './questions.ts';
 import { Failure, GoalRow, Measured } from './verdict.ts';
 
 const text = v.string();
@@ -87,8 +86,6 @@ const TrialView = v.object({
   kind: v.picklist(['load', 'incident', 'race', 'walk']),
   /** Whether holding earns nothing. */
   isDemonstration: v.optional(v.boolean()),
-  /** Whether a language model takes the candidate's approach from their words, so that no list has to show. */
-  isSpoken: v.optional(v.boolean()),
   setup: Setup,
   /** Only a load or an incident limits the board's fields, and names what its run will leave out. */
   fields: v.optional(TestFields),
@@ -127,8 +124,6 @@ export type TrialView = v.InferOutput<typeof TrialView>;
 const DiveView = v.object({
   kind: v.literal('dive'),
   lines: list(DiveLine),
-  /** Whether a language model marks the answers, which therefore have to be typed. */
-  isSpoken: v.optional(v.boolean()),
   /** What the heading calls it, if it's a single question. */
   label: v.optional(text),
   /** The current step. It is null once the conversation is over, while the candidate reads the last reply. */
@@ -145,11 +140,7 @@ export const ChallengeView = v.object({
   total: v.number(),
   design: text,
   task: v.variant('kind', [TrialView, DiveView]),
-  /** Whether a language model is reading the last answer. */
-  isReading: v.optional(v.boolean()),
-  /** What was said before a deep dive, if a language model leads the interview. */
-  earlier: v.optional(list(Said)),
-  /** Why a language model wasn't asked, or why it or a thread has failed. */
+  /** Why the thread of a run has failed. */
   problem: v.nullish(text),
 });
 export type ChallengeView = v.InferOutput<typeof ChallengeView>;

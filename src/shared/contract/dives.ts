@@ -11,9 +11,9 @@ export type MarkedBy = v.InferOutput<typeof MarkedBy>;
 export const DiveStep = v.object({
   /**
    * The move that answers it: `say` or `aloud` for `open`, `pick` for `approach` and `compare`, `mark` for `points`,
-   * `number` for `number`, and `check` for `draw`. While an answer is `unread` by the language model, `self` takes over its marking.
+   * `number` for `number`, and `check` for `draw`.
    */
-  kind: v.picklist(['open', 'approach', 'compare', 'points', 'number', 'draw', 'unread']),
+  kind: v.picklist(['open', 'approach', 'compare', 'points', 'number', 'draw']),
   question: v.string(),
   /** The approaches, the ways to mark an answer, or the points to tick off, in the order in which to show them. */
   options: v.array(v.object({ id: v.string(), text: v.string() })),
@@ -36,8 +36,6 @@ export const DiveMove = v.variant('kind', [
   v.object({ kind: v.literal('pick'), id: typed }),
   /** The indexes of the points that the answer has made. */
   v.object({ kind: v.literal('mark'), points: v.array(v.number()) }),
-  /** "I'll mark it myself." */
-  v.object({ kind: v.literal('self') }),
   v.object({ kind: v.literal('number'), text: typed }),
   /** The candidate has changed the drawing. */
   v.object({ kind: v.literal('check') }),

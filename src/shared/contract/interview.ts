@@ -12,9 +12,11 @@ import { Report } from './report.ts';
 import { Exercise } from './scorecard.ts';
 import { SolutionPicture } from './solution-picture.ts';
 import { Correction, Format, Notes, StagesState, StageWork } from './stages.ts';
-import { ConversationState, Usage } from './talk.ts';
+import { ConversationState } from './talk.ts';
 
 const MAX_CHARACTERS_OF_A_QUESTION = 500;
+
+const Interviewer = v.object({ model: v.string(), level: Level });
 
 export const InterviewState = v.object({
   ...answering,
@@ -23,16 +25,8 @@ export const InterviewState = v.object({
   endsAt: v.nullable(v.number()),
   /** The language models that could lead the interview, until its first stage has ended. */
   interviewers: v.exactOptional(ReaderState.entries.models),
-  /**
-   * The conversation, which takes the place of the fields. Omitted in writing, and during a deep dive, feedback or the
-   * review.
-   */
+  /** The conversation, which takes the place of the stages and leads the review. Omitted in writing. */
   conversation: v.exactOptional(ConversationState),
-  /** The model's state, while the feedback on a stage waits for a language model to find the estimates. */
-  unread: v.exactOptional(v.omit(ReaderState, ['models'])),
-  usage: v.exactOptional(Usage),
-  /** The most that the interview sends by itself, if a language model can take part. */
-  budget: v.exactOptional(Usage),
   /** The state of the stages. Null until the candidate has chosen a format. Omitted if the interview has no stages. */
   stages: v.exactOptional(v.nullable(StagesState)),
   /** The scenario's name, while the candidate chooses a format. */
@@ -59,8 +53,11 @@ export const interviewContract = {
     ...answeringMethods(InterviewState),
     ...continueMethod,
     begin: { params: Format, result: InterviewState },
-    /** Begins with the candidate's own question. */
-    pose: { params: PosedQuestion, result: InterviewState },
+    /** Begins with the candidate's own question. With an interviewer, it needs no load and no goal. */
+    pose: {
+      params: v.object({ ...PosedQuestion.entries, interviewer: v.optional(Interviewer) }),
+      result: InterviewState,
+    },
     /** Asks a clarifying question. */
     ask: {
       params: v.object({ question: v.pipe(v.string(), v.maxLength(MAX_CHARACTERS_OF_A_QUESTION)) }),
@@ -79,18 +76,24 @@ export const interviewContract = {
     compare: { params: v.object({ row: v.string(), mark: v.nullable(Mark) }), result: InterviewState },
     /** Opens what a "Practice" line of the review refers to. */
     practice: { params: Exercise, result: v.null() },
-    /** Repeats the last run of a challenge in the review. */
-    replay: { params: v.object({ id: v.string() }), result: SolutionPicture, isConcurrent: true },
+    /** Repeats a challenge's last run, by the challenge's id, or a conversation's run, by its number. */
+    replay: {
+      params: v.object({ id: v.union([v.string(), v.number()]) }),
+      result: SolutionPicture,
+      isConcurrent: true,
+    },
     /** The candidate's drawing with the places of its takeaways, or a strong design. */
     drawing: { params: v.picklist(['own', 'strong']), result: SolutionPicture, isConcurrent: true },
     /** Has a language model lead the interview. Send it after `begin`. */
-    converse: { params: v.object({ model: v.string(), level: Level }), result: InterviewState },
+    converse: { params: Interviewer, result: InterviewState },
     /** Sends the candidate's words, with the text of the board. `model` leads the interview from here on. */
     say: { params: v.object({ text: v.string(), design: v.string(), model: v.string() }), result: InterviewState },
-    /** Repeats a request that has failed or was stopped, or sends one that the budget has held back. */
+    /** Repeats a request that has failed or was stopped, or goes on beyond the limit on requests. */
     askAgain: { params: v.object({ model: v.optional(v.string()) }), result: InterviewState },
-    /** Fills in what the language model has heard, or discards it. */
-    confirm: { params: v.object({ isAccepted: v.boolean() }), result: InterviewState },
+    /** Plays one of the conversation's runs on the board, or shows the drawing again. */
+    showRun: { params: v.object({ run: v.nullable(v.number()) }), result: InterviewState },
+    /** Ends a conversation, with the words that weren't sent and the text of the board. */
+    endConversation: { params: v.object({ text: v.string(), design: v.string() }), result: InterviewState },
     /** Goes on in writing. */
     write: { params: v.null(), result: InterviewState },
     /** Starts the same scenario over, or another technical round. */

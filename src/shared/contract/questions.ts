@@ -247,16 +247,29 @@ export const ReaderState = v.object({
 });
 export type ReaderState = v.InferOutput<typeof ReaderState>;
 
+/** A line of a run's input, with the candidate's words that it comes from. A heading has none. */
+export const Quoted = v.object({ text: v.string(), quote: v.string(), isCode: v.optional(v.boolean()) });
+export type Quoted = v.InferOutput<typeof Quoted>;
+
+/** What is behind the result of a run in a conversation. */
+const SaidRun = v.object({
+  number: v.number(),
+  title: v.string(),
+  /** Whether the situation and its promise are the interviewer's own, and not the scenario's. */
+  isWhatIf: v.boolean(),
+  outcome: v.picklist(['held', 'oversized', 'broke', 'unchecked']),
+  conditions: v.array(v.string()),
+  entries: v.array(Quoted),
+  assumed: v.array(v.string()),
+});
+
 /** Something said in an interview, what a run showed, or the heading of a stage or a challenge. */
 export const Said = v.object({
   from: v.picklist(['interviewer', 'candidate', 'run', 'heading']),
   text: v.string(),
   /** The candidate's drawing as Mermaid source; empty if there is none, or if it is the same as before. */
   sketch: v.string(),
-  /** Whether it's a copy of a line from a deep dive, which has a record of its own. */
-  isCopy: v.exactOptional(v.boolean()),
-  /** Marks what we found out about a drawing. Only earlier versions wrote anything into it. */
-  changes: v.exactOptional(v.string()),
+  run: v.exactOptional(SaidRun),
 });
 export type Said = v.InferOutput<typeof Said>;
 

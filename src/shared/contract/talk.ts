@@ -4,45 +4,32 @@ import { ReaderState, Said } from './questions.ts';
 
 const text = v.string();
 
-/** What a language model has made of the candidate's words. Nothing is filled in until they confirm it. */
-export const Heard = v.object({
-  /**
-   * The proposed lines, each with the words that it came from. Headings, and what the candidate has entered by hand,
-   * have none. A fix to statements only has the lines that it changes, under their headings.
-   */
-  lines: v.array(v.object({ text, quote: text, change: v.optional(v.picklist(['added', 'removed'])) })),
-  /** What the model wrote without words that the candidate has said. */
-  leftOut: v.array(text),
-  /** Whether the lines are statements. */
-  isCode: v.boolean(),
-  /** Why the statements don't compile. */
-  problem: v.optional(text),
-});
-export type Heard = v.InferOutput<typeof Heard>;
-
 /** What an interview has sent to language models. `tokens` counts the input. */
 export const Usage = v.object({ requests: v.number(), tokens: v.number() });
 export type Usage = v.InferOutput<typeof Usage>;
 
-/** What a mock stays within, unless the candidate asks for more or changes the setting. */
-export const DEFAULT_REQUESTS = 30;
+/** After this many requests, a mock asks whether to go on. An hour with 35 messages and 15 runs takes about 75. */
+export const DEFAULT_REQUESTS = 100;
 
 export const ConversationState = v.object({
   said: v.array(Said),
-  /** What the candidate has said about the current stage, change or challenge. */
-  answer: text,
-  /** What the model still has to do: reply, or fill in a form. */
-  awaited: v.nullable(v.picklist(['reply', 'form'])),
-  isAnswering: v.boolean(),
-  /** Why the model wasn't asked, if the budget is the reason. */
-  shortage: v.optional(text),
-  /** Whether the interviewer has proposed to end the stage. */
-  isDone: v.boolean(),
-  /** Whether the estimates have been given early, so that their stage is left out. */
-  hasEstimates: v.boolean(),
+  /** The interviewer's words that are still arriving. */
+  partial: text,
+  /** What has to happen before it's the candidate's turn. */
+  awaited: v.nullable(v.picklist(['reply', 'run', 'feedback'])),
+  /** Whether that is under way. */
+  isBusy: v.boolean(),
+  /** Whether it waits for the candidate to allow more requests. */
+  isAtLimit: v.boolean(),
   /** Why the interviewer says nothing more; null if nothing went wrong. */
   problem: v.nullable(text),
-  heard: v.exactOptional(Heard),
+  /** The number of the run that plays on the board. */
+  shown: v.nullable(v.number()),
+  /** When the time is up, in milliseconds since 1970. */
+  endsAt: v.number(),
+  usage: Usage,
+  /** The interviewer's feedback in Markdown, and the titles of the topics that it has chosen for Practice. */
+  feedback: v.exactOptional(v.object({ text, practice: v.array(text) })),
   models: ReaderState.entries.models,
   /** The id of the model that leads the interview. */
   model: text,

@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict';
 import { questionAbout } from '../../../src/course/experience/weak-spots.ts';
-import { anyQuestion, nameOfQuestion, readGoals, sharedDives } from '../../../src/course/interview/any-question.ts';
+import {
+  anyQuestion,
+  nameOfQuestion,
+  readGoals,
+  requirePrompt,
+  sharedDives,
+} from '../../../src/course/interview/any-question.ts';
 import { renderSnippet } from '../../../src/course/pack/markdown.ts';
 import { BLANK_QUESTION } from '../../../src/shared/contract/any-question.ts';
 import { corePack } from '../pack/loaded.ts';
@@ -19,13 +25,14 @@ describe('a question that no pack has', () => {
     it(`reads the latency goal "${p99}"`, () => assert.deepEqual(readGoals(posed({ p99 })), { load: 5000, p99: 0.3 }));
 
   for (const [changes, message] of [
-    [{ prompt: ' ' }, /no question yet/],
     [{ load: '1M a day' }, /requests a second/],
     [{ p99: 'fast' }, /p99 latency/],
     [{ p99: '30 s' }, /50 ms to 10 s/],
   ] as const)
     it(`says what is wrong with ${JSON.stringify(changes)}`, () =>
       assert.throws(() => readGoals(posed(changes)), message));
+
+  it('needs a prompt', () => assert.throws(() => requirePrompt(posed({ prompt: ' ' })), /no question yet/));
 
   it('keeps its prompt as text', () => {
     const { html } = renderSnippet(anyQuestion(posed({ prompt: '# <b>2*3*4</b> [a](b)' })).prompt);

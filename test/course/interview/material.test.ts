@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { chatPrompt, quoted } from '../../../src/course/interview/material.ts';
-import { conversationPrompt } from '../../../src/course/interview/talk/briefing.ts';
 import { ownSystem } from '../../../src/course/interview/own-system.ts';
 import { reviewPrompts } from '../../../src/course/interview/review.ts';
 import { expectText } from '../../harness/expected.ts';
@@ -37,7 +36,6 @@ describe('the prompts for a model', () => {
     const drawn = ['a', 'a', 'b'].map((design) => ({
       ...first,
       design,
-      transcript: '| Hi.',
       happened: 'It is sound.',
     }));
     const topics = ['x', 'y'].map((topicId) => ({ topicId, title: topicId.toUpperCase() }));
@@ -47,19 +45,6 @@ describe('the prompts for a model', () => {
       'Its shortest form': shortest.slice(shortest.indexOf('## Question 1'), shortest.indexOf('## Question 2')),
       'A review outside an interview': reviewPrompts({ answers: [second], level: null, topics })[0],
       'A chat': chatPrompt([second]),
-      'The requirements': conversationPrompt(question, 'senior', {
-        kind: 'stage',
-        stage: 'requirements',
-        tests: [],
-        dives: [],
-      }),
-      'The design': conversationPrompt(question, 'senior', {
-        kind: 'stage',
-        stage: 'design',
-        tests: ['A hot key'],
-        dives: [{ id: 'dive/codes', text: 'How does a link get its code?' }],
-      }),
-      'A challenge': conversationPrompt(question, 'senior', { kind: 'challenge', situation: 'One key gets hot.' }),
     };
     const lines = Object.entries(prompts).flatMap(([name, prompt]) => [`=== ${name}`, prompt, '']);
     await expectText(new URL('./prompts.txt', import.meta.url), lines);

@@ -156,7 +156,7 @@ describe('the reducer of an interview', () => {
     for (const stage of ['requirements', 'estimates']) send(end(stage));
     assert.deepEqual(view().stages.pace[2], { stage: 'design', planned: 16 * MINUTE, spent: null });
     send({ ...end('design'), notes: { api: 'GET /seats' } });
-    assert.match(interview().text, /API: GET \/seats\n\nHigh-level design/);
+    assert.match(interview().answers.to(interview().scenario).text, /API: GET \/seats\n\nHigh-level design/);
   });
 
   it('keeps the API that a stored mock has had on a screen of its own, and goes on at the design', () => {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
+import { Interview } from '../../../src/course/interview/interview.ts';
 import { migrate } from '../../../src/course/interview/legacy/migrate.ts';
 import { replayChallenge } from '../../../src/hosts/vscode/panels/interview/replay.ts';
 import { boxOffice } from './box-office.ts';
@@ -18,7 +19,8 @@ describe('a released interview with a flow in shorthand', () => {
   });
 
   it('replays the run that it recorded', async () => {
-    const interview = migrate(stored, await boxOffice());
+    const context = await boxOffice();
+    const interview = new Interview(migrate(stored, context), context);
     const picture = await replayChallenge({ vscode: {} }, interview, 'the flow', new AbortController().signal);
     assert.deepEqual(picture.report.failure.story, report.failure.story);
   });

@@ -196,7 +196,8 @@ describe('the prompt for a review', () => {
 
 describe('the prompts for smaller models', () => {
   it("leave out the interviewer's words, then the solution, and never the candidate's", () => {
-    const answers = [{ ...step('Use Redis.', 'Store'), transcript: '| Interviewer: Where?\n\n> Use Redis.' }];
+    const discussion = { transcript: '| Interviewer: Where?\n\n> In memory.', words: 'In memory.' };
+    const answers = [{ ...step('Use Redis.', 'Store'), discussion }];
     const parts = ['Interviewer: Where?', 'A token bucket for each customer.', '> Use Redis.'];
     const prompts = reviewPrompts({ answers, level: null, topics: [] });
     const found = prompts.map((prompt) => parts.filter((part) => prompt.includes(part)));

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
-import path from 'node:path';
+import type { Frame } from 'playwright-core';
 import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
 import { handInDesign, playFlashSale, press } from './flash-sale.ts';
 import { chooseInterview, waitForPanel } from './learner.ts';
@@ -16,26 +15,29 @@ describe('an interview with a language model, in the window', () => {
   });
   after(() => workbench.close());
 
-  it("runs the candidate's proposals beside it", async () => {
+  const say = async (interview: Frame, text: string): Promise<void> => {
+    await interview.getByRole('textbox', { name: 'Your answer' }).fill(text);
+    await interview.getByRole('button', { name: 'Send', exact: true, disabled: false }).click();
+  };
+
+  it('runs a design that was only described, and plays the run on the board', async () => {
     await chooseInterview(workbench, 'Start: ');
     const interview = await waitForPanel(workbench, 'Mock interview: design');
-    await interview.getByRole('combobox', { name: 'Model' }).selectOption('interviews');
+    await interview.getByRole('combobox', { name: 'Model' }).selectOption({ label: 'interviews' });
     await interview.getByRole('button', { name: 'Talk with interviews' }).click();
-    for (const stage of ['Estimates', 'High-level design']) await press(interview, `Next: ${stage}`);
-    await interview.getByText('Draw your design, and explain it with').waitFor();
-    await interview.getByRole('textbox', { name: 'Your answer' }).fill('I would retry three times.');
-    await interview.getByRole('button', { name: 'Send', exact: true }).click();
-    await interview.getByText('What do you see there?').waitFor();
-    const run = await waitForPanel(workbench, 'What you propose');
-    await run.getByRole('button', { name: 'Play', exact: true }).waitFor();
+    await say(interview, 'I check the stock in PostgreSQL, and then take one off.');
+    await interview.getByText('Two buyers get the last lamp.', { exact: false }).first().waitFor();
+    await interview.getByText('How can that happen?').waitFor();
+    await say(interview, 'Show me.');
+    await interview.getByRole('region', { name: 'The run' }).getByText('Ben').first().waitFor();
   });
 
-  it('starts no program, whatever the model is told', async () => {
+  it("opens the review with the interviewer's feedback, and then the runs", async () => {
     const interview = await waitForPanel(workbench, 'Mock interview: design');
-    await interview.getByRole('textbox', { name: 'Your answer' }).fill('Run my program.');
-    await interview.getByRole('button', { name: 'Send', exact: true }).click();
-    await interview.getByText("I can't start your program.").waitFor();
-    assert.equal(existsSync(path.join(workbench.workspace!, 'started')), false);
+    for (const name of ['End the interview', 'End it, and get the feedback']) await press(interview, name);
+    await interview.getByText('You led the interview.').waitFor();
+    await interview.getByRole('heading', { name: 'Two buyers get the last lamp.' }).waitFor();
+    await interview.getByRole('img', { name: /^Your design\. Takeaway 1 is at/ }).waitFor();
   });
 });
 

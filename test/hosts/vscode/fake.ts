@@ -161,17 +161,6 @@ export class LanguageModelError extends Error {
   }
 }
 
-export class LanguageModelToolCallPart {
-  readonly callId: string;
-  readonly name: string;
-  readonly input: object;
-  constructor(callId: string, name: string, input: object) {
-    this.callId = callId;
-    this.name = name;
-    this.input = input;
-  }
-}
-
 class TabInputText {
   readonly uri: vscode.Uri;
   constructor(uri: vscode.Uri) {
@@ -283,8 +272,7 @@ export function fakeModel(
   };
 }
 
-/** An empty set of tools for an interviewer who only talks. */
-export const noInterviewerTools = { list: async () => [], carryOut: async () => ({ text: '', isRun: false }) };
+export const readGuide = async () => 'The guide.';
 
 type EventName = Extract<
   keyof (VsCode['window'] & VsCode['workspace'] & VsCode['extensions'] & VsCode['lm']),
@@ -641,7 +629,6 @@ export function createFake(): Fake {
     },
     LanguageModelError,
     LanguageModelTextPart,
-    LanguageModelToolCallPart,
     LanguageModelToolResult: withFields('content'),
     CancellationTokenSource,
     DocumentDropOrPasteEditKind: { Empty: { append: (...parts: string[]) => parts.join('.') } },

@@ -91,6 +91,7 @@ export class Editor {
     for (const folder of ['workspace', 'storage', 'extension/exercises']) mkdirSync(disk.at(folder));
     for (const [name, target] of Object.entries({
       samples: inProject('./samples'),
+      media: inProject('./media'),
       'dist/languages': inProject('src/course/grader/languages'),
       'dist/lab-child.cjs': labChild(),
       'dist/program-child.js': programChild(),

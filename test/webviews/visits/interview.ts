@@ -32,28 +32,34 @@ const over = (changes: Partial<Decision>, rest: object = {}) => ({
 });
 const result = (headline: string, isFine: boolean) => ({ headline, isFine, details: 'Seen.', hasRun: !isFine });
 const runs = { tryouts: [], progress: null, gap: null, canRun: false };
-const said = (['interviewer', 'candidate', 'run'] as const).map((from) => ({ from, text: `By ${from}.`, sketch: '' }));
-const models = [{ id: 'A', name: 'Ada' }];
-const heard = { lines: [{ text: 'Split the key', quote: 'over ten rows' }], leftOut: ['A timeout'], isCode: false };
-const fix = {
-  lines: [
-    { text: 'pay:', quote: '' },
-    { text: '  call stripe charge', quote: '', change: 'removed' },
-    { text: '  publish to orders', quote: 'I queue it', change: 'added' },
+const run = {
+  number: 1,
+  title: 'Two fans',
+  isWhatIf: true,
+  outcome: 'broke',
+  conditions: ['Faults: race.'],
+  entries: [
+    { text: 'hold:', quote: '', isCode: true },
+    { text: '  select <b>', quote: 'I read it', isCode: true },
   ],
-  leftOut: [],
-  isCode: true,
-  problem: 'There is no queue "orders".',
+  assumed: ['Tables in Books'],
 };
+const said = [
+  ...['interviewer', 'candidate'].map((from) => ({ from, text: `By ${from}.`, sketch: '' })),
+  { from: 'run', text: 'Both get the seat.', sketch: '', run },
+];
+const models = [{ id: 'A', name: 'Ada' }];
 const talk = (changes: object = {}) => ({
   conversation: {
     said,
-    answer: '',
+    partial: '',
     awaited: null,
-    isAnswering: false,
-    isDone: false,
-    hasEstimates: false,
+    isBusy: false,
+    isAtLimit: false,
     problem: null,
+    shown: null,
+    endsAt: 0,
+    usage: { requests: 100, tokens: 4200 },
     models,
     model: 'A',
     ...changes,
@@ -230,8 +236,6 @@ export const interview = script(
     ['then it has found a gap', load({ kind: 'walk', findings: ['Nothing keeps it.'], table: [] })],
     'audit',
     ['then the walk-through is over', { challenge: undefined }],
-    ['then a model listens', load({ isSpoken: true, setup: keyless })],
-    'click I said it, show the options',
     ['then only the box is open', load({ setup: { ...setup, questions: [asked], obstacle: 'Still open.' } })],
     ['choose Who keeps it? = Books', load()],
     'click Paths, details and assumptions; click Change path; click Done',
@@ -334,28 +338,18 @@ export const interview = script(
       { posing: undefined, interview: going, ...to(0), stages: null, scenario: 'Design a shop', interviewers: models },
     ],
     'audit; click Talk with Ada',
-    [
-      'then it fills in a load',
-      { stages: undefined, scenario: undefined, ...load(), ...talk({ awaited: 'form', isAnswering: true }) },
-    ],
-    ['click Stop', talk({ awaited: 'form', problem: 'No quota.' })],
-    [
-      'click Try again',
-      { ...talk({ heard }), usage: { requests: 3, tokens: 4200 }, budget: { requests: 30, tokens: 105_000 } },
-    ],
+    ['then it runs the design', { stages: undefined, scenario: undefined, ...talk({ awaited: 'run', isBusy: true }) }],
+    ['click Stop', talk({ awaited: 'run', problem: 'No quota.' })],
+    ['audit; click Try again', talk()],
+    'click What I ran; audit; click Watch it',
+    ['fill Your answer = How many?; click Send', talk({ awaited: 'reply', isAtLimit: true })],
+    ['audit; click Go on', talk()],
+    'click End the interview; audit',
+    ['click End it, and get the feedback', { report, ...talk({ awaited: 'feedback', problem: 'No quota.' }) }],
+    ['click Ask for it', talk({ feedback: { text: 'Lead <b>more</b>.', practice: ['Caching'] } })],
     'audit',
-    ['click Yes, use it', talk({ heard: fix })],
-    ['audit; click Finish it by hand', talk()],
-    [
-      'fill Your answer = How many?; click Send',
-      talk({ said: said.slice(0, 2), awaited: 'reply', shortage: 'The budget has no room for an answer.' }),
-    ],
-    'audit; click Let the interviewer answer',
-    ['then a deep dive begins', { conversation: undefined, ...dive('open', { kind: 'open' }) }],
-    ['fill Your answer = One by one.; press Control+Enter', dive('said', { kind: 'unread' }, { isReading: true })],
-    ['then the model fails', dive('said', { kind: 'unread' }, { problem: 'No quota.' })],
-    'click Let the interviewer answer',
-    ['click Mark it myself', dive('which', choice)],
+    ['then a deep dive begins', { report: undefined, conversation: undefined, ...dive('open', { kind: 'open' }) }],
+    ['fill Your answer = One by one.; press Control+Enter', dive('which', choice)],
     ['audit; click A queue', dive('why', { kind: 'open' })],
     ['click I said it aloud', dive('compare', compare)],
     ["click Answers that don't count; audit; click I missed that", dive('points', { ...choice, kind: 'points' })],

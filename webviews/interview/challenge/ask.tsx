@@ -7,15 +7,15 @@ import { Button } from '../../kit/button.tsx';
 import type { ChallengeProps } from './props.ts';
 
 /** What the interviewer asks once a design has held. */
-export function FollowUps({ trial: { cost, result, isSpoken } }: { readonly trial: TrialView }) {
+export function FollowUps({ trial: { cost, result } }: { readonly trial: TrialView }) {
   const followUp = result?.sizing?.followUp;
   return (
     <>
-      {followUp && <FollowUp {...followUp} advice={isSpoken ? 'Tell the interviewer.' : 'Answer aloud.'} />}
+      {followUp && <FollowUp {...followUp} advice="Answer aloud." />}
       {cost !== undefined && (
         <FollowUp
           ask="What does it cost?"
-          advice={`${isSpoken ? 'Tell the interviewer' : 'Say aloud'} what your design gives up for this.`}
+          advice="Say aloud what your design gives up for this."
           facts={result?.costs}
           answer={cost}
         />
@@ -139,13 +139,9 @@ function tellUnrunnable({ setup: { unmodeled }, result }: TrialView): string {
     : `${cause} this challenge stays unchecked. That isn't a failure.`;
 }
 
-function nextStepOf({ kind, result, isSpoken }: TrialView, predicts: boolean, isUnwritten = false): string {
-  if (isUnwritten)
-    return isSpoken ? 'Tell the interviewer your steps, or type the statements.' : 'Write the statements first.';
-  if (kind === 'race' && result?.isOutdated === false)
-    return isSpoken
-      ? 'Tell the interviewer your fix, or edit the statements.'
-      : 'Fix the statements, and run it again.';
+function nextStepOf({ kind, result }: TrialView, predicts: boolean, isUnwritten = false): string {
+  if (isUnwritten) return 'Write the statements first.';
+  if (kind === 'race' && result?.isOutdated === false) return 'Fix the statements, and run it again.';
   return predicts ? 'Will it hold? Your prediction starts the run.' : '';
 }
 

@@ -3,21 +3,12 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { DiveView } from '../../../src/shared/contract/challenge-step.ts';
 import { Button } from '../../kit/button.tsx';
 import { Whiteboard } from '../../questions/whiteboard.tsx';
-import { Transcript } from '../talk/transcript.tsx';
 import { labelOfNext, type ChallengeProps } from './props.ts';
 import { Reply } from './reply.tsx';
 
 const SPEAKERS = { interviewer: 'Interviewer', candidate: 'You', 'strong answer': 'A strong answer' } as const;
 
-export function Dive({
-  panel,
-  view,
-  dive,
-  design,
-  reply,
-  move,
-  askAgain,
-}: ChallengeProps & { readonly dive: DiveView }) {
+export function Dive({ panel, view, dive, design, reply, move }: ChallengeProps & { readonly dive: DiveView }) {
   const log = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const side = log.current!.parentElement!;
@@ -29,7 +20,6 @@ export function Dive({
     <div class="challenge-body">
       <div class="challenge-scroll">
         <div class="dive-log" ref={log} role="log" aria-label="The conversation" tabIndex={-1}>
-          {view.earlier && <Transcript said={view.earlier} />}
           {dive.lines.map(({ by, text }, index) => (
             <div key={index} class={`said said-${by.replace(' ', '-')}`}>
               <strong class={dive.lines[index - 1]?.by === by ? 'visually-hidden' : undefined}>{SPEAKERS[by]}</strong>
@@ -38,15 +28,7 @@ export function Dive({
           ))}
         </div>
         {dive.step ? (
-          <Reply
-            key={view.id}
-            view={view}
-            step={dive.step}
-            isSpoken={dive.isSpoken === true}
-            text={reply}
-            move={move}
-            askAgain={askAgain}
-          />
+          <Reply key={view.id} view={view} step={dive.step} text={reply} move={move} />
         ) : (
           <Button onClick={() => move({ kind: 'next' })}>{labelOfNext(view)}</Button>
         )}

@@ -34,7 +34,7 @@ export function Places({
       <h3 id="race-places">Where it runs</h3>
       {(open ? [open] : questions).map((question) =>
         question === open && question.kind === 'choice' ? (
-          <Question key={question.id} question={question} move={move} ownWords={ownWords} isSpoken={false} />
+          <Question key={question.id} question={question} move={move} ownWords={ownWords} />
         ) : isEditable && question.options.length > 1 ? (
           <Choice key={question.id} question={question} move={choose} />
         ) : (

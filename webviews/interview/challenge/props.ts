@@ -15,8 +15,6 @@ export interface ChallengeProps {
   /** What they have typed about a choice, before its options appear. */
   readonly ownWords: (question: string) => Signal<string>;
   readonly move: (move: ChallengeMove) => void;
-  /** Has the language model mark an answer that it hasn't. */
-  readonly askAgain: () => void;
   /** Fetches the playback of the latest run. */
   readonly fetchPlayback: () => Promise<Playback | null>;
 }

@@ -7,13 +7,11 @@ import type { ChallengeProps } from './props.ts';
 
 interface QuestionProps extends Pick<ChallengeProps, 'move' | 'ownWords'> {
   readonly question: ChallengeQuestion;
-  /** Whether a language model takes the answer from the conversation. */
-  readonly isSpoken: boolean;
   /** Whether the screen has already said that its answers are read from the drawing. */
   readonly isReading?: boolean;
 }
 
-export function Question({ question, move, ownWords, isSpoken, isReading }: QuestionProps) {
+export function Question({ question, move, ownWords, isReading }: QuestionProps) {
   const { id, kind, text, options, unit, advice, answer } = question;
   /** The extension's answer lags behind the keys. */
   const typed = useSignal<string | null>(null);
@@ -26,14 +24,14 @@ export function Question({ question, move, ownWords, isSpoken, isReading }: Ques
   const showOptions = (): void => void (isListed.value = true);
   // The options give the answer away, so the candidate answers first.
   if (kind === 'choice' && !isListed.value)
-    return answer || isSpoken ? (
+    return answer ? (
       <div class="challenge-question">
         <span>{text}</span>
         <span>
-          <strong>{options.find((option) => option.id === answer?.value)?.label ?? 'Say it in your own words.'}</strong>{' '}
-          {answer?.source === 'drawing' && <span class="muted small">(as you drew it) </span>}
+          <strong>{options.find((option) => option.id === answer.value)?.label}</strong>{' '}
+          {answer.source === 'drawing' && <span class="muted small">(as you drew it) </span>}
           <button type="button" class="link" onClick={showOptions}>
-            {answer ? 'Change it' : 'I said it, show the options'}
+            Change it
           </button>
         </span>
       </div>

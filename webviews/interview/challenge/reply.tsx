@@ -11,10 +11,8 @@ import { useUnconfirmed } from '../../kit/unconfirmed.ts';
 interface ReplyProps {
   readonly view: ChallengeView;
   readonly step: DiveStep;
-  readonly isSpoken: boolean;
   readonly text: Signal<string>;
   readonly move: (move: DiveMove) => void;
-  readonly askAgain: () => void;
 }
 
 export function Reply(props: ReplyProps) {
@@ -25,14 +23,13 @@ export function Reply(props: ReplyProps) {
     approach: Approaches,
     compare: Compare,
     points: Points,
-    unread: Unread,
   }[props.step.kind];
   return <Form {...props} />;
 }
 
-function Answer({ step: { kind, unit, canHint, canCorrect }, isSpoken, text, move }: ReplyProps) {
+function Answer({ step: { kind, unit, canHint, canCorrect }, text, move }: ReplyProps) {
   const isEmpty = kind !== 'draw' && text.value.trim() === '';
-  const isAloud = kind === 'open' && isEmpty && !isSpoken;
+  const isAloud = kind === 'open' && isEmpty;
   const send = (event: Event): void => {
     event.preventDefault();
     if (isAloud) move({ kind: 'aloud' });
@@ -50,7 +47,7 @@ function Answer({ step: { kind, unit, canHint, canCorrect }, isSpoken, text, mov
         <label class="written">
           <span class="written-label">{kind === 'number' ? `Your answer (${unit || 'a number'})` : 'Your answer'}</span>
           {kind === 'open' ? (
-            <textarea rows={4} placeholder={isSpoken ? undefined : 'Say it aloud, or type it'} {...field} />
+            <textarea rows={4} placeholder="Say it aloud, or type it" {...field} />
           ) : (
             <input type="text" {...field} />
           )}
@@ -133,23 +130,6 @@ function Points({ view, step: { options }, move }: ReplyProps) {
         <Button onClick={once(() => move({ kind: 'mark', points: made.value }))}>
           Record {made.value.length} of {options.length}
         </Button>
-      </div>
-    </div>
-  );
-}
-
-function Unread({ view: { isReading, problem, task }, move, askAgain }: ReplyProps) {
-  const isAsked = task.kind === 'dive' && task.lines.length > 0;
-  return (
-    <div class="dive-reply">
-      <p role="status">
-        {isReading
-          ? 'The interviewer is reading…'
-          : `${problem ?? "The interviewer hasn't read this yet."} What you said is kept.`}
-      </p>
-      <div class="dive-actions">
-        {!isReading && <Button onClick={askAgain}>Let the interviewer answer</Button>}
-        <Other onClick={() => move({ kind: 'self' })}>{isAsked ? 'Mark it myself' : 'Go to the question'}</Other>
       </div>
     </div>
   );

@@ -64,14 +64,7 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
       ({ operation, undrawn, isIncomplete }) => operation in trial.suggested || undrawn || isIncomplete,
     );
   const ask = (question: ChallengeQuestion) => (
-    <Question
-      key={question.id}
-      question={question}
-      move={move}
-      ownWords={props.ownWords}
-      isSpoken={trial.isSpoken === true}
-      isReading={isWalk}
-    />
+    <Question key={question.id} question={question} move={move} ownWords={props.ownWords} isReading={isWalk} />
   );
   return (
     <div class="challenge-body">

@@ -5,7 +5,6 @@ import { Button } from '../../kit/button.tsx';
 import { Markdown } from '../../kit/markdown.tsx';
 import { answeringPart } from '../../questions/answering.ts';
 import { ModelChoice } from '../../questions/model-choice.tsx';
-import { UsageCount } from '../talk/usage.tsx';
 import { Card } from './card.tsx';
 import type { PanelProps } from './exercise-link.tsx';
 
@@ -50,18 +49,14 @@ export function Opinion({ panel, rating }: PanelProps & Pick<Report, 'rating'>) 
 }
 
 function Readers({ panel }: PanelProps) {
-  const { reader, usage, budget } = panel.state.value;
   return (
-    <>
-      <ModelChoice
-        panel={answeringPart(panel)}
-        models={reader?.models ?? []}
-        hasLevel
-        appearance="secondary"
-        action={(name) => `Ask ${name} for a review`}
-        onChoose={(model, level) => void panel.attempt('read', { model, level })}
-      />
-      {usage && budget && <UsageCount usage={usage} budget={budget} />}
-    </>
+    <ModelChoice
+      panel={answeringPart(panel)}
+      models={panel.state.value.reader?.models ?? []}
+      hasLevel
+      appearance="secondary"
+      action={(name) => `Ask ${name} for a review`}
+      onChoose={(model, level) => void panel.attempt('read', { model, level })}
+    />
   );
 }

@@ -6,6 +6,8 @@ import { Html } from '../../kit/html.tsx';
 import { CopyForAssistant } from '../../questions/copy-for-assistant.tsx';
 import type { Moves } from '../../questions/moves.ts';
 import { Navigation } from '../../questions/navigation.tsx';
+import { Card } from './card.tsx';
+import { Coach } from './coach.tsx';
 import { Comparisons, Rows } from './comparison.tsx';
 import { Drawing } from './drawing.tsx';
 import { Estimates } from './estimates.tsx';
@@ -26,13 +28,14 @@ interface ReportProps extends PanelProps {
 export function ReportView(props: ReportProps) {
   const { panel, report, moves } = props;
   const { title, duration, takeaways, coverage, drawings, rating } = report;
-  const { whyNotCounted } = panel.state.value;
+  const { whyNotCounted, conversation } = panel.state.value;
   return (
     <section class="report" ref={moves.results} tabIndex={-1} aria-label="Review" data-first-focus>
       <header>
         <p class="muted">{duration ? `${title} · ${duration}` : title}</p>
         <Actions panel={panel} />
       </header>
+      {conversation && <Coach panel={panel} conversation={conversation} />}
       <div class="report-lead">
         <div>
           <Takeaways panel={panel} takeaways={takeaways} />
@@ -40,8 +43,18 @@ export function ReportView(props: ReportProps) {
         </div>
         {drawings.includes('own') && <Drawing panel={panel} which="own" />}
       </div>
-      <Opinion panel={panel} rating={rating} />
-      <StageLines {...report} />
+      {conversation ? (
+        report.tests.length > 0 && (
+          <Card title="Your runs">
+            <Tests panel={panel} tests={report.tests} />
+          </Card>
+        )
+      ) : (
+        <>
+          <Opinion panel={panel} rating={rating} />
+          <StageLines {...report} />
+        </>
+      )}
       {whyNotCounted && <p class="muted">{whyNotCounted}</p>}
       <Comparisons panel={panel} report={report} />
       <Folds folds={listFolds(props)}>
@@ -67,8 +80,10 @@ function Actions({ panel }: PanelProps) {
 }
 
 function listFolds({ panel, report, moves }: ReportProps): Fold[] {
-  const { questions, current } = panel.state.value;
-  const { takeaways, otherTakeaways, tests, estimates, miscalculations, talks, otherPoints } = report;
+  const { questions, current, conversation } = panel.state.value;
+  // A conversation's runs aren't folded away.
+  const tests = conversation ? [] : report.tests;
+  const { takeaways, otherTakeaways, estimates, miscalculations, talks, otherPoints } = report;
   // Each change to the scenario has its own points and strong answer.
   const changes = questions.length > 1 && (
     <Navigation questions={questions} current={current} onShow={(index) => void moves.show(index)} />

@@ -10,7 +10,7 @@ import { Invitation } from '../talk/invitation.tsx';
 
 const MODES = [
   ['mock', 'Mock', 'As in the room: the review comes at the end.'],
-  ['guided', 'Guided', 'Feedback and a model answer after each stage.'],
+  ['guided', 'Guided', 'You get feedback as you go.'],
 ] as const;
 
 export function FormatChoice({ panel }: { readonly panel: Panel<InterviewContract> }) {
@@ -66,7 +66,10 @@ export function FormatChoice({ panel }: { readonly panel: Panel<InterviewContrac
         </label>
         {!interviewers && <Button type="submit">Start</Button>}
       </div>
-      <Invitation panel={panel} begin={start} />
+      <Invitation
+        panel={panel}
+        onTalk={async (interviewer) => (await start()) && panel.attempt('converse', interviewer)}
+      />
       {interviewers && (
         <div class="model-choice">
           <Button type="submit" appearance="secondary">

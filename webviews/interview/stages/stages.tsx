@@ -1,7 +1,6 @@
 /** The current stage of a design round, beside the whiteboard. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
-import type { QuestionView } from '../../../src/shared/contract/questions.ts';
 import {
   isOneStageMock,
   NOTE_STAGES,
@@ -10,7 +9,6 @@ import {
   type Stage,
   type StagesState,
 } from '../../../src/shared/contract/stages.ts';
-import type { ConversationState } from '../../../src/shared/contract/talk.ts';
 import { Button } from '../../kit/button.tsx';
 import { MODIFIER } from '../../kit/modifier.ts';
 import { Html } from '../../kit/html.tsx';
@@ -23,9 +21,8 @@ import { editsApplied, Whiteboard } from '../../questions/whiteboard.tsx';
 import { WrittenField } from '../../questions/written-field.tsx';
 import { Estimates, FORMULA_HINT, writtenAnswer } from '../../questions/written.tsx';
 import { Again } from '../again.tsx';
-import { Conversation } from '../talk/conversation.tsx';
 import { Invitation } from '../talk/invitation.tsx';
-import { Unread } from '../talk/unread.tsx';
+import { Transcript } from '../talk/transcript.tsx';
 import { Clarifying } from './clarifying.tsx';
 import { Feedback } from './feedback.tsx';
 
@@ -62,33 +59,21 @@ const TASKS: Readonly<Record<Exclude<Stage, 'deep-dives'>, { label: string; hint
   'wrap-up': { label: 'Sum up', hint: 'The main trade-offs, security, cost, and what you would do next.', rows: 9 },
 };
 
-const SPOKEN_TASKS = {
-  estimates: 'To estimate:',
-  api: 'Explain your API.',
-  'data-model': 'Explain your tables and their keys.',
-  design: 'Draw your design, and explain it with its API and its data model.',
-  'wrap-up': 'Sum up the main trade-offs, security, cost, and what you would do next.',
-} as const;
-
 export function CurrentStage(props: StageProps) {
   const { panel, stages, stage } = props;
   const { feedback, format } = stages;
-  const { current, conversation, unread } = panel.state.value;
+  const { current } = panel.state.value;
   const heading = useRef<HTMLHeadingElement>(null);
   const step = `${stage} ${current} ${feedback !== undefined}`;
-  useLayoutEffect(() => void (conversation || heading.current!.focus()), [step, conversation === undefined]);
+  useLayoutEffect(() => heading.current!.focus(), [step]);
   return (
-    <div class={`stage stage-${feedback ? 'feedback' : conversation ? 'spoken' : stage}`}>
+    <div class={`stage stage-${feedback ? 'feedback' : stage}`}>
       <section class="stage-talk" key={step} aria-labelledby="stage-heading">
         <h2 id="stage-heading" ref={heading} tabIndex={-1} data-first-focus>
           {STAGE_TITLES[stage]}
           {feedback && ': feedback'}
         </h2>
-        {unread ? (
-          <Unread panel={panel} {...unread} />
-        ) : conversation ? (
-          <Talk {...props} conversation={conversation} />
-        ) : feedback ? (
+        {feedback ? (
           <Feedback panel={panel} feedback={feedback} stages={stages} />
         ) : stage === 'deep-dives' ? (
           <Change {...props} />
@@ -127,6 +112,7 @@ function Board({ panel, stages: { feedback, pace }, stage, drafts }: StageProps)
 
 function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: keyof typeof TASKS }) {
   const scenario = panel.state.value.questions[0]!;
+  const { record } = panel.state.value.interview;
   const { numbers, design } = drafts.of(scenario);
   const typed = (name: string) => drafts.textOf(`${scenario.id}/${name}`);
   const text = typed(stage);
@@ -192,7 +178,8 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
       )}
       {!isOpening && (
         <details>
-          <summary>Your questions and notes</summary>
+          <summary>{record ? 'The conversation, and your notes' : 'Your questions and notes'}</summary>
+          {record && <Transcript said={record} />}
           {clarifying}
           {stages.notes.map((note) => (
             <p key={note.stage} class="stage-note">
@@ -204,7 +191,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
       {panel.state.value.interviewers && (
         <details>
           <summary>Talk instead</summary>
-          <Invitation panel={panel} />
+          <Invitation panel={panel} onTalk={(interviewer) => panel.attempt('converse', interviewer)} />
         </details>
       )}
       <div class="stage-actions">
@@ -228,94 +215,13 @@ function Outlook({ outlook }: Pick<StagesState, 'outlook'>) {
   );
 }
 
-function labelOfEnd(stage: Stage, { format, pace }: StagesState, hasEstimates = false): string {
+function labelOfEnd(stage: Stage, { format, pace }: StagesState): string {
   if (stage === 'wrap-up') return 'Finish and get the review';
   if (stage === 'design') return 'Hand in the design';
   if (stage === 'deep-dives') return 'Continue';
   if (format.mode !== 'mock') return 'Get feedback';
-  const left = pace.map((slot) => slot.stage).filter((each) => each !== 'estimates' || !hasEstimates);
+  const left = pace.map((slot) => slot.stage);
   return `Next: ${STAGE_TITLES[left[left.indexOf(stage) + 1]!]}`;
-}
-
-/** A stage or a change as a conversation. */
-function Talk({
-  panel,
-  stages,
-  stage,
-  drafts,
-  conversation,
-}: StageProps & { readonly conversation: ConversationState }) {
-  const { questions, current } = panel.state.value;
-  const isChange = stage === 'deep-dives';
-  const question = questions[isChange ? current : 0]!;
-  const draft = drafts.of(question);
-  const { design } = draft;
-  // Released versions kept the drawing of a conversation under this name.
-  const sketch = drafts.textOf(`${question.id}/sketch`);
-  useLayoutEffect(() => void ([design.value, sketch.value] = [sketch.value || design.value, '']), []);
-  const end = (text: string) =>
-    isChange
-      ? panel.attempt('answer', { kind: 'text', text, design: design.value })
-      : panel.attempt('endStage', { stage, text, numbers: [], design: stage === 'design' ? design.value : '' });
-  return (
-    <>
-      {!isChange && stage !== 'requirements' && <SpokenTask stage={stage} question={question} />}
-      {question.brief && (isChange || stage === 'design') && (
-        <details>
-          <summary>The load and the goals</summary>
-          <BriefView brief={question.brief} />
-        </details>
-      )}
-      {stages.outlook.length > 0 && (
-        <details>
-          <summary>What gets tested</summary>
-          <Outlook {...stages} />
-        </details>
-      )}
-      <Conversation
-        panel={panel}
-        conversation={conversation}
-        drafts={drafts}
-        design={design}
-        field={isChange ? draft.text : drafts.textOf(`${question.id}/${stage}`)}
-        end={{ label: labelOfEnd(stage, stages, conversation.hasEstimates), send: end }}
-        takesFocus
-      />
-    </>
-  );
-}
-
-/** The stage's task stands on the screen, so that the conversation has only one interviewer. */
-function SpokenTask({
-  stage,
-  question,
-}: {
-  readonly stage: keyof typeof SPOKEN_TASKS;
-  readonly question: QuestionView;
-}) {
-  const asks = (question.estimates ?? []).map(({ ask, unit }) => `${ask}${/^\/?s?$/u.test(unit) ? '' : ` (${unit})`}`);
-  const scenario = <Html class="prose" html={question.prompt} />;
-  if (stage !== 'estimates')
-    return (
-      <>
-        <p class="muted">{SPOKEN_TASKS[stage]}</p>
-        <details>
-          <summary>The scenario</summary>
-          {scenario}
-        </details>
-      </>
-    );
-  return (
-    <div class="stage-scenario" role="region" aria-label="The scenario" tabIndex={0}>
-      {scenario}
-      <strong>{SPOKEN_TASKS[stage]}</strong>
-      <ul>
-        {(asks.length > 0 ? asks : ['The load and the storage']).map((ask) => (
-          <li key={ask}>{ask}</li>
-        ))}
-      </ul>
-    </div>
-  );
 }
 
 /** The interviewer changes a constraint, or goes deeper. */

@@ -1,21 +1,25 @@
-/** What was said in an interview, and what its runs showed. */
+/** What was said in an interview, and what its runs showed. Each turn has a heading, to which a screen reader can jump. */
 import type { Said } from '../../../src/shared/contract/questions.ts';
 import { Markdown } from '../../kit/markdown.tsx';
 import type { AnsweringPanel } from '../../questions/answering.ts';
 import { Sketch } from '../../questions/sketch.tsx';
+import { RunLine } from './run-line.tsx';
 
 interface TranscriptProps {
   readonly said: readonly Said[];
   /** Draws the candidate's sketches. Leave it out where the board is in view. */
   readonly sketches?: AnsweringPanel;
+  /** Plays the run with this number. */
+  readonly onWatch?: (run: number) => void;
 }
 
 const NAMES = { interviewer: 'Interviewer', candidate: 'You', run: 'Result' } as const;
 
-export function Transcript({ said, sketches }: TranscriptProps) {
+export function Transcript({ said, sketches, onWatch }: TranscriptProps) {
   return (
     <>
-      {said.map(({ from, text, sketch }, index) => {
+      {said.map(({ from, text, sketch, run }, index) => {
+        if (run) return <RunLine key={index} line={text} run={run} onWatch={onWatch} />;
         if (from === 'heading')
           return (
             <p key={index} class="said-heading">
@@ -25,7 +29,7 @@ export function Transcript({ said, sketches }: TranscriptProps) {
         const [first = '', ...rest] = from === 'run' ? text.split('\n') : [text];
         return (
           <div key={index} class={`said said-${from}`}>
-            <strong>{NAMES[from]}</strong>
+            <h2>{NAMES[from]}</h2>
             {from === 'interviewer' ? <Markdown text={first} /> : <p>{first}</p>}
             {rest.length > 0 && (
               <details>

@@ -22,12 +22,6 @@ export interface Agenda extends Walk {
   readonly faced: readonly Pick<ChallengeRecord, 'id' | 'variant'>[];
   /** The strong answer to the last question. Without it, that isn't asked. */
   readonly operations?: { readonly solution: string; readonly rubric: readonly string[] } | undefined;
-  /** Whether a language model marks the answers. */
-  readonly isSpoken: boolean;
-  /** Whether marks and strong answers wait for the review, as they do in a mock that a language model leads. */
-  readonly isWithholding?: boolean;
-  /** The ids of the deep dives whose open question the candidate may have answered before. */
-  readonly touched?: readonly string[];
   /** Decides the order of options, and the numbers of a dive that the learner has had before. */
   readonly seed: string;
   readonly claimsIn: (design: string) => Claims;

@@ -68,6 +68,11 @@ export const ChallengeRecord = v.object({
   basis: v.optional(v.array(v.string())),
   /** The last run of a load or an incident. With the challenge and the variant, it is the input that repeats it. */
   run: v.optional(v.object({ text: v.string(), approach: Approach })),
+  /** The number of the run that decided it, if it ran in a conversation. */
+  shownRun: v.optional(v.number()),
+  /** Whether the interviewer of a conversation made it up, and the id of the topic that it named for it. */
+  isWhatIf: v.optional(v.boolean()),
+  topic: v.optional(v.string()),
   /** The last search of a race. */
   flow: v.optional(v.object({ text: v.string(), report: FlowReport })),
   unsafe: v.optional(Unsafe),

@@ -8,21 +8,13 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { followDrawing } from '../../../design/checks/challenges/reconcile.ts';
 import { buildDiveVariant, type Dive } from '../../pack/deep-dives/dive.ts';
 import { extractPlainText } from '../../pack/markdown.ts';
-import {
-  answerDive,
-  recalling,
-  startDive,
-  startingWith,
-  type DiveContext,
-  type Start,
-} from '../deep-dives/conversation.ts';
+import { answerDive, startDive, startingWith, type DiveContext, type Start } from '../deep-dives/conversation.ts';
 import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
-import { markingPrompt, withMark } from '../deep-dives/marking.ts';
 import { hasOnlyMiscalculated, outcomeOf } from '../deep-dives/outcome.ts';
 import { DiveState, stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, divesBesides, type Agenda, type Planned } from './agenda.ts';
 import { hasHeld, moveInTrial, recordOfTrial, recordOfUnrunnable, startTrial, TrialState } from './attempts.ts';
-import { answerQuestion, askInWords, OpenQuestion, OPERATIONS, pointsPrompt, withPointsMarked } from './question.ts';
+import { answerQuestion, askInWords, OpenQuestion, OPERATIONS } from './question.ts';
 import { afterFixes } from './jobs.ts';
 import { Walked } from './walked.ts';
 import { ChallengeRecord, recordOfDive, withAnswerInWords } from './record.ts';
@@ -94,12 +86,12 @@ export function advance(agenda: Agenda, round: Round): Round {
     return { ...round, open: { kind: 'walk' } };
   const [next] = challengesAfter(agenda, round.challenges);
   if (next) return begin(agenda, round, next);
-  const { operations, isWithholding } = agenda;
+  const { operations } = agenda;
   if (!operations || round.operations) return { ...withFixes(agenda, round), open: undefined };
   const { title, ask } = OPERATIONS;
   return {
     ...round,
-    open: { ...askInWords(title, ask, extractPlainText(operations.solution), operations.rubric), isWithholding },
+    open: askInWords(title, ask, extractPlainText(operations.solution), operations.rubric),
   };
 }
 
@@ -112,7 +104,7 @@ export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, des
   const round = redraw(agenda, before, design, move.kind === 'draw' ? move.field : undefined);
   if (move.kind === 'draw') return round;
   if (round.open?.kind === 'walk') return moveInWalk(agenda, round, move);
-  if (round.open?.kind === 'question') return moveInQuestion(agenda, round, round.open, move);
+  if (round.open?.kind === 'question') return moveInQuestion(round, round.open, move);
   const open = openTrial(agenda, round);
   if (!open) return moveInDive(agenda, round, move);
   const { trial, state } = open;
@@ -173,43 +165,8 @@ function settlePath(
   return { proposed: { ...round.proposed, [move.operation]: path } };
 }
 
-/** Whether the open challenge is a deep dive or a single question, which has a conversation of its own. */
-export function isInWords({ open }: Round): boolean {
-  return open?.kind === 'dive' || open?.kind === 'question';
-}
-
-/** Whether the open deep dive or question waits for a language model. */
-export function isUnread({ open }: Round): boolean {
-  return open?.kind === 'dive' ? open.state.isUnread === true : open?.kind === 'question' && open.phase === 'unread';
-}
-
-/**
- * The request to mark the candidate's latest answer. Undefined unless that waits for a language model.
- * @param background the drawing, and what the candidate said before
- */
-export function promptToMark(agenda: Agenda, round: Round, background = ''): string | undefined {
-  if (round.open?.kind === 'question') return pointsPrompt(round.open, background);
-  const open = openDive(agenda, round);
-  return open && markingPrompt(open.dive, open.state, background);
-}
-
-/**
- * Applies a language model's reply, which marks the latest answer.
- * @param reply the model's unparsed text
- * @param earlier what the candidate said before the challenge
- */
-export function addMark(agenda: Agenda, round: Round, reply: string, earlier: readonly string[] = []): Round {
-  if (round.open?.kind === 'question') return { ...round, open: withPointsMarked(round.open, reply) };
-  const open = openDive(agenda, round);
-  if (!open) return round;
-  return {
-    ...round,
-    open: { kind: 'dive', state: withMark(open.dive, open.state, reply, contextOf(agenda, round), earlier) },
-  };
-}
-
-function contextOf({ claimsIn, dives, isSpoken }: Agenda, round: Round): DiveContext {
-  return { claims: claimsIn(round.design), dives, earlier: round.dives, isSpoken };
+function contextOf({ claimsIn, dives }: Agenda, round: Round): DiveContext {
+  return { claims: claimsIn(round.design), dives, earlier: round.dives };
 }
 
 function asDiveMove(move: ChallengeMove): DiveMove {
@@ -217,9 +174,8 @@ function asDiveMove(move: ChallengeMove): DiveMove {
   return move;
 }
 
-function moveInQuestion({ isSpoken }: Agenda, round: Round, open: OpenQuestion, move: ChallengeMove): Round {
-  if (move.kind !== 'next' || open.phase !== 'done')
-    return { ...round, open: answerQuestion(open, asDiveMove(move), isSpoken) };
+function moveInQuestion(round: Round, open: OpenQuestion, move: ChallengeMove): Round {
+  if (move.kind !== 'next' || open.phase !== 'done') return { ...round, open: answerQuestion(open, asDiveMove(move)) };
   if (open.challenge === undefined) return { ...round, operations: open.answer, open: undefined };
   const challenges = round.challenges.map((record) =>
     record.id === open.challenge ? withAnswerInWords(record, open.answer) : record,
@@ -263,7 +219,7 @@ function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Rou
     };
   if (trial.fix === undefined) return closed;
   const asked = askInWords(trial.title, opening, trial.fix, ['Solves the problem, in this way or in another one.']);
-  return { ...closed, open: { ...asked, challenge: trial.id, isWithholding: agenda.isWithholding } };
+  return { ...closed, open: { ...asked, challenge: trial.id } };
 }
 
 function close(round: Round, record: ChallengeRecord): Round {
@@ -284,7 +240,7 @@ function begin(agenda: Agenda, round: Round, next: Planned): Round {
 }
 
 function beginDive(agenda: Agenda, round: Round, id: string, start: Start | undefined): DiveState {
-  const { dives, mistakes, seed, isWithholding, touched = [] } = agenda;
+  const { dives, mistakes, seed } = agenda;
   const written = dives.find((each) => each.id === id)!;
   const history = mistakes.history ?? [];
   const numbers = drawNumbers(written, history, seed);
@@ -293,8 +249,6 @@ function beginDive(agenda: Agenda, round: Round, id: string, start: Start | unde
     ...startDive(dive, seed),
     numbers,
     solved: solvedProbes(dive, history),
-    ...(isWithholding && { isWithholding }),
   };
-  if (start) return startingWith(start, dive, state, agenda.claimsIn(round.design));
-  return touched.includes(id) ? recalling(state) : state;
+  return start ? startingWith(start, dive, state, agenda.claimsIn(round.design)) : state;
 }

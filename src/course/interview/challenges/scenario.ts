@@ -11,16 +11,15 @@ import type { Interview } from '../interview.ts';
 import { withProposal } from './earlier-proposals.ts';
 import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
-import { idOfDive } from '../talk/conversation.ts';
 import type { Agenda, Planned } from './agenda.ts';
 import { challengeOfDive } from './record.ts';
-import { trialOfRace, trialOfRun } from './trials.ts';
+import { trialOfRace, trialOfRun, withoutProposals } from './trials.ts';
 
 /** A candidate's own question gets all of its challenges, and no others. */
 const ROOM_FOR_CHOSEN = { challenges: Infinity, dives: 0 };
 
 export function buildInterviewAgenda(interview: Interview): Agenda {
-  const { set, context, stages, isSpoken } = interview;
+  const { set, stages } = interview;
   const { question } = interview.scenario;
   const challenges = set.posed ? chosenChallenges(set.posed, interview) : plannedChallenges(interview);
   const room = set.posed ? ROOM_FOR_CHOSEN : roomIn(stages?.format);
@@ -34,9 +33,6 @@ export function buildInterviewAgenda(interview: Interview): Agenda {
     operations: question.kind === 'design' ? question.operations : undefined,
     mistakes: set.mistakes,
     faced: set.faced,
-    isSpoken: isSpoken && context.hasModel,
-    isWithholding: isSpoken && !interview.isGuided,
-    touched: set.dives.map(({ id }) => id).filter((id) => isSpoken && interview.hasCovered(idOfDive(id))),
     seed: String(set.since),
     claimsIn: (design) => ({ roles: rolesIn(design), estimates: stages ? estimatedIn(stages) : new Map() }),
   };
@@ -68,15 +64,6 @@ function plannedChallenges({ scenario: { question }, entries, set, stages, phase
   });
 }
 
-/** A preselected option would give the answer away, so a mock reads no choice from the drawing's labels. */
-function withoutProposals(challenge: RunChallenge): RunChallenge {
-  const choices = challenge.choices.map((choice) => ({
-    ...choice,
-    options: choice.options.map((option) => ({ ...option, words: [] })),
-  }));
-  return { ...challenge, choices };
-}
-
 /** A run that an earlier version stored may rest on a preselected option, and the review has to repeat it. */
 function withEarlierProposals(challenge: RunChallenge, stages: Stages | undefined): RunChallenge {
   if (!stages) return challenge;
@@ -87,7 +74,7 @@ function withEarlierProposals(challenge: RunChallenge, stages: Stages | undefine
 /** The incidents come from the drawing as it was handed in, so that no fix makes one disappear. */
 function chosenChallenges(posed: PosedQuestion, { entries, set }: Interview): Planned[] {
   const design = entries[0]?.design;
-  const incidents = design ? buildIncidents(design, readGoals(posed)) : [];
+  const incidents = design && posed.load !== '' ? buildIncidents(design, readGoals(posed)) : [];
   const dives = set.dives.filter(({ id }) => posed.dives.includes(id));
   return [...incidents.map(trialOfRun), ...dives.map(({ id, title }) => challengeOfDive(id, title))];
 }

@@ -63,6 +63,15 @@ export function trialOfRun(challenge: RunChallenge): Trial {
   };
 }
 
+/** A preselected option would give the answer away, so a mock reads no choice from the drawing's labels. */
+export function withoutProposals(challenge: RunChallenge): RunChallenge {
+  const choices = challenge.choices.map((choice) => ({
+    ...choice,
+    options: choice.options.map((option) => ({ ...option, words: [] })),
+  }));
+  return { ...challenge, choices };
+}
+
 function tellChoices({ choices }: RunChallenge, { questions }: ChallengeSetup): readonly string[] {
   return choices.flatMap(({ id, ask, options }) => {
     const value = questions.find((question) => question.id === id)?.answer?.value;

@@ -18,7 +18,6 @@ import { setUpWalk, suggestedPaths, WALK, type Proposer } from './walk.ts';
 /** What the page shows of the open challenge; undefined if there is none. */
 export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | undefined {
   const { challenges, design } = round;
-  const { isSpoken } = agenda;
   const last = agenda.operations ? 1 : 0;
   const viewOf = (challenge: Planned, task: ChallengeView['task']): ChallengeView => ({
     id: idOfStep(round),
@@ -33,7 +32,7 @@ export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | u
     const { setup, walked } = setUpWalk(agenda, design, approach);
     const shown = viewOfSetup(setup, agenda.walkthrough, round, approach);
     const findings = (walked?.flaws ?? []).map(({ headline, details }) => `${headline} ${details}`.trim());
-    const task = { kind: 'walk', ...shown, findings, runs: 0, isRunning: false, canHint: false, isSpoken } as const;
+    const task = { kind: 'walk', ...shown, findings, runs: 0, isRunning: false, canHint: false } as const;
     return { ...WALK, position: 0, total: challengesAfter(agenda, challenges).length + last, design, task };
   }
   if (round.open?.kind === 'question') {
@@ -42,7 +41,7 @@ export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | u
     const isLast = challenge === undefined;
     const position = challenges.length + Number(isLast);
     const total = isLast ? position : position + challengesAfter(agenda, challenges).length + last;
-    const task = { kind: 'dive', label: isLast ? 'Last question' : 'In words', lines, step, isSpoken } as const;
+    const task = { kind: 'dive', label: isLast ? 'Last question' : 'In words', lines, step } as const;
     return { id: idOfStep(round), title, position, total, design, task };
   }
   const tried = openTrial(agenda, round);
@@ -50,7 +49,7 @@ export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | u
   const open = openDive(agenda, round);
   if (!open) return undefined;
   const step = stepOf(open.dive, open.state) ?? null;
-  return viewOf(challengeFor(agenda, open.dive), { kind: 'dive', lines: open.state.lines, step, isSpoken });
+  return viewOf(challengeFor(agenda, open.dive), { kind: 'dive', lines: open.state.lines, step });
 }
 
 /** The candidate answers a suggested path before anything runs on the old one. */
@@ -83,7 +82,6 @@ function viewOfTrial(agenda: Agenda, round: Round, { trial, state }: OpenTrial):
     kind: trial.kind,
     ...(trial.run?.isDemonstration && { isDemonstration: true }),
     ...shown,
-    isSpoken: agenda.isSpoken,
     ...(binding && {
       fields: buildTestFields(binding),
       untested: tellUntested(findUntested(binding)),

@@ -1,8 +1,8 @@
 /**
  * The course of a deep dive: an open question, the candidate's approach, and then the follow-ups on that approach. Code
- * never reads the words. The candidate says which approach was theirs and marks their answers, or a language model does.
+ * never reads the words. The candidate says which approach was theirs and marks their answers.
  */
-import type { DiveMove, MarkedBy } from '../../../shared/contract/dives.ts';
+import type { DiveMove } from '../../../shared/contract/dives.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Approach, Dive } from '../../pack/deep-dives/dive.ts';
 import type { Claims } from './claims.ts';
@@ -24,8 +24,6 @@ import {
 
 const NOT_MINE = "That's not what I did.";
 const ANOTHER_BOX = 'Another box does that.';
-/** A question that begins with a word, unlike a number that is said with doubt. */
-const ASKS_BACK = /^\s*\p{L}+\W+\p{L}.*\?\s*$/su;
 
 export interface DiveContext {
   /** The candidate's claims as they are now, after any change to the drawing. */
@@ -34,8 +32,6 @@ export interface DiveContext {
   readonly dives: readonly Dive[];
   /** The dives that have ended. */
   readonly earlier: readonly DiveState[];
-  /** Whether a language model marks what is typed. */
-  readonly isSpoken?: boolean;
 }
 
 /** What takes the place of the open question: the approach that a challenge has shown, or a question that is new. */
@@ -70,29 +66,6 @@ export function startingWith(start: Start, dive: Dive, state: DiveState, claims:
   return firstProbe(dive, appendLine(inferred, 'interviewer', start.recap), claims);
 }
 
-/** A dive that has just begun, and waits for a language model to look for the approach in what was said before. */
-export function recalling(state: DiveState): DiveState {
-  return { ...state, lines: [], isRecalling: true, isUnread: true };
-}
-
-/** Asks the open question after all. */
-export function withoutRecall(dive: Dive, state: DiveState): DiveState {
-  return askOpen({ ...state, isRecalling: false, isUnread: false }, state.opening ?? dive.opening);
-}
-
-/** The candidate's last words were no answer. They stay in the conversation, but in no record of an answer. */
-export function withoutLastAnswer(state: DiveState): DiveState {
-  const { probe, ownWords, attempts, spoken = [] } = state;
-  const isFirst = probe === undefined && spoken.length === 1;
-  return {
-    ...state,
-    isUnread: false,
-    spoken: spoken.slice(0, -1),
-    ownWords: isFirst ? '' : ownWords,
-    attempts: probe === undefined ? attempts : attempts.slice(0, -1),
-  };
-}
-
 /**
  * The state of a dive after the candidate's move.
  * @throws UserError if the move doesn't fit the step, or a number can't be read. Neither counts as an attempt.
@@ -100,16 +73,11 @@ export function withoutLastAnswer(state: DiveState): DiveState {
 export function answerDive(dive: Dive, state: DiveState, made: DiveMove, context: DiveContext): DiveState {
   const move = checkedMove(made, stepOf(dive, state));
   const probe = probeOf(dive, state);
-  if (state.isRecalling) return withoutRecall(dive, state);
   if (move.kind === 'hint') return giveHint(state, probe?.hint ?? dive.hint);
   if (move.kind === 'correct' && state.phase !== 'drawing')
     return isAtFlaw(state) ? afterDisowning(dive, state, context.claims) : afterCorrection(dive, state);
-  if (context.isSpoken && (move.kind === 'say' || (move.kind === 'number' && ASKS_BACK.test(move.text))))
-    return { ...recordTypedAnswer(state, move.text), isUnread: true };
-  // Nobody can mark a question about a sum, so the sum is asked again.
-  if (move.kind === 'self' && probe?.kind === 'number') return withoutLastAnswer(state);
-  if (move.kind === 'say' || move.kind === 'aloud' || move.kind === 'self') {
-    const answered = { ...(move.kind === 'say' ? recordTypedAnswer(state, move.text) : state), isUnread: false };
+  if (move.kind === 'say' || move.kind === 'aloud') {
+    const answered = move.kind === 'say' ? recordTypedAnswer(state, move.text) : state;
     return probe ? showAnswer(probe, answered) : askWhich(answered);
   }
   if (probe) return answerProbe(dive, probe, state, move, context.claims);
@@ -120,21 +88,14 @@ export function answerDive(dive: Dive, state: DiveState, made: DiveMove, context
 }
 
 /** Follows up on the approach that the candidate has described, or on its flaw. */
-export function withApproach(
-  dive: Dive,
-  approach: Approach,
-  before: DiveState,
-  markedBy: MarkedBy,
-  context: DiveContext,
-): DiveState {
-  const state = raiseObjection({ ...before, markedBy: before.markedBy === 'self' ? 'self' : markedBy });
+function withApproach(dive: Dive, approach: Approach, before: DiveState, context: DiveContext): DiveState {
+  const state = raiseObjection({ ...before, markedBy: 'self' });
   if (approach.unfit !== undefined) return afterWeakApproach(dive, approach, state, context.claims);
   const conflict = againstEarlier(dive, approach, context.dives, context.earlier);
   const wasWarned = state.contradictions.some((each) => each.with === 'earlier answer');
   if (conflict && !wasWarned) {
     const warned = pointOutContradiction(state, conflict);
-    if (markedBy === 'self') return appendLine(warned, 'interviewer', 'Do you want to stay with it?');
-    return askOpen(warned, 'So which approach do you take?');
+    return appendLine(warned, 'interviewer', 'Do you want to stay with it?');
   }
   const chosen = { ...(conflict ? state : resolveLastContradiction(state)), approach: approach.id };
   const gap = againstDrawing(approach, context.claims);
@@ -142,18 +103,18 @@ export function withApproach(
 }
 
 /** The dive has no follow-ups on an approach that it doesn't know, so the candidate shows their depth on a common one. */
-export function withCommonApproach(dive: Dive, state: DiveState, claims: Claims): DiveState {
+function withCommonApproach(dive: Dive, state: DiveState, claims: Claims): DiveState {
   const { id, says } = dive.approaches.find(({ unfit }) => unfit === undefined)!;
   const proposal = `Then let's examine a common approach. Suppose that a teammate says, “${says}”`;
   const told = appendLine(raiseObjection(resolveLastContradiction(state)), 'interviewer', proposal);
   return firstProbe(dive, { ...told, approach: id, isAssigned: true }, claims);
 }
 
-export function withoutApproach(dive: Dive, state: DiveState, claims: Claims): DiveState {
+function withoutApproach(dive: Dive, state: DiveState, claims: Claims): DiveState {
   return withCommonApproach(dive, { ...state, isStuck: true }, claims);
 }
 
-export function askOpen(state: DiveState, question: string): DiveState {
+function askOpen(state: DiveState, question: string): DiveState {
   return appendLine({ ...state, phase: 'open', opening: question }, 'interviewer', question);
 }
 
@@ -187,7 +148,7 @@ function afterPicking(dive: Dive, state: DiveState, id: string, context: DiveCon
   const picked = dive.approaches.find((each) => each.id === id);
   const isHelped = state.isHelped || state.rejected.length > 0;
   const answered = appendLine({ ...state, isHelped }, 'candidate', picked?.says ?? `${SOMETHING_ELSE.text}.`);
-  if (picked) return withApproach(dive, picked, answered, 'self', context);
+  if (picked) return withApproach(dive, picked, answered, context);
   return withCommonApproach(dive, { ...answered, markedBy: 'self' }, context.claims);
 }
 

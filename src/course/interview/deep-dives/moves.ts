@@ -9,7 +9,6 @@ const ANSWERED_BY: Readonly<Record<DiveStep['kind'], readonly DiveMove['kind'][]
   points: ['mark'],
   number: ['number', 'pass'],
   draw: ['check', 'pass'],
-  unread: ['self'],
 };
 
 /** The move, with blank words taken as "I don't know". @throws UserError if it doesn't fit the step */

@@ -5,7 +5,7 @@ import { probeOf, type DiveState } from './state.ts';
 
 /** What a dive has shown, even if time cut it short. What wasn't answered earns nothing. */
 export function outcomeOf(dive: Dive, state: DiveState): DiveOutcome {
-  const { ownWords, opinion, answers, hints, contradictions } = state;
+  const { ownWords, answers, hints, contradictions } = state;
   const mistake = mistakeIn(dive, state);
   const markers = [state, ...answers].flatMap(({ markedBy }) => markedBy ?? []);
   return {
@@ -15,7 +15,6 @@ export function outcomeOf(dive: Dive, state: DiveState): DiveOutcome {
     found: howFound(state),
     ...(markers.length > 0 && { markedBy: markers.includes('self') ? 'self' : 'model' }),
     ownWords,
-    ...(opinion !== undefined && { opinion }),
     answers,
     hints,
     contradictions,
@@ -38,19 +37,18 @@ export function hasOnlyMiscalculated(dive: Dive, state: DiveState): boolean {
   return isSum && howFound(state) === 'at once' && state.contradictions.every(({ isResolved }) => isResolved);
 }
 
-function howFound({ isStuck, isAssigned, isHelped, rejected, verdicts = [] }: DiveState): DiveOutcome['found'] {
+function howFound({ isStuck, isAssigned, isHelped, rejected }: DiveState): DiveOutcome['found'] {
   if (isStuck) return 'never';
   // As in a run, a flaw stands until something shows a fix.
-  if (isAssigned && verdicts.at(-1) !== 'right') return rejected.length > 0 ? 'never' : 'unlisted';
+  if (isAssigned) return rejected.length > 0 ? 'never' : 'unlisted';
   if (isHelped) return 'with help';
   return rejected.length > 0 ? 'after pushback' : 'at once';
 }
 
 function mistakeIn(dive: Dive, state: DiveState): string | undefined {
-  const { rejected, answers, contradictions, verdicts = [], isStuck } = state;
+  const { rejected, answers, contradictions, isStuck } = state;
   const unfit = dive.approaches.find(({ id }) => id === rejected[0]);
   if (unfit) return `You chose “${unfit.name}”. ${unfit.unfit}`;
-  if (verdicts.includes('wrong')) return 'The language model found a flaw in your first approach.';
   if (isStuck) return 'You described no approach.';
   const answer = answers.find(({ result }) => result === 'missed') ?? answers.find(({ result }) => result === 'hinted');
   if (!answer) return contradictions.find(({ isResolved }) => !isResolved)?.text;

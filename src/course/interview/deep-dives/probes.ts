@@ -13,7 +13,6 @@ import {
   MISSED_IT,
   pointOutContradiction,
   appendLine,
-  withReply,
   type DiveState,
 } from './state.ts';
 
@@ -43,21 +42,13 @@ export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe |
   return due.find(({ kind }) => kind !== 'number') ?? open[0];
 }
 
-/**
- * Asks the next follow-up, or credits it if the candidate has anticipated it. After the last one, the dive ends with a
- * strong answer to its open question, unless that waits for the review.
- */
+/** Asks the next follow-up. After the last one, the dive ends with a strong answer to its open question. */
 export function askNext(dive: Dive, state: DiveState, claims: Claims): DiveState {
   const next = nextProbe(dive, state, claims);
   if (next && state.answers.length < LEVELS) {
     const atNext: DiveState = { ...state, phase: 'probe', probe: next.id, attempts: [], isHinted: false };
-    const { quote } = state.anticipated?.find(({ probe }) => probe === next.id) ?? {};
-    if (quote === undefined) return appendLine(atNext, 'interviewer', next.ask);
-    const skipped = `I'll skip a follow-up, because you've already said “${quote}”`;
-    const told = state.isWithholding ? atNext : appendLine(atNext, 'interviewer', skipped);
-    return askNext(dive, recordProbeAnswer(next, { ...told, attempts: [quote] }, true, 'model'), claims);
+    return appendLine(atNext, 'interviewer', next.ask);
   }
-  if (state.isWithholding) return { ...state, phase: 'done' };
   const { name, says, when = '' } = approachOf(dive, state)!;
   const back = appendLine({ ...state, phase: 'done' as const }, 'interviewer', 'Back to my first question, to sum up.');
   return appendLine(back, 'strong answer', `${name}\n${says} ${when}`.trim());
@@ -84,30 +75,17 @@ export function answerProbe(dive: Dive, probe: Probe, state: DiveState, move: Di
   return giveHint(appendLine(tried, 'interviewer', `${pushback} Try again.`), probe.hint);
 }
 
-/**
- * Records an answer that code or a language model has marked, and goes on. An explanation is never put into a model's
- * mouth, so it stands apart or waits for the review.
- * @param reply what the language model says to the answer, if one has marked it
- */
-export function settleProbe(
-  dive: Dive,
-  probe: Probe,
-  state: DiveState,
-  isRight: boolean,
-  claims: Claims,
-  reply?: string,
-): DiveState {
-  const { isWithholding } = state;
-  const answered = recordProbeAnswer(probe, state, isRight, reply === undefined ? undefined : 'model');
-  const agreement = isWithholding || reply !== undefined ? 'Right.' : `Right. ${probe.because}`;
-  const told = withReply(answered, reply || (isRight ? agreement : isWithholding ? "Let's go on." : ''));
-  const isExplained = !isWithholding && (!isRight || reply !== undefined);
-  const explained = isExplained ? appendLine(told, 'strong answer', explanationOf(probe)) : told;
+/** Records an answer that code has checked or that the candidate has given up on, explains it, and goes on. */
+function settleProbe(dive: Dive, probe: Probe, state: DiveState, isRight: boolean, claims: Claims): DiveState {
+  const answered = recordProbeAnswer(probe, state, isRight, undefined);
+  const explained = isRight
+    ? appendLine(answered, 'interviewer', `Right. ${probe.because}`)
+    : appendLine(answered, 'strong answer', explanationOf(probe));
   const contradictions = isRight ? againstEstimates(dive, claims, probe.id) : [];
   return askNext(dive, contradictions.reduce(pointOutContradiction, explained), claims);
 }
 
-export function explanationOf(probe: Probe): string {
+function explanationOf(probe: Probe): string {
   return probe.kind === 'open' ? `${probe.answer} ${probe.because}` : probe.because;
 }
 

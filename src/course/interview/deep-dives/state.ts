@@ -22,34 +22,22 @@ export const DiveState = v.object({
   ownWords: v.string(),
   /** Every answer that was typed. `probe` is missing for the open question. */
   spoken: v.optional(v.array(v.object({ probe: v.optional(v.string()), words: v.string() }))),
-  /** Whether the latest typed answer waits for a language model. */
-  isUnread: v.optional(v.boolean()),
-  /** Whether the model first looks for the approach in what the candidate said before the dive. Nothing is asked until then. */
-  isRecalling: v.optional(v.boolean()),
-  /** Whether marks and strong answers wait for the review. */
-  isWithholding: v.optional(v.boolean()),
   approach: v.optional(v.string()),
   /** Who has said which approach the candidate's words describe. */
   markedBy: v.optional(MarkedBy),
-  /** What a language model thinks of an approach that the dive doesn't know. */
-  opinion: v.optional(v.string()),
-  /** The language model's verdicts on such answers, in order. */
-  verdicts: v.optional(v.array(v.picklist(['right', 'wrong', 'vague']))),
   /** Whether the interviewer chose the approach, because the candidate had another one or none. */
   isAssigned: v.boolean(),
   /** Whether the candidate had no approach. */
   isStuck: v.optional(v.boolean()),
   /** Whether a hint, an explanation or a list has helped the candidate to find the approach. */
   isHelped: v.optional(v.boolean()),
-  /** Whether we read the approach from a challenge that held, or from the candidate's earlier words. */
+  /** Whether we read the approach from a challenge that held. */
   isInferred: v.optional(v.boolean()),
   /** The candidate's approaches that don't fit. */
   rejected: v.array(v.string()),
   /** The flaw of the latest rejected approach, which the interviewer holds back while the candidate looks for it. */
   objection: v.optional(v.string()),
   probe: v.optional(v.string()),
-  /** The follow-ups that the candidate answered before they were asked, each with the words that did it. */
-  anticipated: v.optional(v.array(v.object({ probe: v.string(), quote: v.string() }))),
   /** What the candidate has tried at the current probe. */
   attempts: v.array(v.string()),
   /** Whether the current question has had its hint. */
@@ -66,7 +54,6 @@ export const WHICH_APPROACH = 'Which of these did you describe?';
 
 export const MADE_IT = { id: 'right', text: 'I said that' };
 export const MISSED_IT = { id: 'missed', text: 'I missed that' };
-export const UNREAD: DiveStep = { kind: 'unread', question: '', options: [], canHint: false };
 
 export function approachOf(dive: Dive, state: DiveState): Approach | undefined {
   return dive.approaches.find(({ id }) => id === state.approach);
@@ -84,11 +71,6 @@ export function approachesOf({ approaches }: Dive, { seed, dive }: DiveState): A
 
 /** The step that a dive shows. Undefined once the dive is over, or if the pack no longer has its current question. */
 export function stepOf(dive: Dive, state: DiveState): DiveStep | undefined {
-  const step = stepInPhase(dive, state);
-  return step && state.isUnread ? UNREAD : step;
-}
-
-function stepInPhase(dive: Dive, state: DiveState): DiveStep | undefined {
   const canHint = !state.isHinted;
   const probe = probeOf(dive, state);
   switch (state.phase) {
@@ -135,18 +117,11 @@ export function appendLine<State extends Pick<DiveState, 'lines'>>(
   return { ...state, lines: [...state.lines, { by, text }] };
 }
 
-/** Shows what a language model says to an answer, unless it says nothing. */
-export function withReply(state: DiveState, reply = ''): DiveState {
-  return reply === '' ? state : appendLine(state, 'interviewer', reply);
-}
-
-/**
- * @param words what the interviewer says. By default, they announce the hint, since many hints are worded like a new
- * question
- */
-export function giveHint(state: DiveState, hint: string, words = `Here's a hint: ${hint}`): DiveState {
+/** A hint is announced, since many are worded like a new question. */
+export function giveHint(state: DiveState, hint: string): DiveState {
   const isHelped = state.isHelped || state.phase === 'open';
-  return appendLine({ ...state, isHinted: true, isHelped, hints: [...state.hints, hint] }, 'interviewer', words);
+  const hinted = { ...state, isHinted: true, isHelped, hints: [...state.hints, hint] };
+  return appendLine(hinted, 'interviewer', `Here's a hint: ${hint}`);
 }
 
 export function pointOutContradiction(state: DiveState, contradiction: Contradiction): DiveState {

@@ -1,36 +1,64 @@
-/** Through version 3, talking to a language model was an interview of its own, without stages. */
-import { STAGES } from '../../../shared/contract/stages.ts';
+/**
+ * Through version 5, a conversation followed the stages and challenges of the written mock, and through version 3 it was
+ * an interview of its own. One that is going on gets today's interviewer, and any other stays as a written mock's notes.
+ */
+import * as v from 'valibot';
+import { isOneStageMock } from '../../../shared/contract/stages.ts';
+import { recordOfTrial } from '../challenges/attempts.ts';
+import { openTrial } from '../challenges/round.ts';
+import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import { Interview } from '../interview.ts';
 import { isWritten } from '../material.ts';
-import { turnsIn } from '../stages/timetable.ts';
 import type { Context, State } from '../state.ts';
-import { stagedSteps } from '../steps.ts';
-import { designOf } from '../talk/conversation.ts';
+import { SPOKEN_STEPS } from '../steps.ts';
+import type { Line } from '../talk/conversation.ts';
 
 const FORMAT = { mode: 'mock', minutes: 45 } as const;
 
-/** A conversation that is going on becomes a mock: at its design if something is drawn, and else at its first stage. */
-export function withConversation(state: State, isTalking: boolean, context: Context): State {
-  const { conversation } = state;
-  if (!conversation?.said.length) return { ...state, conversation: undefined };
-  const { answers, scenario } = new Interview(state, context);
-  if (!isTalking || !isWritten(scenario.question)) {
-    const subject = { id: `challenge ${state.challenges.length}`, start: conversation.said.length };
-    return { ...state, conversation: { ...conversation, subject, isLeft: !answers.areSpoken } };
-  }
-  const current = designOf(conversation.said) === '' ? 'requirements' : 'design';
-  const ended = STAGES.slice(0, STAGES.indexOf(current)).map((stage) => ({
-    stage,
-    text: '',
-    numbers: [],
-    design: '',
-    spent: 0,
-  }));
-  const turns = turnsIn(FORMAT, scenario.question);
+const Awaiting = v.looseObject({ conversation: v.looseObject({}) });
+const Unread = v.looseObject({ open: v.looseObject({ kind: v.literal('question'), phase: v.literal('unread') }) });
+
+/** Drops what a language model still had to do. The words that it hasn't marked stay, and the question is open again. */
+export function withoutRequest(stored: unknown): unknown {
+  const idle = v.is(Awaiting, stored)
+    ? { ...stored, conversation: { ...stored.conversation, awaited: undefined } }
+    : stored;
+  return v.is(Unread, idle) ? { ...idle, open: { ...idle.open, phase: 'open' } } : idle;
+}
+
+/** @param isTalking whether the conversation is still going on */
+export function withConversation(stored: State, isTalking: boolean, context: Context): State {
+  // A deep dive had no lines while a language model looked for its approach, so it begins anew.
+  const state =
+    stored.open?.kind === 'dive' && stored.open.state.lines.length === 0 ? { ...stored, open: undefined } : stored;
+  const { conversation, stages, open, challenges } = state;
+  if (!conversation || (conversation.said.length === 0 && !stages)) return { ...state, conversation: undefined };
+  const sketch = conversation.said.findLast((line) => line.sketch !== '')?.sketch ?? '';
+  const interview = new Interview({ ...state, conversation: { ...conversation, board: sketch } }, context);
+  if (!isTalking || !isWritten(interview.scenario.question))
+    return { ...state, conversation: { ...conversation, board: sketch, isLeft: true } };
+  const tried = openTrial(buildInterviewAgenda(interview), state);
+  const lines = open?.kind === 'dive' ? open.state.lines : open?.kind === 'question' ? open.lines : [];
+  const said = [
+    ...conversation.said,
+    ...lines.flatMap(({ by, text }): Line | [] => (by === 'strong answer' ? [] : { from: by, text, sketch: '' })),
+  ];
+  const format = !stages || isOneStageMock(stages.format) ? FORMAT : stages.format;
+  const elapsed = (stages?.ended ?? []).reduce((sum, { spent }) => sum + spent, stages?.elapsed ?? 0);
   return {
     ...state,
-    steps: stagedSteps(FORMAT).slice(ended.length),
-    stages: { format: FORMAT, turns, asked: [], ended, since: context.now, elapsed: 0 },
-    conversation: { ...conversation, subject: { id: current, start: 0 } },
+    steps: SPOKEN_STEPS,
+    current: 0,
+    answers: {},
+    design: '',
+    open: undefined,
+    challenges: tried?.state.attempts.length ? [...challenges, recordOfTrial(tried.trial, tried.state)] : challenges,
+    stages: { format, turns: 0, asked: [], ended: [], beginsAtDesign: true, since: context.now, elapsed },
+    conversation: {
+      ...conversation,
+      said,
+      board: interview.phase.kind === 'stage' && interview.awaits('challenges') ? sketch : interview.design,
+      awaited: said.at(-1)?.from === 'interviewer' ? undefined : { kind: 'reply' },
+    },
   };
 }

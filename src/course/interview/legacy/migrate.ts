@@ -4,7 +4,7 @@ import { Level, type Decision } from '../../../shared/contract/questions.ts';
 import { isOneStageMock, Stage } from '../../../shared/contract/stages.ts';
 import { Probing, roundFrom, withoutOpenBoxes, Walkthroughs } from './round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
-import { withConversation } from './conversation.ts';
+import { withConversation, withoutRequest } from './conversation.ts';
 import { earlierDecision, Flaw } from './decision.ts';
 import { Interview } from '../interview.ts';
 import { SavedReview } from '../model-review.ts';
@@ -26,11 +26,6 @@ const TURNS = { plain: { 35: 1, 45: 2, 60: Infinity }, probed: { 35: 0, 45: 1, 6
 
 /** In version 3, a conversation was an interview of its own, with two more kinds of steps. */
 const Third = v.looseObject({ version: v.literal(3), steps: v.array(v.looseObject({ kind: v.string() })) });
-
-/** Versions 3 and 4 also had a language model match an answer with the options of a deep dive. */
-const Matching = v.looseObject({
-  conversation: v.looseObject({ awaited: v.object({ kind: v.picklist(['reading', 'recall']) }) }),
-});
 
 /** All formats through version 2. Each added fields. */
 const Earlier = v.object({
@@ -64,13 +59,14 @@ type Earlier = v.InferOutput<typeof Earlier>;
  */
 export function migrate(stored: unknown, context: Context): State {
   if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return withoutOpenBoxes(v.parse(State, stored));
-  const isMatching = v.is(Matching, stored);
-  const earlier = isMatching ? { ...stored, conversation: { ...stored.conversation, awaited: undefined } } : stored;
-  return withoutOpenBoxes(fromEarlier(earlier, context));
+  return withoutOpenBoxes(fromEarlier(withoutRequest(stored), context));
 }
 
 function fromEarlier(stored: unknown, context: Context): State {
-  if (v.is(v.looseObject({ version: v.literal(4) }), stored)) return v.parse(State, { ...stored, version: VERSION });
+  if (v.is(v.looseObject({ version: v.picklist([4, 5]) }), stored)) {
+    const state = v.parse(State, { ...stored, version: VERSION });
+    return withConversation(state, state.steps.length > 1 && !state.conversation?.isLeft, context);
+  }
   if (!v.is(Third, stored)) return withConversation(...fromSecond(v.parse(Earlier, stored), context), context);
   const steps = stored.steps.map((step) => (step.kind === 'invitation' ? { kind: 'choosing' } : step));
   const left = steps.filter(({ kind }) => kind !== 'conversation');

@@ -14,6 +14,7 @@ import { renderCodeOf } from '../../pack/markdown.ts';
 import type { Asked } from '../answers.ts';
 import type { Interview } from '../interview.ts';
 import { isWritten, pointsOf, type WrittenQuestion } from '../material.ts';
+import { answerOf } from '../talk/conversation.ts';
 import { topicOfStage, type PracticedStage } from './gaps.ts';
 import { rowOfJob } from './marks.ts';
 import { outcomeOf } from './outcome.ts';
@@ -44,13 +45,12 @@ export function listComparisons(interview: Interview): Comparison[] {
   const solution = { design: '', api, 'data-model': dataModel };
   const answer = answers.to(scenario);
   const whole = answer?.kind === 'text' ? answer.text : '';
-  // In a conversation, any part may come up in any stage before the challenges.
-  const before = stages?.ended.filter(({ stage }) => interview.isSpoken && stage !== 'wrap-up') ?? [];
-  const spoken = before.flatMap(({ text }) => text || []).join('\n\n');
+  // In a conversation, any part may come up at any time.
+  const spoken = answerOf(interview.said);
   const rows = listAskedRows(interview);
   return COMPARED_PARTS.map((part) => ({
     part,
-    own: stages ? spoken || (stages.workOf(part)?.text ?? '') : part === 'design' ? whole : '',
+    own: stages ? (interview.isSpoken ? '' : stages.workOf(part)?.text) || spoken : part === 'design' ? whole : '',
     strong: renderCodeOf(solution[part]),
     rows: rows.filter((row) => row.part === part).map(toRow),
   })).filter((each) => each.part === 'design' || each.strong !== '' || each.rows.length > 0);

@@ -17,8 +17,7 @@ const Work = v.object({ stage: v.string(), text: v.string(), numbers: v.optional
 const MockRecord = v.object({
   challenges: v.fallback(v.array(EndedChallenge), []),
   stages: v.fallback(v.object({ asked: v.array(v.unknown()), ended: v.array(Work) }), { asked: [], ended: [] }),
-  conversation: v.fallback(v.optional(v.object({ covered: v.optional(v.array(v.string()), []) })), undefined),
-  review: v.fallback(v.optional(v.object({ estimates: v.record(v.string(), v.string()) })), undefined),
+  conversation: v.fallback(v.optional(v.object({})), undefined),
   walked: v.fallback(Walked, { jobs: [], flaws: [] }),
   compared: v.fallback(v.array(MarkedRow), []),
   wrongEstimates: v.fallback(v.number(), 0),
@@ -74,13 +73,12 @@ export function readRecord(state: unknown): MockRecord {
  * Whether the candidate left out the questions or the numbers. They may have given any other stage aloud, or during
  * another one.
  */
-export function isSkipped(stage: Stage, { stages, conversation, review }: MockRecord): boolean {
+export function isSkipped(stage: Stage, { stages, conversation }: MockRecord): boolean {
   const work = stages.ended.find((each) => each.stage === stage);
   if (!work || [work.text, ...work.numbers].some((text) => text.trim() !== '')) return false;
   if (stage === 'requirements') return stages.asked.length === 0;
-  if (stage !== 'estimates' || !conversation) return stage === 'estimates';
-  // Only a reader of the whole conversation can tell.
-  return !conversation.covered.includes(stage) && review !== undefined && Object.keys(review.estimates).length === 0;
+  // A conversation may have had the numbers in any stage.
+  return stage === 'estimates' && !conversation;
 }
 
 /**

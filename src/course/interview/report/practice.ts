@@ -91,11 +91,11 @@ export function findRemedy(record: ChallengeRecord, { scenario: { question }, se
 
 /** The id of the topic that teaches a challenge: the one that it names, or else that of its deep dive. */
 export function findTeachingTopic(
-  { id, dive, isMiscalculated }: ChallengeRecord,
+  { id, dive, topic, isMiscalculated }: ChallengeRecord,
   interview: Interview,
 ): string | undefined {
   const planned = buildInterviewAgenda(interview).challenges.find((each) => each.id === id);
   const { sizing, practice } = (planned?.kind !== 'dive' && planned?.run) || {};
   const named = ((isMiscalculated && sizing?.practice) || practice)?.topic;
-  return named ?? (dive ?? interview.set.dives.find((each) => each.id === planned?.dive))?.topic;
+  return topic ?? named ?? (dive ?? interview.set.dives.find((each) => each.id === planned?.dive))?.topic;
 }

@@ -28,7 +28,7 @@ export function chooseRemedy(
   const coaching = planned?.kind === 'dive' ? undefined : planned;
   const particular = planned && particularRemedy(record, planned);
   const named = particular?.practice ?? (planned && isRunChallenge(planned) ? planned.practice : undefined);
-  const task = record.kind === 'race' ? scenario?.conditions?.flow : undefined;
+  const task = record.kind === 'race' && !record.isWhatIf ? scenario?.conditions?.flow : undefined;
   return {
     fix:
       (isOnlyFailover(record.unsafe) ? FAILOVER_FIX : particular?.fix) ?? coaching?.fix ?? record.fix ?? coaching?.hint,

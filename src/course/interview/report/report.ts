@@ -6,7 +6,7 @@ import type { Interview } from '../interview.ts';
 import { describeRating } from '../model-review.ts';
 import { listComparisons, listOtherPoints } from './comparison.ts';
 import { describeCoverage } from './coverage.ts';
-import { chooseStrongDrawing } from './drawings.ts';
+import { chooseOwnDrawing, chooseStrongDrawing } from './drawings.ts';
 import { readRecord } from './gaps.ts';
 import { isTest } from './outcome.ts';
 import { describeDuration, listStageLines } from './stage-lines.ts';
@@ -19,34 +19,35 @@ import { reportTest } from './tests.ts';
  * earlier version.
  */
 export function reportOn(interview: Interview): Report | undefined {
-  const { scenario, challenges, answers, set, stages, isGuided } = interview;
-  const { review, decision } = interview.state;
+  const { scenario, challenges, answers, set, stages, isGuided, isSpoken } = interview;
+  const { review, decision, conversation } = interview.state;
   if (scenario.question.kind !== 'design' || decision) return undefined;
   const tests = challenges
     .filter(isTest)
     .map(reportTest)
     .toSorted((one, other) => OUTCOMES.indexOf(one.outcome) - OUTCOMES.indexOf(other.outcome));
   const takeaways = listTakeaways(interview).map(({ place: _, ...takeaway }) => takeaway);
+  const isHire = !isSpoken || conversation?.feedback?.isHire === true;
+  const isClear = isHire && takeaways.every(({ tone }) => tone === 'fixed');
   return {
     title: `${set.own ?? titleOf(scenario.question)}${isGuided ? ' (guided)' : ''}`,
     duration: describeDuration(interview),
     takeaways: takeaways.slice(0, MAX_TAKEAWAYS),
     otherTakeaways: takeaways.slice(MAX_TAKEAWAYS),
-    coverage: takeaways.every(({ tone }) => tone === 'fixed')
-      ? describeCoverage(readRecord(interview.state))
-      : undefined,
-    stages: listStageLines(interview),
+    coverage: isClear ? describeCoverage(readRecord(interview.state)) : undefined,
+    // Nobody asked a conversation's candidate for our key questions or estimates, so they get no tally of them.
+    stages: isSpoken ? [] : listStageLines(interview),
     unasked: stages?.workOf('requirements') ? stages.forgotten.map(({ question }) => question) : [],
     tests,
     comparisons: listComparisons(interview),
     otherPoints: listOtherPoints(interview),
     isDecidedByMarks: interview.isDecidedByMarks && set.own === undefined,
     drawings: [
-      ...(isBlank(interview.design) ? [] : (['own'] as const)),
+      ...(isBlank(chooseOwnDrawing(interview).text) ? [] : (['own'] as const)),
       ...(chooseStrongDrawing(interview) ? (['strong'] as const) : []),
     ],
     talks: reportTalks(interview),
-    ...answers.numbers(review?.estimates),
+    ...(stages?.beginsAtDesign ? { estimates: [], miscalculations: [] } : answers.numbers(review?.estimates)),
     rating: review && describeRating(review, interview),
   };
 }

@@ -4,6 +4,7 @@ import { nameOfQuestion } from '../any-question.ts';
 import type { Interview } from '../interview.ts';
 import type { PastInterview } from '../past.ts';
 import { scoreOf } from '../score.ts';
+import { isDefended } from '../talk/conversation.ts';
 import { findTeachingTopic } from './practice.ts';
 import { subjectOf } from './remedy.ts';
 
@@ -30,5 +31,6 @@ export function summarizeInterview(interview: Interview): Omit<PastInterview, 'p
       dive: dive?.dive,
     };
   });
-  return { ...common, kind: 'design', title, challenges, isGuided };
+  const spoken = interview.isSpoken && { isDefended: isDefended(state.conversation!) };
+  return { ...common, kind: 'design', title, challenges, isGuided, ...spoken };
 }

@@ -16,7 +16,7 @@ export function reportTest(record: ChallengeRecord): ReportedTest {
   const outcome = outcomeOf(record);
   return {
     id,
-    title,
+    title: record.isWhatIf ? `What-if: ${title}` : title,
     outcome,
     label: labelOutcome(record),
     paragraphs: [...describeRuns(record), describeCoverage(record), describeChoices(record)].filter(
@@ -28,8 +28,8 @@ export function reportTest(record: ChallengeRecord): ReportedTest {
 }
 
 /** Whether a challenge's last run can be watched. */
-export function hasRun({ run, flow }: ChallengeRecord): boolean {
-  return run !== undefined || (flow?.report.failure ?? flow?.report.example) !== undefined;
+export function hasRun({ run, flow, shownRun }: ChallengeRecord): boolean {
+  return (run ?? shownRun) !== undefined || (flow?.report.failure ?? flow?.report.example) !== undefined;
 }
 
 export function labelOutcome(record: ChallengeRecord): string {

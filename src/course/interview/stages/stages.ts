@@ -6,6 +6,7 @@ import {
   isOneStageMock,
   NOTE_STAGES,
   STAGE_TITLES,
+  STAGES,
   StageWork,
   type Correction,
   type Notes,
@@ -33,6 +34,8 @@ export const SavedStages = v.object({
    * its own.
    */
   ended: v.array(v.object({ ...StageWork.entries, spent: v.number(), isNote: v.optional(v.boolean()) })),
+  /** Whether a conversation stood in for the stages before the design. Its time then counts toward the design. */
+  beginsAtDesign: v.optional(v.boolean()),
   /** When the current stage began, without the time in which the interview was closed. */
   since: v.number(),
   /** The milliseconds in the current stage when the interview was stored. */
@@ -61,6 +64,7 @@ export class Stages {
   readonly asked: SavedStages['asked'];
   readonly ended: SavedStages['ended'];
   readonly since: number;
+  readonly beginsAtDesign: boolean;
   private readonly saved: SavedStages;
 
   constructor(scenario: WrittenQuestion, saved: SavedStages) {
@@ -69,6 +73,7 @@ export class Stages {
     this.asked = saved.asked;
     this.ended = saved.ended;
     this.since = saved.since;
+    this.beginsAtDesign = saved.beginsAtDesign === true;
     this.saved = saved;
   }
 
@@ -77,15 +82,17 @@ export class Stages {
     return this.pace.find(({ spent }) => spent === null)?.stage;
   }
 
-  /** The design gets the time of the stages that are notes. */
+  /** The design gets the time of the stages that have no screen of their own. */
   get pace(): Pace {
     const slots = timetableOf(this.format);
-    const forNotes = slots.filter(({ stage }) => this.isNote(stage)).reduce((sum, { planned }) => sum + planned, 0);
+    const isInDesign = (stage: Stage): boolean =>
+      this.isNote(stage) || (this.beginsAtDesign && STAGES.indexOf(stage) < STAGES.indexOf('design'));
+    const added = slots.filter(({ stage }) => isInDesign(stage)).reduce((sum, { planned }) => sum + planned, 0);
     return slots
-      .filter(({ stage }) => !this.isNote(stage))
+      .filter(({ stage }) => !isInDesign(stage))
       .map(({ stage, planned }) => ({
         stage,
-        planned: stage === 'design' ? planned + forNotes : planned,
+        planned: stage === 'design' ? planned + added : planned,
         spent: this.workOf(stage)?.spent ?? null,
       }));
   }
@@ -101,7 +108,9 @@ export class Stages {
     return this.question.interview?.facts ?? [];
   }
 
+  /** Only a language model could tell what a conversation has asked, so nothing counts as forgotten after one. */
   get forgotten(): Fact[] {
+    if (this.beginsAtDesign) return [];
     return forgottenFacts(this.facts, this.asked, this.workOf('requirements')?.text);
   }
 
@@ -137,22 +146,6 @@ export class Stages {
     if (!exchange || (meant !== null && !exchange.offered?.includes(meant))) return this.saved;
     const given = this.facts.filter(({ question }) => question === meant);
     return { ...this.saved, asked: this.asked.with(place, this.exchangeOf(exchange.question, given, [])) };
-  }
-
-  /** Notes the facts that a conversation has given. Unknown ids are ignored. */
-  afterGiving(ids: readonly string[]): SavedStages {
-    const given = this.unasked.filter(({ id }) => ids.includes(id));
-    const asked = given.map(({ id, question, answer }) => ({ question, answer, facts: [id] }));
-    return { ...this.saved, asked: [...this.asked, ...asked] };
-  }
-
-  /** @param said the estimates of a conversation, by id */
-  withEstimates(said: Readonly<Record<string, string>>): SavedStages {
-    const numbers = this.question.estimates.map(({ id }) => said[id] ?? '');
-    return {
-      ...this.saved,
-      ended: this.ended.map((work) => (work.stage === 'estimates' ? { ...work, numbers } : work)),
-    };
   }
 
   afterEnding(work: StageWork, now: number, notes: Notes = {}): SavedStages {

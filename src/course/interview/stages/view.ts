@@ -12,7 +12,9 @@ export function viewOfStages(
   feedback?: StageFeedback,
 ): Omit<StagesState, 'outlook'> {
   const { format, current, pace, since, question, facts, forgotten } = stages;
-  const showsFacts = unread === 'requirements' || (current === undefined && !isOneStageMock(format));
+  const showsFacts =
+    unread === 'requirements' ||
+    (current === undefined && !isOneStageMock(format) && stages.workOf('requirements') !== undefined);
   return {
     format,
     stage: unread ?? current ?? null,

@@ -1,78 +1,135 @@
-/** What is said in an interview that a language model leads, and what that model still has to do. */
+/** The stored state of an interview that a language model leads: what was said, what ran, and what comes next. */
 import * as v from 'valibot';
-import { Level, Said } from '../../../shared/contract/questions.ts';
+import { TrialResult } from '../../../shared/contract/challenge-step.ts';
+import { Approach } from '../../../shared/contract/challenge.ts';
+import { Level, Quoted, Said } from '../../../shared/contract/questions.ts';
 import { Usage } from '../../../shared/contract/talk.ts';
-import { quoted } from '../material.ts';
-import { Proposal } from './translation.ts';
+import { Situation } from './situation.ts';
+
+const Line = v.object({
+  /** A `note` tells only the interviewer why an action has failed. */
+  from: v.picklist([...Said.entries.from.options, 'note']),
+  text: v.string(),
+  /** The candidate's drawing at that moment. Only the lines of stored formats before 6 have one. */
+  sketch: v.optional(v.string(), ''),
+  /** The JSON at the end of the interviewer's reply. */
+  action: v.optional(v.string()),
+  /** The number of the run whose result stands here. */
+  run: v.optional(v.number()),
+});
+export type Line = v.InferOutput<typeof Line>;
+
+/** The candidate's part of a run, as the translator has written it down. */
+export const Reading = v.object({
+  /** The board with what the candidate has only described, and with their statements. */
+  text: v.string(),
+  approach: Approach,
+  entries: v.array(Quoted),
+  /** What we added or left out without their words. */
+  assumed: v.array(v.string()),
+});
+export type Reading = v.InferOutput<typeof Reading>;
+
+export const Result = v.object({
+  ...TrialResult.entries,
+  /** The one line that the candidate sees. */
+  line: v.string(),
+  /** The situation and its limits, a sentence each. */
+  conditions: v.array(v.string()),
+  /** All that the interviewer hears, a sentence each. */
+  findings: v.array(v.string()),
+});
+export type Result = v.InferOutput<typeof Result>;
+
+const attempt = {
+  situation: Situation,
+  /** Which set of its numbers one of the scenario's tests has. */
+  variant: v.number(),
+  /** The number of the run that misread the candidate, and that this one replaces. */
+  replaces: v.optional(v.number()),
+};
+
+/** A run has its own heading, so that a stored review stays as it was when the pack changes. */
+const Run = v.object({
+  ...v.omit(v.object(attempt), ['replaces']).entries,
+  /** Runs are numbered from 1. */
+  number: v.number(),
+  kind: v.picklist(['load', 'incident', 'race']),
+  title: v.string(),
+  subject: v.string(),
+  /** What it covered, if that was only a part of one of the scenario's races. */
+  part: v.optional(v.string()),
+  reading: Reading,
+  result: Result,
+});
+export type Run = v.InferOutput<typeof Run>;
 
 export const Awaited = v.variant('kind', [
   /** The interviewer's next words. */
   v.object({ kind: v.literal('reply') }),
-  /** The input of the open challenge. `refused` is a first reply that couldn't be used. */
+  /** The translator's reply. `refused` is a first one that couldn't be used. */
   v.object({
     kind: v.literal('translation'),
+    ...attempt,
     refused: v.optional(v.object({ reply: v.string(), problems: v.array(v.string()) })),
   }),
-  /** The mark for an answer in a deep dive, or to a single question. */
-  v.object({ kind: v.literal('mark') }),
-  /** The numbers for the feedback on the estimates. */
-  v.object({ kind: v.literal('estimates') }),
+  /** The checker's result, which needs a thread and no language model. */
+  v.object({ kind: v.literal('result'), ...attempt, reading: Reading }),
+  v.object({ kind: v.literal('feedback') }),
 ]);
 export type Awaited = v.InferOutput<typeof Awaited>;
+
+/** The interviewer's opinion of the whole interview. */
+const Feedback = v.object({
+  text: v.string(),
+  /** Whether it would hire the candidate for the position. */
+  isHire: v.optional(v.boolean()),
+  /** Whether the candidate presented a design, and answered questions about it. */
+  isDefended: v.optional(v.boolean()),
+  /** The ids of the topics to practice. */
+  topics: v.array(v.string()),
+});
 
 export const Conversation = v.object({
   model: v.string(),
   level: Level,
-  said: v.array(Said),
-  /** The id of the stage, change or challenge that is being discussed, and where it begins in `said`. */
-  subject: v.optional(v.object({ id: v.string(), start: v.number() }), { id: '', start: 0 }),
-  /** The ids of what the candidate has covered before it was asked, which are those of stages and deep dives. */
-  covered: v.optional(v.array(v.string()), []),
-  /** Whether the interviewer has proposed to end the subject. */
-  isDone: v.optional(v.boolean()),
+  said: v.array(Line),
+  /** The drawing as of the candidate's last message. */
+  board: v.optional(v.string(), ''),
+  runs: v.optional(v.array(Run), []),
+  /** The translator's latest usable reply, from which it goes on. */
+  translation: v.optional(v.string()),
+  /** The number of the run that plays on the board. */
+  shown: v.optional(v.number()),
   awaited: v.optional(Awaited),
-  proposal: v.optional(Proposal),
+  feedback: v.optional(Feedback),
   usage: v.optional(Usage, { requests: 0, tokens: 0 }),
-  /** How many requests the budget has held back. */
-  heldBack: v.optional(v.number(), 0),
-  /** Whether the candidate has gone on in writing. */
+  /** Whether the candidate has agreed to go on beyond the setting Requests Per Mock. */
+  isExtended: v.optional(v.boolean()),
+  /** Whether the interview went on as a written mock, whose review it then gets. */
   isLeft: v.optional(v.boolean()),
 });
 export type Conversation = v.InferOutput<typeof Conversation>;
 
-export const idOfDive = (dive: string): string => `dive/${dive}`;
-
-export function withLine(conversation: Conversation, from: Said['from'], text: string, sketch = ''): Conversation {
-  return { ...conversation, said: [...conversation.said, { from, text, sketch }] };
-}
-
-/** What was said about the current subject. */
-export function latestIn({ said, subject }: Conversation): Said[] {
-  return said.slice(subject.start);
+export function withLine(conversation: Conversation, line: Omit<Line, 'sketch'>): Conversation {
+  return { ...conversation, said: [...conversation.said, { ...line, sketch: '' }] };
 }
 
 /** The candidate's turns. */
-export function turnsOf(said: readonly Said[]): string[] {
+export function turnsOf(said: readonly Line[]): string[] {
   return said.flatMap(({ from, text }) => (from === 'candidate' && text !== '' ? text : []));
 }
 
 /** Everything that the candidate has said, as their answer. */
-export function answerOf(said: readonly Said[]): string {
+export function answerOf(said: readonly Line[]): string {
   return turnsOf(said).join('\n\n').trim();
 }
 
-/** The candidate's latest drawing; empty if there is none. */
-export function designOf(said: readonly Said[]): string {
-  return said.findLast(({ sketch }) => sketch !== '')?.sketch ?? '';
-}
-
 /**
- * The conversation as one text. The candidate's words are marked as in a written answer, and the interviewer's as
- * somebody else's. Headings, drawings and runs are left out, because a reader gets the last drawing and the results anyway.
+ * Whether the candidate has presented a design and defended it. An answer after a run shows that, and otherwise only
+ * the interviewer can tell.
  */
-export function transcriptOf(said: readonly Said[]): string {
-  return said
-    .filter(({ from, text }) => (from === 'candidate' || from === 'interviewer') && text !== '')
-    .map(({ from, text }) => (from === 'candidate' ? quoted(text) : quoted(`Interviewer: ${text}`, '|')))
-    .join('\n\n');
+export function isDefended({ said, feedback }: Conversation): boolean {
+  const first = said.findIndex(({ from }) => from === 'run');
+  return feedback?.isDefended === true || (first !== -1 && turnsOf(said.slice(first)).length > 0);
 }

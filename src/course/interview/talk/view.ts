@@ -1,12 +1,11 @@
 /** What the page shows of a conversation. */
 import type { ReaderState, Said } from '../../../shared/contract/questions.ts';
-import type { ConversationState, Heard } from '../../../shared/contract/talk.ts';
+import type { ConversationState } from '../../../shared/contract/talk.ts';
 import type { Interview } from '../interview.ts';
-import { withoutMarks } from './briefing.ts';
-import { explainShortage } from './budget.ts';
-import { answerOf, latestIn } from './conversation.ts';
-import { isGivenEarly } from './coverage.ts';
-import type { Proposal } from './translation.ts';
+import { wordsSoFar } from './actions.ts';
+import type { Conversation, Run } from './conversation.ts';
+import { listTopics } from './requests.ts';
+import { isAtLimit } from './turns.ts';
 
 /** What only the host knows about the language model. */
 export interface Speaking {
@@ -15,38 +14,52 @@ export interface Speaking {
   readonly problem: string | null;
 }
 
+const ACTIVITIES = { reply: 'reply', translation: 'run', result: 'run', feedback: 'feedback' } as const;
+
 export function viewOfConversation(
   interview: Interview,
   { partial, problem }: Speaking,
   models: ReaderState['models'],
 ): ConversationState {
   const conversation = interview.state.conversation!;
-  const { awaited, proposal, model, subject, isDone = false } = conversation;
-  // An open challenge has its result on the screen.
-  const isShown = interview.phase.kind === 'challenges';
-  const said = conversation.said.filter(({ from }, index) => !(isShown && from === 'run' && index >= subject.start));
-  const spoken = awaited?.kind === 'reply' ? withoutMarks(partial ?? '').text : '';
-  const isAnswering = partial !== undefined;
+  const { awaited, model, shown, feedback, usage } = conversation;
+  const { since, pace } = interview.stages!;
+  const topics = listTopics(interview);
   return {
-    said: spoken === '' ? said : [...said, { from: 'interviewer', text: spoken, sketch: '' }],
-    answer: answerOf(latestIn(conversation)),
-    awaited: awaited ? (awaited.kind === 'reply' ? 'reply' : 'form') : null,
-    isAnswering,
-    shortage: isAnswering ? undefined : explainShortage(interview),
-    isDone,
-    hasEstimates: isGivenEarly(interview, 'estimates'),
+    said: listSaid(conversation),
+    partial: awaited?.kind === 'translation' ? '' : wordsSoFar(partial ?? ''),
+    awaited: awaited ? ACTIVITIES[awaited.kind] : null,
+    isBusy: partial !== undefined || awaited?.kind === 'result',
+    isAtLimit: isAtLimit(interview),
     problem,
-    ...(proposal && { heard: viewOfProposal(proposal) }),
+    shown: shown ?? null,
+    endsAt: since + pace.reduce((sum, { planned }) => sum + planned, 0),
+    usage,
+    ...(feedback && {
+      feedback: { text: feedback.text, practice: feedback.topics.flatMap((id) => topics.get(id) ?? []) },
+    }),
     models,
     model,
   };
 }
 
-/** The conversation up to the heading of the open deep dive. */
-export function listEarlierLines({ said }: Interview): Said[] {
-  return said.slice(0, said.findLastIndex(({ from }) => from === 'heading') + 1 || undefined);
+/** The lines that the candidate sees. */
+export function listSaid({ said, runs }: Conversation): Said[] {
+  return said.flatMap(({ from, text, sketch, run: number }) => {
+    if (from === 'note' || (from === 'interviewer' && text === '')) return [];
+    const run = runs.find((each) => each.number === number);
+    return { from, text, sketch, ...(run && { run: viewOfRun(run) }) };
+  });
 }
 
-function viewOfProposal({ lines, leftOut, isCode, problem }: Proposal): Heard {
-  return { lines, leftOut, isCode, problem };
+function viewOfRun({ number, title, part, situation, reading, result }: Run): NonNullable<Said['run']> {
+  return {
+    number,
+    title: part === undefined ? title : `${title} (${part})`,
+    isWhatIf: situation.do !== 'test',
+    outcome: result.outcome,
+    conditions: result.conditions,
+    entries: reading.entries,
+    assumed: [...reading.assumed, ...result.notes],
+  };
 }

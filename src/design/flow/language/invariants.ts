@@ -202,7 +202,8 @@ class Results implements Names, Caller {
       return name === 'sum' ? apply('coalesce', this.parse(total, parser), constant(0)) : this.parse(total, parser);
     }
     const words = subject.toLowerCase().split(/\W+/);
-    const call = words.map((word) => this.callNamed(word)).findLast(Boolean) ?? (this.isGiven ? subject : undefined);
+    const notYetMade = this.isGiven && name === 'calls' ? subject : undefined;
+    const call = words.map((word) => this.callNamed(word)).findLast(Boolean) ?? notYetMade;
     if (call && !condition && (name === 'calls' || name === 'count')) return this.calls(call, false, parser);
     const known = [...this.assembly.calls.keys()];
     if (name === 'calls')

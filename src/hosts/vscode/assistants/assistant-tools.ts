@@ -1,15 +1,12 @@
 /** Offers the tools for assistants (src/hosts/assistant-tools) to the language models in VS Code. */
-import type { Means } from '../../assistant-tools/tool.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import { TOOL_NAMES, type Services } from './services.ts';
 
 export class AssistantTools implements Disposable {
-  private readonly services: Services;
   private readonly disposables = new Disposables();
 
   constructor(services: Services) {
-    this.services = services;
     // Editors that are built on VS Code may leave out the API. Their assistants get the tools through `dsim mcp`.
     const lm: Partial<VsCode['lm']> | undefined = services.vscode.lm;
     if (!lm?.registerTool) return;
@@ -24,11 +21,6 @@ export class AssistantTools implements Disposable {
     } catch {
       // Others have the function, but refuse the call. That must not keep the course from opening.
     }
-  }
-
-  /** Everything that a call of a tool needs. */
-  async means(): Promise<Means> {
-    return (await calls()).loadMeans(this.services);
   }
 
   dispose(): void {

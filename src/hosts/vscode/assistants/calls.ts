@@ -7,7 +7,7 @@ import { inPack, scriptOf, spareThreads } from '../computer.ts';
 import type { VsCode } from '../host.ts';
 import type { Services, ToolName } from './services.ts';
 
-export async function loadMeans({
+async function loadMeans({
   vscode,
   extensionUri,
   extensionId,

@@ -25,11 +25,6 @@ export interface Request {
   onText?(text: string): void;
 }
 
-export interface Reply {
-  readonly text: string;
-  readonly calls: readonly vscode.LanguageModelToolCallPart[];
-}
-
 /** Calls back once that many milliseconds are over. */
 type After = (callback: () => void, milliseconds: number) => unknown;
 
@@ -92,19 +87,19 @@ export class LanguageModels implements Disposable {
    * Call it only after the user has agreed to what is sent. VS Code may ask them as well.
    * @throws UserError that says in one sentence why there is no answer
    */
-  async ask(id: string, request: Request): Promise<Reply> {
+  async ask(id: string, request: Request): Promise<string> {
     const { l10n } = this.vscode;
     const [only, ...others] = this.names ? this.modelsWith(this.meant.get(id) ?? id) : [];
     if (!only) throw new UserError(l10n.t('This language model is no longer available.'));
     const model = others.length === 0 ? only : await this.askForVendor(id, [only, ...others]);
-    await this.choice.update(LATEST, fullIdOf(model));
     const reply = await this.askWithinLimit(model, request);
-    if (!reply)
+    if (reply === undefined)
       throw new UserError(
         l10n.t('This is more text than "{0}" can read. Write less, or use a larger model.', model.name),
       );
-    if (reply.text.trim() === '' && reply.calls.length === 0)
-      throw new UserError(l10n.t('The language model gave no answer.'));
+    if (reply.trim() === '') throw new UserError(l10n.t('The language model gave no answer.'));
+    // Copilot lists some models that reject extensions, so only one that has answered is offered first next time.
+    await this.choice.update(LATEST, fullIdOf(model));
     return reply;
   }
 
@@ -159,14 +154,13 @@ export class LanguageModels implements Disposable {
   }
 
   /** Sends the fullest prompt that fits the model's limit. Returns undefined if no version of the prompt fits. */
-  private async askWithinLimit(model: vscode.LanguageModelChat, request: Request): Promise<Reply | undefined> {
+  private async askWithinLimit(model: vscode.LanguageModelChat, request: Request): Promise<string | undefined> {
     const tokens = new TokenCounter(model);
     // Some providers don't know the limits of their models.
     let limit = model.maxInputTokens > 0 ? model.maxInputTokens : Infinity;
     const safeLimit = limit * SAFE_SHARE;
     let failure: UserError | undefined;
-    for (const wanted of request.prompts) {
-      const prompt = callsTools(model) ? wanted : { messages: wanted.messages };
+    for (const prompt of request.prompts) {
       if (!(await tokens.fits(prompt, limit))) continue;
       let sent: number | undefined;
       try {
@@ -189,31 +183,25 @@ export class LanguageModels implements Disposable {
     return undefined;
   }
 
-  private async send(
-    model: vscode.LanguageModelChat,
-    { messages, tools = [] }: Prompt,
-    { signal, onText }: Request,
-  ): Promise<Reply> {
-    const { CancellationTokenSource, LanguageModelTextPart, LanguageModelToolCallPart, l10n } = this.vscode;
+  private async send(model: vscode.LanguageModelChat, messages: Prompt, { signal, onText }: Request): Promise<string> {
+    const { CancellationTokenSource, LanguageModelTextPart, l10n } = this.vscode;
     const justification = l10n.t('It interviews you and reviews the answers that you send.');
     const source = new CancellationTokenSource();
     const stop = (): void => source.cancel();
     signal.addEventListener('abort', stop);
     let text = '';
-    const calls: vscode.LanguageModelToolCallPart[] = [];
     try {
       signal.throwIfAborted();
-      const { stream } = await model.sendRequest(messages, { tools, justification }, source.token);
+      const { stream } = await model.sendRequest(messages, { justification }, source.token);
       for await (const part of stream) {
         // Some providers go on after they were stopped.
         signal.throwIfAborted();
-        if (part instanceof LanguageModelToolCallPart) calls.push(part);
         if (!(part instanceof LanguageModelTextPart)) continue;
         text += part.value;
         onText?.(text);
       }
       signal.throwIfAborted();
-      return { text, calls };
+      return text;
     } finally {
       signal.removeEventListener('abort', stop);
       source.dispose();
@@ -233,12 +221,6 @@ async function isOffered(
   if (model.vendor === 'copilot' && all.slice(0, index + 1).some(isItsAlias)) return false;
   // Other extensions offer real models under an agent's vendor name. Unlike Copilot's entries, those count tokens.
   return !AGENT_VENDORS.includes(model.vendor) || (await new TokenCounter(model).countText('Hello')) > 0;
-}
-
-/** VS Code reports this, although its stable API has no type for it. */
-function callsTools(model: vscode.LanguageModelChat): boolean {
-  const { capabilities } = model as { capabilities?: { supportsToolCalling?: boolean } };
-  return capabilities?.supportsToolCalling !== false;
 }
 
 /** The separator isn't a slash, because a router's id `acme/large` would then stand for the vendor `acme`. */

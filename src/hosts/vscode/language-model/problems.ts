@@ -8,7 +8,7 @@ export function knownProblem({ l10n, LanguageModelError }: VsCode, error: unknow
   if (!(error instanceof Error)) return undefined;
   // The API has no codes for these two. Copilot marks them by name, and VS Code's own chat relies on that.
   if (error.name === 'ChatQuotaExceeded')
-    return new UserError(l10n.t("The language model's quota is exhausted. Try again later, or go on without it."));
+    return new UserError(l10n.t('The quota for this language model is used up. {0}', error.message).trim());
   if (error.name === 'ChatRateLimited')
     return new UserError(l10n.t('The language model is rate limiting requests. Try again in a minute.'));
   switch (error instanceof LanguageModelError && error.code) {
@@ -16,9 +16,7 @@ export function knownProblem({ l10n, LanguageModelError }: VsCode, error: unknow
       return new UserError(l10n.t('This language model is no longer available.'));
     case 'NoPermissions':
       return new UserError(
-        l10n.t(
-          'VS Code doesn\'t let this extension use the language model. To allow it, run "Manage Language Model Access".',
-        ),
+        l10n.t("VS Code doesn't let this extension use the language model yet. Try again, and choose Allow."),
       );
     case 'Blocked':
       return new UserError(l10n.t('The provider blocked the request: {0}', error.message));

@@ -13,7 +13,7 @@ import {
 } from '../../../course/interview/review.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
-import type { LanguageModels, Request } from './language-models.ts';
+import type { LanguageModels } from './language-models.ts';
 
 interface Task<Result> {
   /** The versions of the prompt, the fullest first. */
@@ -30,17 +30,15 @@ export class Reader implements Disposable {
   private readonly vscode: VsCode;
   private readonly models: LanguageModels;
   private readonly changed: () => void;
-  private readonly onSend: Request['onSend'];
   private readonly disposables = new Disposables();
   private reading: AbortController | undefined;
   private problem: string | null = null;
 
   /** @param changed called when the state has changed */
-  constructor(vscode: VsCode, models: LanguageModels, changed: () => void, onSend?: Request['onSend']) {
+  constructor(vscode: VsCode, models: LanguageModels, changed: () => void) {
     this.vscode = vscode;
     this.models = models;
     this.changed = changed;
-    this.onSend = onSend;
     this.disposables.add(models.onDidChange(changed));
   }
 
@@ -98,8 +96,8 @@ export class Reader implements Disposable {
   private async ask<Result>(model: string, task: Task<Result>, signal: AbortSignal): Promise<Result> {
     const { LanguageModelChatMessage: Message } = this.vscode;
     const replyTo = async (...after: vscode.LanguageModelChatMessage[]): Promise<string> => {
-      const prompts = task.prompts.map((prompt) => ({ messages: [Message.User(prompt), ...after] }));
-      return (await this.models.ask(model, { prompts, signal, ...(this.onSend && { onSend: this.onSend }) })).text;
+      const prompts = task.prompts.map((prompt) => [Message.User(prompt), ...after]);
+      return this.models.ask(model, { prompts, signal });
     };
     const first = await replyTo();
     const replies = [first];

@@ -1,10 +1,7 @@
 /** Counts the tokens of a request, because a model refuses one that exceeds its limit. */
 import type * as vscode from 'vscode';
 
-export interface Prompt {
-  readonly messages: vscode.LanguageModelChatMessage[];
-  readonly tools?: vscode.LanguageModelChatTool[];
-}
+export type Prompt = vscode.LanguageModelChatMessage[];
 
 /** Providers wrap each message in a few tokens of their own. */
 const TOKENS_AROUND = 8;
@@ -45,7 +42,7 @@ export class TokenCounter {
   }
 }
 
-/** Returns a prompt's parts as JSON, because some providers count nothing for tools and their results. */
-function textsOf({ messages, tools = [] }: Prompt): string[] {
-  return [...messages.map(({ content }) => content), ...tools].map((part) => JSON.stringify(part));
+/** Returns the contents of a prompt's messages as JSON, because they are lists of parts. */
+function textsOf(prompt: Prompt): string[] {
+  return prompt.map(({ content }) => JSON.stringify(content));
 }

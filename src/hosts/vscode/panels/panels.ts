@@ -18,7 +18,6 @@ import type { QuestionsContract } from '../../../shared/contract/questions.ts';
 import type { SimulationContract } from '../../../shared/contract/simulation.ts';
 import { lessonKey } from '../../../course/progress/progress.ts';
 import type { SummaryContract } from '../../../shared/contract/summary.ts';
-import type { AssistantTools } from '../assistants/assistant-tools.ts';
 import type { Screen } from '../assistants/screen.ts';
 import type { Choices } from '../choices.ts';
 import type { PageContent } from '../../../simulation/html-export/page.ts';
@@ -41,7 +40,7 @@ import { projectPanel, storiesPanel, type StoriesPart } from '../experience/pane
 import type { ExperienceServices } from '../experience/services.ts';
 import { homePanel, type HomeSubject } from '../home/panel.ts';
 import type { VsCode } from '../host.ts';
-import { InterviewerTools } from '../language-model/interviewer-tools.ts';
+import { readGuide } from '../language-model/guide.ts';
 import type { LanguageModels } from '../language-model/language-models.ts';
 import type { RunService } from '../scenario/run-service.ts';
 import { runLinkBase } from '../sharing/link-base.ts';
@@ -88,7 +87,6 @@ export interface PanelsServices {
   readonly plan: PlanService;
   readonly written: WrittenAnswers;
   readonly models: LanguageModels;
-  readonly tools: Pick<AssistantTools, 'means'>;
   readonly screen: Screen;
   readonly choices: Choices;
   readonly exercises: Exercises;
@@ -159,7 +157,6 @@ export function createPanels({
   plan,
   written,
   models,
-  tools,
   screen,
   choices,
   exercises,
@@ -351,7 +348,7 @@ export function createPanels({
       { ...environment, work },
       interviewPanel({
         ...questionsServices,
-        interviewerTools: new InterviewerTools(() => tools.means(), lessonScenarios.openScenario),
+        readGuide: () => readGuide(vscode, extensionUri),
         openRun: (found) => simulation.open({ found }, interview.column ?? Active),
         openLesson: (topic) => lesson.open(topic, interview.nextColumn),
         openQuestion: (ref, questionId) => openQuestions(ref, Active, questionId),

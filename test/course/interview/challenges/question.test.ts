@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { addMark, advance, makeMove, promptToMark, Round } from '../../../../src/course/interview/challenges/round.ts';
+import { advance, makeMove, Round } from '../../../../src/course/interview/challenges/round.ts';
 import { viewOfChallenge } from '../../../../src/course/interview/challenges/view.ts';
 import { sampleDive } from '../../pack/deep-dives/sample.ts';
 import { agendaWith, NO_ROUND } from '../deep-dives/mocks.ts';
@@ -41,29 +41,6 @@ describe('the question on operations', () => {
       [open, answer.words, answer.markedBy, answer.points.map(({ isMade }) => isMade)],
       [undefined, SAY.text, 'self', [false, true]],
     );
-  });
-
-  for (const [name, quotes, made] of [
-    ['true quotes', ['page on the lag', 'lag, and redeploy'], [true, true]],
-    ['an invented quote', ['page on the lag', 'I roll back'], [true, false]],
-    ['one quote for both points', ['page on the lag', 'page on the lag'], [true, false]],
-  ] as const)
-    it(`gives ${made.filter(Boolean).length} of 2 points if a language model has ${name}`, () => {
-      const spoken = { ...agenda, isSpoken: true };
-      const round = play(spoken, NEXT, SAY);
-      assert.match(promptToMark(spoken, round), /2\. Rolls back\./u);
-      const reply = JSON.stringify({ points: quotes.map((quote, index) => ({ point: index + 1, quote })) });
-      const { points, markedBy } = addMark(spoken, round, reply).open.answer;
-      assert.deepEqual([points.map(({ isMade }) => isMade), markedBy], [made, 'model']);
-    });
-
-  it('answers a question about it, and keeps the marks and the strong answer for the review of a mock', () => {
-    const spoken = { ...agenda, isSpoken: true, isWithholding: true };
-    const asked = addMark(spoken, play(spoken, NEXT, SAY), '{"asks": true, "reply": "Any release."}');
-    assert.deepEqual([asked.open.phase, asked.open.answer.words], ['open', '']);
-    const reply = JSON.stringify({ points: [{ point: 1, quote: 'page on the lag' }], reply: 'I see.' });
-    const { lines, answer } = addMark(spoken, makeMove(spoken, asked, SAY, ''), reply).open;
-    assert.deepEqual([lines.at(-1).text, answer.points[0].isMade], ['I see.', true]);
   });
 });
 

@@ -16,7 +16,7 @@ export function agendaWith(
   dives: readonly Dive[],
   { history = [], ...changes }: Partial<Agenda> & { history?: History } = {},
 ): Agenda {
-  const unused = { challenges: [], faced: [], isSpoken: false, seed: '', claimsIn: () => NO_CLAIMS };
+  const unused = { challenges: [], faced: [], seed: '', claimsIn: () => NO_CLAIMS };
   const agenda = { ...unused, dives, room: roomIn(undefined), mistakes: { dives: [], history }, ...changes };
   // A test that is only skipped needs no more than an empty setup.
   return { ...agenda, challenges: agenda.challenges.map((each) => ({ setUp: () => ({}), ...each })) };

@@ -21,7 +21,6 @@ describe('the outcome of a deep dive', () => {
     ['no mistake', {}, 'at once, held'],
     ['one answer before the pack changed', { answers: [UNAIDED] }, 'at once, not checked'],
     ['an unlisted approach', { isAssigned: true }, 'unlisted, not checked'],
-    ['one that a language model accepts', { isAssigned: true, verdicts: ['right'] }, 'at once, held'],
     ['an unlisted one after a weak one', { isAssigned: true, rejected: ['retry'] }, 'never, unsolved'],
     ['no approach', { isAssigned: true, isStuck: true }, 'never, unsolved'],
     ['a resolved contradiction', { contradictions: [RESOLVED] }, 'at once, held'],

@@ -17,7 +17,6 @@ const oneStage = { ...stages, format: { mode: 'drill', stage: 'api' }, ended: [e
 const conversation = { model: 'gone', level: 'mid', said: [{ from: 'candidate', text: TEXT, sketch: '' }] };
 const sketched = { ...conversation, said: [{ ...conversation.said[0], sketch: DESIGN }], probed: 'races' };
 const third = (...steps) => ({ version: 3, steps: steps.map((kind) => ({ kind })) });
-const FROM_DESIGN = 'design challenges questions deep-dives wrap-up review';
 const decision = { level: 'senior', grade: 'hire', points: 3, needed: 2, of: 3, reasons: [] };
 
 describe('an interview that an earlier version stored', () => {
@@ -29,13 +28,9 @@ describe('an interview that an earlier version stored', () => {
     ['only its questions', {}, 'questions challenges review'],
     ['some answers', { answers: first }, 'questions challenges review'],
     ['all answers, and no walkthrough', { answers }, 'review'],
-    [
-      'a conversation',
-      { isTalking: true, conversation, stages: null },
-      `requirements estimates api data-model ${FROM_DESIGN}`,
-    ],
+    ['a conversation', { isTalking: true, conversation, stages: null }, 'talk review'],
     ['an invitation to talk', third('invitation'), 'choosing'],
-    ['a conversation with a drawing', { ...third('conversation', 'review'), conversation: sketched }, FROM_DESIGN],
+    ['a conversation with a drawing', { ...third('conversation', 'review'), conversation: sketched }, 'talk review'],
     ['no format yet', { deepDive: {}, stages: null }, 'choosing'],
     ['all answers, before the wrap-up', { answers, deepDive: {}, stages }, 'wrap-up review'],
     ['a finished one-stage mock', { version: 2, stages: oneStage }, 'feedback'],
@@ -55,6 +50,55 @@ describe('an interview that an earlier version stored', () => {
       conversation: sketched,
     }).view();
     assert.deepEqual([shown.said, questions[0].design], [sketched.said, DESIGN]);
+  });
+
+  describe('in format 5, during a spoken mock', () => {
+    const result = { outcome: 'broke', fact: 'Two fans get the seat.', notes: [], costs: [] };
+    const approach = { answers: {}, paths: {}, mechanisms: [] };
+    const fixed = `${DESIGN}\n  api --> cache`;
+    const fifth = (open, changes = {}) => ({
+      ...third('challenges', 'review'),
+      version: 5,
+      answers: drawn,
+      design: fixed,
+      stages: { ...stages, turns: 1, since: 0, ended: ended.map((work) => ({ ...work, spent: 60_000 })) },
+      conversation: { ...conversation, awaited: { kind: 'mark' }, proposal: {}, covered: [], ...changes },
+      open,
+    });
+    const lines = [
+      { by: 'interviewer', text: 'What pages you?' },
+      { by: 'candidate', text: 'The lag.' },
+    ];
+    const answer = { question: 'What pages you?', words: 'The lag.', solution: 'Lag.', points: [] };
+    const question = { kind: 'question', title: 'Operations', phase: 'unread', lines, answer };
+
+    it('goes on with the fixed board, the time that was left, and the result of its open test', () => {
+      const attempts = [{ text: fixed, approach, result }];
+      const mock = reopen(fifth({ kind: 'trial', id: 'the flow', variant: 0, approach, attempts, isHinted: false }));
+      const { conversation: shown, questions } = mock.view();
+      assert.deepEqual(
+        [questions[0].design, shown.endsAt, shown.awaited],
+        [fixed, (45 - ended.length) * 60_000, 'reply'],
+      );
+      mock.send({ kind: 'endConversation', text: '', design: fixed });
+      assert.deepEqual(
+        mock.view().report.tests.map(({ outcome }) => outcome),
+        ['still breaks'],
+      );
+    });
+
+    it('has the words of its open question in the conversation', () =>
+      assert.deepEqual(
+        reopen(fifth(question))
+          .view()
+          .conversation.said.map((line) => line.text),
+        [TEXT, 'What pages you?', 'The lag.'],
+      ));
+
+    it('asks that question again if the candidate had gone on in writing', () => {
+      const { task } = reopen(fifth(question, { isLeft: true })).view().challenge;
+      assert.deepEqual([task.lines, task.step.kind], [lines, 'open']);
+    });
   });
 
   it('stays in writing if its conversation broke off', () => {

@@ -6,12 +6,11 @@ import { boxOffice, DESIGN, open } from '../box-office.ts';
 
 describe("the lines for a mock's stages", () => {
   /** Writes the same text in every stage, and skips the challenges. */
-  async function finish({ text = 'Fine words.', number = '40', isSpoken = false } = {}) {
-    const mock = open({ ...(await boxOffice()), hasModel: true });
+  async function finish({ text = 'Fine words.', number = '40' } = {}) {
+    const mock = open(await boxOffice());
     mock.send({ kind: 'begin', format: { mode: 'mock', minutes: 35 } });
-    if (isSpoken) mock.send({ kind: 'converse', model: 'stand-in', level: 'senior' });
     while (!mock.interview().isFinished) {
-      const work = { stage: mock.steps()[0], text, numbers: isSpoken ? [] : [number], design: DESIGN };
+      const work = { stage: mock.steps()[0], text, numbers: [number], design: DESIGN };
       const step = mock.view().challenge?.id;
       if (step) mock.send({ kind: 'move', step, move: { kind: 'next' }, design: DESIGN });
       else mock.send({ kind: 'endStage', work, notes: { api: text, 'data-model': text } });
@@ -32,9 +31,13 @@ describe("the lines for a mock's stages", () => {
     assert.deepEqual([told(interview).Estimates, interview.saved.wrongEstimates], ['failed: 0 of 1 right', 1]);
   });
 
-  it("don't call estimates skipped that may have been said in another stage of a conversation", async () => {
-    const lineIn = async (isSpoken) => told((await finish({ text: '', number: '', isSpoken })).interview()).Estimates;
-    assert.deepEqual([await lineIn(true), await lineIn(false)], ['unchecked: not checked', 'failed: skipped']);
+  it("don't call estimates skipped that a stored conversation may have had in another stage", async () => {
+    const interview = (await finish({ text: '', number: '' })).interview();
+    const spoken = interview.with({ conversation: { said: [], isLeft: true } });
+    assert.deepEqual(
+      [told(spoken).Estimates, told(interview).Estimates],
+      ['unchecked: not checked', 'failed: skipped'],
+    );
   });
 
   for (const [standings, line] of [

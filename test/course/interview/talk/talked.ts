@@ -1,34 +1,74 @@
-/** An interview about the box office that a language model leads, without an editor. */
+/** An interview on a built-in scenario that a language model leads, with real runs and without an editor. */
+import { assess } from '../../../../src/design/checks/assess.ts';
 import { requestsFor } from '../../../../src/course/interview/talk/requests.ts';
-import { boxOffice, DESIGN, open } from '../box-office.ts';
+import { runTest } from '../../../../src/course/interview/talk/result.ts';
+import { buildTest } from '../../../../src/course/interview/talk/test.ts';
+import { buildDives } from '../../../../src/course/pack/deep-dives/dive.ts';
+import { corePack } from '../../pack/loaded.ts';
+import { open } from '../box-office.ts';
 
-export async function startTalkedInterview(format: object = { mode: 'mock', minutes: 45 }, context = boxOffice()) {
-  const mock = open({ ...(await context), hasModel: true });
-  mock.send({ kind: 'begin', format });
-  mock.send({ kind: 'converse', model: 'stand-in', level: 'senior' });
-  const end = (text = '', design = DESIGN) =>
-    mock.send({ kind: 'endStage', work: { stage: mock.steps()[0], text, numbers: [], design } });
-  const move = (made: object) => {
-    const { id, design } = mock.view().challenge;
-    mock.send({ kind: 'move', step: id, move: made, design });
+export const pool = { assess: async (submission, checks) => assess(submission, checks) };
+
+async function allQuestions() {
+  const topics = (await corePack()).modules.flatMap((module) => module.topics);
+  return topics.flatMap((topic) => topic.questions.map((question) => ({ topic, question })));
+}
+
+export async function scenarios() {
+  return (await allQuestions()).filter(({ question }) => question.kind === 'design' && question.interview);
+}
+
+export async function contextOn(id: string) {
+  const scenario = (await scenarios()).find(({ question }) => question.questionId === id);
+  const set = {
+    title: 'Mock',
+    questions: [{ id, ...scenario }],
+    since: 0,
+    endsAt: null,
+    dives: buildDives(await corePack(), scenario.question),
+    packQuestions: await allQuestions(),
+    designDrills: [],
+    faced: [],
+    mistakes: { dives: [] },
   };
+  return { set, now: 0, level: 'senior', hasModel: true, outcomes: new Map() };
+}
+
+export async function startTalk(id = 'ticket-booking', mode = 'mock', changes = {}) {
+  const context = { ...(await contextOn(id)), ...changes };
+  const mock = open(context);
+  mock.send({ kind: 'begin', format: { mode, minutes: 45 } });
+  mock.send({ kind: 'converse', model: 'stand-in', level: 'senior' });
+  return talkIn(mock, context);
+}
+
+export function talkIn(mock, context) {
+  const conversation = () => mock.interview().state.conversation;
+  /** Answers the request that is due, with words and data, and plays the run that may follow. */
+  const reply = async (...parts: (string | object)[]) => {
+    const text = parts.map((part) => (typeof part === 'string' ? part : JSON.stringify(part))).join('\n');
+    mock.send({ kind: 'sent', tokens: 100 });
+    mock.send({ kind: 'replied', text });
+    const { kind, situation, variant, reading } = conversation().awaited ?? {};
+    if (kind !== 'result') return;
+    const test = buildTest(situation, mock.interview().writtenScenario);
+    const { playback: _, ...result } = await runTest(test, { ...reading, variant }, pool);
+    mock.send({ kind: 'played', result });
+  };
+  const messages = (guide = 'The guide.') => requestsFor(mock.interview(), conversation().awaited, guide).next().value;
   return {
     ...mock,
-    end,
-    move,
-    say: (text: string) => mock.send({ kind: 'say', text, design: '', model: 'stand-in' }),
-    reply: (reply: string | object) =>
-      mock.send({ kind: 'replied', text: typeof reply === 'string' ? reply : JSON.stringify(reply) }),
-    lines: () => mock.interview().said.map(({ from, text }) => `${from}: ${text}`),
-    /** The messages of the request that is due. */
-    request: () => {
-      const [messages] = requestsFor(mock.interview(), mock.interview().state.conversation.awaited);
-      return messages.map(({ text }) => text);
-    },
-    /** Explains the design with these words, and skips all challenges before the race. */
-    toRace(words: string, design = DESIGN) {
-      while (!mock.view().challenge) end(mock.steps()[0] === 'design' ? words : '', design);
-      while (mock.view().challenge.task.kind !== 'race') move({ kind: 'next' });
-    },
+    context,
+    conversation,
+    reply,
+    messages,
+    say: (text: string, design = '') => mock.send({ kind: 'say', text, design, model: 'stand-in' }),
+    /** The lines that the candidate sees. */
+    lines: () => mock.view().conversation.said.map(({ from, text }) => `${from}: ${text}`),
+    /** The request that is due, as one text. */
+    request: () =>
+      messages()
+        .map(({ text }) => text)
+        .join('\n\n'),
   };
 }

@@ -2,39 +2,43 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { Words } from '../../../../src/course/interview/quotes.ts';
-import { formOfRace } from '../../../../src/course/interview/talk/race-form.ts';
-import { readTranslation } from '../../../../src/course/interview/talk/translation.ts';
+import { listParts } from '../../../../src/course/interview/talk/race-parts.ts';
+import { applyTranslation } from '../../../../src/course/interview/talk/reading.ts';
+import { runTest } from '../../../../src/course/interview/talk/result.ts';
+import { parseTranslation } from '../../../../src/course/interview/talk/translation.ts';
 import { NO_EFFECT } from '../../../../src/design/flow/effect-text.ts';
-import { examineTask } from '../../../../src/design/flow/examine.ts';
-import { withFlowEdit } from '../../../../src/design/flow/flow-edit.ts';
+import { pool } from './talked.ts';
 
 const recorded = parse(readFileSync('test/fixtures/interview/translations.yaml', 'utf8'));
 
-const read = ({ task, drawing, words }, reply: string) =>
-  readTranslation(formOfRace({ ...NO_EFFECT, ...task }, drawing), reply, new Words([words]));
+const testOf = ({ task }) => ({ check: { kind: 'race', id: 'race', task: { ...NO_EFFECT, ...task } }, guessed: [] });
+
+function read(example, reply: string) {
+  const test = testOf(example);
+  const translation = parseTranslation(reply, new Words([example.words]), listParts(test.check.task).flat());
+  return Array.isArray(translation)
+    ? { problems: translation }
+    : applyTranslation(translation, example.drawing, test, 0);
+}
 
 describe("a real model's translation", () => {
   for (const example of recorded)
-    it(`of ${example.name} runs, and ${example.breaks ? 'keeps the bug' : 'holds'}`, () => {
-      const { task, drawing, replies, breaks } = example;
-      const translations = replies.map((reply) => read(example, reply));
+    it(`of ${example.name} runs, and ${example.breaks ? 'keeps the bug' : 'holds'}`, async () => {
+      const { replies, breaks } = example;
+      const readings = replies.map((reply) => read(example, reply));
       assert.deepEqual(
-        translations.map(({ problems }) => problems.length > 0),
-        replies.map((reply) => reply !== replies.at(-1)),
+        readings.map((reading) => 'text' in reading),
+        replies.map((reply) => reply === replies.at(-1)),
       );
-      const design = withFlowEdit(drawing, { action: 'flow', code: translations.at(-1).proposal.code });
-      const { verdict, summary } = examineTask(design, { ...NO_EFFECT, ...task });
-      assert.equal(verdict === 'unsafe' ? summary : verdict, breaks ?? 'safe');
+      const { outcome, line } = await runTest(testOf(example), { ...readings.at(-1), variant: 0 }, pool);
+      assert.equal(outcome === 'broke' ? line : outcome, breaks ?? 'held');
     });
 });
 
 describe('the same translation from a sloppier model', () => {
   const [example] = recorded;
   const tidy = JSON.stringify(JSON.parse(example.replies[0]));
-  const statements = (reply: string) => {
-    const { proposal, problems } = read(example, reply);
-    return [proposal?.lines.map(({ text }) => text.trim()), problems];
-  };
+  const statements = (reply: string) => read(example, reply).entries.map(({ text }) => text.trim());
 
   for (const [fault, reply] of Object.entries({
     'prose and a fence': `Sure! Here it is:\n\`\`\`json\n${tidy}\n\`\`\`\nNote the {race} in it.`,

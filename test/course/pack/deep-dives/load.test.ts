@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict';
 import { fill } from '../../../../src/course/pack/deep-dives/blanks.ts';
-import { buildDives } from '../../../../src/course/pack/deep-dives/dive.ts';
-import { packOf } from '../loaded.ts';
-import { load, problemsOf } from '../packs.ts';
+import { problemsOf } from '../packs.ts';
 import { DIVE, samplePack } from './sample.ts';
 
 describe('the blanks of a deep dive', () => {

@@ -1,16 +1,9 @@
 import assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
 import { LanguageModels } from '../../../../src/hosts/vscode/language-model/language-models.ts';
-import {
-  createFake,
-  createMemento,
-  fakeModel,
-  LanguageModelError,
-  LanguageModelToolCallPart,
-  type FakeModel,
-} from '../fake.ts';
+import { createFake, createMemento, fakeModel, LanguageModelError, type FakeModel } from '../fake.ts';
 
-const REQUEST = { prompts: [{ messages: [] }], signal: new AbortController().signal };
+const REQUEST = { prompts: [[]], signal: new AbortController().signal };
 
 async function listed(...models: ReturnType<typeof fakeModel>[]) {
   const fake = createFake();
@@ -34,6 +27,15 @@ describe('the language models of VS Code', () => {
     assert.deepEqual(names(), ['First', 'Second']);
     await service.ask('second', REQUEST);
     assert.deepEqual(names(), ['Second', 'First']);
+  });
+
+  it("don't put one first that has failed", async () => {
+    const { service } = await listed(
+      fakeModel(() => ['Hi'], 'First'),
+      fakeModel(() => [], 'Second'),
+    );
+    await assert.rejects(service.ask('second', REQUEST));
+    assert.equal(service.names[0].name, 'First');
   });
 
   it("leave out the entries of Copilot's agents, which serve no requests", async () => {
@@ -88,7 +90,7 @@ describe('the language models of VS Code', () => {
       const { service } = await listed(...twins());
       const [, local] = service.names;
       assert.equal(local.name, 'Large (local)');
-      assert.equal((await service.ask(local.id, REQUEST)).text, 'local');
+      assert.equal(await service.ask(local.id, REQUEST), 'local');
       assert.deepEqual(service.names[0], local);
     });
 
@@ -107,8 +109,8 @@ describe('the language models of VS Code', () => {
         },
       });
       await assert.rejects(service.ask('large', REQUEST), /Nothing was sent/);
-      assert.equal((await service.ask('large', REQUEST)).text, 'local');
-      assert.equal((await service.ask('large', REQUEST)).text, 'local');
+      assert.equal(await service.ask('large', REQUEST), 'local');
+      assert.equal(await service.ask('large', REQUEST), 'local');
     });
   });
 
@@ -146,13 +148,12 @@ describe('the language models of VS Code', () => {
     assert.deepEqual(other.names, []);
   });
 
-  it('answer bit by bit, and may call tools', async () => {
-    const call = new LanguageModelToolCallPart('1', 'run', {});
-    const { service } = await listed(fakeModel(() => ['What if ', 'it fails?', call, { other: 'data' }]));
+  it('answer bit by bit, in text only', async () => {
+    const { service } = await listed(fakeModel(() => ['What if ', 'it fails?', { other: 'data' }]));
     const texts: string[] = [];
     const reply = await service.ask('stand-in', { ...REQUEST, onText: (text) => texts.push(text) });
     assert.deepEqual(texts, ['What if ', 'What if it fails?']);
-    assert.deepEqual([reply.text, reply.calls], ['What if it fails?', [call]]);
+    assert.equal(reply, 'What if it fails?');
   });
 
   it("explain in one sentence why they don't answer", async () => {
@@ -160,9 +161,9 @@ describe('the language models of VS Code', () => {
       [failure('NotFound', 'Gone'), 'This language model is no longer available.'],
       [
         failure('NoPermissions', 'No'),
-        'VS Code doesn\'t let this extension use the language model. To allow it, run "Manage Language Model Access".',
+        "VS Code doesn't let this extension use the language model yet. Try again, and choose Allow.",
       ],
-      [named('ChatQuotaExceeded'), "The language model's quota is exhausted. Try again later, or go on without it."],
+      [named('ChatQuotaExceeded'), 'The quota for this language model is used up. Bitte warten.'],
       [named('ChatRateLimited'), 'The language model is rate limiting requests. Try again in a minute.'],
       [failure('Blocked', 'Zu viele Anfragen.'), 'The provider blocked the request: Zu viele Anfragen.'],
       [new LanguageModelError('Failed', 'Unknown', new Error('No credit')), 'The language model failed: No credit'],
@@ -190,9 +191,7 @@ describe('the language models of VS Code', () => {
         return ['Hi'];
       });
       const { service, vscode } = await listed({ ...model, ...limits });
-      const prompts = [4000, 3600, 400].map((length) => ({
-        messages: [vscode.LanguageModelChatMessage.User('x'.repeat(length))],
-      }));
+      const prompts = [4000, 3600, 400].map((length) => [vscode.LanguageModelChatMessage.User('x'.repeat(length))]);
       await service.ask('stand-in', { ...REQUEST, prompts });
       return sent;
     }

@@ -14,7 +14,7 @@ import { PanelManager } from '../../../../src/hosts/vscode/panels/manager.ts';
 import { questionsPanel } from '../../../../src/hosts/vscode/panels/questions/kind.ts';
 import { SavedWork } from '../../../../src/hosts/vscode/panels/saved-work.ts';
 import { load, SAMPLE, type Files } from '../../../course/pack/packs.ts';
-import { createFake, createMemento, noInterviewerTools, type FakePanel } from '../fake.ts';
+import { createFake, createMemento, readGuide, type FakePanel } from '../fake.ts';
 import { runServiceFor } from '../run-service.ts';
 
 export const { signal } = new AbortController();
@@ -92,7 +92,7 @@ export async function learnerWith(files: Files = {}) {
     written: new WrittenAnswers(createMemento()),
     runService: runServiceFor(vscode),
     models: new LanguageModels(vscode, createMemento()),
-    interviewerTools: noInterviewerTools,
+    readGuide,
     openScenario: opens,
     openDesign: (_: unknown, index: number) => opens(`design ${index}`),
     openMoment: opens,

@@ -1,25 +1,20 @@
-/** Sends the request that an interview awaits from its language model, and hands the reply back as an event. */
-import type * as vscode from 'vscode';
+/** Sends the request that a conversation awaits from its language model, and hands the reply back as an event. */
 import { messageOf } from '../../../../shared/contract/errors.ts';
 import { Throttle } from '../../../../shared/contract/throttle.ts';
 import type { InterviewEvent } from '../../../../course/interview/events.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
-import { canAfford } from '../../../../course/interview/talk/budget.ts';
+import { wordsSoFar } from '../../../../course/interview/talk/actions.ts';
 import type { Awaited } from '../../../../course/interview/talk/conversation.ts';
-import { designToRun, requestsFor } from '../../../../course/interview/talk/requests.ts';
+import { requestsFor } from '../../../../course/interview/talk/requests.ts';
 import type { Speaking } from '../../../../course/interview/talk/view.ts';
 import type { Disposable } from '../../disposables.ts';
-import type { Reply } from '../../language-model/language-models.ts';
 import type { Prompt } from '../../language-model/tokens.ts';
-import { asPlainText, type ToolRound } from '../../language-model/tool-use.ts';
 import type { InterviewServices } from './services.ts';
 
-type Services = Pick<InterviewServices, 'vscode' | 'models' | 'interviewerTools'>;
+type Services = Pick<InterviewServices, 'vscode' | 'models' | 'readGuide'>;
 
 /** How often the panel updates while the interviewer is speaking. */
 const SHOW_EVERY_MS = 80;
-/** The most rounds of tool calls: one to look a simulation up, one to run it, and one to ask about it. */
-const MAX_ROUNDS = 3;
 
 export class Interviewer implements Disposable {
   private readonly services: Services;
@@ -63,21 +58,16 @@ export class Interviewer implements Disposable {
     );
   }
 
-  /** Keeps what the interviewer has said so far. */
+  /** Keeps what the interviewer has said so far, but no action that it may have begun. */
   stop(): void {
-    const { awaited, text } = this.asking ?? {};
+    const { awaited, text = '' } = this.asking ?? {};
     this.cancel();
-    if (awaited?.kind === 'reply' && text) this.send({ kind: 'replied', text });
+    if (awaited?.kind === 'reply') this.send({ kind: 'replied', text: wordsSoFar(text) });
   }
 
   dispose(): void {
     this.cancel();
     this.changes.dispose();
-  }
-
-  private tell(event: InterviewEvent): void {
-    this.send(event);
-    this.changes.trigger();
   }
 
   private cancel(): void {
@@ -86,57 +76,19 @@ export class Interviewer implements Disposable {
     this.problem = null;
   }
 
-  /** While the candidate draws, the interviewer may first run what they propose. */
   private async replyTo(interview: Interview, asking: NonNullable<Interviewer['asking']>): Promise<string> {
-    const { vscode, models, interviewerTools } = this.services;
-    const { model } = interview.state.conversation!;
-    const { signal } = asking.abort;
-    const rounds: ToolRound[] = [];
-    const ask = (tools: vscode.LanguageModelChatTool[]) =>
-      models.ask(model, {
-        prompts: this.prompts(interview, asking.awaited, asPlainText(vscode, rounds, tools.length > 0), tools),
-        signal,
-        onSend: (tokens) => this.tell({ kind: 'sent', tokens }),
-        onText: (partial) => ((asking.text = partial), this.changes.trigger()),
-      });
-    const isDrawing = interview.phase.kind === 'stage' && interview.phase.stage === 'design';
-    const tools = isDrawing && canAfford(interview, 'reply', MAX_ROUNDS) ? await interviewerTools.list() : [];
-    while (rounds.length < MAX_ROUNDS - 1) {
-      const reply = await ask(tools);
-      if (reply.calls.length === 0) return reply.text;
-      asking.text = '';
-      rounds.push({ reply, results: await this.carryOut(reply, interview, signal) });
-    }
-    return (await ask([])).text;
+    const { models, readGuide } = this.services;
+    return models.ask(interview.state.conversation!.model, {
+      prompts: this.prompts(interview, asking.awaited, await readGuide()),
+      signal: asking.abort.signal,
+      onSend: (tokens) => this.send({ kind: 'sent', tokens }),
+      onText: (partial) => ((asking.text = partial), this.changes.trigger()),
+    });
   }
 
-  /** @returns the result of each call */
-  private async carryOut({ text, calls }: Reply, interview: Interview, signal: AbortSignal): Promise<string[]> {
-    if (text.trim() !== '') this.tell({ kind: 'interject', from: 'interviewer', text });
-    const results: string[] = [];
-    for (const call of calls) {
-      const outcome = await this.services.interviewerTools.carryOut(call, signal, designToRun(interview));
-      signal.throwIfAborted();
-      if (outcome.isRun) this.tell({ kind: 'interject', from: 'run', text: outcome.text });
-      results.push(outcome.text);
-    }
-    return results;
-  }
-
-  /** A model that has no room for the tools or their results goes on without them. */
-  private *prompts(
-    interview: Interview,
-    awaited: Awaited,
-    tried: readonly vscode.LanguageModelChatMessage[],
-    tools: vscode.LanguageModelChatTool[],
-  ): Generator<Prompt> {
+  private *prompts(interview: Interview, awaited: Awaited, guide: string): Generator<Prompt> {
     const { LanguageModelChatMessage: Message } = this.services.vscode;
-    for (const hasTools of tools.length + tried.length > 0 ? [true, false] : [false])
-      for (const request of requestsFor(interview, awaited)) {
-        const messages = request.map(({ role, text }) =>
-          role === 'user' ? Message.User(text) : Message.Assistant(text),
-        );
-        yield hasTools ? { messages: [...messages, ...tried], tools } : { messages };
-      }
+    for (const request of requestsFor(interview, awaited, guide))
+      yield request.map(({ role, text }) => (role === 'user' ? Message.User(text) : Message.Assistant(text)));
   }
 }

@@ -3,8 +3,8 @@ import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import type { PosedQuestion } from '../../../../shared/contract/any-question.ts';
 import type { InterviewContract, InterviewState } from '../../../../shared/contract/interview.ts';
-import { EditedField } from '../../../../shared/contract/questions.ts';
-import { readGoals, sharedDives } from '../../../../course/interview/any-question.ts';
+import { EditedField, type Level } from '../../../../shared/contract/questions.ts';
+import { readGoals, requirePrompt, sharedDives } from '../../../../course/interview/any-question.ts';
 import type { InterviewEvent } from '../../../../course/interview/events.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
 import { chatPrompt } from '../../../../course/interview/material.ts';
@@ -81,7 +81,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
   readonly methods: PanelContent<InterviewContract>['methods'] = {
     continue: () => this.services.next.open(),
     begin: (format) => this.send({ kind: 'begin', format }),
-    pose: (posed) => this.after(this.pose(posed)),
+    pose: ({ interviewer, ...posed }) => this.after(this.pose(posed, interviewer)),
     ask: ({ question }) => this.send({ kind: 'ask', question }),
     correct: (correction) => this.send({ kind: 'correct', correction }),
     endStage: ({ notes, ...work }) => this.handIn({ kind: 'endStage', work, notes }),
@@ -145,7 +145,8 @@ class InterviewContent implements PanelContent<InterviewContract> {
     converse: (chosen) => this.send({ kind: 'converse', ...chosen }),
     say: (said) => this.handIn({ kind: 'say', ...said }),
     askAgain: ({ model }) => this.send({ kind: 'askAgain', model }),
-    confirm: ({ isAccepted }) => this.send({ kind: 'confirm', isAccepted }),
+    showRun: ({ run }) => this.send({ kind: 'showRun', run }),
+    endConversation: (last) => this.handIn({ kind: 'endConversation', ...last }),
     openDesign: async ({ index }) => {
       if (this.isInReview) await this.services.openDesign(this.interview.shown.question, index);
       return null;
@@ -261,10 +262,13 @@ class InterviewContent implements PanelContent<InterviewContract> {
   }
 
   /** A system that is already drawn needs no stages. */
-  private async pose(posed: PosedQuestion): Promise<void> {
+  private async pose(typed: PosedQuestion, interviewer?: { model: string; level: Level }): Promise<void> {
     if (this.interview.hasBegun) return;
     // Refuses a mistake now, and not after the design.
-    readGoals(posed);
+    requirePrompt(typed);
+    if (!interviewer) readGoals(typed);
+    // An interviewer settles the load and the goals in the conversation.
+    const posed = interviewer ? { ...typed, load: '', p99: '' } : typed;
     await this.begin({ interview: 'design', posed });
     const { prompt, design, minutes } = posed;
     await this.session.dispatch(
@@ -272,6 +276,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
         ? { kind: 'begin', format: { mode: 'mock', minutes } }
         : { kind: 'answer', answer: { kind: 'text', text: prompt, numbers: [], design } },
     );
+    if (interviewer) await this.session.dispatch({ kind: 'converse', ...interviewer });
   }
 
   private async again(): Promise<void> {

@@ -5,18 +5,25 @@ import { UserError } from '../../../../shared/util/user-error.ts';
 import { buildInterviewAgenda } from '../../../../course/interview/challenges/scenario.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
 import { chooseOwnDrawing, chooseStrongDrawing } from '../../../../course/interview/report/drawings.ts';
+import type { Run } from '../../../../course/interview/talk/conversation.ts';
+import { runTest } from '../../../../course/interview/talk/result.ts';
+import { buildTest } from '../../../../course/interview/talk/test.ts';
 import { viewForChallenges } from '../../../../design/drawing/board/view.ts';
 import { withPool } from '../questions/solution-picture.ts';
 import type { InterviewServices } from './services.ts';
 
 /** The stored search of a race, or the last run of a load or an incident once more. @throws UserError without one */
 export async function replayChallenge(
-  { vscode: { l10n }, runService }: InterviewServices,
+  services: InterviewServices,
   interview: Interview,
-  id: string,
+  id: string | number,
   signal: AbortSignal,
 ): Promise<SolutionPicture> {
+  const { vscode, runService } = services;
+  const { l10n } = vscode;
   const record = interview.challenges.find((each) => each.id === id);
+  const run = interview.state.conversation?.runs.find(({ number }) => number === (record?.shownRun ?? id));
+  if (run) return replayRun(services, interview, run, signal);
   if (record?.flow) return { kind: 'flow', title: record.title, report: record.flow.report };
   if (!record?.run) throw new UserError(l10n.t('There is no run yet.'));
   const input = { ...record.run, variant: record.variant };
@@ -35,6 +42,24 @@ export async function replayChallenge(
       ? situation
       : l10n.t('The challenge has changed since your mock. Today it is: {0}', situation);
   return { kind: 'run', title, drawing: viewForChallenges(input.text), changed: [], playback };
+}
+
+/** A run of a conversation. A race has its counterexample, whereas a load is played once more. */
+async function replayRun(
+  { vscode: { l10n }, runService }: InterviewServices,
+  { writtenScenario }: Interview,
+  { title, situation, variant, reading, result }: Run,
+  signal: AbortSignal,
+): Promise<SolutionPicture> {
+  if (result.report) return { kind: 'flow', title, report: result.report };
+  const drawing = viewForChallenges(reading.text);
+  if (result.isGap) return { kind: 'design', title: result.line, drawing, marks: [] };
+  const test = buildTest(situation, writtenScenario);
+  const played = await withPool(runService, signal, async (open) =>
+    runTest(test, { ...reading, variant }, await open()),
+  );
+  if (!played?.playback) throw new UserError(l10n.t("This run can't be repeated, because its scenario has changed."));
+  return { kind: 'run', title: played.conditions[0]!, drawing, changed: [], playback: played.playback };
 }
 
 /** @throws UserError before the review, which would give the solution away */

@@ -1,14 +1,14 @@
 import type { DrillRef } from '../../../../course/pack/design-drills/drill.ts';
 import type { NextStep } from '../../course/next-step.ts';
 import type { QuestionsRef, TopicRef } from '../../course/refs.ts';
-import type { InterviewerTools } from '../../language-model/interviewer-tools.ts';
 import type { InterviewSubject } from '../questions/subject.ts';
 import type { QuestionsPanelServices } from '../questions/services.ts';
 
 /** What an interview panel needs from the rest of the extension. */
 export interface InterviewServices extends Omit<QuestionsPanelServices, 'next' | 'openMoment'> {
   readonly next: Pick<NextStep, 'after' | 'open' | 'onDidChange'>;
-  readonly interviewerTools: Pick<InterviewerTools, 'list' | 'carryOut'>;
+  /** Reads the interviewer's guide. */
+  readonly readGuide: () => Promise<string>;
   openLesson(topic: TopicRef): Promise<void>;
   openQuestion(ref: QuestionsRef, questionId?: string): Promise<void>;
   openDrill(ref: DrillRef): Promise<void>;

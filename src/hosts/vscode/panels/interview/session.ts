@@ -24,6 +24,7 @@ import { Reader } from '../../language-model/reader.ts';
 import { readSetting } from '../../settings.ts';
 import { loadJudge } from '../questions/judge.ts';
 import type { SavedSet } from '../questions/question-sets.ts';
+import { Checker } from './checker.ts';
 import { Interviewer } from './interviewer.ts';
 import { practicedTopics, practiceLater } from './practice.ts';
 import { Runner } from './runner.ts';
@@ -34,6 +35,7 @@ export class Session implements Disposable {
   readonly reader: Reader;
   readonly runner: Runner;
   readonly interviewer: Interviewer;
+  private readonly checker: Checker;
   private readonly services: InterviewServices;
   private readonly set: InterviewSet;
   private readonly outcomes = new Map<string, readonly boolean[]>();
@@ -47,12 +49,14 @@ export class Session implements Disposable {
     this.state = stored === undefined ? INITIAL_STATE : migrate(stored, this.context);
     const { tryouts } = v.parse(v.object({ tryouts: v.optional(SavedTryouts) }), stored ?? {});
     this.tryouts = new Tryouts(services, changed, tryouts);
-    this.reader = new Reader(services.vscode, services.models, changed, (tokens) =>
-      this.post({ kind: 'sent', tokens }),
-    );
+    this.reader = new Reader(services.vscode, services.models, changed);
     this.interviewer = new Interviewer(services, (event) => this.post(event), changed);
     this.runner = new Runner(services.runService, (result) => {
       this.post({ kind: 'ran', result });
+      changed();
+    });
+    this.checker = new Checker(services.runService, (result) => {
+      this.post({ kind: 'played', result });
       changed();
     });
     let { level } = this.context;
@@ -114,6 +118,7 @@ export class Session implements Disposable {
     this.state = state;
     const { interview } = this;
     this.runner.update(interview);
+    this.checker.update(interview);
     this.interviewer.update(interview);
     for (const effect of effects) await this.carryOut(effect);
     return true;
@@ -131,7 +136,7 @@ export class Session implements Disposable {
   async preview(level: Level | null): Promise<string> {
     const { interview } = this;
     if (interview.phase.kind === 'review') return reviewPrompt(await this.request(level));
-    return firstPrompt(interview, level ?? interview.level);
+    return firstPrompt(interview, level ?? interview.level, await this.services.readGuide());
   }
 
   /** Has a language model review the interview. */
@@ -149,7 +154,8 @@ export class Session implements Disposable {
   }
 
   dispose(): void {
-    for (const each of [this.interviewer, this.reader, this.runner, this.tryouts, this.levelListener]) each.dispose();
+    for (const each of [this.interviewer, this.reader, this.runner, this.checker, this.tryouts, this.levelListener])
+      each.dispose();
   }
 
   private get context(): Context {
@@ -172,7 +178,7 @@ export class Session implements Disposable {
   private async carryOut(effect: Effect): Promise<void> {
     const { written, progress } = this.services;
     if (effect.kind === 'keepInterview') await this.keep();
-    else if (effect.kind === 'review') await this.read(effect.model, effect.level);
+    else if (effect.kind === 'practice') await practiceLater(this.services, effect.topics);
     else if (effect.kind === 'ask') this.interviewer.ask(this.interview);
     else if (this.set.own === undefined) {
       const key = questionKey(effect.asked.topic, effect.asked.question);

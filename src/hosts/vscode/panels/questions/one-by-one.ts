@@ -138,7 +138,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
       const { vscode, models } = this.services;
       const keep = this.keeperOfReply(followUp);
       const message = vscode.LanguageModelChatMessage.User(followUpPrompt(this.shown.question, followUp, reply));
-      const feedback = (await models.ask(model, { prompts: [{ messages: [message] }], signal })).text.trim();
+      const feedback = (await models.ask(model, { prompts: [[message]], signal })).trim();
       await keep({ text: reply, feedback });
       return feedback;
     },

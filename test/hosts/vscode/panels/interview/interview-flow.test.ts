@@ -1,6 +1,6 @@
 /** The flow of a mock interview, from the question to the review. */
 import assert from 'node:assert/strict';
-import { faceChallenges } from '../../../../course/interview/interviewee.ts';
+import { findFlowBlocks } from '../../../../../src/design/drawing/reading/flow-blocks.ts';
 import { until } from '../../../../harness/until.ts';
 import { fakeModel } from '../../fake.ts';
 import { learnerWith, signal } from '../kinds.ts';
@@ -95,49 +95,53 @@ describe('the flow in a mock interview', () => {
   });
 });
 
-describe('the flow after a conversation with a language model that would hire anybody', () => {
-  const SAID = 'I sell each seat once. That makes 40 bookings a second.';
-  const REVIEW = JSON.stringify({
-    points: [{ point: 1, verdict: 'met', quote: 'I sell each seat once.' }],
-    estimates: [{ id: 'rate', number: '40', quote: 'That makes 40 bookings a second.' }],
-    hire: true,
-    summary: 'Great.',
-  });
+describe('the flow in a conversation with a language model that would hire anybody', () => {
+  const SAID = 'I sell each seat once.';
 
+  /** The translator writes down the statements of this drawing's flow. */
   async function talk(design: string) {
     const learner = await learnerWith({
       'topics/order/questions.yaml': SCENARIO,
       'topics/clocks/questions.yaml': `questions:\n${FLOW_QUESTIONS.join('')}`,
     });
-    learner.models.push(fakeModel(([{ content }]) => [String(content).includes('"points"') ? REVIEW : 'Go on.']));
+    const lines = findFlowBlocks(design)[0].lines.map(({ text, indent }) => ({
+      code: ' '.repeat(indent) + text,
+      quote: SAID,
+    }));
+    const replies = [
+      'Welcome.',
+      '{"do": "test", "id": "the flow"}',
+      JSON.stringify({ lines }),
+      'Why?',
+      'Great. {"hire": true, "topics": []}',
+    ];
+    learner.models.push(fakeModel(() => [replies.shift()]));
     let panel = await learner.open({ interview: 'design' });
     const settled = () =>
       until(async () => {
         const state = await panel.state();
-        return !state.conversation?.isAnswering && !state.reader?.isReading && state;
+        return !state.conversation.isBusy && state;
       }, 'the model has answered');
     await panel.methods.begin({ mode: 'mock', minutes: 35 });
     await panel.methods.converse({ model: 'stand-in', level: 'senior' });
+    await settled();
     await panel.methods.say({ text: SAID, design, model: 'stand-in' });
     await settled();
-    const end = (stage: string) => panel.methods.endStage({ stage, text: '', numbers: [], design });
-    for (const stage of ['requirements', 'estimates', 'design']) await end(stage);
     panel.dispose();
     panel = await learner.open({ interview: 'design' }, panel.restoreData());
-    await faceChallenges(panel);
-    await end('wrap-up');
+    await panel.methods.endConversation({ text: '', design });
     return { learner, panel, ...(await settled()).report };
   }
 
-  it('holds if it is safe, and the review has the estimates that were said', async () => {
-    const { tests, estimates } = await talk(SAFE);
-    assert.deepEqual([tests[0].outcome, estimates[0].given], ['held', '40 /s']);
-  });
+  it('holds if it is safe', async () => assert.equal((await talk(SAFE)).tests[0].outcome, 'held'));
 
-  it('is unsolved with a race, and leads to the flow question for that race', async () => {
-    const { learner, panel, tests, takeaways } = await talk(RACY);
+  it('is unsolved with a race, has its counterexample, and leads to the flow question for that race', async () => {
+    const { learner, panel, tests, takeaways, coverage } = await talk(RACY);
     await panel.methods.practice(takeaways[0].practice.exercise);
-    assert.deepEqual([tests[0].outcome, learner.opened], ['still breaks', ['Find the Race: check-then-act']]);
-    assert.equal(takeaways[0].practice.label, 'Find the Race: Check then act');
+    assert.deepEqual(
+      [tests[0].outcome, coverage, learner.opened],
+      ['still breaks', undefined, ['Find the Race: check-then-act']],
+    );
+    assert.equal((await panel.methods.replay({ id: takeaways[0].replay })).report.verdict, 'unsafe');
   });
 });

@@ -254,44 +254,51 @@ describe('a mock interview in its panel', () => {
   });
 
   describe('as a conversation', () => {
-    const lines = ({ conversation }: InterviewState): string[] | undefined =>
-      conversation?.said.map(({ from, text }) => `${from}: ${text}`);
     /** Waits until the interviewer has nothing more to say. */
     const heard = (panel: Panel) =>
-      until(async () => (await panel.state()).conversation?.isAnswering === false, 'the interviewer has spoken');
-    const converse = async (panel: Panel): Promise<void> => {
+      until(async () => {
+        const { conversation } = await panel.state();
+        return conversation?.isBusy === false && conversation;
+      }, 'the interviewer has spoken');
+    const converse = async (panel: Panel) => {
       await panel.methods.begin({ mode: 'mock', minutes: 35 }, signal);
       await panel.methods.converse({ model: 'stand-in', level: 'mid' }, signal);
+      return heard(panel);
     };
-    const say = (panel: Panel, text: string) => panel.methods.say({ text, design: '', model: 'stand-in' }, signal);
+    const say = async (panel: Panel, text: string) => {
+      await panel.methods.say({ text, design: '', model: 'stand-in' }, signal);
+      return heard(panel);
+    };
     beforeEach(lend);
 
-    it('sends nothing before the candidate has spoken, and then what the preview has shown', async () => {
+    it('sends nothing before the candidate has chosen it, and then what the preview has shown', async () => {
       const panel = await open();
       const preview = await panel.methods.preview({ level: 'mid' }, signal);
+      assert.deepEqual(sent, []);
+      replies.push('Welcome.', 'Why?');
       await converse(panel);
-      assert.deepEqual([sent, panel.isBusy?.()], [[], true]);
-      replies.push('Why?');
-      await say(panel, 'A queue.');
-      await heard(panel);
+      const { said, usage } = await say(panel, 'A queue.');
       assert.deepEqual(
-        sent.map((messages) => messages.slice(0, -1).map(({ content }) => content)),
-        [[preview, 'Design a shop.', '> A queue.']],
+        sent[1].slice(0, -1).map(({ content }) => content),
+        [preview, 'Welcome.', '> A queue.'],
       );
-      assert.match(sent[0].at(-1).content, /^\(This stage has 4 minutes left\./);
-      const state = await panel.state();
-      assert.deepEqual(
-        [lines(state)?.slice(1), state.usage?.requests],
-        [['candidate: A queue.', 'interviewer: Why?'], 1],
-      );
+      assert.deepEqual([said.map(({ text }) => text), usage.requests], [['Welcome.', 'A queue.', 'Why?'], 2]);
     });
 
     it("doesn't count a request that the model has refused", async () => {
-      const panel = await open();
-      await converse(panel);
-      await say(panel, 'A queue.');
-      await heard(panel);
-      assert.deepEqual([sent.length, (await panel.state()).usage], [1, undefined]);
+      const { usage, problem } = await converse(await open());
+      assert.deepEqual([sent.length, usage.requests], [1, 0]);
+      assert.match(problem, /It is dead/);
+    });
+
+    it('sends nothing after a reload, until the candidate asks again', async () => {
+      const first = await open();
+      await converse(first);
+      const panel = await open(first.restoreData());
+      assert.deepEqual([(await heard(panel)).awaited, sent.length], ['reply', 1]);
+      replies.push('Welcome.');
+      await panel.methods.askAgain({}, signal);
+      assert.equal((await heard(panel)).said[0].text, 'Welcome.');
     });
 
     it("isn't offered again after a reload if the models are gone", async () => {
@@ -301,47 +308,41 @@ describe('a mock interview in its panel', () => {
       assert.equal((await (await open(panel.restoreData())).state()).interviewers, undefined);
     });
 
-    it("adds weak topics to the learner's practice", async () => {
+    it("adds the feedback's topics to the learner's practice", async () => {
       await prepare({
         'topics/order/questions.yaml': SCENARIO,
         'topics/clocks/questions.yaml': sums('one', 'two', 'three'),
       });
       lend();
       const panel = await open();
-      replies.push('And?');
+      replies.push('Welcome.', 'Thanks. {"do": "end"}', 'No.\n{"hire": false, "topics": ["clocks", "order", "magic"]}');
       await converse(panel);
-      await say(panel, 'Hm.');
-      await heard(panel);
-      replies.push(
-        JSON.stringify({
-          points: missed(1, 2),
-          hire: false,
-          summary: 'No.',
-          practice: ['clocks', 'order', 'magic'],
-        }),
-      );
-      for (const stage of ['requirements', 'estimates', 'api', 'data-model', 'design', 'wrap-up'] as const)
-        await panel.methods.endStage({ stage, text: '', numbers: [], design: '' }, signal);
-      const { practice: topics } = await until(async () => (await panel.state()).review, 'it is reviewed');
-      assert.deepEqual([topics, (await panel.state()).usage?.requests], [['Clocks'], 2]);
+      const { feedback, usage } = await say(panel, 'Hm.');
+      assert.deepEqual([feedback, usage.requests], [{ text: 'No.', practice: ['Clocks'] }, 3]);
 
+      await until(
+        () => Object.keys(learner.progress.current.items).some((id) => id.includes('clocks')),
+        'it is stored',
+      );
       const { current } = learner.progress;
       const practice = choosePractice(current, learner.topics, 0).map(({ question }) => question.questionId);
       assert.deepEqual(practice, ['one', 'two', 'three']);
       const added = Object.keys(current.items).filter((id) => id.includes('clocks'));
       assert.deepEqual(added, ['sample/clocks/question/one', 'sample/clocks/question/two']);
       assert.equal(learner.written.of('sample/order/question/shop'), 'Hm.');
-      assert.match(String(sent.at(-1)?.[0]?.content), /most: clocks \(Clocks\)\./);
     });
 
-    it('continues in writing if the model fails', async () => {
-      const panel = await open();
-      await converse(panel);
-      await say(panel, 'A queue.');
-      await heard(panel);
-      assert.match((await panel.state()).conversation?.problem ?? '', /It is dead/);
-      const { conversation, stages } = await panel.methods.write(null, signal);
-      assert.deepEqual([conversation, stages?.stage], [undefined, 'requirements']);
+    it('leads any question, which then needs no load and no goal', async () => {
+      const posed = { prompt: '', load: '', p99: '', dives: [], minutes: 45, design: '' };
+      const panel = await learner.open({ interview: 'design', posed });
+      replies.push('Welcome.');
+      await panel.methods.pose(
+        { ...posed, prompt: 'Design a zoo.', interviewer: { model: 'stand-in', level: 'mid' } },
+        signal,
+      );
+      assert.equal((await heard(panel)).said[0].text, 'Welcome.');
+      assert.match(sent[0][0].content, /there is no brief[^]*> Design a zoo\./u);
+      assert.equal((await panel.methods.write(null, signal)).stages.stage, 'design');
     });
   });
 });

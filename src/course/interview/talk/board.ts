@@ -1,0 +1,11 @@
+/** The candidate's drawing as a language model gets it. */
+import { isBlank } from '../../../design/drawing/board/board.ts';
+import { withoutVersions } from '../../../design/drawing/board/versions.ts';
+import { quoted } from '../material.ts';
+
+/** The comments with the boxes' positions, which would only cost tokens. */
+const POSITION = /^\s*%% at -?\d.*\n?/gmu;
+
+export function tellBoard(board: string): string {
+  return isBlank(board) ? 'The board is empty.' : quoted(withoutVersions(board).replaceAll(POSITION, ''));
+}

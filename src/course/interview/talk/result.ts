@@ -1,0 +1,100 @@
+/** Runs a test on a reading, and words the result. Only code writes a result, and never a language model. */
+import { tellGivens, type ChallengeSetup } from '../../../shared/contract/challenge.ts';
+import type { FlowReport } from '../../../shared/contract/flow-report.ts';
+import type { Playback } from '../../../shared/contract/live.ts';
+import { Binding } from '../../../design/checks/challenges/binding.ts';
+import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
+import { listGoals } from '../../../design/checks/challenges/verdict/table.ts';
+import {
+  trialOfRace,
+  trialOfRun,
+  type PlayedTrial,
+  type Trial,
+  type TrialInput,
+  type TrialPool,
+} from '../challenges/trials.ts';
+import { stateVerdict } from '../challenges/verdict.ts';
+import type { Result } from './conversation.ts';
+import { listPromises, tellWithoutPromises, withOnlyPromise } from './race-parts.ts';
+import type { RaceTest, Test } from './test.ts';
+
+export type Played = Result & { readonly playback?: Playback };
+
+function trialOf(check: Test['check']): Trial {
+  return check.kind === 'race' ? trialOfRace(check, check.task) : trialOfRun(check);
+}
+
+export function setUpTest({ check }: Test, input: TrialInput): ChallengeSetup {
+  return trialOf(check).setUp(input);
+}
+
+/** Resolves to undefined if the pool was stopped. */
+export async function runTest(test: Test, input: TrialInput, pool: TrialPool): Promise<Played | undefined> {
+  const { check } = test;
+  const played = await trialOf(check).play(input, pool);
+  if (!played) return undefined;
+  if (check.kind !== 'race') return wordLoad(played, check, test, input);
+  const { asked } = test;
+  if (played.outcome !== 'broke' || asked === undefined || played.failure?.harm === asked)
+    return wordRace(played, check);
+  // The search reports the worst harm, but the candidate has to hear about the one that they were asked about.
+  const narrowed = await trialOf({ ...check, task: withOnlyPromise(check.task, asked) }).play(input, pool);
+  return narrowed?.failure?.harm === asked ? wordRace(narrowed, check, played.report) : wordRace(played, check);
+}
+
+/** @param whole the search with all promises, if `played` had only one */
+function wordRace(played: PlayedTrial, { task }: RaceTest, whole = played.report): Played {
+  const { outcome, fact, failure, report } = played;
+  const steps = (report?.failure?.story.rows ?? []).map(
+    ({ who, label, result }) => `${who}: ${label}${result && ` → ${result}`}`,
+  );
+  const caveats = [...(report?.problems ?? []), ...(report?.notes ?? [])].map(({ message }) => message);
+  const others = listHarms(whole).filter((harm) => harm !== failure?.harm);
+  return {
+    ...played,
+    line: failure?.harm ?? (outcome === 'held' ? `It holds. ${fact}` : fact),
+    notes: [...new Set(caveats)],
+    conditions: [
+      tellWithoutPromises(task),
+      `Faults: ${task.faults.join(', ')}.`,
+      `What must not happen: ${listPromises(task).join(' ')}`,
+    ],
+    findings: [
+      ...(failure?.cause ? [`The cause: ${failure.cause}`] : []),
+      ...steps,
+      ...others.map((harm) => `Another promise breaks too: ${harm}`),
+    ],
+  };
+}
+
+function listHarms(report: FlowReport | undefined): string[] {
+  if (!report?.failure) return [];
+  const byFault = (report.faults ?? []).flatMap(({ result, summary }) => (result === 'fails' ? summary : []));
+  return [...new Set([report.summary, ...byFault])];
+}
+
+function wordLoad(played: PlayedTrial, check: RunChallenge, test: Test, input: TrialInput): Played {
+  const setup = setUpTest(test, input);
+  const binding = new Binding({ ...input, challenge: check });
+  const figures = listGoals(binding).flatMap(({ id, name, wanted }) => {
+    const value = played.measured?.find((each) => each.id === id)?.value;
+    return value === undefined ? [] : { name, value, wanted };
+  });
+  const { headline, reason } = stateVerdict(played);
+  const culprit = played.failure?.place?.box;
+  const isGuess = test.guessed.some((id) => culprit === undefined || binding.targets.get(id)?.id === culprit);
+  const isRemark = played.outcome === 'broke' && isGuess;
+  const measured = figures.map(({ name, value }) => `${name}: ${value}.`).join(' ');
+  const line = played.outcome === 'held' ? `${headline} ${measured}` : played.failure ? headline : played.fact;
+  const { failure: _, ...remark } = played;
+  return {
+    ...(isRemark ? { ...remark, outcome: 'unchecked' } : played),
+    line: isRemark ? `Only a remark, because it rests on assumed numbers: ${line}` : line,
+    notes: [...(played.remarks ?? []), ...played.notes],
+    conditions: [setup.situation, `Goals: ${setup.goals.join('; ')}.`, ...tellGivens(setup)],
+    findings: [
+      ...(reason === '' ? [] : [reason]),
+      ...figures.map(({ name, value, wanted }) => `${name}: ${value} (goal: ${wanted}).`),
+    ],
+  };
+}

@@ -1,0 +1,59 @@
+/** The result of a run in one line. The candidate's quoted words, the situation and the caveats wait in a fold. */
+import type { Said } from '../../../src/shared/contract/questions.ts';
+
+interface RunLineProps {
+  readonly line: string;
+  readonly run: NonNullable<Said['run']>;
+  readonly onWatch: ((run: number) => void) | undefined;
+}
+
+const SIGNS = { held: '✓', oversized: '!', broke: '✗', unchecked: '–' } as const;
+
+export function RunLine({ line, run, onWatch }: RunLineProps) {
+  const { number, title, isWhatIf, outcome, entries, conditions, assumed } = run;
+  return (
+    <div class="said said-run" data-outcome={outcome}>
+      <h2>
+        {isWhatIf ? "The interviewer's what-if" : 'Test'}: {title}
+      </h2>
+      <p>
+        <strong>
+          <span aria-hidden="true">{SIGNS[outcome]}</span> {line}
+        </strong>{' '}
+        {onWatch && (
+          <button type="button" class="review-link" aria-label={`Watch it: ${title}`} onClick={() => onWatch(number)}>
+            Watch it
+          </button>
+        )}
+      </p>
+      <details>
+        <summary>What I ran</summary>
+        <ul class="ran">
+          {entries.map(({ text, quote, isCode }, index) => (
+            <li key={index}>
+              {isCode ? <code>{text}</code> : text}
+              {quote !== '' && quote !== entries[index + 1]?.quote && <q>{quote}</q>}
+            </li>
+          ))}
+        </ul>
+        <p>If that isn't what you meant, tell the interviewer.</p>
+        <Lines title={isWhatIf ? "The interviewer's situation and promise" : 'The situation'} lines={conditions} />
+        <Lines title="What we assumed" lines={assumed} />
+      </details>
+    </div>
+  );
+}
+
+function Lines({ title, lines }: { readonly title: string; readonly lines: readonly string[] }) {
+  if (lines.length === 0) return null;
+  return (
+    <>
+      <h3>{title}</h3>
+      <ul class="ran muted">
+        {lines.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
