@@ -34,12 +34,19 @@ export async function runTest(test: Test, input: TrialInput, pool: TrialPool): P
   const played = await trialOf(check).play(input, pool);
   if (!played) return undefined;
   if (check.kind !== 'race') return wordLoad(played, check, test, input);
+  if (isEmptyPass(played))
+    return wordRace({ ...played, outcome: 'unchecked', fact: 'None of these faults can strike in this design.' }, check);
   const { asked } = test;
   if (played.outcome !== 'broke' || asked === undefined || played.failure?.harm === asked)
     return wordRace(played, check);
   // The search reports the worst harm, but the candidate has to hear about the one that they were asked about.
   const narrowed = await trialOf({ ...check, task: withOnlyPromise(check.task, asked) }).play(input, pool);
   return narrowed?.failure?.harm === asked ? wordRace(narrowed, check, played.report) : wordRace(played, check);
+}
+
+/** An interviewer chooses the faults, and a pass that met none of them says nothing about their question. */
+function isEmptyPass({ outcome, report }: PlayedTrial): boolean {
+  return outcome === 'held' && (report?.faults ?? []).every(({ result }) => result === 'never applied');
 }
 
 /** @param whole the search with all promises, if `played` had only one */
@@ -49,7 +56,7 @@ function wordRace(played: PlayedTrial, { task }: RaceTest, whole = played.report
     ({ who, label, result }) => `${who}: ${label}${result && ` → ${result}`}`,
   );
   const caveats = [...(report?.problems ?? []), ...(report?.notes ?? [])].map(({ message }) => message);
-  const others = listHarms(whole).filter((harm) => harm !== failure?.harm);
+  const others = listBreaches(whole).filter(({ summary }) => summary !== failure?.harm);
   return {
     ...played,
     line: failure?.harm ?? (outcome === 'held' ? `It holds. ${fact}` : fact),
@@ -62,15 +69,16 @@ function wordRace(played: PlayedTrial, { task }: RaceTest, whole = played.report
     findings: [
       ...(failure?.cause ? [`The cause: ${failure.cause}`] : []),
       ...steps,
-      ...others.map((harm) => `Another promise breaks too: ${harm}`),
+      ...others.map(({ summary, cause }) => `Another promise breaks too: ${summary} ${cause}`.trim()),
     ],
   };
 }
 
-function listHarms(report: FlowReport | undefined): string[] {
+/** Every broken promise with its cause, the worst first. */
+function listBreaches(report: FlowReport | undefined): { summary: string; cause: string }[] {
   if (!report?.failure) return [];
-  const byFault = (report.faults ?? []).flatMap(({ result, summary }) => (result === 'fails' ? summary : []));
-  return [...new Set([report.summary, ...byFault])];
+  const { diagnosis, others = [] } = report.failure;
+  return [{ summary: report.summary, cause: diagnosis?.cause ?? '' }, ...others];
 }
 
 function wordLoad(played: PlayedTrial, check: RunChallenge, test: Test, input: TrialInput): Played {

@@ -25,7 +25,7 @@ const DRAWING = `Refer to the boxes of the board by their ids. Add the boxes and
 
 - "boxes": [{"id": "db", "label": "PostgreSQL", "kind": "database", "quote": "…"}]. Kinds: service, worker, gateway, CDN, cache, in-memory store, database, key-value store, wide-column store, object store, search index, queue, log, outside service.
 - "arrows": [{"from": "api", "to": "db", "quote": "…"}], from the caller to the callee, and from a queue to its consumer.
-- "settings": [{"at": "db", "value": "synchronous replication", "quote": "…"}], with "at" a box or "api -> db". Values: "8 servers", "40 at a time" (for each server), "2 replicas", "synchronous replication", "no synchronous replication", "3 retries", "backoff 1 s", "retry budget", "queue limit 500".`;
+- "settings": [{"at": "db", "value": "synchronous replication", "quote": "…"}], with "at" a box or "api -> db". Values: "8 servers", "40 at a time" (for each server), "2 replicas", "with an async replica", "synchronous replication", "3 retries", "backoff 1 s", "retry budget", "queue limit 500".`;
 
 const ABOUT_MEANINGS =
   "Each operation gets only the steps that belong to it by this list, even if the candidate does several in one request. Leave out the steps of an operation that you aren't asked to write.";
@@ -57,7 +57,7 @@ function tellRace({ task }: RaceTest): string {
     `# The language\n\n${STATEMENTS}`,
     `# What to write\n\nThese tables, rows and operations exist, so don't repeat them:\n\n${tellWithoutPromises(task)}`,
     ...(meanings.length > 0 ? [meanings.join('\n'), ABOUT_MEANINGS] : []),
-    `Write all statements of ${open.map((name) => `"${name}:"`).join(' and ')}, under exactly these headings, with the given tables, rows and names in place of the candidate's${calls && `. Calls to outside services have these names: ${calls}`}. Add a consumer or a background job only if they describe one that finishes this work. Add a condition, a check of a result, a transaction, a lock, a constraint or an idempotency key only where they describe one.`,
+    `Write all statements of ${open.map((name) => `"${name}:"`).join(' and ')}, under exactly these headings, with the given tables, rows and names in place of the candidate's${calls && `. Calls to outside services have these names: ${calls}`}. Add a consumer, a worker or a reconciliation job only if they describe one that finishes this work. Add a condition, a check of a result, a transaction, a lock, a constraint or an idempotency key only where they describe one.`,
     `- "lines": [{"code": "lend:"}, {"code": "  select copies from book where id = 1", "quote": "…"}]. The given headings, "else:", "commit" and a last "return 200" need no quote.
 - "roles": {"tables": "db"}, the box that keeps the given tables.`,
   ].join('\n\n');
