@@ -1,5 +1,5 @@
 /** Describes a test of the design for the review: what happened in its runs, and never what the candidate knew. */
-import { passes } from '../../../shared/contract/flow-report.ts';
+import { passes, tellOtherBreaches } from '../../../shared/contract/flow-report.ts';
 import type { Outcome, ReportedTest } from '../../../shared/contract/report.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 import { outcomeOf } from './outcome.ts';
@@ -44,7 +44,8 @@ function describeRuns(record: ChallengeRecord): string[] {
   const { fact, mistake, laterMistakes = [], cause, arithmetic, sizing, flow, isHinted, inWords } = record;
   const outcome = outcomeOf(record);
   if (outcome === 'not tested' && inWords) return ['You answered in words, so nothing was run.'];
-  const last = join(flow?.report.failure?.diagnosis?.cause, fact, sizing?.fact);
+  const others = flow ? tellOtherBreaches(flow.report) : [];
+  const last = join(flow?.report.failure?.diagnosis?.cause, fact, ...others, sizing?.fact);
   const earlier = [mistake ?? [], laterMistakes].flat().filter((each) => !last.includes(each));
   const calculation = arithmetic !== undefined && !join(last, ...earlier).includes(arithmetic) ? arithmetic : undefined;
   if (earlier.length === 0) return [join(last, calculation, isHinted ? 'You took the hint.' : undefined)];

@@ -35,7 +35,10 @@ export async function runTest(test: Test, input: TrialInput, pool: TrialPool): P
   if (!played) return undefined;
   if (check.kind !== 'race') return wordLoad(played, check, test, input);
   if (isEmptyPass(played))
-    return wordRace({ ...played, outcome: 'unchecked', fact: 'None of these faults can strike in this design.' }, check);
+    return wordRace(
+      { ...played, outcome: 'unchecked', fact: 'None of these faults can strike in this design.' },
+      check,
+    );
   const { asked } = test;
   if (played.outcome !== 'broke' || asked === undefined || played.failure?.harm === asked)
     return wordRace(played, check);
