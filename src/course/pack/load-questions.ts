@@ -258,18 +258,14 @@ function checkGuide(loading: Loading, file: ValidFile<unknown>, { interview }: W
     checkMarkdown(loading, file, [...at, part], interview[part]);
 }
 
-function checkFlowTask(
-  loading: Loading,
-  file: ValidFile<unknown>,
-  { flow, requests, responsibilities = [] }: Conditions,
-  at: DataPath,
-): void {
-  const lacks = (path: DataPath, what: string): void =>
-    loading.reportAt(file, [...at, ...path], `There is no ${what}.`, 'Name one of the "conditions".');
-  if (flow?.operation !== undefined && !requests.some(({ name }) => name === flow.operation))
-    lacks(['operation'], `request "${flow.operation}"`);
-  for (const [index, replaced] of flow?.replaces.entries() ?? [])
-    if (!responsibilities.some(({ id }) => id === replaced)) lacks(['replaces', index], `responsibility "${replaced}"`);
+function checkFlowTask(loading: Loading, file: ValidFile<unknown>, { flow, requests }: Conditions, at: DataPath): void {
+  if (flow?.operation === undefined || requests.some(({ name }) => name === flow.operation)) return;
+  loading.reportAt(
+    file,
+    [...at, 'operation'],
+    `There is no request "${flow.operation}".`,
+    'Name one of the "conditions".',
+  );
 }
 
 function checkResponsibilities(

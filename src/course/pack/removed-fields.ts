@@ -7,6 +7,7 @@ const NO_EFFECT = 'Delete it. It had no effect.';
 const REMEDIES: ReadonlyMap<string, string> = new Map([
   ['challenges.optional', 'Delete it. Every load and incident counts in "dsim design --question".'],
   ['interview.partitioning', 'Write a load in challenges.yaml instead, with the keys as one of its "choices".'],
+  ['flow.replaces', 'Write a race in challenges.yaml, and move "replaces" there.'],
   ['examples', 'Rewrite each guide as scenarios/<id>.dsim, list it under "scenes" with the same id, and delete this.'],
   ['topics.cues', 'Delete it. A mistake counts against the "topic" of its challenge, responsibility or point.'],
   ['approaches.words', NO_EFFECT],

@@ -119,8 +119,6 @@ export type DamageKind = (typeof DAMAGE_KINDS)[number];
 export interface FlowTask extends IntendedEffect {
   /** What the interviewer says. */
   readonly ask: string;
-  /** The ids of the responsibilities that the flow decides, so that no label does. */
-  readonly replaces: readonly string[];
   /** Wrong and right flows on the solution's boxes, which prove that the task tells them apart. */
   readonly tests?: { readonly fail: readonly string[]; readonly pass: readonly string[] };
 }

@@ -16,6 +16,7 @@ describe('a field that the pack format no longer has', () => {
     ['pack', 'interview:\n  topics:\n    - id: a\n      cues: [cache]', /counts against the "topic"/],
     ['design', 'interview:\n  opening: Hi.\n  partitioning: {}', /Write a load/],
     ['questions', 'questions:\n  - kind: design\n    interview:\n      opening: Hi.\n      partitioning: {}', /a load/],
+    ['design', 'conditions:\n  flow:\n    ask: Why?\n    replaces: [a]', /Write a race/],
     ['design-challenges', 'challenges:\n  - kind: load\n    optional: true', /Every load and incident counts/],
     ['deep-dive', 'approaches:\n  - id: a\n    words: [queue]', /no effect/],
     ['deep-dive', 'probes:\n  - id: a\n    flow: true', /Delete the probe/],

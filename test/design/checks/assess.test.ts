@@ -27,7 +27,6 @@ const BOOKING = {
   responsibilities: [ONE_HOLDER],
   flow: {
     ask: 'Two people click the last seat.',
-    replaces: ['one-holder'],
     records: [{ name: 'seat', rule: 'one holder' }],
     calls: [],
     faults: ['race'],
@@ -35,6 +34,7 @@ const BOOKING = {
     eventually: false,
   },
 };
+const RACE = { kind: 'race', id: 'seat', title: 'The last seat', subject: 'Races', replaces: ['one-holder'] };
 const PLAIN = 'users[Users] --> api[API] --> db[(PostgreSQL)]';
 const DENIED = PLAIN.replace('API', 'API: no conditional write');
 const LABELED = PLAIN.replace('API', 'API: conditional write');
@@ -48,8 +48,10 @@ const RACY = flow(
 
 const drawn = (...lines) => ['flowchart LR', ...lines].join('\n');
 
+const racesIn = (conditions) => (conditions.flow ? [RACE] : []);
+
 function verdict(lines, conditions = BOOKING) {
-  const assessment = assess({ text: drawn(...lines) }, checksOf({ conditions }));
+  const assessment = assess({ text: drawn(...lines) }, checksOf({ conditions, challenges: racesIn(conditions) }));
   const [{ judgment }, { report }] = assessment.results;
   return { ...assessment, findings: judgment.findings, flow: report };
 }
@@ -157,7 +159,10 @@ describe('the verdict on a drawing and its flow', () => {
 });
 
 describe('a flow in an interview', () => {
-  const askedWith = (changes) => jobsCheckOf({ conditions: { ...BOOKING, ...changes } }).conditions.responsibilities;
+  const askedWith = (changes) => {
+    const conditions = { ...BOOKING, ...changes };
+    return jobsCheckOf({ conditions, challenges: racesIn(conditions) }).conditions.responsibilities;
+  };
 
   it('replaces only the responsibilities that it names', () => {
     const other = { ...ONE_HOLDER, id: 'other' };

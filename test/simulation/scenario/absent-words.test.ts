@@ -35,6 +35,17 @@ describe("a word that can't occur with a scenario's parameters", () => {
     assert.equal(fixes[0].text, 'carried-out');
   });
 
+  it('may be a timer that only other stores have', () => {
+    const text = scenario(
+      'dynamodb-strongly-consistent-reads',
+      'at 1s { fire campaign of s1  fire anti-entropy of s2 }',
+    );
+    assert.deepEqual(
+      absentIn(text).map(({ fixes }) => fixes[0].text),
+      ['silence', 'heartbeat'],
+    );
+  });
+
   it('is fine if a sweep or the reader can choose a value that has it', () => {
     const withClaim = (rest: string) => wordsIn(scenario('majority', `${rest}\nnever: sent merge > 0`));
     const varied = ['sweep store majority, quorum', 'sweep store majority, crdt-set'];

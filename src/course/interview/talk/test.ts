@@ -78,7 +78,6 @@ function buildRace(race: WhatIfRace): Test {
     calls: calls.map((name) => ({ name })),
     requests: 2,
     eventually: true,
-    replaces: [],
   };
   return { check: { kind: 'race', ...headingOf(race), task }, asked: harms[0], guessed: [] };
 }

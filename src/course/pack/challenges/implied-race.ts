@@ -11,11 +11,6 @@ export const IMPLIED_RACE: RaceChallenge = {
   defining: false,
 };
 
-/** The challenges with a race for the flow, which takes over what the flow replaces. */
 export function withRaceFor(flow: Conditions['flow'], challenges: readonly Challenge[]): readonly Challenge[] {
-  if (!flow) return challenges;
-  const all = challenges.some(({ kind }) => kind === 'race') ? challenges : [...challenges, IMPLIED_RACE];
-  return all.map((each) =>
-    each.kind === 'race' ? { ...each, replaces: [...(each.replaces ?? []), ...flow.replaces] } : each,
-  );
+  return !flow || challenges.some(({ kind }) => kind === 'race') ? challenges : [...challenges, IMPLIED_RACE];
 }

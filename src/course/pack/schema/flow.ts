@@ -1,7 +1,7 @@
 /** How a pack states what a flow has to achieve. */
 import * as v from 'valibot';
 import { FLOW_FAULTS, RULES } from '../../../shared/contract/flow.ts';
-import { list, slug, text } from './parts.ts';
+import { list, text } from './parts.ts';
 
 const flag = (description: string) => v.exactOptional(v.pipe(v.boolean(), v.description(description)));
 
@@ -69,10 +69,6 @@ const FlowTests = v.strictObject({
 export const FlowTask = v.strictObject({
   ask: text('What the interviewer says, such as "Two people click the last seat. Walk me through the steps."', 400),
   operation: v.exactOptional(text('The name of the request.', 40)),
-  replaces: v.optional(
-    list(slug('The id of a responsibility.'), 'The responsibilities that the flow decides, so that no label does.', 0),
-    [],
-  ),
   ...IntendedEffect.entries,
   tests: v.exactOptional(v.pipe(FlowTests, v.description("Flows that Check Pack tries on the solution's boxes."))),
 });

@@ -1,6 +1,7 @@
 /** Names and reads the files of a pack's solutions. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
+import { decodeCode } from '../../../shared/util/decode.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { findMainDeclaration } from '../../../course/grader/languages/declarations.ts';
 import { LANGUAGES } from '../../../course/pack/exercise-folders.ts';
@@ -66,7 +67,7 @@ export async function locateSolution(vscode: VsCode, course: CourseService, ref:
     });
   });
   // If the file can't be read, its editor says why.
-  const text = new TextDecoder().decode(await readSolution(vscode, course, files.at(-1)!).catch(() => undefined));
+  const text = await readSolution(vscode, course, files.at(-1)!).then(decodeCode, () => '');
   return { files, line: findMainDeclaration(languageOf(found.exercise) ?? null, text, found.exercise.exports) };
 }
 

@@ -18,18 +18,23 @@ function of(kinds: readonly stores.StoreKind[], words: ChoiceWords['words']): Ch
 export const STORE_CHOICE_WORDS: readonly ChoiceWords[] = [
   of([...LEADER, ...DYNAMODB], {
     message: ['replicate', 'fetch', 'campaign', 'vote'],
-    timer: ['heartbeat', 'silence', 'campaign'],
+    timer: ['heartbeat', 'silence'],
     event: ['misses-leader', 'takes-over', 'steps-down'],
     role: ['leader'],
   }),
-  of(LEADER, { message: ['forward', 'accepted'], event: ['leads-no-longer', 'dropped'] }),
+  of(LEADER, { message: ['forward', 'accepted'], timer: ['campaign'], event: ['leads-no-longer', 'dropped'] }),
   of([stores.SYNCHRONOUS_LEADER], { message: ['confirm'] }),
   {
     ...of(DYNAMODB, {
       message: ['pass-on', 'carried-out', 'renewal', 'store', 'stored'],
-      timer: ['lease', 'anti-entropy'],
+      timer: ['lease'],
     }),
-    replacements: { query: ['pass-on', NO_QUORUM_READS], found: ['carried-out', NO_QUORUM_READS] },
+    replacements: {
+      query: ['pass-on', NO_QUORUM_READS],
+      found: ['carried-out', NO_QUORUM_READS],
+      campaign: ['silence', 'A replica starts an election when its leader has been silent.'],
+      'anti-entropy': ['heartbeat', 'The leader’s heartbeat repairs a replica that is behind.'],
+    },
   },
   of(LEADERLESS, { message: ['query', 'found', 'store', 'stored'] }),
   of([stores.QUORUM], {
