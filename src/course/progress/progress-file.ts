@@ -37,7 +37,7 @@ export function writeProgressFile({ progress: { version, items }, data }: Learne
 export function readProgressFile(text: string): ProgressFileFault | (LearnerRecord & { readonly leftOut: number }) {
   let parsed: unknown;
   try {
-    parsed = JSON.parse(text.replace(/^\uFEFF/, ''));
+    parsed = JSON.parse(text);
   } catch {
     return 'damaged';
   }

@@ -26,7 +26,7 @@ describe('a progress file', () => {
   it('restores everything that was saved, and is readable for people', () => {
     const text = writeProgressFile(record);
     assert.match(text, /"core\/raft\/question\/votes": \{[^}]*"changedAt": "2026-01-05T12:00:00\.000Z"/);
-    assert.deepEqual(readProgressFile(`\uFEFF${text.replaceAll('\n', '\r\n')}`), { ...record, leftOut: 0 });
+    assert.deepEqual(readProgressFile(text.replaceAll('\n', '\r\n')), { ...record, leftOut: 0 });
   });
 
   it("doesn't mistake a test case for a time", () => {
