@@ -142,6 +142,14 @@ describe('dsim grade', () => {
     assert.equal(exitCode, 3);
   });
 
+  it("doesn't call a gradebook incomplete because a student is excused", async () => {
+    write('excused/Ada/counter.ts', RIGHT);
+    write('excused.csv', 'Name,Lab\nAda,EX\n');
+    const { exitCode, output } = await grade(COUNTER, 'excused', `--csv ${disk.at('excused.csv')} --column Lab`);
+    assert.doesNotMatch(output, /incomplete/);
+    assert.equal(exitCode, 0);
+  });
+
   it('says that a name from an archive of unknown encoding is a guess, unless the roster has it', async () => {
     const files = { 'J1rgen/counter.ts': Buffer.from(RIGHT), 'Anna/counter.ts': Buffer.from(RIGHT) };
     const zip = Buffer.from(zipSync(files)).toString('latin1');

@@ -42,7 +42,7 @@ export function writeCsv(
     ({ name, score, reason }) => `${name}${score === undefined ? '' : `, score ${score}`}: ${reason}`,
   );
   if (reasons.length > 0) context.complain(formatList(`No score was entered in ${file} for:`, reasons));
-  const unentered = withheld.filter(({ score }) => score !== undefined).length;
+  const unentered = withheld.filter(({ score, isExcused }) => score !== undefined && !isExcused).length;
   if (unentered > 0) context.print(`${file} is incomplete: ${counted(unentered, 'score')} couldn't be entered.`);
   if (absent.length > 0) context.print(`Students in ${file} without a submission: ${absent.length}.`);
   if (kept > 0) context.print(`Students in ${file} who keep an earlier grade: ${kept}.`);

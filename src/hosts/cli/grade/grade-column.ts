@@ -92,16 +92,19 @@ export function fillGradeColumn(
   const most = pointsOf(exercise.cases);
   const factor = maximum === undefined || most === 0 ? 1 : maximum / most;
   const rows = sheet.rows.map((row) => [...row]);
+  // Canvas has "EX" for an excused student.
+  const isExcused = (row: number): boolean => {
+    const cell = sheet.rows[row]![column]!;
+    return !isBlank(cell) && readingsOf(cell).length === 0;
+  };
   const target: Target = {
     scoreOf: (grade) => Math.round(pointsOf(exercise.cases, grade) * factor * 100) / 100,
     earlierScore: (row) => sheet.rows[row]![column]!,
     hasScore: (row) => !isBlank(target.earlierScore(row)),
+    isExcused,
     objection(row) {
-      const cell = target.earlierScore(row);
-      // Canvas has "EX" for an excused student.
-      const isWord = !isBlank(cell) && readingsOf(cell).length === 0;
-      const advice = `The cell has "${cell}", which isn't a number. To get a score there, clear the cell.`;
-      return whySkipsCell(sheet, row, column) ?? (isWord ? advice : undefined);
+      const advice = `The cell has "${target.earlierScore(row)}", which isn't a number. To get a score there, clear the cell.`;
+      return whySkipsCell(sheet, row, column) ?? (isExcused(row) ? advice : undefined);
     },
     // As a text, the score keeps its decimal point. Moodle reads a decimal comma only in some languages.
     enter: (row, grade) => void (rows[row]![column] = String(target.scoreOf(grade))),

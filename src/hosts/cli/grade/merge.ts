@@ -17,6 +17,8 @@ export interface Target {
   hasScore(row: number): boolean;
   /** Why a row can't take a score, as a sentence; undefined if it can. */
   objection?(row: number): string | undefined;
+  /** Whether the instructor has put a word in place of the score, so that none is due. */
+  isExcused?(row: number): boolean;
   enter(row: number, grade: Grade): void;
   /** Notes why there is no grade, in a row that has no earlier one. */
   enterPending?(row: number, grade: Grade): void;
@@ -28,7 +30,12 @@ export interface Merged {
   /** The scores that have replaced another. */
   readonly changes: readonly { readonly name: string; readonly from: Cell; readonly to: number }[];
   /** The students whose score wasn't entered. It is missing if they have none yet. */
-  readonly withheld: readonly { readonly name: string; readonly score?: number; readonly reason: string }[];
+  readonly withheld: readonly {
+    readonly name: string;
+    readonly score?: number;
+    readonly reason: string;
+    readonly isExcused?: boolean;
+  }[];
   /** The learners who got a new row. */
   readonly added: readonly string[];
   /** The rows of students who have neither a submission nor an earlier grade. */
@@ -56,7 +63,7 @@ export function mergeGrades(sheet: Sheet, grades: readonly Grade[], target: Targ
       const from = readings.length === 1 ? readings[0]! : before;
       if (!isBlank(before) && !readings.includes(score)) changes.push({ name, from, to: score });
       target.enter(row, grade);
-    } else withheld.push({ name, score, reason: objection });
+    } else withheld.push({ name, score, reason: objection, ...(target.isExcused?.(row) && { isExcused: true }) });
   };
   const withhold = (grade: Grade, name: string, reason = NO_ROW): void =>
     void withheld.push({ name, reason, ...(!grade.isPending && { score: target.scoreOf(grade) }) });
