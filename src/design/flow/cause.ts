@@ -160,7 +160,8 @@ function retryFindsNothing({ acts, runnable }: Run): string | undefined {
 }
 
 /** A retry reads what the first attempt has written, and answers without writing anything. */
-function retryGivesUp({ events, acts, writes, runnable }: Run): string | undefined {
+function retryGivesUp({ events, acts, runnable }: Run): string | undefined {
+  const writes = acts.filter(({ isWrite }) => isWrite);
   for (const answer of events.filter((event) => event.kind === 'answer')) {
     const own = acts.filter(({ actor }) => actor.id === answer.actor.id);
     const first = writes.find(

@@ -15,7 +15,7 @@ import type { Runnable } from './runnable.ts';
 import { isMySql, isOtherSql, isRelative } from './stores.ts';
 import { phraseProbe, buildStory } from './story.ts';
 import { writeTerminalScript } from './terminals.ts';
-import { checkVacuity } from './vacuity.ts';
+import { checkVacuity, findUntested } from './vacuity.ts';
 import { tellBounds, tellFaults, tellRepairs, tellStates } from './wording.ts';
 
 const NOTHING = { details: [], problems: [], failure: null };
@@ -144,6 +144,9 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
   const findings = checkVacuity(program, runnable.invariants, result.coverage);
   const notes = toFlowProblems([...runnable.assumptions, ...findings]);
   const fatal = findings.find(({ isFatal }) => isFatal);
+  const untested = fatal
+    ? runnable.invariants.find(({ line }) => line === fatal.line)
+    : findUntested(program, runnable.invariants, result.coverage);
   const isUnchallenged =
     isOwn &&
     runnable.invariants.length > 0 &&
@@ -165,11 +168,11 @@ export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: bo
     example: buildStory(runFirstRequest(program), runnable),
     ...(notes.length > 0 && { notes }),
   };
-  if (fatal)
+  if (untested)
     return {
       ...passed,
       verdict: 'undecided',
-      summary: `Undecided: nothing that could break "${runnable.invariants.find(({ line }) => line === fatal.line)!.text}" ever happened.`,
+      summary: `Undecided: nothing that could break "${untested.text}" ever happened.`,
     };
   if (isUnchallenged)
     return {

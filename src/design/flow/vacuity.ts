@@ -54,12 +54,18 @@ export function checkVacuity(
     ...own.flatMap((invariant) => nullsTakenForZero(invariant, program, coverage)),
     ...own.flatMap((invariant) => idlePremises(invariant, coverage)),
     ...own.flatMap((invariant) => unknownNames(invariant, program, coverage)),
-    ...idle.map(({ line }) => ({
-      line: line!,
-      message: 'No run changes anything that this invariant reads.',
-      isFatal: idle.length === invariants.filter(({ when }) => when !== 'sometimes').length,
-    })),
+    ...idle.map(({ line }) => ({ line: line!, message: 'No run changes anything that this invariant reads.' })),
   ];
+}
+
+/** The first invariant, if no run changes anything that any of them reads. Those that a task gives count too. */
+export function findUntested(
+  program: Program,
+  invariants: readonly Invariant[],
+  coverage: Coverage,
+): Invariant | undefined {
+  const promises = invariants.filter(({ when }) => when !== 'sometimes');
+  return promises.every((invariant) => isUntouched(invariant, program, coverage)) ? promises[0] : undefined;
 }
 
 function idleWrites({ operations }: Program, { instructions: covered }: Coverage): readonly Finding[] {

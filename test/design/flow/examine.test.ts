@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { FlowReport } from '../../../src/shared/contract/flow-report.ts';
 import { readDesign } from '../../../src/design/drawing/reading/read-design.ts';
+import { NO_EFFECT } from '../../../src/design/flow/effect-text.ts';
 import { canCause, examineFlows, examineTask, flowProblemsIn } from '../../../src/design/flow/examine.ts';
 import { effectOf } from './drawn.ts';
 import {
@@ -465,4 +466,17 @@ describe('flows: the report', () => {
   it('takes a comment that only begins with "flow" for a comment', () => {
     assert.deepEqual(examineFlows(`${DRAWING}  %% Flow of an order\n  %% read first\n`), []);
   });
+});
+
+describe("a task's given invariants", () => {
+  const given = 'table a (id primary key)\ntable b (id primary key)\nadd x1:\nfinally: count(a) <= 1';
+  const verdictWith = (table) =>
+    examineTask(drawingWith([], 'race', `add:\n  insert into ${table} values (1)`), {
+      ...NO_EFFECT,
+      given,
+      faults: ['race'],
+    }).verdict;
+
+  it('are undecided if no run changes what they read', () =>
+    assert.deepEqual(['a', 'b'].map(verdictWith), ['safe', 'undecided']));
 });

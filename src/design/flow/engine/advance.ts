@@ -221,19 +221,20 @@ class Turn extends Evaluator {
 
   private run(statement: Statement): Progress {
     const { env, attempt } = this;
-    if (attempt.disconnected === statement.query.table.box) return this.loseConnection('disconnected');
+    const { kind, query } = statement;
+    if (attempt.disconnected === query.table.box) return this.loseConnection('disconnected');
     const execution = new Execution(env, attempt, statement);
     const { transaction } = execution;
     const wants = (this.awaited ??= transaction.wants);
     const interruption = execution.run(env.program.operations[attempt.operation]!.live[this.next]!);
     if (!interruption) {
-      this.hasWritten ||= statement.kind !== 'select';
-      const { kind, query } = statement;
+      this.hasWritten ||= kind !== 'select';
       const rows = Number(attempt.variables[ROWS]);
       if (rows > 0) env.coverage?.instructions.add(statement);
       this.event?.accesses.push({ kind, table: query.table, statement, rows, isPending: !transaction.isImplicit });
       return kind !== 'select' && rows > 0 && transaction.isImplicit ? this.confirm(transaction.box) : 'goes on';
     }
+    if (interruption === 'duplicate') this.event?.accesses.push({ kind, table: query.table, statement, rows: 0 });
     if (interruption !== 'waits' && interruption !== 'under way') return this.abort(transaction, interruption);
     if (this.hasWritten || this.step !== nextStepOf(env.program, attempt)) return 'blocked';
     const isStillWaiting = wants && wants.target === transaction.wants?.target && wants.mode === transaction.wants.mode;
