@@ -13,12 +13,14 @@ const MANAGED: readonly (readonly [words: readonly string[], seconds: number])[]
   [['rds + cluster'], 35],
   [['rds', 'multi az + postgres*', 'multi az + mysql'], 60],
 ];
+/** What shows that people run the database themselves, so that "Multi-AZ" doesn't mean RDS. */
+const SELF_MANAGED = ['self managed', 'self hosted', 'patroni', 'repmgr', 'vitess'];
 /** SQL databases whose replicas elect a leader, as those of a key-value store do. */
 const CONSENSUS = ['spanner', 'cockroach*', 'yugabyte*', 'tidb'];
 
 /** The seconds that a managed service takes, which its customers can't shorten. */
 export function managedFailoverOf(box: Component): number | undefined {
-  return MANAGED.find(([words]) => affirms(box.words, words))?.[1];
+  return affirms(box.words, SELF_MANAGED) ? undefined : MANAGED.find(([words]) => affirms(box.words, words))?.[1];
 }
 
 /**

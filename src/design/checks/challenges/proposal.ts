@@ -84,8 +84,14 @@ function wayThrough(
       shortest,
       traffic.does === 'reads' ? finderIn(withReversedArrows(model), start).chainTo(goal.id) : [],
     ];
-    const possible = ways.filter((way) => way.length > 0);
     const hopsOf = (way: readonly string[]) => way.slice(1).map((to, at) => ({ from: way[at]!, to }));
+    // A gateway sends a request one way, so it doesn't reach a further box on another operation's route.
+    const forks = ({ from, to }: Record<'from' | 'to', string>): boolean =>
+      before !== undefined &&
+      model.components.get(from)!.role === 'gateway' &&
+      fromStart.isForeignStep(from, to) &&
+      !fromStart.chainTo(before.id).includes(to);
+    const possible = ways.filter((way) => way.length > 0 && !hopsOf(way).some(forks));
     return possible.find((way) => !findFeed(traffic, goal, hopsOf(way), model)) ?? possible[0] ?? [];
   });
   const cachesOf = (id: string): readonly string[] =>

@@ -62,6 +62,12 @@ export class PathFinder {
     return this.costBy(words) === COSTS.foreign;
   }
 
+  /** Whether the labels leave the step between two boxes to another operation. */
+  isForeignStep(from: string, to: string): boolean {
+    const steps = this.steps.filter((step) => step.from === from && step.to === to);
+    return steps.length > 0 && steps.every(({ cost }) => cost === COSTS.foreign);
+  }
+
   /** Whether a text names an operation that isn't among these. */
   namesOthersThan(names: readonly string[], text: Clauses): boolean {
     return this.others.some(({ name }) => !names.includes(name) && affirms(text, [name]));
@@ -139,7 +145,10 @@ export class PathFinder {
   private likeliest(sources: readonly Component[]): readonly Component[] {
     const costOf = (source: Component): number => {
       const first = Math.min(...this.steps.filter(({ from }) => from === source.id).map(({ cost }) => cost));
-      return (this.costBy(source.words) ?? first) + (isOrigin(source) ? 0 : COSTS.neutral);
+      const named = this.costBy(source.words);
+      if (isOrigin(source)) return named ?? first;
+      // Somebody waits for a read, so it doesn't begin at a job unless the job's label says so.
+      return (named ?? (this.operation.does === 'reads' ? COSTS.foreign : first)) + COSTS.neutral;
     };
     const least = Math.min(...sources.map(costOf));
     return sources.filter((source) => costOf(source) === least);

@@ -31,3 +31,22 @@ describe('the path that we propose for a write to two stores', () => {
       assert.equal(pathWith(arrows), 'u api db api new');
   });
 });
+
+describe('a second store behind a load balancer', () => {
+  function pathWith(label: string) {
+    const input = loadWith({}, { box: 'db' }, { reaches: ['store', 'copy'] });
+    const [[store], [order]] = [input.challenge.boxes, input.challenge.traffic];
+    const boxes = [store, { ...store, id: 'copy', box: 'new' }];
+    const challenge = { ...input.challenge, boxes, traffic: [order, { ...order, name: 'refund', reaches: ['copy'] }] };
+    const text = `flowchart LR
+      u[Users] --> lb[Load balancer] --> api[API] --> db[(MySQL)]
+      lb -->|${label}| other[Billing service] --> new[(DynamoDB)]`;
+    return setUpChallenge({ ...input, challenge, text }).paths[0]!;
+  }
+
+  it("isn't reached on the route of another operation", () =>
+    assert.deepEqual(
+      ['HTTPS', 'refund'].map((label) => pathWith(label).isIncomplete === true),
+      [false, true],
+    ));
+});

@@ -738,6 +738,11 @@ describe('a failover', () => {
     assertOutcome('held', ...on('DynamoDB', { meanwhile: true }));
   });
 
+  it('takes the stated time in several zones only if people run the database themselves', () => {
+    assertOutcome('broke', ...on('PostgreSQL, Multi-AZ, failover 10 s', { meanwhile: true }));
+    assertOutcome('held', ...on('PostgreSQL with Patroni, Multi-AZ, failover 10 s', { meanwhile: true }));
+  });
+
   it('states the seconds that count, and shows only the fault outside them', () => {
     assert.equal(
       setUp(...on('PostgreSQL')).givens[0],

@@ -41,6 +41,12 @@ describe("an operation's path", () => {
       'users api db',
     ],
     [
+      'begins at clients for a read, even if their arrow names only another operation',
+      'job[Cleanup worker] --> db\nusers[Users] -->|POST| api[API] --> db[(MySQL)]',
+      'users api db',
+      'users api db',
+    ],
+    [
       'includes the twin in another region',
       'users[Users] --> a[API US] & b[API EU] --> db[(MySQL)]',
       'users a b db',

@@ -6,7 +6,7 @@ import type { Component } from '../../../drawing/model/model.ts';
 import { about } from '../../../report/words.ts';
 import type { Binding } from '../binding.ts';
 import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculated.ts';
-import { demandAt } from '../demand.ts';
+import { demandAt, workAt } from '../demand.ts';
 import type { Gauge } from '../gauges.ts';
 import { limitOn, type Cause, type Reading } from '../goals.ts';
 import { findBackedUp } from '../picture/backpressure.ts';
@@ -112,7 +112,12 @@ export function tellCause(run: Run, { box, sentence, hasBacklog }: Cause): strin
   if (ceilingOf(binding, box) === Infinity && heatOf(binding, box) === 0)
     return `All work shared one line at ${box.name}, ${waited}`;
   const { subject, most, unit } = tellLimit(binding, box, heatOf(binding, box) > 1);
-  const limited = bulk.find((route) => limitOn(binding, route) < binding.numbers.of(route.traffic.rate));
+  // A limit on another branch of the path isn't in front of this box.
+  const limited = bulk.find((route) => {
+    const limit = limitOn(binding, route);
+    const isInFront = demandAt(binding, box, [route]).load <= limit * workAt(binding, box, route.traffic);
+    return isInFront && limit < binding.numbers.of(route.traffic.rate);
+  });
   if (!limited) return `${subject} could take only ${most} ${unit}, ${waited}`;
   const admitted = `${formatNumber(limitOn(binding, limited))} ${nameRoutes([limited])} requests a second`;
   return `${subject} could take only ${most} ${unit}, and your limit still let ${admitted} through.`;
