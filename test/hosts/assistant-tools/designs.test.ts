@@ -36,6 +36,15 @@ describe('assistants and designs', () => {
     assert.equal(structured.verdict, 'in trouble at assumed numbers');
   });
 
+  it("run one of a question's tests, and get only its result", async () => {
+    const design = 'flowchart LR\n users[Fans] --> gate[API gateway] --> api[Booking service] --> db[(PostgreSQL)]';
+    const input = { design, question: 'ticket-booking', answers: { 'on-sale.rate-limit gate': '1000' } };
+    const { text } = await call('dsim_assess_design', { ...input, test: 'on-sale' });
+    assert.match(text, /^The sale opens: held\. With a rate limit of 1,000 req\/s at API gateway/);
+    assert.doesNotMatch(text, /Payments slow down/);
+    assert.match((await call('dsim_assess_design', { design, test: 'on-sale' })).text, /"test" needs "question"/);
+  });
+
   it('never name a file', async () => {
     for (const name of ['dsim_run_scenario', 'dsim_find_failing_run']) {
       const { text, isError } = await call(name, { scenario: 'scenario "A" system "README.md"' });
