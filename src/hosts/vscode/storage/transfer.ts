@@ -51,9 +51,14 @@ async function changeAll(
   changeKind: (name: KindName, kind: Kind) => Promise<unknown>,
   changeProgress: (before: Progress) => Progress,
 ): Promise<void> {
-  for (const [name, kind] of ALL_KINDS) if (!kind.isDerived) await changeKind(name, kind);
+  // Each write to VS Code's state is a round trip to the window, unless it's made together with others.
+  const changeKinds = (areDerived: boolean): Promise<unknown> =>
+    Promise.all(
+      ALL_KINDS.filter(([, { isDerived = false }]) => isDerived === areDerived).map((each) => changeKind(...each)),
+    );
+  await changeKinds(false);
   await progress.update(changeProgress);
-  for (const [name, kind] of ALL_KINDS) if (kind.isDerived) await changeKind(name, kind);
+  await changeKinds(true);
 }
 
 async function mergeEntries(
