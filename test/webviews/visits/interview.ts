@@ -353,6 +353,6 @@ export const interview = script(
     ['audit; click A queue', dive('why', { kind: 'open' })],
     ['click I said it aloud', dive('compare', compare)],
     ["click Answers that don't count; audit; click I missed that", dive('points', { ...choice, kind: 'points' })],
-    'click A lock; audit; click Record 1 of 2',
+    'click A lock; audit; reload; click Record 1 of 2',
   ],
 );
