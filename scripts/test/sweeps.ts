@@ -82,6 +82,7 @@ const PROGRAMS = [
 const JOURNEYS = [
   'hosts/vscode/panels/{interview/any-question,interview/interview-flow,simulation/reopening}',
   'hosts/vscode/{activate,course/progress-sync,experience/experience,exploration}',
+  'hosts/vscode/{exercises/copy-ids,panels/tabs,storage/round-trip}',
   'transcripts/{design-round,detours,editor,menus,reviews,verdicts}',
 ];
 
