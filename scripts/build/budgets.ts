@@ -14,6 +14,7 @@ const PANELS = [
   'question-list',
   'summary',
   'mock-list',
+  'mock-run',
   'drill-list',
   'exercise-list',
   'drill',

@@ -15,6 +15,7 @@ const NEED_A_COMPUTER = [
   'src/course/pack/files-beside.ts',
   'src/programs/own-code/',
   'src/hosts/vscode/assistants/mcp-setup.ts',
+  'src/hosts/vscode/assistants/set-up-assistant.ts',
   'src/hosts/vscode/authoring/check.ts',
   'src/hosts/vscode/authoring/create.ts',
   'src/hosts/vscode/authoring/export-for-students.ts',

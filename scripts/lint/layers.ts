@@ -106,6 +106,7 @@ export const restrictions: readonly Restriction[] = [
   ]),
   webview('question-list', diagramClient),
   webview('mock-list', ['webviews/question-list/search.ts']),
+  webview('mock-run', ['webviews/flows', 'webviews/questions']),
   webview('drill-list'),
   webview('exercise-list'),
   webview('drill', ['webviews/drawing', 'webviews/flows']),

@@ -9,6 +9,7 @@ import { packagedFiles } from '../../scripts/build/shipped.ts';
 import { installNode, oldestNode } from '../../scripts/lib/node-version.ts';
 import { inProject, root } from '../../scripts/lib/project.ts';
 import { expectText } from '../harness/expected.ts';
+import { playWholeMock } from '../hosts/assistant-tools/whole-mock.ts';
 import { copyStage, freePorts, serve } from '../hosts/cli/served.ts';
 import { CHECK_THEN_WRITE, drawingWith, SEAT } from '../design/flow/flows.ts';
 import { Disk } from '../transcripts/kit/disk.ts';
@@ -121,6 +122,20 @@ export function testInstallation(source: string, install: (folder: string, node:
     });
 
     it('looks up what the checkout does', async () => assert.deepEqual(await lookUp(node, home), ofCheckout));
+
+    it('lets an assistant lead a whole mock interview', async () => {
+      const client = new Client({ name: 'test', version: '1' });
+      await client.connect(new StdioClientTransport({ command: node, args: [path.join(home, SCRIPT), 'mcp'] }));
+      const { started, broken, fixed, ended } = await playWholeMock(async (name, input) => {
+        const { isError, content } = await client.callTool({ name, arguments: input });
+        assert.equal(isError, false, content[0].text);
+        return content[0].text;
+      }).finally(() => client.close());
+      assert.match(started, /^# The interviewer's guide\n[^]*"one-seat" \(race/u);
+      assert.match(broken, /^Quote this line to the candidate: "Ana and Ben both get the seat\."/u);
+      assert.match(fixed, /^Quote this line to the candidate: "It holds\./u);
+      assert.match(ended, /\n3\. [^]*# One strong answer[^]*\(vscode:\/\/\S+\/mock\?v=2&data=[\w-]+\)$/u);
+    });
 
     it('runs a program for Maelstrom', () => {
       const args = ['maelstrom', ...'-w unique-ids --nodes 1 --time 0.3 --rate 100 --'.split(' ')];

@@ -23,7 +23,7 @@ export function MockList({ panel }: { readonly panel: Panel<MockListContract> })
           Design a system against the clock, and then face its hard problems.{' '}
           {canTalk && 'You can talk it through with a language model, or answer aloud or in writing.'}
           {canTalk === false &&
-            'Answer aloud or in writing. With a language model in VS Code, you can talk it through.'}
+            'Answer aloud or in writing. With a language model or your own assistant, you can talk it through.'}
         </p>
         {next.map(({ id, label, detail }, index) => (
           <p key={index} class="mock-next">

@@ -7,7 +7,8 @@ import type { Marker } from '../progress/open-answers.ts';
 import type { Asked } from './answers.ts';
 import type { Marks } from './coverage.ts';
 import type { Review } from './review.ts';
-import type { Result } from './talk/conversation.ts';
+import type { Result, Run } from './talk/conversation.ts';
+import type { LinkedMock } from './talk/linked.ts';
 
 export type InterviewEvent =
   /** The first event of a new or a stored interview. */
@@ -20,6 +21,8 @@ export type InterviewEvent =
   | { kind: 'goOn' }
   | { kind: 'answer'; answer: Answer }
   | { kind: 'converse'; model: string; level: Level }
+  /** The learner's own assistant has led the whole interview, and its runs were repeated here. */
+  | { kind: 'ledElsewhere'; mock: LinkedMock; runs: Run[] }
   | { kind: 'say'; text: string; design: string; model: string }
   /** Asks a language model for what it still has to do, even beyond the limit on requests. */
   | { kind: 'askAgain'; model?: string | undefined }

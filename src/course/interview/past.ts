@@ -18,7 +18,7 @@ const EarlierPanel = v.object({
   review: v.object({ decision: v.object({ ...Score.entries, hire: v.optional(v.boolean()) }) }),
 });
 const ReviewedPanel = v.object({ review: v.object({}) });
-const ScenarioRef = v.object({ packId: v.string(), topicId: v.string(), questionId: v.string() });
+export const ScenarioRef = v.object({ packId: v.string(), topicId: v.string(), questionId: v.string() });
 export type ScenarioRef = v.InferOutput<typeof ScenarioRef>;
 const ScenarioPanel = v.object({ set: v.object({ questions: v.tuple([ScenarioRef]), own: v.optional(v.never()) }) });
 

@@ -25,7 +25,7 @@ import type { Context, State } from './state.ts';
 import { stagedSteps, WRITTEN_STEPS, type InterviewStep } from './steps.ts';
 import { withPoints } from './score.ts';
 import { answerOf } from './talk/conversation.ts';
-import { beginConversation, endConversation, goOnInWriting, withRuns } from './talk/ends.ts';
+import { beginConversation, endAsLedElsewhere, endConversation, goOnInWriting, withRuns } from './talk/ends.ts';
 import { advanceConversation, isAtLimit } from './talk/turns.ts';
 
 /** Handles an event in one phase. Returns undefined for an event that its phase doesn't take. It adds to `effects`. */
@@ -140,6 +140,10 @@ function inQuestions(interview: Interview, event: InterviewEvent, effects: Effec
 function inStage(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
   const stages = interview.stages!;
   if (event.kind === 'converse') return interview.canTalk ? beginConversation(interview, event) : undefined;
+  if (event.kind === 'ledElsewhere') {
+    effects.push({ kind: 'practice', topics: event.mock.feedback.topics });
+    return endAsLedElsewhere(interview, event.mock, event.runs);
+  }
   if (event.kind === 'ask') return interview.with({ stages: stages.afterAsking(event.question) });
   if (event.kind === 'correct') return interview.with({ stages: stages.afterCorrecting(event.correction) });
   if (event.kind !== 'endStage' || event.work.stage !== stages.current) return undefined;

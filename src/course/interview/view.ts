@@ -89,6 +89,7 @@ export function viewOfInterview(
     answer: answers.to(shown),
     feedback: told[current] ?? null,
     ...((interview.canTalk || interview.canHaveStages) && models.length > 0 && { interviewers: models }),
+    ...(interview.canHaveStages && !set.posed && reader?.models.length === 0 && { offersAssistant: true }),
     ...(isSpoken && { conversation: viewOfConversation(interview, speaking, models) }),
     ...(interview.canHaveStages && { stages: null, scenario: titleOf(scenario.question) }),
     ...(interview.canHaveStages && set.posed && { posing: { ...set.posed, subjects } }),

@@ -9,7 +9,7 @@ import type { Compiled } from '../../simulation/scenario/compile/compile.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import type { SearchInput, SearchThread } from '../search/search-thread.ts';
 import type { SearchProgress } from '../../shared/contract/search.ts';
-import type { DistributedSystemsTopic } from '../../course/pack/model.ts';
+import type { DistributedSystemsTopic, Pack } from '../../course/pack/model.ts';
 
 export interface Tool {
   readonly name: string;
@@ -50,6 +50,11 @@ export interface Means {
   readonly linkBase: string;
   course(): Promise<SearchIndex>;
   topics(): Promise<readonly DistributedSystemsTopic[]>;
+  packOf(topic: DistributedSystemsTopic): Promise<Pack>;
+  /** Reads the interviewer's guide. */
+  readGuide(): Promise<string>;
+  /** The time in milliseconds since 1970, for a mock interview's clock. */
+  now(): number;
   /** Compiles a scenario of a topic's pack. @param file its path in the pack */
   compile(topic: DistributedSystemsTopic, file: string): Promise<Compiled>;
   /** Receives frequent progress messages during a long call. */

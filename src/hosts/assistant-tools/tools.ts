@@ -6,6 +6,9 @@ import { describeSimulation } from './describe-simulation.ts';
 import { findFailingRun } from './find-failing-run.ts';
 import { judgeHistory } from './judge-history.ts';
 import { markAnswer } from './mark-answer.ts';
+import { endMock } from './mock/end-mock.ts';
+import { runMockTest } from './mock/run-mock-test.ts';
+import { startMock } from './mock/start-mock.ts';
 import { readScreen } from './read-screen.ts';
 import { runScenario } from './run-scenario.ts';
 import { runScene } from './run-scene.ts';
@@ -26,6 +29,9 @@ export const tools: readonly Tool[] = [
   searchStates,
   askQuestion,
   markAnswer,
+  startMock,
+  runMockTest,
+  endMock,
 ];
 
 export const editorTools: readonly Tool[] = [...tools, readScreen];

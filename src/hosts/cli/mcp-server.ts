@@ -13,7 +13,7 @@ import { prompts } from '../assistant-tools/prompts.ts';
 import type { Means } from '../assistant-tools/tool.ts';
 import { tools } from '../assistant-tools/tools.ts';
 
-const INSTRUCTIONS = `Checkers and deterministic simulations of distributed systems, and a course about them. Prefer a result to your memory. For a race in the user's statements, use dsim_check_flow; for an architecture, dsim_assess_design; for why a protocol needs a rule, dsim_search_states; for a standard situation, dsim_run_scene; for a quiz, dsim_ask_question and dsim_mark_answer. For anything else that a system does, read dsim_describe_simulation, write a scenario and run it. Tell the user what happened in your own words, say what wasn't checked, and give the link that opens the run. An exercise's failing test can only be read in VS Code, where the user can click "Explain in Chat".`;
+const INSTRUCTIONS = `Checkers and deterministic simulations of distributed systems, and a course about them. Prefer a result to your memory. For a race in the user's statements, use dsim_check_flow; for an architecture, dsim_assess_design; for why a protocol needs a rule, dsim_search_states; for a standard situation, dsim_run_scene; for a quiz, dsim_ask_question and dsim_mark_answer; for a mock system design interview, dsim_start_mock. For anything else that a system does, read dsim_describe_simulation, write a scenario and run it. Tell the user what happened in your own words, say what wasn't checked, and give the link that opens the run. An exercise's failing test can only be read in VS Code, where the user can click "Explain in Chat".`;
 
 const PROGRESS_EVERY_MS = 1_000;
 

@@ -21,10 +21,10 @@ import { UsageError } from './usage-error.ts';
 
 const USAGE = `usage: dsim mcp [options] [PACK…]
 
-Lets an assistant check flows, designs and histories, run and search simulations, and use the course and its questions.
-The assistant starts it, and speaks the Model Context Protocol with it over standard input and output. With the folders
-of packs, it can also run their simulations, which are programs that run with your permissions. It can't start any
-other program.
+Lets an assistant check flows, designs and histories, run and search simulations, use the course and its questions,
+and lead a mock interview. The assistant starts it, and speaks the Model Context Protocol with it over standard input
+and output. With the folders of packs, it can also run their simulations, which are programs that run with your
+permissions. It can't start any other program.
 
   --editor NAME    where links to runs open: vscode (the default), vscode-insiders, or the link scheme of another editor
   --help           prints this help`;
@@ -68,6 +68,9 @@ export async function serveTools(args: readonly string[], context: CommandContex
       watchLoading(buildSearchIndex(pack(), context.builtInPack), complainOfSlow('the course', context)),
     ),
     topics: async () => (await pack()).modules.flatMap(({ topics }) => topics),
+    packOf: pack,
+    readGuide: async () => context.readFile(path.join(project, 'media', 'interviewer.md')),
+    now: Date.now,
     compile: async (_, file) => {
       const place = path.join(context.builtInPack, file);
       return compile(context.readFile(place), besideFile(place));

@@ -195,7 +195,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
       ),
     ),
   );
-  const uris = uriHandler(vscode, (subject) => panels.simulation.open(subject, vscode.ViewColumn.Active));
+  const uris = uriHandler(vscode, panels.links);
   disposables.add(vscode.window.registerUriHandler(uris));
   registerCommands(
     vscode,

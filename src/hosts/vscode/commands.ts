@@ -83,6 +83,7 @@ export interface CommandArguments {
   /** Explains the given test, or by default whatever the learner is looking at. */
   explainInChat: [from?: TestMessageArgument | vscode.TestItem | CaseRef];
   copyMcpConfiguration: [];
+  setUpAssistant: [];
   showSolution: [from?: TestMessageArgument | vscode.TestItem | SolutionRef];
   markDone: [item?: MarkableRef];
   markUndone: [item?: MarkableRef];
@@ -157,6 +158,7 @@ export const commandTable: Readonly<Record<CommandName, { readonly inPalette: bo
   showHint: { inPalette: false },
   explainInChat: { inPalette: true },
   copyMcpConfiguration: { inPalette: true },
+  setUpAssistant: { inPalette: true },
   showSolution: { inPalette: false },
   markDone: { inPalette: true },
   markUndone: { inPalette: false },

@@ -315,6 +315,10 @@ export function commandHandlers({
       requireComputer(vscode, vscode.l10n.t('The command line'));
       await (await import('./assistants/mcp-setup.ts')).copyMcpConfiguration(vscode, places);
     },
+    setUpAssistant: async () => {
+      requireComputer(vscode, vscode.l10n.t('The command line'));
+      await (await import('./assistants/set-up-assistant.ts')).setUpAssistant(vscode, places);
+    },
     showSolution: (from) =>
       from && 'isAlternative' in from
         ? exercises.openSolution(from)

@@ -25,6 +25,8 @@ export const InterviewState = v.object({
   endsAt: v.nullable(v.number()),
   /** The language models that could lead the interview, until its first stage has ended. */
   interviewers: v.exactOptional(ReaderState.entries.models),
+  /** Whether to offer the learner's own assistant instead, because the editor has no language model. */
+  offersAssistant: v.exactOptional(v.literal(true)),
   /** The conversation, which takes the place of the stages and leads the review. Omitted in writing. */
   conversation: v.exactOptional(ConversationState),
   /** The state of the stages. Null until the candidate has chosen a format. Omitted if the interview has no stages. */
@@ -86,6 +88,8 @@ export const interviewContract = {
     drawing: { params: v.picklist(['own', 'strong']), result: SolutionPicture, isConcurrent: true },
     /** Has a language model lead the interview. Send it after `begin`. */
     converse: { params: Interviewer, result: InterviewState },
+    /** Asks which assistant the learner has, and sets it up. */
+    setUpAssistant: { params: v.null(), result: v.null() },
     /** Sends the candidate's words, with the text of the board. `model` leads the interview from here on. */
     say: { params: v.object({ text: v.string(), design: v.string(), model: v.string() }), result: InterviewState },
     /** Repeats a request that has failed or was stopped, or goes on beyond the limit on requests. */

@@ -17,8 +17,8 @@ const DICTIONARIES: ReadonlyMap<string, Uint8Array | undefined> = new Map([
 ]);
 const LINK_VERSION = '2';
 
-/** The path of the URI that `handleUri` receives. */
-export const LINK_PATH = '/run';
+/** The paths that `handleUri` receives: of a simulation's run, of a mock interview's run, and of a whole mock. */
+export const LINK_PATHS = { run: '/run', mockRun: '/mock-run', mock: '/mock' } as const;
 
 /**
  * The maximum length of a link's data. Chat programs cut off longer addresses, and so does Windows on the way from a
@@ -35,13 +35,18 @@ export const MAX_BYTES = 256 * 1024;
  * @returns null if the run is too large for a link
  */
 export function encodeRunLink(base: string, run: StoredRun): string | null {
-  const bytes = new TextEncoder().encode(JSON.stringify(run));
+  return encodeLink(base, LINK_PATHS.run, run);
+}
+
+/** A link with any data, such as the runs of a mock interview. Null if that is too large. */
+export function encodeLink(base: string, path: string, value: object): string | null {
+  const bytes = new TextEncoder().encode(JSON.stringify(value));
   if (bytes.length > MAX_BYTES) return null;
   const data = toBase64(deflate(bytes, DICTIONARIES.get(LINK_VERSION)))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
     .replaceAll('=', '');
-  return data.length > MAX_CHARACTERS ? null : `${base}${LINK_PATH}?v=${LINK_VERSION}&data=${data}`;
+  return data.length > MAX_CHARACTERS ? null : `${base}${path}?v=${LINK_VERSION}&data=${data}`;
 }
 
 /** A branch's bookmarks, renumbered for a run that is shared without the other branches. */
@@ -72,6 +77,14 @@ export function linkWithBookmarks(
  * @throws UserError that says what is wrong with it
  */
 export function decodeRunLink(query: string): StoredRun {
+  return readStoredRun(decodeLink(query));
+}
+
+/**
+ * Reads the data from a link's query, which the caller has to validate.
+ * @throws UserError that says what is wrong with it
+ */
+export function decodeLink(query: string): unknown {
   const fields = new URLSearchParams(query);
   const [version, data] = [fields.get('v'), fields.get('data')];
   if (version === null || data === null)
@@ -85,7 +98,7 @@ export function decodeRunLink(query: string): StoredRun {
       `The link is too long: its data may have ${MAX_CHARACTERS} characters, and has ${data.length}.`,
     );
   if (!/^[\w-]+$/.test(data)) throw new UserError('The link is damaged: it contains invalid characters.');
-  return readStoredRun(parse(decodeText(data, DICTIONARIES.get(version))));
+  return parse(decodeText(data, DICTIONARIES.get(version)));
 }
 
 function decodeText(data: string, dictionary: Uint8Array | undefined): string {

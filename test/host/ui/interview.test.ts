@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import type { Frame } from 'playwright-core';
 import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
+import { call } from '../../hosts/assistant-tools/means.ts';
+import { linkIn, playWholeMock } from '../../hosts/assistant-tools/whole-mock.ts';
 import { handInDesign, playFlashSale, press } from './flash-sale.ts';
-import { chooseInterview, waitForPanel } from './learner.ts';
+import { chooseInterview, closeEditors, waitForPanel } from './learner.ts';
 import { windowSharer } from './shared-window.ts';
 
 const shareWindow = windowSharer();
@@ -38,6 +40,49 @@ describe('an interview with a language model, in the window', () => {
     await interview.getByText('You led the interview.').waitFor();
     await interview.getByRole('heading', { name: 'Two buyers get the last lamp.' }).waitFor();
     await interview.getByRole('img', { name: /^Your design\. Takeaway 1 is at/ }).waitFor();
+  });
+});
+
+describe('the links of a mock that an assistant has led, in the window', () => {
+  let workbench: Workbench;
+  let played;
+
+  before(async () => {
+    const means = {
+      now: () => Date.UTC(2026, 0),
+      linkBase: 'code-oss://distributed-systems-mastery.distributed-systems-mastery',
+    };
+    played = await playWholeMock(async (name, input) => (await call(name, input, undefined, means)).text);
+    workbench = await openWorkbench({ asStarted: true, isStock: false });
+  });
+  after(() => workbench.close());
+
+  /** VS Code asks before the extension does. */
+  async function follow(result: string, ...buttons: string[]): Promise<void> {
+    const { page } = workbench;
+    await workbench.command('Developer: Open URL');
+    await page.locator('.quick-input-message', { hasText: 'URL to open' }).waitFor();
+    await page.locator('.quick-input-widget input[type="text"]').fill(linkIn(result));
+    await page.keyboard.press('Enter');
+    for (const name of ['Open', ...buttons]) await page.getByRole('button', { name, exact: true }).click();
+  }
+
+  it('play a run, and say who wrote down its design', async () => {
+    await follow(played.broken, 'Open Run');
+    const run = await workbench.webview('Two fans, one seat, and a late payment');
+    await run.getByText("Ana updates the seat between Ben's read and update.").waitFor();
+    await run.getByText('Your assistant wrote down this design.').waitFor();
+  });
+
+  it('record the mock once the learner agrees, and only once', async () => {
+    await follow(played.ended, 'Cancel');
+    await follow(played.ended, 'Record Mock');
+    const review = await waitForPanel(workbench, 'Mock interview: design');
+    await review.getByText('You fixed the race, but not the rush.').waitFor();
+    await review.getByRole('heading', { name: /too many fans with a hold can't check out/u }).waitFor();
+    await closeEditors(workbench);
+    await follow(played.ended);
+    await waitForPanel(workbench, 'Mock interview: design');
   });
 });
 

@@ -19,7 +19,9 @@ export function Coach({ panel, conversation }: PanelProps & { readonly conversat
       {feedback ? (
         <p class="muted small">
           {feedback.practice.length > 0 && `Your next practice begins with ${listed(feedback.practice)}. `}
-          The interview took {counted(usage.requests, 'request')}, with {Math.ceil(usage.tokens / 1000)}k input tokens.
+          {usage.requests > 0
+            ? `The interview took ${counted(usage.requests, 'request')}, with ${Math.ceil(usage.tokens / 1000)}k input tokens.`
+            : "The whole feedback is in your assistant's chat."}
         </p>
       ) : (
         <p class="conversation-state">

@@ -6,7 +6,7 @@ import { LENGTHS } from '../../../src/shared/contract/stages.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
 import { useUnconfirmed } from '../../kit/unconfirmed.ts';
-import { Invitation } from '../talk/invitation.tsx';
+import { Invitation, OwnAssistant } from '../talk/invitation.tsx';
 
 const MODES = [
   ['mock', 'Mock', 'As in the room: the review comes at the end.'],
@@ -70,6 +70,7 @@ export function FormatChoice({ panel }: { readonly panel: Panel<InterviewContrac
         panel={panel}
         onTalk={async (interviewer) => (await start()) && panel.attempt('converse', interviewer)}
       />
+      <OwnAssistant panel={panel} />
       {interviewers && (
         <div class="model-choice">
           <Button type="submit" appearance="secondary">

@@ -1,6 +1,7 @@
 /** Offers to take the interview as a conversation, and says what that sends and costs. */
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import type { Level } from '../../../src/shared/contract/questions.ts';
+import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
 import { answeringPart } from '../../questions/answering.ts';
 import { ModelChoice } from '../../questions/model-choice.tsx';
@@ -8,6 +9,23 @@ import { ModelChoice } from '../../questions/model-choice.tsx';
 interface InvitationProps {
   readonly panel: Panel<InterviewContract>;
   readonly onTalk: (interviewer: { model: string; level: Level }) => unknown;
+}
+
+/** Takes the invitation's place in an editor that lends us no language model. */
+export function OwnAssistant({ panel }: Pick<InvitationProps, 'panel'>) {
+  const { offersAssistant, scenario } = panel.state.value;
+  if (!offersAssistant) return null;
+  return (
+    <div class="invitation">
+      <p>
+        Your own assistant, such as Claude Code, Codex or Cursor, can lead this interview and run your design as you
+        describe it. Set it up once, and then tell it: <q>Interview me: {scenario}</q>
+      </p>
+      <Button appearance="secondary" onClick={() => void panel.attempt('setUpAssistant', null)}>
+        Set up an assistant…
+      </Button>
+    </div>
+  );
 }
 
 export function Invitation({ panel, onTalk }: InvitationProps) {

@@ -79,6 +79,9 @@ export const Awaited = v.variant('kind', [
 ]);
 export type Awaited = v.InferOutput<typeof Awaited>;
 
+/** How many topics the feedback may name. */
+export const MAX_TOPICS = 3;
+
 /** The interviewer's opinion of the whole interview. */
 const Feedback = v.object({
   text: v.string(),
@@ -113,6 +116,10 @@ export type Conversation = v.InferOutput<typeof Conversation>;
 
 export function withLine(conversation: Conversation, line: Omit<Line, 'sketch'>): Conversation {
   return { ...conversation, said: [...conversation.said, { ...line, sketch: '' }] };
+}
+
+export function titleOfRun({ title, part }: Run): string {
+  return part === undefined ? title : `${title} (${part})`;
 }
 
 /** The candidate's turns. */

@@ -2,7 +2,8 @@
 import type { Level } from '../../../shared/contract/questions.ts';
 import type { Interview } from '../interview.ts';
 import { SPOKEN_STEPS, stagedSteps } from '../steps.ts';
-import { answerOf, turnsOf, type Line } from './conversation.ts';
+import { answerOf, turnsOf, type Line, type Run } from './conversation.ts';
+import type { LinkedMock } from './linked.ts';
 import { mergeRecords, recordRuns } from './records.ts';
 
 /** The stages stay, because they have the format and the clock. The questions that were typed open the conversation. */
@@ -32,6 +33,21 @@ export function endConversation(interview: Interview): Interview {
     answers: { ...state.answers, [scenario.id]: { kind: 'text', text: text || '(Nothing was said.)', design } },
     conversation: { ...conversation, shown: undefined, awaited: turnsOf(said).length > 0 ? awaited : undefined },
   });
+}
+
+/** Ends the interview with what the learner's own assistant has run. Its words stay in the assistant's chat. */
+export function endAsLedElsewhere(interview: Interview, { level, took, feedback }: LinkedMock, runs: Run[]): Interview {
+  const { state, context, scenario } = beginConversation(interview, { model: '', level });
+  const said = runs.map(({ number, result }): Line => ({ from: 'run', text: result.line, sketch: '', run: number }));
+  const design = runs.at(-1)?.reading.text ?? '';
+  const ended = endConversation(
+    interview.with({
+      ...state,
+      stages: { ...state.stages!, since: context.now - took },
+      conversation: { ...state.conversation!, said, runs, board: design, feedback },
+    }),
+  );
+  return ended.with({ answers: { [scenario.id]: { kind: 'text', text: '(Said to your assistant.)', design } } });
 }
 
 /** Opens the written mock at its design stage. The clock goes on, and the conversation stays as notes. */

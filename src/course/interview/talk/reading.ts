@@ -11,22 +11,38 @@ import { findFlowBlocks, withSteps } from '../../../design/drawing/reading/flow-
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { Boxes } from '../../../design/flow/boxes.ts';
 import { compileBlock } from '../../../design/flow/prepare.ts';
+import type { Words } from '../quotes.ts';
 import type { Reading } from './conversation.ts';
+import { listParts } from './race-parts.ts';
 import { setUpTest } from './result.ts';
 import type { RaceTest, Test } from './test.ts';
-import type { Translation } from './translation.ts';
+import { parseTranslation, type Translation } from './translation.ts';
 
 /** Why a translation can't run. The translator can correct its `problems`, and the interviewer hears an `obstacle`. */
 export type Unusable = { readonly problems: readonly string[] } | { readonly obstacle: string };
 
 const EMPTY_BOARD = 'flowchart LR\n  users[Users] --> api[Service]\n';
 
-export function applyTranslation(
-  translation: Translation,
+/** Reads a translator's reply. @param words finds its quotes in what the candidate said */
+export function readTranslation(
+  reply: string,
+  words: Pick<Words, 'find'>,
   board: string,
   test: Test,
   variant: number,
-): Reading | Unusable {
+): { readonly translation: Translation; readonly reading: Reading } | Unusable {
+  const translation = parseTranslation(
+    reply,
+    words,
+    test.check.kind === 'race' ? listParts(test.check.task).flat() : [],
+  );
+  if (Array.isArray(translation)) return { problems: translation };
+  if (translation.question !== '') return { obstacle: `The translator has to know: ${translation.question}` };
+  const reading = applyTranslation(translation, board, test, variant);
+  return 'text' in reading ? { translation, reading } : reading;
+}
+
+function applyTranslation(translation: Translation, board: string, test: Test, variant: number): Reading | Unusable {
   try {
     const drawn = draw(translation, board);
     if (!('text' in drawn)) return drawn;

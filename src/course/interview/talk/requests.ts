@@ -69,14 +69,21 @@ export function firstPrompt(interview: Interview, level: Level, guide: string, h
   const brief = set.posed
     ? `# The question\n\nThe candidate has brought this question, so there is no brief, and there are no tests but your own. Decide on its facts yourself.\n\n${quoted(set.posed.prompt)}`
     : tellBrief({ question, dives: hasDives ? set.dives : [], level, variantOf: (test) => variantOf(test, interview) });
-  const topics = [...listTopics(interview).keys()].join(', ');
   return [
     guide.trim(),
-    `This is ${isGuided ? 'a guided' : 'a mock'} interview for a ${LEVEL_NAMES[level]} position. ${ABOUT_LINES}`,
+    `${tellPosition(level, isGuided)} ${ABOUT_LINES}`,
     ABOUT_ACTIONS,
     brief,
-    `# The ids of the topics\n\n${topics}`,
+    tellTopics([...listTopics(interview).keys()]),
   ].join('\n\n');
+}
+
+export function tellPosition(level: Level, isGuided: boolean): string {
+  return `This is ${isGuided ? 'a guided' : 'a mock'} interview for a ${LEVEL_NAMES[level]} position.`;
+}
+
+export function tellTopics(ids: readonly string[]): string {
+  return `# The ids of the topics\n\n${ids.join(', ')}`;
 }
 
 /** The titles of the topics that Practice has questions on, by id. */
@@ -103,13 +110,14 @@ function messageOf({ from, text, action, run: number }: Line, runs: readonly Run
   if (from === 'heading') return user(`(The interview turned to: ${text}.)`);
   if (from === 'note') return user(`(${text})`);
   const run = runs.find((each) => each.number === number);
-  if (from === 'run') return user(run ? tellRun(run) : `(This ran.)\n${quoted(text, '|')}`);
+  if (from === 'run')
+    return user(run ? tellRun(run, ' The candidate sees the first line.') : `(This ran.)\n${quoted(text, '|')}`);
   if (text === '') return user('(The candidate has changed the board.)');
   const remarks = wrongNumbers(text).map((wrong) => `(Calculated for you: ${wrong} Let the candidate find it.)`);
   return user([quoted(text), ...remarks].join('\n'));
 }
 
-function tellRun({ number, reading, result }: Run): string {
+export function tellRun({ number, reading, result }: Run, remark = ''): string {
   const lines = [
     result.line,
     ...result.findings,
@@ -118,5 +126,5 @@ function tellRun({ number, reading, result }: Run): string {
     ...reading.assumed,
     ...result.notes,
   ];
-  return `(Run ${number} ${OUTCOMES[result.outcome]}. The candidate sees the first line.)\n${quoted(lines.join('\n'), '|')}`;
+  return `(Run ${number} ${OUTCOMES[result.outcome]}.${remark})\n${quoted(lines.join('\n'), '|')}`;
 }

@@ -14,7 +14,7 @@ import {
   type TrialPool,
 } from '../challenges/trials.ts';
 import { stateVerdict } from '../challenges/verdict.ts';
-import type { Result } from './conversation.ts';
+import type { Result, Run } from './conversation.ts';
 import { listPromises, tellWithoutPromises, withOnlyPromise } from './race-parts.ts';
 import type { RaceTest, Test } from './test.ts';
 
@@ -45,6 +45,20 @@ export async function runTest(test: Test, input: TrialInput, pool: TrialPool): P
   // The search reports the worst harm, but the candidate has to hear about the one that they were asked about.
   const narrowed = await trialOf({ ...check, task: withOnlyPromise(check.task, asked) }).play(input, pool);
   return narrowed?.failure?.harm === asked ? wordRace(narrowed, check, played.report) : wordRace(played, check);
+}
+
+/** A run that decided nothing is no news for the candidate, unless it has a remark to show. */
+export function isEmptyResult({ outcome, measured }: Result): boolean {
+  return outcome === 'unchecked' && !measured;
+}
+
+export function buildRun(
+  number: number,
+  { situation, variant, reading }: Pick<Run, 'situation' | 'variant' | 'reading'>,
+  { check: { kind, title, subject }, part }: Test,
+  result: Result,
+): Run {
+  return { number, situation, variant, kind, title, subject, part, reading, result };
 }
 
 /** An interviewer chooses the faults, and a pass that met none of them says nothing about their question. */

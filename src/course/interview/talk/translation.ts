@@ -39,7 +39,11 @@ const HEADING = /^(\w+)(?:\(.*\))?(?: x\d)?(?:, (?:separately|afterward))?(?: on
  * @param headings the names of the operations that the situation has
  * @returns the translation, or what the translator has to correct
  */
-export function parseTranslation(reply: string, words: Words, headings: readonly string[]): Translation | string[] {
+export function parseTranslation(
+  reply: string,
+  words: Pick<Words, 'find'>,
+  headings: readonly string[],
+): Translation | string[] {
   const object = extractJsonObjects(reply).at(-1);
   if (!object) return ['Your reply has no JSON object.'];
   const { success, output, issues } = v.safeParse(Translation, object);

@@ -3,7 +3,7 @@ import type { ReaderState, Said } from '../../../shared/contract/questions.ts';
 import type { ConversationState } from '../../../shared/contract/talk.ts';
 import type { Interview } from '../interview.ts';
 import { wordsSoFar } from './actions.ts';
-import type { Conversation, Run } from './conversation.ts';
+import { titleOfRun, type Conversation, type Run } from './conversation.ts';
 import { listTopics } from './requests.ts';
 import { isAtLimit } from './turns.ts';
 
@@ -52,10 +52,11 @@ export function listSaid({ said, runs }: Conversation): Said[] {
   });
 }
 
-function viewOfRun({ number, title, part, situation, reading, result }: Run): NonNullable<Said['run']> {
+function viewOfRun(run: Run): NonNullable<Said['run']> {
+  const { number, situation, reading, result } = run;
   return {
     number,
-    title: part === undefined ? title : `${title} (${part})`,
+    title: titleOfRun(run),
     isWhatIf: situation.do !== 'test',
     outcome: result.outcome,
     conditions: result.conditions,

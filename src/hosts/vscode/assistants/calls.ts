@@ -1,10 +1,12 @@
 /** Prepares and carries out a language model's call of a tool. It is loaded with the first call. */
 import type * as vscode from 'vscode';
+import { decode } from '../../../shared/util/decode.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Means } from '../../assistant-tools/tool.ts';
 import { startSearch } from '../../search/search-thread.ts';
 import { inPack, scriptOf, spareThreads } from '../computer.ts';
 import type { VsCode } from '../host.ts';
+import { readGuide } from '../language-model/guide.ts';
 import type { Services, ToolName } from './services.ts';
 
 async function loadMeans({
@@ -26,16 +28,22 @@ async function loadMeans({
     linkBase: `${vscode.env.uriScheme}://${extensionId}`,
     course: () => index.get(),
     topics: async () => catalog.topics.map(({ topic }) => topic),
+    packOf: async (topic) => catalog.topic(topic)!.pack,
+    readGuide: () => readGuide(vscode, extensionUri),
+    now: Date.now,
     compile: async (topic, file) => {
       const source = inPack(vscode, catalog.topic(topic)!.pack, file);
       const { compileAt } = await import('../scenario/open.ts');
-      return compileAt(vscode, new TextDecoder().decode(await vscode.workspace.fs.readFile(source)), source);
+      return compileAt(vscode, decode(await vscode.workspace.fs.readFile(source)), source);
     },
     screen: (part) => screen.read(part),
   };
 }
 
-/** Tools that take a while or read the learner's work ask first. Those that only read the course don't. */
+/**
+ * Tools that take a while or read the learner's work ask first. Those that read the course or check a design don't,
+ * because an interview has many such calls.
+ */
 export function prepare({ l10n }: VsCode, name: ToolName, input: object): vscode.PreparedToolInvocation {
   const nothingWritten = l10n.t('It takes a minute at most. Nothing is written to your disk.');
   switch (name) {
@@ -53,15 +61,13 @@ export function prepare({ l10n }: VsCode, name: ToolName, input: object): vscode
         confirmationMessages: { title: l10n.t('Check a history of operations?'), message: nothingWritten },
       };
     case 'dsim_assess_design':
-      return {
-        invocationMessage: l10n.t('Assessing a design'),
-        confirmationMessages: { title: l10n.t('Assess a design?'), message: nothingWritten },
-      };
+      return { invocationMessage: l10n.t('Assessing a design') };
     case 'dsim_check_flow':
-      return {
-        invocationMessage: l10n.t('Searching a flow for races'),
-        confirmationMessages: { title: l10n.t('Search a flow for races?'), message: nothingWritten },
-      };
+      return { invocationMessage: l10n.t('Searching a flow for races') };
+    case 'dsim_start_mock':
+    case 'dsim_run_mock_test':
+    case 'dsim_end_mock':
+      return { invocationMessage: l10n.t('Working on your mock interview') };
     case 'dsim_search_states':
       return {
         invocationMessage: l10n.t("Searching a protocol's states"),

@@ -5,20 +5,27 @@
 import path from 'node:path';
 import type * as vscode from 'vscode';
 import type { VsCode } from '../host.ts';
+import { asMcpJson, type ServerCommand } from './other-assistants.ts';
 
 export type Places = Pick<vscode.ExtensionContext, 'extension' | 'extensionUri' | 'globalStorageUri'>;
 
-export async function copyMcpConfiguration(
-  { env, l10n, window, workspace, UIKind, Uri }: VsCode,
+/** Writes the launcher, and returns the command that starts it. */
+export async function installLauncher(
+  { env, workspace, UIKind, Uri }: VsCode,
   { extension, extensionUri, globalStorageUri }: Places,
-): Promise<void> {
+): Promise<ServerCommand> {
   const launcher = Uri.joinPath(globalStorageUri, 'dsim.mjs');
   await workspace.fs.createDirectory(globalStorageUri);
   await workspace.fs.writeFile(launcher, new TextEncoder().encode(buildLauncher(extensionUri.fsPath, extension.id)));
   // In a browser, the URI scheme is that of the server, and no desktop application opens it.
   const editor = env.uiKind === UIKind.Web || env.uriScheme === 'vscode' ? [] : ['--editor', env.uriScheme];
-  const dsim = chooseCommand([launcher.fsPath, 'mcp', ...editor]);
-  await env.clipboard.writeText(JSON.stringify({ mcpServers: { dsim } }, null, 2));
+  return chooseCommand([launcher.fsPath, 'mcp', ...editor]);
+}
+
+export async function copyMcpConfiguration(vscode: VsCode, places: Places): Promise<void> {
+  const { env, l10n, window } = vscode;
+  const dsim = await installLauncher(vscode, places);
+  await env.clipboard.writeText(asMcpJson(dsim));
   void window.showInformationMessage(
     dsim.command === 'node'
       ? l10n.t("Copied. Paste it into your assistant's MCP configuration. It needs Node 20.19 or newer.")
@@ -39,7 +46,7 @@ interface Runtime {
 }
 
 /** A command that runs a script. It prefers the editor's own runtime, because Node may not be installed. */
-export function chooseCommand(args: readonly string[], { execPath, versions }: Runtime = process) {
+export function chooseCommand(args: readonly string[], { execPath, versions }: Runtime = process): ServerCommand {
   // A remote window's server is plain Node, in a folder that each update of the editor replaces.
   if (versions['electron'] === undefined || !INSTALLED.test(execPath)) return { command: 'node', args };
   // A snap gets a new folder with each update, and `current` links to it.

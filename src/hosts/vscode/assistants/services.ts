@@ -19,6 +19,9 @@ export const TOOL_NAMES = [
   'dsim_search_states',
   'dsim_ask_question',
   'dsim_mark_answer',
+  'dsim_start_mock',
+  'dsim_run_mock_test',
+  'dsim_end_mock',
   'dsim_read_screen',
 ] as const;
 export type ToolName = (typeof TOOL_NAMES)[number];

@@ -67,6 +67,7 @@ export interface PanelKind<C extends PanelContract, Subject> {
     | 'question-list'
     | 'summary'
     | 'mock-list'
+    | 'mock-run'
     | 'drill-list'
     | 'exercise-list'
     | 'drill'

@@ -22,7 +22,7 @@ import type { Screen } from '../assistants/screen.ts';
 import type { Choices } from '../choices.ts';
 import type { PageContent } from '../../../simulation/html-export/page.ts';
 import { inPack, requireComputer, scriptOf } from '../computer.ts';
-import type { CommandArguments } from '../commands.ts';
+import { commandId, type CommandArguments } from '../commands.ts';
 import type { CourseIndex } from '../course/course-index.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { PlanService } from '../course/plan-service.ts';
@@ -44,6 +44,7 @@ import { readGuide } from '../language-model/guide.ts';
 import type { LanguageModels } from '../language-model/language-models.ts';
 import type { RunService } from '../scenario/run-service.ts';
 import { runLinkBase } from '../sharing/link-base.ts';
+import type { LinkTargets } from '../sharing/uri-handler.ts';
 import type { FailingRuns } from '../testing/failing-runs.ts';
 import type { ClosedPanels } from './closed-panels.ts';
 import { drillListPanel } from './drill-list/kind.ts';
@@ -52,12 +53,14 @@ import { drillPanel } from './drill/kind.ts';
 import type { ScenePlace } from './figures/handover.ts';
 import { galleryPanel, type GallerySubject } from './gallery/kind.ts';
 import { interviewPanel } from './interview/kind.ts';
+import type { InterviewServices } from './interview/services.ts';
 import { lessonPanel } from './lesson/kind.ts';
 import { viewType } from './content.ts';
 import { PanelManager } from './manager.ts';
 import { closeAllTabs } from './placement.ts';
 import { Mentioned, type MentionedServices } from './lesson/mentioned.ts';
 import { mockListPanel } from './mock-list/kind.ts';
+import { mockRunPanel } from './mock-run/kind.ts';
 import { questionListPanel } from './question-list/kind.ts';
 import type { Found, SimulationSubject } from './simulation/subject.ts';
 import { plotsPanel, type PlotsSubject } from './plots/kind.ts';
@@ -113,6 +116,7 @@ export interface Panels extends Disposable {
   readonly drill: PanelManager<DrillContract, DrillRef>;
   readonly stories: PanelManager<StoriesContract, object>;
   readonly project: PanelManager<ProjectContract, { at: number }>;
+  readonly links: LinkTargets;
   openHome(): Promise<void>;
   openGallery(of: GallerySubject['of']): Promise<void>;
   /** Each opens the given item, or asks the user. */
@@ -343,21 +347,26 @@ export function createPanels({
     openRun: (found: Found) => simulation.open({ found }, questions.column ?? Active),
     choose: () => openQuestions(),
   };
+  const interviewServices: InterviewServices = {
+    ...questionsServices,
+    readGuide: () => readGuide(vscode, extensionUri),
+    openRun: (found) => simulation.open({ found }, interview.column ?? Active),
+    openLesson: (topic) => lesson.open(topic, interview.nextColumn),
+    openQuestion: (ref, questionId) => openQuestions(ref, Active, questionId),
+    openDrill: (ref) => openDesignDrill(ref),
+    openInterview: (subject) => interview.open(subject, Active),
+    setUpAssistant: async () => vscode.commands.executeCommand(commandId('setUpAssistant')),
+    choose: mockInterview,
+  };
   const interview: Panels['interview'] = disposables.add(
-    new PanelManager(
-      { ...environment, work },
-      interviewPanel({
-        ...questionsServices,
-        readGuide: () => readGuide(vscode, extensionUri),
-        openRun: (found) => simulation.open({ found }, interview.column ?? Active),
-        openLesson: (topic) => lesson.open(topic, interview.nextColumn),
-        openQuestion: (ref, questionId) => openQuestions(ref, Active, questionId),
-        openDrill: (ref) => openDesignDrill(ref),
-        openInterview: (subject) => interview.open(subject, Active),
-        choose: mockInterview,
-      }),
-    ),
+    new PanelManager({ ...environment, work }, interviewPanel(interviewServices)),
   );
+  const mockRun = disposables.add(new PanelManager(environment, mockRunPanel(interviewServices)));
+  const links: LinkTargets = {
+    openRun: (subject) => simulation.open(subject, Active),
+    openMockRun: (query) => mockRun.open({ query }, Active),
+    recordMock: async (query) => (await import('./interview/record.ts')).recordLinkedMock(interviewServices, query),
+  };
   const questions: Panels['questions'] = disposables.add(
     new PanelManager(
       { ...environment, work, successor: interview },
@@ -507,6 +516,7 @@ export function createPanels({
 
   return {
     home,
+    links,
     openHome,
     gallery,
     openGallery,

@@ -11,7 +11,7 @@ async function opened(link: string, answer?: string) {
   if (answer !== undefined) fake.answers.message = answer;
   const subjects: SimulationSubject[] = [];
   const { pathname, search } = new URL(link);
-  const handler = uriHandler(fake.vscode, async (subject) => void subjects.push(subject));
+  const handler = uriHandler(fake.vscode, { openRun: async (subject) => void subjects.push(subject) });
   await handler.handleUri({ path: pathname, query: decodeURIComponent(search.slice(1)) } as vscode.Uri);
   return { subjects, shown: fake.shown };
 }

@@ -18,6 +18,7 @@ import { buildDives } from '../../../../course/pack/deep-dives/dive.ts';
 import { titleOf } from '../../../../course/practice/interview.ts';
 import type { TopicQuestion } from '../../../../course/practice/topic-question.ts';
 import { buildAnswerDrawing } from '../../designs/beside-answers.ts';
+import { inBackground } from '../../errors.ts';
 import { countingInWords } from '../../interview-results.ts';
 import type { PanelContent } from '../content.ts';
 import { FieldEditor } from '../answer-editor/edited-field.ts';
@@ -48,17 +49,18 @@ export async function interviewContent(
   return new InterviewContent(services, subject, session, editor, changed);
 }
 
-/** Creates an interview, or recreates a stored one. */
-async function openSession(
+/** Creates an interview, or recreates a stored one. @param since when a new one began */
+export async function openSession(
   services: InterviewServices,
   subject: InterviewSubject,
   changed: () => void,
   stored?: v.InferOutput<typeof Stored>,
+  since = services.progress.clock(),
 ): Promise<Session> {
   const { vscode, course, progress, written, models } = services;
   const catalog = await course.catalog();
   const learner = { current: progress.current, missed: progress.missed, past: pastInterviews(written.all) };
-  const set = await buildQuestionSet(vscode, catalog, learner, subject, progress.clock(), stored?.set);
+  const set = await buildQuestionSet(vscode, catalog, learner, subject, since, stored?.set);
   const scenario = set.questions[0]!;
   const pack = catalog.topic(scenario.topic)?.pack ?? {};
   const dives = set.posed ? sharedDives(pack) : buildDives(pack, scenario.question);
@@ -141,6 +143,10 @@ class InterviewContent implements PanelContent<InterviewContract> {
       this.session.interviewer.stop();
       this.session.reader.forget();
       return this.state();
+    },
+    setUpAssistant: async () => {
+      inBackground(this.services.vscode, this.services.setUpAssistant());
+      return null;
     },
     converse: (chosen) => this.send({ kind: 'converse', ...chosen }),
     say: (said) => this.handIn({ kind: 'say', ...said }),

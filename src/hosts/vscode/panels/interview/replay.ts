@@ -1,5 +1,6 @@
 /** The pictures of the review: the run behind a challenge, and the two drawings. */
 import { tellGivens } from '../../../../shared/contract/challenge.ts';
+import type { Playback } from '../../../../shared/contract/live.ts';
 import type { SolutionPicture } from '../../../../shared/contract/solution-picture.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { buildInterviewAgenda } from '../../../../course/interview/challenges/scenario.ts';
@@ -48,18 +49,26 @@ export async function replayChallenge(
 async function replayRun(
   { vscode: { l10n }, runService }: InterviewServices,
   { writtenScenario }: Interview,
-  { title, situation, variant, reading, result }: Run,
+  run: Run,
   signal: AbortSignal,
 ): Promise<SolutionPicture> {
-  if (result.report) return { kind: 'flow', title, report: result.report };
-  const drawing = viewForChallenges(reading.text);
-  if (result.isGap) return { kind: 'design', title: result.line, drawing, marks: [] };
+  const { situation, variant, reading, result } = run;
+  if (result.report || result.isGap) return pictureOfRun(run, undefined);
   const test = buildTest(situation, writtenScenario);
   const played = await withPool(runService, signal, async (open) =>
     runTest(test, { ...reading, variant }, await open()),
   );
   if (!played?.playback) throw new UserError(l10n.t("This run can't be repeated, because its scenario has changed."));
-  return { kind: 'run', title: played.conditions[0]!, drawing, changed: [], playback: played.playback };
+  return pictureOfRun({ ...run, result: played }, played.playback);
+}
+
+/** A load has no playback if the design lacks something that it needs. */
+export function pictureOfRun({ title, reading, result }: Run, playback: Playback | undefined): SolutionPicture {
+  if (result.report) return { kind: 'flow', title, report: result.report };
+  const drawing = viewForChallenges(reading.text);
+  return playback
+    ? { kind: 'run', title: result.conditions[0]!, drawing, changed: [], playback }
+    : { kind: 'design', title: result.line, drawing, marks: [] };
 }
 
 /** @throws UserError before the review, which would give the solution away */

@@ -13,4 +13,8 @@ export interface InterviewServices extends Omit<QuestionsPanelServices, 'next' |
   openQuestion(ref: QuestionsRef, questionId?: string): Promise<void>;
   openDrill(ref: DrillRef): Promise<void>;
   openInterview(subject: InterviewSubject): Promise<void>;
+  setUpAssistant(): Promise<void>;
 }
+
+/** What it takes to run the tests of a link again. */
+export type LinkServices = Pick<InterviewServices, 'vscode' | 'course' | 'runService' | 'choose'>;

@@ -1,0 +1,64 @@
+/**
+ * A mock that the learner's own assistant has led, as a link carries it into the editor. Anybody can write a link, so
+ * it has only the input of each run, and the editor gets the results by running them again.
+ */
+import * as v from 'valibot';
+import { Approach } from '../../../shared/contract/challenge.ts';
+import { Level } from '../../../shared/contract/questions.ts';
+import { Length } from '../../../shared/contract/stages.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import type { TrialPool } from '../challenges/trials.ts';
+import type { WrittenQuestion } from '../material.ts';
+import { ScenarioRef } from '../past.ts';
+import { MAX_TOPICS, type Run } from './conversation.ts';
+import { buildRun, runTest, type Played } from './result.ts';
+import { NamedTest } from './situation.ts';
+import { buildTest } from './test.ts';
+
+/** An hour has time for about 15 runs. */
+export const MAX_RUNS = 20;
+export const MAX_SUMMARY = 400;
+
+export const WRITTEN_BY_ASSISTANT =
+  'Your assistant wrote down this design. Nothing has checked that it is what you said.';
+
+/** `text` is the drawing with its statements. */
+const RunInput = v.object({ situation: NamedTest, text: v.string(), approach: Approach });
+export type RunInput = v.InferOutput<typeof RunInput>;
+
+export const LinkedRun = v.object({ scenario: ScenarioRef, ...RunInput.entries });
+export type LinkedRun = v.InferOutput<typeof LinkedRun>;
+
+const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+export const LinkedMock = v.object({
+  scenario: ScenarioRef,
+  format: v.object({ mode: v.picklist(['mock', 'guided']), minutes: Length }),
+  level: Level,
+  /** When it began, which also identifies it, and how many milliseconds it took. */
+  at: Time,
+  took: Time,
+  runs: v.pipe(v.array(RunInput), v.maxLength(MAX_RUNS)),
+  feedback: v.object({
+    text: v.pipe(v.string(), v.maxLength(MAX_SUMMARY)),
+    isHire: v.boolean(),
+    isDefended: v.boolean(),
+    topics: v.pipe(v.array(v.string()), v.maxLength(MAX_TOPICS)),
+  }),
+});
+export type LinkedMock = v.InferOutput<typeof LinkedMock>;
+
+/** @throws UserError if the question has no such test, or the pool was stopped */
+export async function playInput(
+  { situation, text, approach }: RunInput,
+  number: number,
+  question: WrittenQuestion,
+  pool: TrialPool,
+): Promise<{ readonly run: Run; readonly playback: Played['playback'] }> {
+  const test = buildTest(situation, question);
+  const played = await runTest(test, { text, approach, variant: 0 }, pool);
+  if (!played) throw new UserError('The run took too long.');
+  const { playback, ...result } = played;
+  const reading = { text, approach, entries: [], assumed: [WRITTEN_BY_ASSISTANT] };
+  return { run: buildRun(number, { situation, variant: 0, reading }, test, result), playback };
+}

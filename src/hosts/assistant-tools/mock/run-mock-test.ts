@@ -1,0 +1,86 @@
+/** Runs one of a design question's tests. The assistant takes the translator's place, and follows the same rules. */
+import * as v from 'valibot';
+import { UserError } from '../../../shared/util/user-error.ts';
+import { Words } from '../../../course/interview/quotes.ts';
+import type { LinkedRun } from '../../../course/interview/talk/linked.ts';
+import { readTranslation } from '../../../course/interview/talk/reading.ts';
+import { tellRun } from '../../../course/interview/talk/requests.ts';
+import { buildRun, isEmptyResult, runTest } from '../../../course/interview/talk/result.ts';
+import { NamedTest } from '../../../course/interview/talk/situation.ts';
+import { buildTest } from '../../../course/interview/talk/test.ts';
+import { tellHowToTranslate } from '../../../course/interview/talk/translator.ts';
+import { encodeLink, LINK_PATHS } from '../../../simulation/workers/run-link.ts';
+import { withPool } from '../scenarios.ts';
+import { defineTool } from '../tool.ts';
+import { findMock, inputOf, MockId, runsOf, scenarioOf, tellTimeLeft } from './mock.ts';
+
+const MAX_CHARACTERS = 20_000;
+
+/** We don't hear the candidate, so a quote can only be taken on trust. */
+const UNHEARD = { find: (quote: string) => new Words([quote]).find(quote) };
+
+const { operations, faults, promise } = NamedTest.entries;
+
+export const runMockTest = defineTool({
+  name: 'dsim_run_mock_test',
+  title: "Run a Mock Interview's Test",
+  description: `Runs one of the brief's tests on the candidate's design, in a mock that dsim_start_mock has begun. The first time for a test, leave out "design": you get the form in which to write it down. Then call it with "design", and again after each fix. Without "test", it only tells the time that is left.`,
+  input: v.object({
+    mock: MockId,
+    test: v.optional(v.pipe(v.string(), v.description("The id of one of the brief's tests."))),
+    operations: v.optional(v.pipe(operations.wrapped, v.description("Runs only these of a race's operations."))),
+    faults: v.optional(v.pipe(faults.wrapped, v.description("Runs only these of a race's faults."))),
+    promise: v.optional(v.pipe(promise.wrapped, v.description('The number of the promise that you asked about.'))),
+    design: v.optional(
+      v.pipe(v.looseObject({}), v.description("The candidate's whole design, in the form that this tool gives.")),
+    ),
+    board: v.optional(
+      v.pipe(v.string(), v.maxLength(MAX_CHARACTERS), v.description('A Mermaid flowchart, if the candidate drew one.')),
+    ),
+    replaces: v.optional(v.pipe(v.number(), v.description('The number of a run that misread the candidate.'))),
+  }),
+  run: async ({ mock: id, test: name, design, board = '', replaces, ...part }, means, signal) => {
+    const mock = await findMock(id, means);
+    const time = (): string => tellTimeLeft(mock, means.now());
+    if (name === undefined) return time();
+    const situation: NamedTest = { do: 'test', id: name, ...part };
+    const test = buildTest(situation, mock.asked.question);
+    if (!design)
+      return `${tellHowToTranslate(test, board)}\n\nCall this tool again with those members as "design".\n\n${time()}`;
+    const runs = runsOf(mock);
+    if (replaces !== undefined && !runs.some(({ number }) => number === replaces))
+      throw new UserError(`There is no run ${replaces}.`);
+    const written = JSON.stringify(design);
+    if (written.length > MAX_CHARACTERS)
+      throw new UserError('The design is too long.', 'Write only what this test needs.');
+    const read = readTranslation(written, UNHEARD, board, test, 0);
+    if (!('reading' in read)) throw nothingRan('obstacle' in read ? [read.obstacle] : read.problems);
+    const { reading } = read;
+    const played = await withPool(means, [], signal, (pool) => runTest(test, { ...reading, variant: 0 }, pool));
+    if (!played) throw nothingRan(['The run took too long.']);
+    const { playback: _, ...result } = played;
+    if (isEmptyResult(result)) throw nothingRan([result.line, ...result.notes]);
+    const number = replaces ?? runs.length + 1;
+    const run = { ...buildRun(number, { situation, variant: 0, reading }, test, result), situation };
+    runs[number - 1] = run;
+    const link = encodeLink(means.linkBase, LINK_PATHS.mockRun, {
+      scenario: scenarioOf(mock),
+      ...inputOf(run),
+    } satisfies LinkedRun);
+    return [
+      `Quote this line to the candidate: "${result.line}"`,
+      tellRun(run),
+      `The situation:\n${result.conditions.join('\n')}`,
+      'You wrote down this design yourself, and nothing has checked that it is what the candidate said. The first time, tell them so. The link shows them what ran.',
+      link === null ? 'The design is too long for a link.' : `[Watch the run](${link})`,
+      time(),
+    ].join('\n\n');
+  },
+});
+
+function nothingRan(reasons: readonly string[]): UserError {
+  return new UserError(
+    ['Nothing ran.', ...reasons].join('\n'),
+    "\nChange only how the design is written. If the candidate hasn't said what is missing, ask them, or go on in words.",
+  );
+}
