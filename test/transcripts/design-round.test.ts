@@ -1,5 +1,4 @@
 /** Design rounds in stages, as a candidate reads them, without a language model. */
-import { isOneStageMock } from '../../src/shared/contract/stages.ts';
 import { inProject } from '../../scripts/lib/project.ts';
 import { linesOf } from '../harness/expected.ts';
 import { coreDives, expertMove, toldReport } from '../course/interview/interviewee.ts';
@@ -77,7 +76,6 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
     } else if (feedback) {
       yield* feedback.observations.map(({ outcome, text }) => `  ${outcome}: ${text}`);
       yield `  model answer: ${plain(feedback.model).slice(0, 90)}…`;
-      if (isOneStageMock(format)) return;
       yield* await ask('goOn');
     } else if (stage === 'deep-dives') {
       const { questions, current } = await state();
@@ -111,12 +109,6 @@ const SCRIPTS = {
   bluffer: (editor) => round(editor, { mode: 'mock', minutes: 45 }, {}, bluff),
   guided: (editor) =>
     round(editor, { mode: 'guided', minutes: 35 }, { estimates: { numbers: ['4000', '', '20', ''] } }),
-  'one-stage': (editor) =>
-    round(
-      editor,
-      { mode: 'drill', stage: 'design' },
-      { design: { design: 'flowchart LR\n  users --> api --> c[(Redis, memory only)]' } },
-    ),
 };
 
 transcripts('./design-round', Object.keys(SCRIPTS), (name) => inEditor(SCRIPTS[name]));

@@ -1,4 +1,4 @@
-/** The ways on from a finished interview or one-stage mock. */
+/** The ways on from a finished interview. */
 import type { InterviewContract } from '../../src/shared/contract/interview.ts';
 import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';

@@ -106,9 +106,8 @@ export class Interview {
     return this.stages !== undefined || this.said.length > 0 || !this.answers.isEmpty;
   }
 
-  /** Whether the interview has reached its review, or a one-stage mock its feedback. */
   get isFinished(): boolean {
-    return this.hasBegun && this.state.steps.length === 1;
+    return this.phase.kind === 'review';
   }
 
   /** Whether the candidate can still choose a format. */

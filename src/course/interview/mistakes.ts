@@ -17,20 +17,13 @@ export interface Mistakes {
 const mistake = v.optional(v.string());
 const Outcome = v.object({ dive: v.string(), mistake });
 const Panel = v.object({ challenges: v.array(v.object({ kind: v.string(), mistake, dive: v.optional(Outcome) })) });
-/** A stored panel from before there were challenges. */
-const ProbedPanel = v.object({
-  probing: v.object({
-    flow: v.optional(v.object({ mistake })),
-    done: v.array(v.object({ outcome: Outcome })),
-  }),
-});
 
 /**
  * The mistakes from earlier interviews that are still open.
  * @param past the finished interviews, the oldest first
  */
 export function mistakesIn(past: readonly PastInterview[]): Mistakes {
-  const challenges = past.flatMap(({ panel }) => challengesIn(panel));
+  const challenges = past.flatMap(({ panel }) => (v.is(Panel, panel) ? panel.challenges : []));
   const latest = new Map(challenges.flatMap(({ dive }) => dive ?? []).map((each) => [each.dive, each.mistake]));
   return {
     dives: [...latest.keys()].filter((id) => latest.get(id) !== undefined),
@@ -46,15 +39,6 @@ export function challengesFaced(past: readonly PastInterview[], { topic, questio
     const isSame = packId === topic.packId && topicId === topic.topicId && questionId === question.questionId;
     return isSame ? (interview.challenges ?? []) : [];
   });
-}
-
-function challengesIn(panel: unknown): v.InferOutput<typeof Panel>['challenges'] {
-  if (!v.is(ProbedPanel, panel)) return v.is(Panel, panel) ? panel.challenges : [];
-  const { flow, done } = panel.probing;
-  return [
-    ...(flow ? [{ kind: 'race', ...flow }] : []),
-    ...done.map(({ outcome }) => ({ kind: 'dive', dive: outcome })),
-  ];
 }
 
 /** How many of the mistakes an interview about this scenario would come back to. */

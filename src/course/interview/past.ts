@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { STANDINGS } from '../../shared/contract/challenge.ts';
 import { Grade } from '../../shared/contract/scorecard.ts';
+import { migratePast } from './legacy/past/index.ts';
 import { findGaps, readRecord, type Gap } from './report/gaps.ts';
 import { headlineOf } from './report/headline.ts';
 import type { MarkedRow } from './report/marks.ts';
@@ -13,10 +14,6 @@ import { hasTooManySkips } from './report/outcome.ts';
 const PREFIX = 'interview/';
 
 const Score = v.object({ points: v.number(), of: v.number() });
-/** Earlier versions kept the verdict with a language model's review, and a share that disagreed with it. */
-const EarlierPanel = v.object({
-  review: v.object({ decision: v.object({ ...Score.entries, hire: v.optional(v.boolean()) }) }),
-});
 const ReviewedPanel = v.object({ review: v.object({}) });
 export const ScenarioRef = v.object({ packId: v.string(), topicId: v.string(), questionId: v.string() });
 export type ScenarioRef = v.InferOutput<typeof ScenarioRef>;
@@ -110,14 +107,7 @@ export function isIncomplete(mock: PastInterview): boolean {
 /** Parses a stored interview. Returns undefined if it's damaged or comes from a newer version. */
 function readInterview(text: string): PastInterview | undefined {
   try {
-    const interview = v.parse(PastInterview, JSON.parse(text));
-    const earlier = v.is(EarlierPanel, interview.panel) ? interview.panel.review.decision : undefined;
-    const score = interview.score ?? (earlier && { points: earlier.points, of: earlier.of });
-    return {
-      ...(earlier?.hire !== undefined && { grade: earlier.hire ? 'hire' : 'no-hire' }),
-      ...interview,
-      ...(score && { score, share: score.points / score.of }),
-    };
+    return v.parse(PastInterview, migratePast(JSON.parse(text)));
   } catch {
     return undefined;
   }

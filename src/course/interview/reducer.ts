@@ -23,7 +23,6 @@ import { countKeyQuestions } from './stages/forgotten.ts';
 import { turnsIn } from './stages/timetable.ts';
 import type { Context, State } from './state.ts';
 import { stagedSteps, WRITTEN_STEPS, type InterviewStep } from './steps.ts';
-import { withPoints } from './score.ts';
 import { answerOf } from './talk/conversation.ts';
 import { beginConversation, endAsLedElsewhere, endConversation, goOnInWriting, withRuns } from './talk/ends.ts';
 import { advanceConversation, isAtLimit } from './talk/turns.ts';
@@ -150,7 +149,7 @@ function inStage(interview: Interview, event: InterviewEvent, effects: Effect[])
   const { work } = event;
   if (work.stage === 'estimates') checkEstimates(stages.question.estimates, work.numbers, new Map());
   const ended = leave(interview, { stages: stages.afterEnding(work, interview.context.now, event.notes) });
-  if (work.stage === 'design' && ended.awaits('review')) return handIn(ended, work, effects);
+  if (work.stage === 'design') return handIn(ended, work, effects);
   const { scenario, state } = ended;
   const answer = state.answers[scenario.id];
   if (answer?.kind !== 'text') return ended;
@@ -185,9 +184,9 @@ function inTalk(interview: Interview, event: InterviewEvent, effects: Effect[]):
 }
 
 function inFeedback(interview: Interview, event: InterviewEvent): Interview | undefined {
-  const { state, context, isFinished } = interview;
+  const { state, context } = interview;
   if (event.kind === 'compare') return withMark(interview, event);
-  if (event.kind !== 'goOn' || isFinished) return undefined;
+  if (event.kind !== 'goOn') return undefined;
   // Reading doesn't count toward the next stage.
   return leave(interview, { stages: state.stages && { ...state.stages, since: context.now } });
 }
@@ -305,8 +304,6 @@ function cover(
 
 /** Stores the review. Neither the learner's marks nor a language model's change a standing or a verdict. */
 function conclude(interview: Interview, effects: Effect[]): Interview {
-  const { decision, review } = interview.state;
   effects.push({ kind: 'keepInterview' });
-  if (!decision) return interview;
-  return interview.with({ decision: withPoints(decision, interview.answers.points(review?.points ?? {})) });
+  return interview;
 }

@@ -21,7 +21,7 @@ export const WRITTEN_STEPS: InterviewStep[] = [{ kind: 'questions' }, { kind: 'c
 
 export const SPOKEN_STEPS: InterviewStep[] = [{ kind: 'talk' }, { kind: 'review' }];
 
-/** The steps of a mock, a guided round or a one-stage mock. */
+/** The steps of a mock or a guided round. */
 export function stagedSteps(format: Format): InterviewStep[] {
   return timetableOf(format).flatMap(({ stage }): InterviewStep[] => {
     const work: InterviewStep = { kind: 'stage', stage };

@@ -109,10 +109,8 @@ export function viewOfInterview(
   };
 }
 
-/** A one-stage mock has no review, and nothing to keep marks for. */
 function buildFeedback(stage: Stage, interview: Interview): StageFeedback {
   const feedback = feedbackOnStage(stage, interview.stages!);
-  if (!interview.isGuided) return { ...feedback, rows: [] };
   const compared = listComparisons(interview).flatMap(({ rows }) => rows.map(({ strong }) => strong));
   const points = feedback.points.filter((point) => !compared.includes(point));
   return { ...feedback, points, rows: listRowsAfter(stage, interview) };

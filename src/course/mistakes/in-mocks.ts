@@ -1,10 +1,10 @@
 /** What went wrong in mock interviews: challenges, the comparison, stages, estimates and clarifying questions. */
 import * as v from 'valibot';
-import { DiveOutcome } from '../../shared/contract/dives.ts';
+import type { DiveOutcome } from '../../shared/contract/dives.ts';
 import type { CheckedEstimate } from '../../shared/contract/questions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { Walked } from '../interview/challenges/walked.ts';
-import { challengeOfDive, ChallengeRecord, recordOfDive } from '../interview/challenges/record.ts';
+import { ChallengeRecord } from '../interview/challenges/record.ts';
 import type { WrittenQuestion } from '../interview/material.ts';
 import { gapsOfMock, missedPointsOf, scenarioOf, type PastInterview } from '../interview/past.ts';
 import { topicOfStage } from '../interview/report/gaps.ts';
@@ -26,8 +26,6 @@ import type { Mistake } from './mistake.ts';
 const Panel = v.object({
   challenges: v.fallback(v.array(ChallengeRecord), []),
   walked: v.fallback(v.optional(Walked), undefined),
-  /** The deep dives of a mock from before there were challenges. */
-  probing: v.fallback(v.object({ done: v.array(v.object({ outcome: DiveOutcome })) }), { done: [] }),
   stages: v.fallback(
     v.object({
       asked: v.array(
@@ -124,17 +122,13 @@ function describeOrigin({ interview }: Mock, name: string | undefined, packs: re
 
 /** A challenge has to go right on the first try. Scenarios share their deep dives. */
 function inChallenges(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
-  const recordsOf = ({ challenges, probing }: Mock): ChallengeRecord[] => [
-    ...challenges,
-    ...probing.done.map(({ outcome }) => recordOfDive(challengeOfDive(outcome.dive, outcome.title), outcome, 0)),
-  ];
   const keyOf = (record: ChallengeRecord, { key }: Mock): string => record.dive?.dive ?? `${key}/${record.id}`;
   return listOpen(
     mocks,
-    (mock) => recordsOf(mock).filter((record) => record.mistake !== undefined || wasMissed(record)),
+    (mock) => mock.challenges.filter((record) => record.mistake !== undefined || wasMissed(record)),
     keyOf,
     (later, { mock, item }) =>
-      recordsOf(later).some((record) => keyOf(record, later) === keyOf(item, mock) && isRightAtFirst(record)),
+      later.challenges.some((record) => keyOf(record, later) === keyOf(item, mock) && isRightAtFirst(record)),
   ).map(({ mock, item }) => buildChallengeMistake(mock, item, packs));
 }
 

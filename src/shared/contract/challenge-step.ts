@@ -34,9 +34,7 @@ const Setup = v.object({
       options,
       advice: v.exactOptional(text),
       unit: v.exactOptional(text),
-      answer: v.exactOptional(
-        v.object({ value: text, source: v.picklist(['drawing', 'estimate', 'data model', 'candidate']) }),
-      ),
+      answer: v.exactOptional(v.object({ value: text, source: v.picklist(['drawing', 'estimate', 'candidate']) })),
     }),
   ),
   paths: list(

@@ -71,7 +71,7 @@ export interface ChallengeQuestion {
   /** The unit that is shown after the field. */
   readonly unit?: string;
   /** The answer is missing while the question is open. What we read in the drawing is a proposal. */
-  readonly answer?: { readonly value: string; readonly source: 'drawing' | 'estimate' | 'data model' | 'candidate' };
+  readonly answer?: { readonly value: string; readonly source: 'drawing' | 'estimate' | 'candidate' };
 }
 
 export interface ChallengePath {

@@ -9,7 +9,7 @@ import { FlowPlay } from './flow-play.ts';
 import { FlowReport } from './flow-report.ts';
 import { continueMethod, NextStep } from './next-step.ts';
 import type { PanelContract } from './protocol.ts';
-import { Grade, Scorecard } from './scorecard.ts';
+import { Exercise, Grade, Observation } from './scorecard.ts';
 import { PictureName, SolutionPicture } from './solution-picture.ts';
 
 /** What a design has to carry and to survive. */
@@ -167,26 +167,25 @@ export const ReviewedPoint = v.object({
 });
 export type ReviewedPoint = v.InferOutput<typeof ReviewedPoint>;
 
-export { GRADES } from './scorecard.ts';
-
 /** For each point of a rubric, whether the answer covers it; null until it is marked. */
 const Marks = v.array(v.nullable(v.boolean()));
 
-/** The verdict with which an earlier version ended an interview. */
+/** A verdict that is stored with its wording, because today's rules no longer give it. */
 export const Decision = v.object({
   level: Level,
   grade: Grade,
-  /** How many points are met, with half a point for those that are partly met. Null until all are judged. */
+  /** How many points were met, with half a point for those that were partly met. Null unless all were judged. */
   points: v.nullable(v.number()),
-  needed: v.number(),
   of: v.number(),
-  /** What else stands in the way of an offer. */
-  reasons: v.array(v.string()),
-  /**
-   * The ratings by area. Interviews of earlier versions have none. Without points, their grade is the best that is
-   * still possible.
-   */
-  scorecard: v.exactOptional(Scorecard),
+  verdict: v.string(),
+  sections: v.array(
+    v.object({
+      heading: v.string(),
+      evidence: v.array(Observation),
+      lines: v.array(v.string()),
+      practice: v.optional(v.object({ text: v.string(), exercise: v.optional(Exercise) })),
+    }),
+  ),
 });
 export type Decision = v.InferOutput<typeof Decision>;
 

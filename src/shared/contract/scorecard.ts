@@ -1,4 +1,4 @@
-/** The areas of a rubric, what a review points to, and the scorecard that earlier versions stored. */
+/** The areas of a rubric, what a review points to, and its grades. */
 import * as v from 'valibot';
 
 export const REVIEW_AREAS = [
@@ -20,41 +20,14 @@ export const Observation = v.object({
 });
 export type Observation = v.InferOutput<typeof Observation>;
 
-/** Where to work on a mistake: in a lesson, a question of the course or a design drill. Only stored reviews name a stage. */
+/** Where to work on a mistake: in a lesson, a question of the course or a design drill. */
 export const Exercise = v.variant('kind', [
   v.object({ kind: v.literal('lesson'), topicId: v.string() }),
   v.object({ kind: v.literal('quiz'), topicId: v.string() }),
   v.object({ kind: v.literal('question'), topicId: v.string(), questionId: v.string() }),
   v.object({ kind: v.literal('design-drill'), topicId: v.string(), questionId: v.string(), drillId: v.string() }),
-  v.object({ kind: v.literal('stage'), area: ReviewArea }),
 ]);
 export type Exercise = v.InferOutput<typeof Exercise>;
-
-/** Who said so: our code, a language model, or the candidate. */
-const source = v.picklist(['checked', 'model', 'self']);
-
-const RatedArea = v.object({
-  area: ReviewArea,
-  /** The area's rating, or null without evidence. */
-  rating: v.nullable(v.picklist(['strong', 'mixed', 'weak'])),
-  evidence: v.array(v.object({ ...Observation.entries, source })),
-  /** Names the weightiest mistake. Empty if there was none. */
-  practice: v.string(),
-  exercise: v.optional(Exercise),
-});
-
-export const Scorecard = v.object({
-  /** Why the verdict is what it is, in one sentence. */
-  reason: v.string(),
-  areas: v.array(RatedArea),
-  /** The problems and failures that the candidate saw coming. */
-  foreseen: v.array(v.string()),
-  /** The problems and failures that the candidate needed help with. */
-  helped: v.array(v.string()),
-  /** What rests on our assumptions, and so doesn't count. */
-  remarks: v.array(v.string()),
-});
-export type Scorecard = v.InferOutput<typeof Scorecard>;
 
 /** The grades, from worst to best. */
 export const GRADES = ['strong-no-hire', 'no-hire', 'borderline', 'hire'] as const;

@@ -19,22 +19,11 @@ export const STAGE_TITLES: Readonly<Record<Stage, string>> = {
   'wrap-up': 'Wrap-up',
 };
 
-/** Earlier versions offered a one-stage mock of each of these stages. Stored ones still open. */
-const ONE_STAGE_MOCKS = ['requirements', 'estimates', 'api', 'data-model', 'design'] as const;
-export const ONE_STAGE_MOCK_MINUTES = 5;
 export const LENGTHS = [35, 45, 60] as const;
 export const Length = v.picklist(LENGTHS);
 
-export const Format = v.variant('mode', [
-  v.object({ mode: v.picklist(['mock', 'guided']), minutes: Length }),
-  v.object({ mode: v.literal('drill'), stage: v.picklist(ONE_STAGE_MOCKS) }),
-]);
+export const Format = v.object({ mode: v.picklist(['mock', 'guided']), minutes: Length });
 export type Format = v.InferOutput<typeof Format>;
-
-/** One-stage mocks are stored with the mode `drill`, although they have nothing to do with design drills. */
-export function isOneStageMock(format: Format): format is Extract<Format, { mode: 'drill' }> {
-  return format.mode === 'drill';
-}
 
 /** What the candidate hands in at the end of a stage. */
 export const StageWork = v.object({

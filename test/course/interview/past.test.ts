@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
+import { mistakesIn } from '../../../src/course/interview/mistakes.ts';
 import { pastInterviews, writtenInterview, type PastInterview } from '../../../src/course/interview/past.ts';
+import { sampleDive } from '../pack/deep-dives/sample.ts';
+import { agendaWith, playMock } from './deep-dives/mocks.ts';
 
 describe('past interviews', () => {
   const interview = (at: number): PastInterview => ({ at, kind: 'design', title: 'Shop', share: 0.5, panel: { at } });
@@ -19,6 +22,14 @@ describe('past interviews', () => {
     const written = [earlier, { ...earlier, at: 2, score: { points: 3, of: 4 } }].map(writtenInterview);
     const scores = pastInterviews(Object.fromEntries(written)).map(({ share, score }) => `${share} ${score?.points}`);
     assert.deepEqual(scores, ['0.25 1', '0.75 3']);
+  });
+
+  it('have the deep dives from before there were challenges, with their mistakes and answers', () => {
+    const { challenges, dives } = playMock(agendaWith([sampleDive({ dive: 'c' })]), () => ({ kind: 'pass' }));
+    const probing = { done: [{ state: dives[0], outcome: challenges[0].dive }] };
+    const past = pastInterviews(Object.fromEntries([writtenInterview({ ...interview(1), panel: { probing } })]));
+    const { dives: missed, history } = mistakesIn(past);
+    assert.deepEqual([missed, history.map(({ dive }) => dive)], [['c'], ['c']]);
   });
 
   it('get the verdict that earlier versions kept in the panel', () => {

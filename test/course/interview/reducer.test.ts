@@ -68,13 +68,6 @@ describe('the reducer of an interview', () => {
     assert.ok(!effects.includes('record'));
   });
 
-  it('ends a one-stage mock with its feedback', async () =>
-    assert.deepEqual(await play({ mode: 'drill', stage: 'design' }), {
-      phases: 'feedback',
-      effects: [],
-      result: undefined,
-    }));
-
   describe('the progress on a scenario, after the mock and after marking its rubric', () => {
     async function resultsAfter(marks, format = MOCK) {
       const mock = begin(format);
@@ -179,7 +172,8 @@ describe('the reducer of an interview', () => {
     for (const stage of BEFORE_DEPTH) mock.send(end(stage));
     const approach = { answers: { 'keep-writes': 'no box' }, paths: {}, mechanisms: [] };
     const boxes = { kind: 'trial', id: 'the boxes', variant: 0, approach, attempts: [], isHinted: false };
-    const { task } = open(context, migrate({ ...mock.interview().saved, open: boxes }, context)).view().challenge;
+    const { task } = open(context, migrate({ ...mock.interview().saved, version: 5, open: boxes }, context)).view()
+      .challenge;
     assert.match(task.findings[0], /^Nothing keeps the writes durably\./);
   });
 

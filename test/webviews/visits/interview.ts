@@ -1,7 +1,7 @@
 /** The interview panel: questions without stages, a challenge, the review and a conversation. */
 import { BLANK_QUESTION } from '../../../src/shared/contract/any-question.ts';
 import { interviewContract } from '../../../src/shared/contract/interview.ts';
-import type { Decision } from '../../../src/shared/contract/questions.ts';
+import { freeze, type StoredDecision } from '../../../src/course/interview/legacy/frozen.ts';
 import { feedback, question, results } from './questions.ts';
 
 const to = (current: number) => ({ current, answer: null, feedback: null });
@@ -14,11 +14,11 @@ const script = (state, steps) => ({
 });
 
 const going = { isOver: false, level: 'mid' as const, missed: [], toJudge: [] };
-const over = (changes: Partial<Decision>, rest: object = {}) => ({
+const over = (changes: Partial<StoredDecision>, rest: object = {}) => ({
   interview: {
     ...going,
     isOver: true,
-    decision: {
+    decision: freeze({
       level: 'mid',
       grade: 'hire',
       points: null,
@@ -26,7 +26,7 @@ const over = (changes: Partial<Decision>, rest: object = {}) => ({
       of: 3,
       reasons: [],
       ...changes,
-    } satisfies Decision,
+    }),
     ...rest,
   },
 });

@@ -12,7 +12,6 @@ const LABELS: Readonly<Record<Exercise['kind'], string>> = {
   quiz: 'Open the questions',
   question: 'Open the question',
   'design-drill': 'Open the drill',
-  stage: 'Practice this stage',
 };
 
 export function ExerciseLink({ panel, exercise }: PanelProps & { readonly exercise: Exercise }) {

@@ -63,7 +63,7 @@ function ByQuestion({ panel, onShow }: Pick<ReviewProps, 'panel' | 'onShow'>) {
           {toJudge.map((question, index) => [index === 0 ? '' : ', ', link(question)])}.
         </p>
       )}
-      {missed.length === 0 || decision?.scorecard ? null : (
+      {missed.length === 0 ? null : (
         <>
           <h3>Repeat this</h3>
           <ul>

@@ -1,4 +1,4 @@
-/** Feedback on the stages: after each one in a guided round or a one-stage mock, and in the review. */
+/** Feedback on the stages: after each one in a guided round, and in the review. */
 import {
   NOTE_STAGES,
   STAGE_TITLES,

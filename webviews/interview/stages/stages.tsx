@@ -2,7 +2,6 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import {
-  isOneStageMock,
   NOTE_STAGES,
   STAGE_TITLES,
   STAGES,
@@ -20,7 +19,6 @@ import { Sketch } from '../../questions/sketch.tsx';
 import { editsApplied, Whiteboard } from '../../questions/whiteboard.tsx';
 import { WrittenField } from '../../questions/written-field.tsx';
 import { Estimates, FORMULA_HINT, writtenAnswer } from '../../questions/written.tsx';
-import { Again } from '../again.tsx';
 import { Invitation } from '../talk/invitation.tsx';
 import { Transcript } from '../talk/transcript.tsx';
 import { Clarifying } from './clarifying.tsx';
@@ -61,7 +59,7 @@ const TASKS: Readonly<Record<Exclude<Stage, 'deep-dives'>, { label: string; hint
 
 export function CurrentStage(props: StageProps) {
   const { panel, stages, stage } = props;
-  const { feedback, format } = stages;
+  const { feedback } = stages;
   const { current } = panel.state.value;
   const heading = useRef<HTMLHeadingElement>(null);
   const step = `${stage} ${current} ${feedback !== undefined}`;
@@ -80,8 +78,7 @@ export function CurrentStage(props: StageProps) {
         ) : (
           <Task {...props} stage={stage} />
         )}
-        {feedback && isOneStageMock(format) && <Again panel={panel} />}
-        {feedback && !isOneStageMock(format) && (
+        {feedback && (
           <div class="stage-actions">
             <Button onClick={() => void panel.attempt('goOn', null)}>Continue</Button>
           </div>
@@ -96,10 +93,9 @@ export function CurrentStage(props: StageProps) {
  * The candidate's drawing can be changed until it is handed in, and again whenever the interviewer changes the
  * conditions.
  */
-function Board({ panel, stages: { feedback, pace }, stage, drafts }: StageProps) {
+function Board({ panel, stages: { feedback }, stage, drafts }: StageProps) {
   const { questions, current } = panel.state.value;
-  const isHandedIn =
-    pace.some((slot) => slot.stage === 'deep-dives') && STAGES.indexOf(stage) > STAGES.indexOf('design');
+  const isHandedIn = STAGES.indexOf(stage) > STAGES.indexOf('design');
   const question = questions[isHandedIn ? current : 0]!;
   const answering = answeringPart(panel);
   if (feedback?.design !== undefined) return <Sketch panel={answering} source={feedback.design} label="The solution" />;
@@ -118,9 +114,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   const text = typed(stage);
   const { label, hint, rows } = TASKS[stage];
   const notes =
-    stage === 'design' && !isOneStageMock(stages.format)
-      ? NOTE_STAGES.filter((note) => !stages.pace.some((slot) => slot.stage === note))
-      : [];
+    stage === 'design' ? NOTE_STAGES.filter((note) => !stages.pace.some((slot) => slot.stage === note)) : [];
   const end = async (): Promise<void> => {
     await editsApplied();
     await panel.attempt('endStage', {
@@ -134,7 +128,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   const clarifying = <Clarifying panel={panel} asked={stages.asked} question={typed('question')} />;
   const isOpening = stage === 'requirements';
   // The candidate has to see the conditions before they count.
-  const showsScenario = !isOpening && (stage === 'estimates' || stage === 'design' || isOneStageMock(stages.format));
+  const showsScenario = stage === 'estimates' || stage === 'design';
   return (
     <>
       {isOpening && stages.opening !== '' && <p class="stage-prompt">{stages.opening}</p>}

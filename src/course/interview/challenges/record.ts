@@ -39,8 +39,6 @@ export const ChallengeRecord = v.object({
   kind: v.picklist(['load', 'incident', 'race', 'boxes', 'dive']),
   title: v.string(),
   subject: v.string(),
-  /** No result depends on this field, but earlier versions can't read a record without it. */
-  defining: v.boolean(),
   /** Which set of numbers it had; 0 for the prompt's own. */
   variant: v.number(),
   standing: v.picklist(STANDINGS),
@@ -80,8 +78,6 @@ export const ChallengeRecord = v.object({
   broken: v.optional(v.object({ text: v.string(), boxes: v.array(v.string()) })),
   /** The options with which the last run was made. Nothing has checked that the design implements them. */
   choices: v.optional(v.array(v.string())),
-  /** Earlier versions kept the options of the first run instead. */
-  reported: v.optional(v.array(v.string())),
   /** Whether the last attempt broke on a gap in the design, without a run. */
   isGap: v.optional(v.boolean()),
   /** Whether the candidate moved on without a run or an answer. Earlier versions didn't record that. */
@@ -96,16 +92,17 @@ export const ChallengeRecord = v.object({
 export type ChallengeRecord = v.InferOutput<typeof ChallengeRecord>;
 
 /** What names a challenge of any kind. */
-export type Heading = Readonly<Pick<ChallengeRecord, 'id' | 'kind' | 'title' | 'subject' | 'defining'>>;
+export type Heading = Readonly<Pick<ChallengeRecord, 'id' | 'kind' | 'title' | 'subject'>>;
 
-export function headingOf({ id, kind, title, subject, defining }: Heading): Heading {
-  return { id, kind, title, subject, defining };
+export function headingOf({ id, kind, title, subject }: Heading): Heading {
+  return { id, kind, title, subject };
 }
 
 /** A deep dive as a challenge. `dive` is the id of one of the scenario's. */
 export interface DiveChallenge extends Heading {
   readonly kind: 'dive';
   readonly dive: string;
+  readonly defining: boolean;
 }
 
 /** The challenge for a deep dive that the scenario's own don't name. Its id has a space, which no pack's has. */

@@ -1,6 +1,5 @@
 /** The agenda of an interview, from its scenario and its format. */
 import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
-import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { buildIncidents } from '../../../design/checks/challenges/incidents.ts';
 import { buildWalkthrough, listOperations, setUpWalkthrough } from '../../../design/checks/challenges/walkthrough.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
@@ -8,7 +7,6 @@ import { challengesOf, jobsCheckOf } from '../../pack/design-checks.ts';
 import { readGoals } from '../any-question.ts';
 import { rolesIn } from '../deep-dives/claims.ts';
 import type { Interview } from '../interview.ts';
-import { withProposal } from './earlier-proposals.ts';
 import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
 import type { Agenda, Planned } from './agenda.ts';
@@ -52,23 +50,15 @@ function walkthroughFor(planned: readonly Planned[]): Agenda['walkthrough'] {
   );
 }
 
-function plannedChallenges({ scenario: { question }, entries, set, stages, phase }: Interview): Planned[] {
+function plannedChallenges({ scenario: { question }, entries, set, stages }: Interview): Planned[] {
   if (question.kind !== 'design' || !(question.challenges ?? entries[0]?.design)) return [];
   const flow = question.conditions?.flow;
   return challengesOf(question).flatMap((challenge): Planned | [] => {
     if (challenge.kind === 'dive') return set.dives.some(({ id }) => id === challenge.dive) ? challenge : [];
     if (challenge.kind === 'race') return flow ? trialOfRace(challenge, flow) : [];
-    const prepared = phase.kind === 'review' ? withEarlierProposals(challenge, stages) : withoutProposals(challenge);
     const estimatedRate = stages && challenge.estimate && estimatedIn(stages).get(challenge.estimate);
-    return trialOfRun({ ...prepared, ...(estimatedRate && { estimatedRate }) });
+    return trialOfRun({ ...withoutProposals(challenge), ...(estimatedRate && { estimatedRate }) });
   });
-}
-
-/** A run that an earlier version stored may rest on a preselected option, and the review has to repeat it. */
-function withEarlierProposals(challenge: RunChallenge, stages: Stages | undefined): RunChallenge {
-  if (!stages) return challenge;
-  const [estimates, dataModel] = [estimatedIn(stages), stages.workOf('data-model')?.text ?? ''];
-  return { ...challenge, choices: challenge.choices.map((choice) => withProposal(choice, estimates, dataModel)) };
 }
 
 /** The incidents come from the drawing as it was handed in, so that no fix makes one disappear. */
@@ -79,7 +69,7 @@ function chosenChallenges(posed: PosedQuestion, { entries, set }: Interview): Pl
   return [...incidents.map(trialOfRun), ...dives.map(({ id, title }) => challengeOfDive(id, title))];
 }
 
-function estimatedIn(stages: Stages): Map<string, number> {
+export function estimatedIn(stages: Stages): Map<string, number> {
   const { estimates } = stages.question;
   const known = new Map<string, Quantity>();
   const checked = checkEstimates(estimates, stages.workOf('estimates')?.numbers ?? [], known);

@@ -27,6 +27,7 @@ export type PlayedTrial = TrialResult & { readonly playback?: Playback };
 
 export interface Trial extends Heading {
   readonly kind: Exclude<TrialView['kind'], 'walk'>;
+  readonly defining: boolean;
   /** How many sets of numbers the trial has. */
   readonly variants: number;
   readonly hint?: string | undefined;

@@ -7,17 +7,12 @@ import { DiveState } from './state.ts';
 
 const PastDive = v.pick(DiveState, ['dive', 'answers', 'numbers']);
 const Panel = v.object({ dives: v.array(PastDive) });
-/** A stored panel from before there were challenges. */
-const ProbedPanel = v.object({ probing: v.object({ done: v.array(v.object({ state: PastDive })) }) });
 
 /** The learner's finished dives, the oldest first. */
 export type History = readonly v.InferOutput<typeof PastDive>[];
 
 export function historyOf(past: readonly Pick<PastInterview, 'panel'>[]): History {
-  return past.flatMap(({ panel }) => {
-    if (v.is(ProbedPanel, panel)) return panel.probing.done.map(({ state }) => state);
-    return v.is(Panel, panel) ? panel.dives : [];
-  });
+  return past.flatMap(({ panel }) => (v.is(Panel, panel) ? panel.dives : []));
 }
 
 export function roundsOf({ id }: Dive, history: History): History {

@@ -3,7 +3,6 @@
  * an interview of its own. One that is going on gets today's interviewer, and any other stays as a written mock's notes.
  */
 import * as v from 'valibot';
-import { isOneStageMock } from '../../../shared/contract/stages.ts';
 import { recordOfTrial } from '../challenges/attempts.ts';
 import { openTrial } from '../challenges/round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
@@ -43,7 +42,7 @@ export function withConversation(stored: State, isTalking: boolean, context: Con
     ...conversation.said,
     ...lines.flatMap(({ by, text }): Line | [] => (by === 'strong answer' ? [] : { from: by, text, sketch: '' })),
   ];
-  const format = !stages || isOneStageMock(stages.format) ? FORMAT : stages.format;
+  const format = stages?.format ?? FORMAT;
   const elapsed = (stages?.ended ?? []).reduce((sum, { spent }) => sum + spent, stages?.elapsed ?? 0);
   return {
     ...state,

@@ -3,10 +3,11 @@
  * points, and derived the verdict from them, so it takes their rules to show it as it was.
  */
 import * as v from 'valibot';
-import { GRADES, type CheckedEstimate, type Decision, type Level } from '../../../shared/contract/questions.ts';
+import type { CheckedEstimate, Level } from '../../../shared/contract/questions.ts';
+import { GRADES } from '../../../shared/contract/scorecard.ts';
 import type { ScoredPoint } from '../answers.ts';
 import type { Opinion } from '../review.ts';
-import { scoreOf } from '../score.ts';
+import type { StoredDecision } from './frozen.ts';
 
 interface Performance {
   readonly level: Level;
@@ -35,7 +36,7 @@ export function earlierDecision(
   { level, points, estimates, miscalculations, opinion }: Performance,
   runs: readonly (readonly Flaw[] | undefined)[],
   isRunNeeded: boolean,
-): Decision {
+): StoredDecision {
   const flaws = flawsIn(runs, isRunNeeded);
   const wrongNumbers = estimates.filter(({ right }) => right === false).length + miscalculations.length;
   const faults = [
@@ -48,7 +49,7 @@ export function earlierDecision(
   const counts = { level, needed, of: points.length };
   if (points.some(({ verdict }) => verdict === null)) return { ...counts, grade: GRADES[best]!, points: null, reasons };
 
-  const score = scoreOf(points);
+  const score = points.reduce((sum, { verdict }) => sum + { met: 1, partly: 0.5, missed: 0 }[verdict!], 0);
   const isCarried = flaws?.length === 0 && (score >= needed * 0.6 || opinion === 'flattery');
   const earned = score >= needed ? HIRE : score >= needed * 0.8 || isCarried ? BORDERLINE : NO_HIRE;
   const doubts =

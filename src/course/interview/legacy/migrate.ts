@@ -1,11 +1,14 @@
 /** Brings a stored interview of any released version into the current format. */
 import * as v from 'valibot';
-import { Level, type Decision } from '../../../shared/contract/questions.ts';
-import { isOneStageMock, Stage } from '../../../shared/contract/stages.ts';
+import { Level } from '../../../shared/contract/questions.ts';
+import { Stage } from '../../../shared/contract/stages.ts';
 import { Probing, roundFrom, withoutOpenBoxes, Walkthroughs } from './round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import { withConversation, withoutRequest } from './conversation.ts';
 import { earlierDecision, Flaw } from './decision.ts';
+import { freeze, StoredDecision } from './frozen.ts';
+import { asGuided, OneStageMock, withOtherStages } from './one-stage.ts';
+import { withPreselected } from './proposals.ts';
 import { Interview } from '../interview.ts';
 import { SavedReview } from '../model-review.ts';
 import { SavedStages } from '../stages/stages.ts';
@@ -27,10 +30,19 @@ const TURNS = { plain: { 35: 1, 45: 2, 60: Infinity }, probed: { 35: 0, 45: 1, 6
 /** In version 3, a conversation was an interview of its own, with two more kinds of steps. */
 const Third = v.looseObject({ version: v.literal(3), steps: v.array(v.looseObject({ kind: v.string() })) });
 
+const Results = v.looseObject({
+  decision: v.optional(StoredDecision),
+  challenges: v.optional(
+    v.array(v.looseObject({ standing: v.string(), reported: v.optional(v.array(v.string())) })),
+    [],
+  ),
+});
+
 /** All formats through version 2. Each added fields. */
 const Earlier = v.object({
-  ...v.omit(State, ['steps']).entries,
+  ...v.omit(State, ['steps', 'decision']).entries,
   version: v.optional(v.literal(2)),
+  decision: v.optional(StoredDecision),
   mode: v.optional(v.string()),
   earlierRules: v.optional(v.string()),
   /** Before version 2, this stood in place of `mode`. */
@@ -58,23 +70,36 @@ type Earlier = v.InferOutput<typeof Earlier>;
  * @throws ValiError if it is damaged, or from a newer version
  */
 export function migrate(stored: unknown, context: Context): State {
-  if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return withoutOpenBoxes(v.parse(State, stored));
-  return withoutOpenBoxes(fromEarlier(withoutRequest(stored), context));
+  if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return v.parse(State, stored);
+  const state = v.is(OneStageMock, stored)
+    ? withOtherStages(fromEarlier(withoutRequest(asGuided(stored)), context), context)
+    : fromEarlier(withoutRequest(stored), context);
+  return withPreselected(withoutOpenBoxes(state), context);
+}
+
+/** Reads formats 3 to 5, apart from their conversation. */
+function withTodaysResults(stored: unknown): State {
+  const { decision, challenges, ...rest } = v.parse(Results, stored);
+  return v.parse(State, {
+    ...rest,
+    version: VERSION,
+    ...(decision && { decision: freeze(decision) }),
+    // The first run's options are those of the last one only if it held at once.
+    challenges: challenges.map(({ reported, ...record }) =>
+      reported && record.standing === 'held' ? { choices: reported, ...record } : record,
+    ),
+  });
 }
 
 function fromEarlier(stored: unknown, context: Context): State {
   if (v.is(v.looseObject({ version: v.picklist([4, 5]) }), stored)) {
-    const state = v.parse(State, { ...stored, version: VERSION });
+    const state = withTodaysResults(stored);
     return withConversation(state, state.steps.length > 1 && !state.conversation?.isLeft, context);
   }
   if (!v.is(Third, stored)) return withConversation(...fromSecond(v.parse(Earlier, stored), context), context);
   const steps = stored.steps.map((step) => (step.kind === 'invitation' ? { kind: 'choosing' } : step));
   const left = steps.filter(({ kind }) => kind !== 'conversation');
-  return withConversation(
-    v.parse(State, { ...stored, version: VERSION, steps: left }),
-    left.length < steps.length,
-    context,
-  );
+  return withConversation(withTodaysResults({ ...stored, steps: left }), left.length < steps.length, context);
 }
 
 /** @returns the state, and whether its conversation is still going on */
@@ -84,6 +109,7 @@ function fromSecond(old: Earlier, context: Context): [State, boolean] {
     ...old,
     version: VERSION,
     steps: INITIAL_STATE.steps,
+    decision: undefined,
     stages: migrateStages(old, context),
     answers: withFixes(old.answers, walkthroughs),
   });
@@ -99,7 +125,7 @@ function fromSecond(old: Earlier, context: Context): [State, boolean] {
   // Without points, such a grade was only the best that was still possible.
   const isOpen = decision?.points === null && !decision.scorecard && !decision.grade.endsWith('no-hire');
   const frozen = isOpen ? ({ ...decision, grade: 'undecided' } as const) : decision;
-  return [{ ...content, open: undefined, steps: [{ kind: 'review' }], decision: frozen }, false];
+  return [{ ...content, open: undefined, steps: [{ kind: 'review' }], decision: frozen && freeze(frozen) }, false];
 }
 
 /** A walkthrough kept the candidate's fixes to itself. */
@@ -115,7 +141,7 @@ function migrateStages({ stages }: Earlier, { set, now }: Context): SavedStages 
   const { question } = set.questions[0]!;
   if (!stages || question.kind !== 'design') return undefined;
   const { format, isProbed, droppedTurns } = stages;
-  const fitting = isOneStageMock(format) ? 0 : TURNS[isProbed ? 'probed' : 'plain'][format.minutes];
+  const fitting = TURNS[isProbed ? 'probed' : 'plain'][format.minutes];
   const turns = Math.max(0, fitting - droppedTurns);
   return { ...stages, turns: Math.min(turns, question.turns.length), since: now };
 }
@@ -131,13 +157,13 @@ function stepsLeft({ mode, stages }: Earlier, isTalking: boolean, { hasBegun }: 
   return WRITTEN_STEPS;
 }
 
-function decisionOfModel({ review }: Earlier): Decision | undefined {
+function decisionOfModel({ review }: Earlier): StoredDecision | undefined {
   if (!review?.decision) return undefined;
   const { hire, ...counts } = review.decision;
   return { ...counts, grade: hire ? 'hire' : 'no-hire', reasons: [] };
 }
 
-function decisionOfRuns({ tryouts, review }: Earlier, interview: Interview): Decision | undefined {
+function decisionOfRuns({ tryouts, review }: Earlier, interview: Interview): StoredDecision | undefined {
   const { entries, set, answers, level } = interview;
   const [scenario] = entries;
   if (!scenario) return undefined;

@@ -19,7 +19,6 @@ const BOXES = {
   kind: 'boxes',
   title: 'Who does what',
   subject: 'Architecture',
-  defining: false,
 } as const;
 
 /** An interview that was left in that challenge goes on in the walk-through, with its answers and paths. */

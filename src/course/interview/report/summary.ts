@@ -3,7 +3,6 @@ import { titleOf } from '../../practice/interview.ts';
 import { nameOfQuestion } from '../any-question.ts';
 import type { Interview } from '../interview.ts';
 import type { PastInterview } from '../past.ts';
-import { scoreOf } from '../score.ts';
 import { isDefended } from '../talk/conversation.ts';
 import { findTeachingTopic } from './practice.ts';
 import { subjectOf } from './remedy.ts';
@@ -15,9 +14,8 @@ export function summarizeInterview(interview: Interview): Omit<PastInterview, 'p
   const name = set.posed ? nameOfQuestion(set.posed) : titleOf(scenario.question);
   const title = name + (isGuided ? ' (guided)' : '');
   if (state.decision) {
-    const points = answers.points(state.review?.points ?? {});
-    const score = { points: scoreOf(points), of: points.length };
-    return { ...common, kind: 'design', title, score, grade: state.decision.grade };
+    const { grade, points, of } = state.decision;
+    return { ...common, kind: 'design', title, grade, ...(points !== null && { score: { points, of } }) };
   }
   const challenges = interview.challenges.map((record) => {
     const { id, variant, standing, breaks, dive } = record;

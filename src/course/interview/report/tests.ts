@@ -65,9 +65,8 @@ function describeCoverage({ flow }: ChallengeRecord): string | undefined {
 }
 
 /** A run takes an option on trust, so its result is about that option as much as about the drawing. */
-function describeChoices({ choices, reported, standing }: ChallengeRecord): string | undefined {
-  const picked = choices ?? (standing === 'held' ? reported : undefined);
-  return picked && `The run took your word for this: ${picked.join(' ')}`;
+function describeChoices({ choices }: ChallengeRecord): string | undefined {
+  return choices && `The run took your word for this: ${choices.join(' ')}`;
 }
 
 function join(...sentences: readonly (string | undefined)[]): string {

@@ -1,17 +1,7 @@
-/** What we can say about a stage in a guided round or a one-stage mock. Only what was checked gets a tick. */
+/** What we can say about a stage in a guided round. Only what was checked gets a tick. */
 import type { CheckedEstimate } from '../../../shared/contract/questions.ts';
 import type { Observation, ReviewArea } from '../../../shared/contract/scorecard.ts';
-import {
-  isOneStageMock,
-  NOTE_STAGES,
-  STAGE_TITLES,
-  type Stage,
-  type StageFeedback,
-} from '../../../shared/contract/stages.ts';
-import { assumptionsIn, counts } from '../../../shared/contract/judgment.ts';
-import { assess } from '../../../design/checks/assess.ts';
-import { PATHS } from '../../../design/checks/check.ts';
-import { isFlaw } from '../../../design/checks/verdict.ts';
+import { NOTE_STAGES, STAGE_TITLES, type Stage, type StageFeedback } from '../../../shared/contract/stages.ts';
 import { renderSolution, extractSection } from '../../pack/markdown.ts';
 import { ARCHITECTURE_SECTION, DEEP_DIVES_SECTION } from '../../pack/solution-sections.ts';
 import { checkEstimates } from '../../practice/estimates.ts';
@@ -32,18 +22,15 @@ const AREAS: Readonly<Record<Stage, readonly ReviewArea[]>> = {
 };
 
 export function feedbackOnStage(stage: Stage, stages: Stages): Omit<StageFeedback, 'rows'> {
-  const { question, format } = stages;
-  // In a whole round, the challenges test the drawing.
-  const isDesignAlone = stage === 'design' && isOneStageMock(format);
-  const found = isDesignAlone ? reviewDrawing(stages) : (CHECKS[stage]?.(stages) ?? []);
+  const { question } = stages;
   const notes = stage === 'design' ? NOTE_STAGES.filter((each) => stages.isNote(each)) : [];
-  const areas = [...notes, isDesignAlone ? ('deep-dives' as const) : stage].flatMap((each) => AREAS[each]);
+  const areas = [...notes, stage].flatMap((each) => AREAS[each]);
   const noteAnswers = notes.flatMap((note) => {
     const answer = modelAnswer(note, stages);
     return answer === '' ? [] : `**${STAGE_TITLES[note]}.**\n\n${answer}`;
   });
   return {
-    observations: found,
+    observations: CHECKS[stage]?.(stages) ?? [],
     points: pointsOf(question).flatMap(({ text, area }) => (area && areas.includes(area) ? text : [])),
     model: renderSolution([modelAnswer(stage, stages), ...noteAnswers].join('\n\n')),
     ...(stage === 'design' && question.design !== undefined && { design: question.design }),
@@ -99,22 +86,4 @@ function reviewEstimate({ ask, given, right, isAssumed, because }: CheckedEstima
 function reviewText(text: string | undefined, name: string): Observation[] {
   if (!text) return [{ text: `You wrote no ${name}.`, outcome: 'missed' }];
   return [{ text: `We didn't read your ${name}, so judge it yourself.`, outcome: 'unchecked' }];
-}
-
-/** Nobody has confirmed our reading, so only what the drawing states is a miss. */
-function reviewDrawing(stages: Stages): Observation[] {
-  const drawing = stages.workOf('design')?.design ?? '';
-  const [result] = assess({ text: drawing }, [{ ...PATHS, conditions: stages.question.conditions }]).results;
-  const { findings, questions, operations } = result.judgment;
-  if (questions.length + operations.length === 0) return [{ text: result.fact, outcome: 'unchecked' }];
-  const flaws = findings.filter(counts).map(({ statement, remedy }) => `${statement} ${remedy}`);
-  const open = questions.flatMap(({ text, answer }) => (answer ? [] : `An interviewer would ask: ${text}`));
-  return [
-    ...flaws.map((text): Observation => ({ text, outcome: isFlaw(result) ? 'missed' : 'unchecked' })),
-    ...[...assumptionsIn(result.judgment), ...open].map((text): Observation => ({ text, outcome: 'unchecked' })),
-    {
-      text: "A one-stage mock doesn't run your drawing. Take a full mock to see whether it holds.",
-      outcome: 'unchecked',
-    },
-  ];
 }

@@ -1,5 +1,4 @@
 /** Tells a candidate what will be done with their drawing. It follows from the agenda, and gives no challenge away. */
-import { isOneStageMock } from '../../../shared/contract/stages.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { challengesAfter, type Planned } from '../challenges/agenda.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
@@ -19,7 +18,6 @@ export function outlookOf(interview: Interview): string[] {
   if (!stages) return [];
   if (phase.kind === 'questions') return ["This answer isn't run. The review has a model answer to compare it with."];
   if (phase.kind !== 'stage' || phase.stage !== 'design') return [];
-  if (isOneStageMock(stages.format)) return ['A one-stage mock checks your drawing for flaws, and runs nothing.'];
   if (set.posed)
     return [
       "We'll make a database, an outside service and a queue's consumer fail, if you draw them. Those runs are demonstrations, so holding earns nothing.",

@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import {
   Exchange,
   Format,
-  isOneStageMock,
   NOTE_STAGES,
   STAGE_TITLES,
   STAGES,
@@ -101,7 +100,7 @@ export class Stages {
   isNote(stage: Stage): boolean {
     const work = this.workOf(stage);
     if (work) return work.isNote === true;
-    return !isOneStageMock(this.format) && NOTE_STAGES.some((each) => each === stage);
+    return NOTE_STAGES.some((each) => each === stage);
   }
 
   get facts(): readonly Fact[] {

@@ -1,11 +1,5 @@
 /** How a design round divides its time. */
-import {
-  isOneStageMock,
-  ONE_STAGE_MOCK_MINUTES,
-  STAGES,
-  type Format,
-  type Stage,
-} from '../../../shared/contract/stages.ts';
+import { STAGES, type Format, type Stage } from '../../../shared/contract/stages.ts';
 import type { WrittenQuestion } from '../material.ts';
 
 const MINUTE = 60_000;
@@ -19,18 +13,16 @@ const TIMETABLES = {
 
 /** The stages of a format, with their planned times in milliseconds. */
 export function timetableOf(format: Format): { stage: Stage; planned: number }[] {
-  if (isOneStageMock(format)) return [{ stage: format.stage, planned: ONE_STAGE_MOCK_MINUTES * MINUTE }];
   return STAGES.map((stage, index) => ({ stage, planned: TIMETABLES[format.minutes].minutes[index]! * MINUTE }));
 }
 
 /** How many of a scenario's changes the interviewer gets to. Its own challenges take the time of one. */
 export function turnsIn(format: Format, { challenges = [], turns }: WrittenQuestion): number {
-  if (isOneStageMock(format)) return 0;
   const fitting = TIMETABLES[format.minutes].turns - (challenges.length > 0 ? 1 : 0);
   return Math.max(0, Math.min(turns.length, fitting));
 }
 
 /** How many challenges fit into a round, and up to how many deep dives it is filled. */
 export function roomIn(format: Format | undefined): { challenges: number; dives: number } {
-  return TIMETABLES[format && !isOneStageMock(format) ? format.minutes : 45];
+  return TIMETABLES[format?.minutes ?? 45];
 }

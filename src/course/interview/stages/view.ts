@@ -1,5 +1,5 @@
 /** What the page shows of the stages. It gets the fact sheet and the model answers only once the candidate may see them. */
-import { isOneStageMock, type Stage, type StageFeedback, type StagesState } from '../../../shared/contract/stages.ts';
+import type { Stage, StageFeedback, StagesState } from '../../../shared/contract/stages.ts';
 import type { Stages } from './stages.ts';
 
 /**
@@ -13,8 +13,7 @@ export function viewOfStages(
 ): Omit<StagesState, 'outlook'> {
   const { format, current, pace, since, question, facts, forgotten } = stages;
   const showsFacts =
-    unread === 'requirements' ||
-    (current === undefined && !isOneStageMock(format) && stages.workOf('requirements') !== undefined);
+    unread === 'requirements' || (current === undefined && stages.workOf('requirements') !== undefined);
   return {
     format,
     stage: unread ?? current ?? null,

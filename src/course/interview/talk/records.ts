@@ -47,7 +47,6 @@ function recordTest(id: string, attempts: readonly Run[]): ChallengeRecord {
     kind,
     title: isPartial ? `${title} (${part})` : title,
     subject,
-    defining: false,
     variant,
     standing,
     fact: result.line,

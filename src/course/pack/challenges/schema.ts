@@ -95,7 +95,7 @@ const Option = v.strictObject({
   label: text('As a candidate would say it.', 120),
   words: words('Terms in a drawing that select it outside a mock.'),
   setting: optional(v.picklist(OPTION_SETTINGS), 'The switch of a cache that says the same.'),
-  estimates: optional(v.record(v.string(), v.number()), 'Accepted for older packs. A mock preselects no option.'),
+  estimates: optional(v.record(v.string(), v.number()), 'The estimates that preselected it in stored mocks.'),
   needs: optional(v.record(v.string(), Need), 'What the boxes have to be for it, by their ids.'),
   numbers: described(Amounts, 'The numbers that follow from it.'),
   means: text('Says after the run what follows from it. {name} stands for a number.'),

@@ -1,5 +1,5 @@
 /** A scenario's challenges as data. src/course/pack/challenges/schema.ts describes each member to authors. */
-import type { Approach, ChallengeQuestion, MechanismId } from '../../../shared/contract/challenge.ts';
+import type { Approach, MechanismId } from '../../../shared/contract/challenge.ts';
 import type { Role } from '../../../shared/contract/conditions.ts';
 import type { Technique } from '../../../shared/contract/flow.ts';
 
@@ -204,8 +204,6 @@ export interface Choice {
   readonly options: readonly Option[];
   /** Whether the walk-through asks it, before the candidate has heard the problem. */
   readonly upFront?: boolean;
-  /** What the candidate has said in an earlier stage. */
-  readonly proposed?: ChallengeQuestion['answer'];
 }
 
 /** The switches whose effect depends on the challenge, so that only an option's numbers can bring it into a run. */

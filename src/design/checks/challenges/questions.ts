@@ -164,14 +164,13 @@ export class Questions {
     return isAble ? chosen : undefined;
   }
 
-  askChoice({ id, ask, options, proposed }: Choice): Option | undefined {
+  askChoice({ id, ask, options }: Choice): Option | undefined {
     const drawn = findDrawnOption(options, this.model)?.id;
     this.drawnAnswers.set(id, drawn);
     // Authors tend to list the best option last.
     const sorted = options.toSorted((one, other) => (one.label < other.label ? -1 : 1));
     const offered = [...sorted.map((option) => ({ id: option.id, label: option.label })), OTHER];
-    const proposal: Answer | undefined = drawn === undefined ? proposed : { value: drawn, source: 'drawing' };
-    const answer = this.ask({ id, kind: 'choice', text: ask, options: offered }, proposal?.value, proposal?.source);
+    const answer = this.ask({ id, kind: 'choice', text: ask, options: offered }, drawn);
     return options.find((option) => option.id === answer);
   }
 

@@ -33,10 +33,4 @@ describe('a mistake in a mock', () => {
     const after = (past) => fittingScenario(NO_PROGRESS, [{ questions }], [], past).question.questionId;
     assert.deepEqual([after([]), after([bad])], ['b', 'c']);
   });
-
-  it('is known from an interview without challenges', () => {
-    const probing = { flow: { mistake: 'Sold twice.' }, done: [{ outcome: { dive: 'c', mistake: 'No.' } }] };
-    const mistakes = mistakesIn([{ panel: { probing } }, good]);
-    assert.deepEqual([mistakes.flow, mistakes.dives], ['Sold twice.', ['c']]);
-  });
 });

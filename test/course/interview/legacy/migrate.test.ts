@@ -17,6 +17,7 @@ const oneStage = { ...stages, format: { mode: 'drill', stage: 'api' }, ended: [e
 const conversation = { model: 'gone', level: 'mid', said: [{ from: 'candidate', text: TEXT, sketch: '' }] };
 const sketched = { ...conversation, said: [{ ...conversation.said[0], sketch: DESIGN }], probed: 'races' };
 const third = (...steps) => ({ version: 3, steps: steps.map((kind) => ({ kind })) });
+const AFTER_DESIGN = 'feedback challenges questions deep-dives feedback wrap-up review';
 const decision = { level: 'senior', grade: 'hire', points: 3, needed: 2, of: 3, reasons: [] };
 
 describe('an interview that an earlier version stored', () => {
@@ -33,7 +34,11 @@ describe('an interview that an earlier version stored', () => {
     ['a conversation with a drawing', { ...third('conversation', 'review'), conversation: sketched }, 'talk review'],
     ['no format yet', { deepDive: {}, stages: null }, 'choosing'],
     ['all answers, before the wrap-up', { answers, deepDive: {}, stages }, 'wrap-up review'],
-    ['a finished one-stage mock', { version: 2, stages: oneStage }, 'feedback'],
+    [
+      'a finished one-stage mock',
+      { version: 2, stages: oneStage },
+      `feedback requirements feedback estimates feedback data-model feedback design ${AFTER_DESIGN}`,
+    ],
     ['no drawing', { answers: first, deepDive: {}, stages }, 'questions deep-dives wrap-up review'],
     ['a drawing', { version: 2, answers: drawn, stages: probed }, 'challenges questions deep-dives wrap-up review'],
     ['a verdict', { answers, deepDive: {}, stages, decision }, 'review'],
@@ -101,6 +106,42 @@ describe('an interview that an earlier version stored', () => {
     });
   });
 
+  describe('as a one-stage mock in format 5', () => {
+    const fifth = (stage, work?) => ({
+      version: 5,
+      steps: [...(work ? [] : [{ kind: 'stage', stage }]), { kind: 'feedback', stage }],
+      stages: {
+        ...stages,
+        format: { mode: 'drill', stage },
+        turns: 0,
+        since: 0,
+        ended: work ? [{ stage, spent: 1, ...work }] : [],
+      },
+    });
+
+    it('begins a guided round if its stage was still open', () => {
+      const { format, stage } = reopen(fifth('estimates')).view().stages;
+      assert.deepEqual([format.mode, stage], ['guided', 'requirements']);
+    });
+
+    it('shows the feedback on its work, and then only the other stages', () => {
+      const { view, send } = reopen(fifth('estimates', { text: 'Few.', numbers: ['40'] }));
+      const { stage, notes, feedback } = view().stages;
+      assert.deepEqual([stage, notes[0].text, feedback.observations[0].outcome], ['estimates', 'Few.', 'met']);
+      send({ kind: 'goOn' });
+      send({ kind: 'endStage', work: { stage: 'requirements', text: '', numbers: [], design: '' } });
+      send({ kind: 'goOn' });
+      assert.equal(view().stages.stage, 'design');
+    });
+
+    it('takes its drawing to the challenges', () => {
+      const { view, send } = reopen(fifth('design', { text: TEXT, design: DESIGN }));
+      assert.equal(view().stages.notes[0].text, TEXT);
+      send({ kind: 'goOn' });
+      assert.equal(view().challenge.design, DESIGN);
+    });
+  });
+
   it('stays in writing if its conversation broke off', () => {
     const { conversation: shown, questions } = reopen({ ...third('questions', 'review'), conversation }).view();
     assert.deepEqual([shown, questions[0].written], [undefined, TEXT]);
@@ -143,7 +184,40 @@ describe('an interview that an earlier version stored', () => {
   it("keeps the verdict from a language model's review", () => {
     const counts = { level: 'mid', points: 2, needed: 2, of: 3 };
     const review = { points: {}, summary: 'Good.', decision: { ...counts, hire: true } };
-    assert.deepEqual(migrate({ answers, review }, context).decision, { ...counts, grade: 'hire', reasons: [] });
+    assert.deepEqual(migrate({ answers, review }, context).decision, {
+      ...{ level: 'mid', grade: 'hire', points: 2, of: 3, sections: [] },
+      verdict: 'Hire (mid level): you covered 2 of 3 points, and 2 are needed.',
+    });
+  });
+
+  it('has its scorecard in words, without a link to a one-stage mock', () => {
+    const lesson = { kind: 'lesson', topicId: 'order' };
+    const evidence = [{ text: 'Alone.', outcome: 'missed', source: 'self' }];
+    const areas = [
+      {
+        area: 'api-and-data',
+        rating: null,
+        evidence: [],
+        practice: 'Ask.',
+        exercise: { kind: 'stage', area: 'scaling' },
+      },
+      { area: 'failures', rating: 'weak', evidence, practice: 'Copy.', exercise: lesson },
+    ];
+    const scorecard = { reason: 'It is alone.', areas, foreseen: ['The cache.'], helped: [], remarks: [] };
+    const stored = { ...third('review'), answers, decision: { ...decision, reasons: ['Slow.'], scorecard } };
+    const { verdict, sections } = reopen(stored).view().interview.decision;
+    assert.equal(verdict, 'Hire (senior level). It is alone.');
+    assert.deepEqual(sections, [
+      { heading: 'What else stood in the way', evidence: [], lines: ['Slow.'] },
+      { heading: 'API and data model: not assessed', evidence: [], lines: [], practice: { text: 'Ask.' } },
+      {
+        heading: 'Failures: weak',
+        evidence: [{ text: 'Alone. (self-assessed)', outcome: 'missed' }],
+        lines: [],
+        practice: { text: 'Copy.', exercise: lesson },
+      },
+      { heading: 'What you saw coming', evidence: [], lines: ['The cache.'] },
+    ]);
   });
 
   it('is refused if a newer version stored it', () => assert.throws(() => migrate({ version: 99 }, context)));

@@ -17,7 +17,6 @@ const QUESTION = {
 function stagesWith(work, more) {
   return {
     question: QUESTION,
-    format: { mode: 'drill' },
     unasked: [],
     isNote: () => false,
     workOf: (stage) => work[stage],
@@ -38,7 +37,6 @@ describe('the feedback on a stage', () => {
     });
 
   const drawn = (lines) => ({ design: `flowchart LR\n${lines}` });
-  const KEYED = PLAIN.replace('API', 'API: idempotency key');
 
   for (const [title, stage, work, expected] of [
     ['credits a right estimate', 'estimates', { numbers: ['100'] }, /^met: Peak: 100$/],
@@ -49,20 +47,6 @@ describe('the feedback on a stage', () => {
     ['gives an API no tick', 'api', { text: 'POST /orders' }, /^unchecked: We didn't read your API.*$/],
     ['misses an empty data model', 'data-model', {}, /^missed: You wrote no data model\.$/],
     ['gives a data model no tick', 'data-model', { text: 'orders(id PK)' }, /^unchecked: We didn't read.*$/],
-    ['gives a complete drawing no tick', 'design', drawn(KEYED), /^unchecked: .*$/],
-    [
-      'asks about what a drawing leaves open',
-      'design',
-      drawn(PLAIN),
-      /^unchecked: An interviewer would ask: Which box stops a second charge\?\nunchecked: .*$/,
-    ],
-    [
-      'misses a flaw, and leaves out remarks',
-      'design',
-      drawn(`${KEYED}\napi --> r[(Redis cache, single instance)]\n%% db: 0 replicas`),
-      /^missed: PostgreSQL is a single point .* Add a replica.*\nunchecked: .*$/,
-    ],
-    ["doesn't count a text that it can't read as a miss", 'design', { design: 'Banana' }, /^unchecked: .*$/],
   ])
     it(title, () => assert.match(feedbackOn(stage, work), expected));
 
@@ -72,6 +56,6 @@ describe('the feedback on a stage', () => {
   });
 
   it('leaves the drawing of a whole round to the challenges', () => {
-    assert.equal(feedbackOn('design', drawn(PLAIN), { format: { mode: 'guided' } }), '');
+    assert.equal(feedbackOn('design', drawn(PLAIN)), '');
   });
 });

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { PosedQuestion } from '../../../../shared/contract/any-question.ts';
 import type { InterviewContract, InterviewState } from '../../../../shared/contract/interview.ts';
 import { EditedField, type Level } from '../../../../shared/contract/questions.ts';
+import { Format } from '../../../../shared/contract/stages.ts';
 import { readGoals, requirePrompt, sharedDives } from '../../../../course/interview/any-question.ts';
 import type { InterviewEvent } from '../../../../course/interview/events.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
@@ -73,7 +74,7 @@ export async function openSession(
   const earlier = { mistakes: mistakesIn(learner.past), faced: challengesFaced(learner.past, scenario) };
   const session = new Session(services, { ...set, dives, packQuestions, designDrills, ...earlier }, changed, stored);
   await session.open();
-  if (subject.format) await session.dispatch({ kind: 'begin', format: subject.format });
+  if (v.is(Format, subject.format)) await session.dispatch({ kind: 'begin', format: subject.format });
   return session;
 }
 

@@ -12,26 +12,8 @@ type Services = Pick<InterviewServices, 'course' | 'progress'>;
 const MAX_TOPICS = 3;
 const QUESTIONS_PER_TOPIC = 2;
 
-const STAGE_BY_AREA = {
-  requirements: 'requirements',
-  estimation: 'estimates',
-  'api-and-data': 'data-model',
-  architecture: 'design',
-  scaling: 'design',
-  failures: 'design',
-  'trade-offs': 'design',
-} as const;
-
 export async function openExercise(services: InterviewServices, set: SavedSet, exercise: Exercise): Promise<void> {
   const scenario = set.questions[0]!;
-  if (exercise.kind === 'stage') {
-    // Only a stored review links to a one-stage mock.
-    const format = { mode: 'drill', stage: STAGE_BY_AREA[exercise.area] } as const;
-    return services.openInterview({
-      interview: 'design',
-      ...(set.own === undefined ? { scenario, format } : { own: set.own }),
-    });
-  }
   if (exercise.kind === 'design-drill') return services.openDrill({ ...exercise, packId: scenario.packId });
   const topic = resolveTopic(exercise.topicId, scenario.packId);
   if (exercise.kind === 'lesson') return services.openLesson(topic);

@@ -31,7 +31,7 @@ export const InterviewSubject = v.object({
   own: v.exactOptional(v.string()),
   /** When a finished interview began, to look at it again. */
   past: v.exactOptional(v.number()),
-  /** Without a format, the candidate chooses. */
-  format: v.exactOptional(Format),
+  /** Without a format, the candidate chooses. The second form names the saved work of a former one-stage mock. */
+  format: v.exactOptional(v.union([Format, v.object({ mode: v.literal('drill'), stage: v.string() })])),
 });
 export type InterviewSubject = v.InferOutput<typeof InterviewSubject>;

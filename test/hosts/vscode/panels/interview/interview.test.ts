@@ -181,7 +181,10 @@ describe('a mock interview in its panel', () => {
     await learner.written.keep('interview/7', JSON.stringify(stored));
     assert.deepEqual(pastInterviews(learner.written.all)[0]?.score, { points: 2, of: 3 });
     const { interview, review } = await (await open(undefined, { interview: 'design', past: 7 })).state();
-    assert.deepEqual([interview?.decision, interview?.record], [{ ...counts, grade: 'hire', reasons: [] }, said]);
+    assert.deepEqual(
+      [interview?.decision?.verdict, interview?.record],
+      ['Hire (mid level): you covered 2 of 3 points, and 2 are needed.', said],
+    );
     assert.deepEqual(review, { points: [met, met], summary: 'Good.', practice: [] });
   });
 
@@ -198,8 +201,9 @@ describe('a mock interview in its panel', () => {
     const { interview, challenge, runs } = await (await open(panel)).state();
     assert.equal(challenge, undefined);
     assert.equal(runs?.tryouts[0]?.summary, 'It ran.');
-    const counts = { level: 'senior', points: 3, needed: 2, of: 3 };
-    assert.deepEqual(interview?.decision, { ...counts, grade: 'no-hire', reasons: ['It is too slow.'] });
+    const { verdict, sections } = interview.decision;
+    assert.equal(verdict, 'No hire (senior level): you covered 3 of 3 points, and 2 are needed.');
+    assert.deepEqual(sections[0].lines, ['It is too slow.']);
   });
 
   describe('with a drawing', () => {
