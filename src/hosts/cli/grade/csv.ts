@@ -1,5 +1,5 @@
 /** Reads and writes CSV files as spreadsheets do. */
-import { dsvFormat } from 'd3-dsv';
+import Papa from 'papaparse';
 
 export type Cell = string | number;
 
@@ -12,14 +12,11 @@ export interface Sheet {
 }
 
 export const CSV_LIMITS = { rows: 250_000, cells: 10_000_000 } as const;
-/** The header is looked for in this many rows, within this many characters. */
-const TOP = { rows: 20, characters: 100_000 } as const;
-/** Matches a row with any separator. A cell in quotes may have line breaks. */
-const ROW = /(?:(?<![^,;\t\r\n])"(?:[^"]|"")*"|[^\r\n])*(?:\r\n?|\n)?/g;
-
-/** What spreadsheets put between cells. */
+/** The header is looked for in this many lines, within this many characters. */
+const TOP = { lines: 20, characters: 100_000 } as const;
+/** What spreadsheets put between cells. If several fit a table equally well, the first one counts. */
 export const SEPARATORS = ['\t', ';', ','];
-/** Excel reads the separator from such a first line. */
+/** Excel takes the separator from such a first line, and then ignores the byte order mark. So we don't write it back. */
 const SEPARATOR_HINT = /^sep=.\r?\n/i;
 
 export class TooManyCells extends Error {}
@@ -30,21 +27,18 @@ export class TooManyCells extends Error {}
  * @throws TooManyCells as soon as the table exceeds `CSV_LIMITS`
  */
 export function parseCsv(text: string, start = findTopRows(text)[0]?.start ?? 0): Sheet {
-  const table = text.slice(start);
-  const separator = detectSeparator(table);
-  const format = dsvFormat(separator);
-  let [count, length] = [0, 0];
-  const lines = format.parseRows(table, (row) => {
-    if (!row.some(Boolean)) return null;
+  const lines: string[][] = [];
+  let length = 0;
+  const separator = parseRows(text.slice(start), undefined, (row) => {
+    if (!row.some(Boolean)) return;
     length = Math.max(length, row.length);
-    if (count > CSV_LIMITS.rows || ++count * length > CSV_LIMITS.cells) throw new TooManyCells();
-    return row;
+    if (lines.length > CSV_LIMITS.rows || lines.push(row) * length > CSV_LIMITS.cells) throw new TooManyCells();
   });
   const [head = [], ...rows] = lines.map((row) => Array.from({ length }, (_, column) => row[column] ?? ''));
   const parseRow = (row: readonly string[]): Cell[] => row.map((cell) => parseCell(cell, separator));
-  const above = format.parseRows(text.slice(0, start).replace(SEPARATOR_HINT, ''), (row) =>
-    parseRow(row.slice(0, row.findLastIndex(Boolean) + 1)),
-  );
+  const above: Cell[][] = [];
+  const title = text.slice(0, start).replace(SEPARATOR_HINT, '');
+  parseRows(title, separator, (row) => void above.push(parseRow(row.slice(0, row.findLastIndex(Boolean) + 1))));
   return { separator, ...(above.flat().length > 0 && { above }), head, rows: rows.map(parseRow) };
 }
 
@@ -59,23 +53,30 @@ export function formatCsv({ separator, above = [], head, rows }: Sheet, quoting:
   return `\ufeff${lines.join('\r\n')}\r\n`;
 }
 
-/**
- * The rows that may be the header, with their offsets. Each is split by its own separator, because a title may have a
- * comma, or none.
- */
+/** The rows that may be the header, with their offsets. Each is split as the table would be that begins there. */
 export function findTopRows(text: string): readonly { readonly start: number; readonly cells: readonly string[] }[] {
-  return [...text.slice(0, TOP.characters).matchAll(ROW)]
-    .filter(({ 0: line }) => !SEPARATOR_HINT.test(line))
-    .slice(0, TOP.rows)
-    .map(({ 0: line, index }) => ({ start: index, cells: dsvFormat(detectSeparator(line)).parseRows(line)[0] ?? [] }))
+  const top = text.slice(0, TOP.characters);
+  return [...top.matchAll(/[^\r\n]+/g)]
+    .slice(SEPARATOR_HINT.test(top) ? 1 : 0, TOP.lines)
+    .map(({ index }) => {
+      const rows: string[][] = [];
+      parseRows(top.slice(index), undefined, (row) => void rows.push(row));
+      return { start: index, cells: rows[0] ?? [] };
+    })
     .filter(({ cells }) => cells.some(Boolean));
 }
 
-/** Detects the separator, as the candidate that occurs most often in the first line. */
-function detectSeparator(text: string): string {
-  const [line = ''] = text.trimStart().split('\n', 1);
-  const count = (separator: string): number => line.split(separator).length;
-  return [';', '\t'].find((separator) => count(separator) > count(',')) ?? ',';
+/**
+ * Passes each row to `take`.
+ * @returns the separator. Unless it is given, it is the one that splits the first rows most evenly
+ */
+function parseRows(text: string, separator: string | undefined, take: (row: string[]) => void): string {
+  // A file that somebody has added rows to may mix its line breaks.
+  const lines = text.replaceAll(/\r\n?/g, '\n').replace(/\n$/, '');
+  const options = { newline: '\n', delimitersToGuess: SEPARATORS } as const;
+  const delimiter = separator ?? Papa.parse(lines, { ...options, preview: 1, skipEmptyLines: true }).meta.delimiter;
+  Papa.parse<string[]>(lines, { ...options, delimiter, step: ({ data }) => take(data) });
+  return delimiter;
 }
 
 /** Only what is written back the same becomes a number, so an id keeps its leading zeros. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { dsvFormat } from 'd3-dsv';
+import Papa from 'papaparse';
 import { formatCsv, SEPARATORS } from '../../../../src/hosts/cli/grade/csv.ts';
 import { asText, withoutApostrophes } from '../../../../src/hosts/cli/grade/formulas.ts';
 
@@ -11,7 +11,7 @@ describe("a student's text in a spreadsheet", () => {
       for (const separator of SEPARATORS)
         for (const delimiter of SEPARATORS) {
           const file = formatCsv({ separator, head: ['a', 'b'], rows: [['Ada', asText(text)]] });
-          const cells = dsvFormat(delimiter).parseRows(file).flat();
+          const cells = Papa.parse(file.replaceAll(/\r\n?/g, '\n'), { delimiter }).data.flat();
           assert.deepEqual(
             cells.filter((cell) => /^[\s"]*[=+\-@]/.test(cell)),
             [],

@@ -201,6 +201,11 @@ describe('grades in a roster', () => {
     }
   });
 
+  it('go into a file with semicolons whose titles have more commas', () => {
+    const { column } = enter('Name;Lab 1, Teil A, B;Lab 2, Teil C\nSimon;1;2,5\nAna;;', [{ learner: 'simon' }]);
+    assert.deepEqual(column('Name'), ['Simon', 'Ana']);
+  });
+
   it('go to each member of a group that Gradescope names, also in a regrade, and report a member without a row', () => {
     const members = ['Ana', 'Ben', 'Cem'].map((learner, id) => ({ learner, id: `${id}` }));
     const group = [{ learner: 'Ana, Ben, Cem', id: '0, 1, 2', members }];
