@@ -3,12 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
 import type { DrawingView, Edit } from '../../../src/shared/contract/design.ts';
-import {
-  passes,
-  tellCombination,
-  tellOtherBreaches,
-  type FlowReport,
-} from '../../../src/shared/contract/flow-report.ts';
+import { passes, tellCombination, type FlowReport } from '../../../src/shared/contract/flow-report.ts';
 import { FlowWorkbench } from '../../flows/workbench.tsx';
 import { FollowUps, NextMove } from './ask.tsx';
 import { Places } from './places.tsx';
@@ -59,7 +54,6 @@ export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
 function Search({ trial, report }: { readonly trial: TrialView; readonly report: FlowReport }) {
   const { details, notes = [], warnings = [] } = report;
   const remarks = [
-    ...tellOtherBreaches(report),
     ...tellCombination(report),
     ...notes.map(({ message }) => message),
     ...warnings.map(({ message, line }) => `Ignored in line ${line + 1} of the drawing: ${message}`),
@@ -67,6 +61,16 @@ function Search({ trial, report }: { readonly trial: TrialView; readonly report:
   return (
     <div class="race-search">
       <GoalTable trial={trial} />
+      {report.failure?.others?.map(({ summary, cause }) =>
+        cause === '' ? (
+          <p key={summary}>Also broken: {summary}</p>
+        ) : (
+          <details key={summary}>
+            <summary>Also broken: {summary}</summary>
+            <p>{cause}</p>
+          </details>
+        ),
+      )}
       {remarks.map((remark) => (
         <p key={remark}>{remark}</p>
       ))}

@@ -224,7 +224,7 @@ function addOperation(
   const consumed = trigger.kind === 'message' ? assembly.queues.get(trigger.queue) : undefined;
   const source = consumed ?? assembly.findTable(draft.polled?.toLowerCase())?.box;
   const hosts = new Hosts(assembly, effect, top.service);
-  const unwritten = { ...draft, source, instructions: [] };
+  const unwritten = { ...draft, source, isRequest: trigger.kind === 'request', instructions: [] };
   const host = { service: hosts.serviceOf(unwritten), isStated: draft.service !== undefined, source };
   assembly.hosts.set(name, host);
   if (body.length === 0)

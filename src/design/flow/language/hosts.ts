@@ -12,6 +12,8 @@ export interface Block {
   readonly name: string;
   /** The service that the block's heading names. */
   readonly service: string | undefined;
+  /** Whether clients send it, as opposed to work in the background. */
+  readonly isRequest: boolean;
   /** The box whose messages or changes it consumes. */
   readonly source: string | undefined;
   /** The line of the block's heading. It is missing if the question supplies the statements. */
@@ -110,9 +112,21 @@ export class Hosts {
   private guessedService(block: Block): string | undefined {
     const { boxes } = this;
     const { name, source } = block;
-    const likely = [boxes.named(name)?.id, ...(source ? boxes.reachedFrom(source) : []), this.usual];
+    const likely = [
+      boxes.named(name)?.id,
+      ...(source ? boxes.reachedFrom(source) : []),
+      this.reconciler(block),
+      this.usual,
+    ];
     const first = likely.find((id) => boxes.does(id, 'run'));
     return first && ([first, ...this.services].find((id) => this.unreached(block, id).length === 0) ?? first);
+  }
+
+  /** A job with a lookup runs on a box that no request reaches, if one has the arrows for it. */
+  private reconciler(block: Block): string | undefined {
+    if (block.isRequest || !block.instructions.some((each) => each.kind === 'step' && each.isLookup)) return undefined;
+    const entries = this.boxes.entries().map(({ id }) => id);
+    return this.services.find((id) => !entries.includes(id) && this.unreached(block, id).length === 0);
   }
 
   private remedy(block: Block, service: string, box: string): string {

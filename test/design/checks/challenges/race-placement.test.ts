@@ -30,6 +30,13 @@ function examineRace(drawing, path, code, { answers = {}, given = GIVEN, faults 
 }
 
 describe('where a race runs', () => {
+  it('puts a job with a lookup on a box that no request reaches, if that has its arrows', () => {
+    const code = `work:\n${COUNT}\nreconcile:\n  paid = call Stripe status, key 1\n  if paid:${COUNT}`;
+    const placesWith = (arrows) =>
+      examineRace(`u[Users] --> api[API] --> db[(PostgreSQL)] & psp[Stripe]\njob[Cron] --> ${arrows}`, 'u api db', code).places;
+    assert.deepEqual(['db & psp', 'db'].map(placesWith), ['db api job', 'db api api']);
+  });
+
   it("keeps a table that is apart in the box that a load has named, whatever that box's kind", () => {
     const given = `table copy (id primary key, n) in cache\n${GIVEN}`;
     const [drawing, code] = [
