@@ -215,8 +215,13 @@ export function phraseProbe({ events, needsRace }: Counterexample<unknown>, runn
     event.kind === 'start' ? runnable.program.operations[event.actor.operation]! : [],
   );
   const requests = started.filter(({ trigger }) => trigger.kind === 'request').map(({ name }) => name);
-  if (needsRace && started.some(({ trigger }) => trigger.kind === 'poll'))
-    return 'A worker polls while other work is under way. What happens?';
+  const hasWorkerActed = events.some(
+    (event) =>
+      event.kind === 'step' &&
+      runnable.program.workers.includes(event.actor.request) &&
+      event.accesses.some(({ kind, rows }) => kind !== 'select' && rows > 0),
+  );
+  if (needsRace && hasWorkerActed) return 'A worker polls while other work is under way. What happens?';
   if (requests.length === 0) return 'The workers poll, and nothing fails. What happens?';
   const many = requests.length === 2 ? 'Two' : 'Several';
   if (!needsRace && requests.length < 2)

@@ -33,7 +33,8 @@ describe('where a race runs', () => {
   it('puts a job with a lookup on a box that no request reaches, if that has its arrows', () => {
     const code = `work:\n${COUNT}\nreconcile:\n  paid = call Stripe status, key 1\n  if paid:${COUNT}`;
     const placesWith = (arrows) =>
-      examineRace(`u[Users] --> api[API] --> db[(PostgreSQL)] & psp[Stripe]\njob[Cron] --> ${arrows}`, 'u api db', code).places;
+      examineRace(`u[Users] --> api[API] --> db[(PostgreSQL)] & psp[Stripe]\njob[Cron] --> ${arrows}`, 'u api db', code)
+        .places;
     assert.deepEqual(['db & psp', 'db'].map(placesWith), ['db api job', 'db api api']);
   });
 
