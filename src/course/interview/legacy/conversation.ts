@@ -38,8 +38,11 @@ export function withConversation(stored: State, isTalking: boolean, context: Con
     return { ...state, conversation: { ...conversation, board: sketch, isLeft: true } };
   const tried = openTrial(buildInterviewAgenda(interview), state);
   const lines = open?.kind === 'dive' ? open.state.lines : open?.kind === 'question' ? open.lines : [];
-  const said = [
+  // The open test's screen had the harm, which its line in the conversation left out.
+  const harm = tried?.state.attempts.at(-1)?.result.failure?.harm;
+  const said: Line[] = [
     ...conversation.said,
+    ...(harm === undefined ? [] : [{ from: 'run', text: harm, sketch: '' } as const]),
     ...lines.flatMap(({ by, text }): Line | [] => (by === 'strong answer' ? [] : { from: by, text, sketch: '' })),
   ];
   const format = stages?.format ?? FORMAT;

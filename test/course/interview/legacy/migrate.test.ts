@@ -78,13 +78,15 @@ describe('an interview that an earlier version stored', () => {
     const question = { kind: 'question', title: 'Operations', phase: 'unread', lines, answer };
 
     it('goes on with the fixed board, the time that was left, and the result of its open test', () => {
-      const attempts = [{ text: fixed, approach, result }];
+      const failure = { kind: 'wrong data', harm: 'A fan has no seat.', cause: '' };
+      const attempts = [{ text: fixed, approach, result: { ...result, failure } }];
       const mock = reopen(fifth({ kind: 'trial', id: 'the flow', variant: 0, approach, attempts, isHinted: false }));
       const { conversation: shown, questions } = mock.view();
       assert.deepEqual(
         [questions[0].design, shown.endsAt, shown.awaited],
         [fixed, (45 - ended.length) * 60_000, 'reply'],
       );
+      assert.equal(shown.said.at(-1).text, failure.harm);
       mock.send({ kind: 'endConversation', text: '', design: fixed });
       assert.deepEqual(
         mock.view().report.tests.map(({ outcome }) => outcome),

@@ -2,10 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { Words } from '../../../../src/course/interview/quotes.ts';
-import { listParts } from '../../../../src/course/interview/talk/race-parts.ts';
-import { applyTranslation } from '../../../../src/course/interview/talk/reading.ts';
+import { readTranslation } from '../../../../src/course/interview/talk/reading.ts';
 import { runTest } from '../../../../src/course/interview/talk/result.ts';
-import { parseTranslation } from '../../../../src/course/interview/talk/translation.ts';
 import { NO_EFFECT } from '../../../../src/design/flow/effect-text.ts';
 import { pool } from './talked.ts';
 
@@ -14,11 +12,14 @@ const recorded = parse(readFileSync('test/fixtures/interview/translations.yaml',
 const testOf = ({ task }) => ({ check: { kind: 'race', id: 'race', task: { ...NO_EFFECT, ...task } }, guessed: [] });
 
 function read(example, reply: string) {
-  const test = testOf(example);
-  const translation = parseTranslation(reply, new Words([example.words]), listParts(test.check.task).flat());
-  return Array.isArray(translation)
-    ? { problems: translation }
-    : applyTranslation(translation, example.drawing, test, 0);
+  const { reading, ...unusable } = readTranslation(
+    reply,
+    new Words([example.words]),
+    example.drawing,
+    testOf(example),
+    0,
+  );
+  return reading ?? unusable;
 }
 
 describe("a real model's translation", () => {
