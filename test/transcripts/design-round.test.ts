@@ -101,7 +101,7 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
   const { report, stages } = await state();
   yield '## review';
   yield* toldReport(report);
-  yield* stages.unasked.filter(({ isForgotten }) => isForgotten).map(({ question }) => `never asked: ${question}`);
+  yield* stages.unasked.filter(({ isEssential }) => isEssential).map(({ question }) => `not given: ${question}`);
 }
 
 const SCRIPTS = {

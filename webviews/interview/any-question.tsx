@@ -1,4 +1,4 @@
-/** Before an interview about a question that no pack has: its prompt, its goals, and the deep dives to take. */
+/** Before an interview about a question that no pack has: its prompt and the deep dives to take. */
 import './any-question.css';
 import type { Signal } from '@preact/signals';
 import * as v from 'valibot';
@@ -19,22 +19,19 @@ interface AnyQuestionProps {
 }
 
 export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
-  const { subjects, design } = posing;
+  const { subjects } = posing;
   const { id } = panel.state.value.questions[0]!;
-  const typed = (field: 'prompt' | 'load' | 'p99') =>
-    drafts.of({ id: `${id}/${field}`, options: [], written: posing[field] }).text;
-  const [prompt, load, p99] = [typed('prompt'), typed('load'), typed('p99')];
+  const prompt = drafts.of({ id: `${id}/prompt`, options: [], written: posing.prompt }).text;
   const dives = useUnconfirmed('posing/dives', v.array(v.string()), posing.dives);
   const minutes = useUnconfirmed('posing/minutes', v.picklist(LENGTHS), posing.minutes);
   const pose = (interviewer?: { model: string; level: Level }): void => {
-    const texts = { prompt: prompt.value, load: load.value, p99: p99.value };
-    void panel.attempt('pose', { ...texts, dives: dives.value, minutes: minutes.value, design, interviewer });
+    void panel.attempt('pose', { prompt: prompt.value, dives: dives.value, minutes: minutes.value, interviewer });
   };
   const start = (event: Event): void => {
     event.preventDefault();
     pose();
   };
-  const canTalk = !design && panel.state.value.interviewers !== undefined;
+  const canTalk = panel.state.value.interviewers !== undefined;
   return (
     <form
       class="any-question"
@@ -42,24 +39,14 @@ export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
       onKeyDown={(event) => event.key === 'Enter' && event.target instanceof HTMLInputElement && start(event)}
     >
       <label>
-        {design ? 'Your system' : 'The question'}
+        The question
         <textarea rows={4} placeholder="Design a package tracking system." data-first-focus {...boundTo(prompt)} />
       </label>
-      {!design && <Length minutes={minutes} />}
+      <Length minutes={minutes} />
       {canTalk && [<Invitation key="talk" panel={panel} onTalk={pose} />, <h2 key="write">Or take it in writing</h2>]}
-      <div class="any-question-row">
-        <label>
-          Peak load in req/s
-          <input type="text" placeholder="such as 5k" {...boundTo(load)} />
-        </label>
-        <label>
-          Latency goal (p99)
-          <input type="text" placeholder="such as 300 ms" {...boundTo(p99)} />
-        </label>
-      </div>
       <p class="muted">
-        Incidents strike a database, an outside service and a queue's consumer, if your drawing has them. We can't check
-        whether the design answers the question.
+        You get the clock, the stages and your choice of deep dives. We can't check whether your design answers the
+        question, but you can run it on the whiteboard afterward.
       </p>
       {subjects.length > 0 && <Subjects subjects={subjects} chosen={dives} />}
       <div>

@@ -22,9 +22,6 @@ export function WeakSpots({ panel, state }: StepProps) {
         <Button onClick={() => void panel.attempt(progress === null ? 'run' : 'cancel', null)}>
           {progress === null ? 'Run my drawing' : 'Cancel'}
         </Button>
-        <Button appearance="secondary" onClick={() => void panel.attempt('challenge', null)}>
-          Defend it in an interview
-        </Button>
         <span class="muted" role="status">
           {progress === null ? probed?.summary : `Running: ${progress}…`}
         </span>
@@ -50,8 +47,12 @@ function Results({
       <ul class="plain">
         {probed.goals.map(({ title, isMet, seen }) => (
           <li key={title}>
-            <span class={isMet ? 'tag met' : 'tag unmet'}>{isMet ? 'Met' : 'Missed'}</span> {title}{' '}
-            <span class="muted">{seen}</span>
+            {isMet === null ? (
+              <span class="tag">Not tested</span>
+            ) : (
+              <span class={isMet ? 'tag met' : 'tag unmet'}>{isMet ? 'Met' : 'Missed'}</span>
+            )}{' '}
+            {title} <span class="muted">{seen}</span>
           </li>
         ))}
       </ul>

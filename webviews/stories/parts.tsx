@@ -1,7 +1,10 @@
 /** What several pages have. */
+import { useState } from 'preact/hooks';
 import type { QuestionView } from '../../src/shared/contract/experience.ts';
 import { WITH_DIALOG } from '../experience/feedback.tsx';
+import { useNow } from '../interview/time-left.tsx';
 import { Button } from '../kit/button.tsx';
+import { clockOf } from '../kit/clock.ts';
 import type { StoriesPanel } from './panel.ts';
 
 export function Transcript({ said }: Pick<QuestionView, 'said'>) {
@@ -10,7 +13,7 @@ export function Transcript({ said }: Pick<QuestionView, 'said'>) {
       {said.map(({ question, answer }) => (
         <div key={question}>
           <dt>{question}</dt>
-          <dd class="said">{answer || '(no answer)'}</dd>
+          <dd class="said">{answer || '(nothing typed)'}</dd>
         </div>
       ))}
     </dl>
@@ -46,5 +49,36 @@ export function Tick({ label, isOn, onToggle }: TickProps) {
       <input type="checkbox" checked={isOn} onChange={({ currentTarget }) => onToggle(currentTarget.checked)} />
       {label}
     </label>
+  );
+}
+
+export function Points({ panel, points }: { readonly panel: StoriesPanel } & Pick<QuestionView, 'points'>) {
+  return points.map(({ id, text, isMarked }) => (
+    <Tick
+      key={id}
+      label={text}
+      isOn={isMarked}
+      onToggle={(isOn) => panel.attempt('mark', { point: id, isMarked: isOn })}
+    />
+  ));
+}
+
+/** Times a story that is told aloud. */
+export function Stopwatch() {
+  const [{ from, to }, setTimes] = useState<{ from?: number; to?: number }>({});
+  const now = useNow(250);
+  const isRunning = from !== undefined && to === undefined;
+  return (
+    <p class="actions">
+      <Button
+        appearance="secondary"
+        onClick={() => setTimes(isRunning ? { from, to: Date.now() } : { from: Date.now() })}
+      >
+        {isRunning ? 'Stop the timer' : 'Tell it aloud'}
+      </Button>
+      <span class="muted" role="timer">
+        {from === undefined ? 'Aim for about 3 minutes.' : `${clockOf(Math.max(0, (to ?? now) - from))} of about 3:00`}
+      </span>
+    </p>
   );
 }

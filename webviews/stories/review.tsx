@@ -4,10 +4,10 @@ import { ModelFeedback } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';
 import { CopyForAssistant } from '../questions/copy-for-assistant.tsx';
 import type { StoriesPanel } from './panel.ts';
-import { Exits, Tick, Transcript } from './parts.tsx';
+import { Exits, Points, Transcript } from './parts.tsx';
 
 const OUTCOMES = {
-  told: 'Words found',
+  told: 'In the story',
   'when-asked': 'Only when asked',
   missing: 'Not found',
   retracted: 'Taken back',
@@ -18,42 +18,32 @@ export function Review({ panel, view }: { readonly panel: StoriesPanel; readonly
     <>
       <h1 tabIndex={-1}>{view.title}: self-review</h1>
       <p class="banner banner-notice">
-        {view.answers.some(({ isHeard }) => isHeard)
+        {view.answers.some(({ findings }) => findings.length > 0)
           ? "What the interviewer heard is a language model's opinion. We checked only that its quotes are your words, so there is no score."
-          : 'This is a structured self-review without a language model. The checks only match English words, so there is no score, and the rest is for you to judge.'}
+          : 'Nobody has read or heard your answers, so there is no score. Tick what they showed.'}
       </p>
       <p class="actions">
         <CopyForAssistant panel={panel} what="the questions and your answers" />
       </p>
-      {view.answers.map(({ question, principle, length, said, isHeard, probes, points, isInBank }, index) => (
+      {view.answers.map(({ question, principle, length, said, findings, points, isInBank }, index) => (
         <section key={question}>
           <h2>{question}</h2>
-          <p class="muted">
-            {principle} · {length}
-          </p>
-          <h3>{isHeard ? 'What the interviewer heard' : 'What the words show'}</h3>
-          <ul class="plain">
-            {probes.map(({ title, outcome, finding }) => (
-              <li key={title}>
-                {title}{' '}
-                <span class={outcome === 'told' ? 'tag' : 'tag unmet'}>
-                  {isHeard && outcome === 'told' ? 'In the story' : OUTCOMES[outcome]}
-                </span>{' '}
-                <span class="muted">
-                  {outcome === 'when-asked' && !isHeard ? 'Move your answer into the story.' : finding}
-                </span>
-              </li>
-            ))}
-          </ul>
+          <p class="muted">{[principle, length].filter(Boolean).join(' · ')}</p>
+          {findings.length > 0 && (
+            <>
+              <h3>What the interviewer heard</h3>
+              <ul class="plain">
+                {findings.map(({ title, outcome, finding }) => (
+                  <li key={title}>
+                    {title} <span class={outcome === 'told' ? 'tag' : 'tag unmet'}>{OUTCOMES[outcome]}</span>{' '}
+                    <span class="muted">{finding}</span>
+                  </li>
+                ))}
+              </ul>
+            </>
+          )}
           <h3>Judge for yourself</h3>
-          {points.map(({ id, text, isMarked }) => (
-            <Tick
-              key={id}
-              label={text}
-              isOn={isMarked}
-              onToggle={(isOn) => panel.attempt('mark', { point: id, isMarked: isOn })}
-            />
-          ))}
+          <Points panel={panel} points={points} />
           <details>
             <summary>What you said</summary>
             <Transcript said={said} />

@@ -1,15 +1,20 @@
 /** A behavioral round that is under way. Like an interviewer, it gives no feedback. */
 import { useSignal } from '@preact/signals';
+import { useRef } from 'preact/hooks';
 import type { QuestionView } from '../../src/shared/contract/experience.ts';
 import { Answer } from '../experience/answer.tsx';
 import { SendDialog } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';
 import { TimeLeft } from '../interview/time-left.tsx';
 import type { StoriesPanel } from './panel.ts';
-import { Exits, Transcript } from './parts.tsx';
+import { Exits, Points, Stopwatch, Transcript } from './parts.tsx';
 
 export function Question({ panel, view }: { readonly panel: StoriesPanel; readonly view: QuestionView }) {
-  const { title, position, endsAt, question, said, fields, stories, interviewer } = view;
+  const { title, position, endsAt, question, said, isFollowUp, fields, points, stories, interviewer } = view;
+  const answers = fields.map((field) => <Answer key={field.id} panel={panel} field={field} />);
+  // The fold stays open when its text is deleted.
+  const isWritten = useRef(false);
+  isWritten.current ||= interviewer !== undefined || !isBlank(view);
   return (
     <>
       <div class="heading">
@@ -33,11 +38,24 @@ export function Question({ panel, view }: { readonly panel: StoriesPanel; readon
         </p>
       )}
       {said.length > 0 && <Transcript said={said} />}
-      <div class={said.length > 0 ? 'follow-up' : undefined}>
-        {fields.map((field) => (
-          <Answer key={field.id} panel={panel} field={field} />
-        ))}
-      </div>
+      {isFollowUp ? (
+        <div class="follow-up">{answers}</div>
+      ) : (
+        <>
+          <Stopwatch />
+          <details open={isWritten.current}>
+            <summary>Or write it</summary>
+            {answers}
+          </details>
+        </>
+      )}
+      {points.length > 0 && (
+        <section role="group" aria-labelledby="points">
+          <h2 id="points">Which points did your story make?</h2>
+          <p class="muted">The follow-ups ask for the others.</p>
+          <Points panel={panel} points={points} />
+        </section>
+      )}
       {interviewer?.isLeading && (
         <p role="status" class={interviewer.problem ? 'banner banner-error' : 'muted'}>
           {interviewer.isReading
@@ -53,6 +71,10 @@ export function Question({ panel, view }: { readonly panel: StoriesPanel; readon
   );
 }
 
+function isBlank({ fields }: QuestionView): boolean {
+  return fields.every(({ text }) => text.trim() === '');
+}
+
 function Continue({ panel, view }: { readonly panel: StoriesPanel; readonly view: QuestionView }) {
   const { step, interviewer } = view;
   const seen = useSignal<string | null>(null);
@@ -61,9 +83,9 @@ function Continue({ panel, view }: { readonly panel: StoriesPanel; readonly view
   return (
     <>
       <Button disabled={interviewer?.isReading === true} onClick={() => void panel.attempt('next', { step })}>
-        Continue
+        {isBlank(view) && !interviewer?.isLeading ? 'I said it aloud' : 'Continue'}
       </Button>
-      {interviewer && (
+      {interviewer && (interviewer.isLeading || !isBlank(view)) && (
         <Button
           appearance="secondary"
           onClick={() => void (interviewer.isLeading ? panel.attempt('dismiss', { step }) : preview())}

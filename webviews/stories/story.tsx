@@ -4,37 +4,31 @@ import { spokenLength } from '../../src/shared/util/spoken.ts';
 import { Answer, Entry } from '../experience/answer.tsx';
 import { ModelFeedback } from '../experience/feedback.tsx';
 import type { StoriesPanel } from './panel.ts';
-import { Exits, Tick } from './parts.tsx';
+import { Exits, Points, Stopwatch, Tick } from './parts.tsx';
 
 export function Story({ panel, view }: { readonly panel: StoriesPanel; readonly view: StoryView }) {
-  const { title, fields, principles, probes, feedback } = view;
+  const { title, fields, principles, points, followUps, feedback } = view;
   return (
     <>
       <div class="heading">
         <h1 tabIndex={-1}>Story</h1>
-        <span class="muted">
-          {spokenLength(fields.map(({ text }) => text).join(' ')) || 'Aim for about 3 min spoken'}
-        </span>
+        <span class="muted">{spokenLength(fields.map(({ text }) => text).join(' '))}</span>
       </div>
+      <Stopwatch />
       <Entry panel={panel} field={title} />
       {fields.map((field) => (
         <Answer key={field.id} panel={panel} field={field} />
       ))}
-      {probes.length > 0 && (
-        <section>
-          <h2>Follow-ups to expect</h2>
-          <p class="muted">These checks only match English words. They can’t tell whether the story is good.</p>
-          {probes.map(({ title: name, isMet, finding, followUp }) => (
-            <div key={name}>
-              <h3>
-                {name} <span class={isMet ? 'tag met' : 'tag unmet'}>{isMet ? 'Found' : 'Not found'}</span>
-              </h3>
-              {!followUp.includes(finding) && <p class="muted">{finding}</p>}
-              <p>{followUp}</p>
-            </div>
+      <section role="group" aria-labelledby="points">
+        <h2 id="points">Which points does it make?</h2>
+        <Points panel={panel} points={points} />
+        <h3>Follow-ups to expect</h3>
+        <ul>
+          {followUps.map((ask) => (
+            <li key={ask}>{ask}</li>
           ))}
-        </section>
-      )}
+        </ul>
+      </section>
       {principles.length > 0 && (
         <section role="group" aria-labelledby="shows">
           <h2 id="shows">What does it show?</h2>

@@ -6,8 +6,9 @@ import * as v from 'valibot';
 import { ABOUT_QUOTES, quoted } from '../interview/material.ts';
 import { Words } from '../interview/quotes.ts';
 import { extractJsonObjects } from '../interview/replies.ts';
+import { POINTS } from './points.ts';
 import { followUpsOn } from './round.ts';
-import { PROBE_TITLES, STAR, starOf } from './stories.ts';
+import { STAR, starOf } from './stories.ts';
 import { textOf, type Heard, type Round } from './work.ts';
 
 const MAX_FOLLOW_UPS = 4;
@@ -41,7 +42,7 @@ ${[
 ].join('\n\n')}
 
 Report on each of these points:
-${PROBE_TITLES.map((point, index) => `${index + 1}. ${point}`).join('\n')}
+${POINTS.map(({ title }, index) => `${index + 1}. ${title}`).join('\n')}
 
 Reply with one JSON object and nothing else: {"points": [{"point": 1, "verdict": "shown", "quote": "…", "note": "…"}], "next": "…"}
 - "verdict" is "shown" if they are concrete about it, "missing" if they are vague or silent, and "retracted" if a later answer takes it back or contradicts it.
@@ -57,7 +58,7 @@ export function readFollowUp(round: Round, question: number, reply: string): Hea
   const exchanges = exchangesOn(round, question);
   const story = new Words(Object.values(starOf(round, `${question}/`)));
   const answers = new Words(exchanges.map(({ answer }) => answer));
-  const findings = PROBE_TITLES.flatMap((title, index): Heard['findings'] => {
+  const findings = POINTS.flatMap(({ title }, index): Heard['findings'] => {
     const { verdict, quote = '', note = '' } = output.points.findLast((each) => each?.point === index + 1) ?? {};
     if (verdict === 'missing') return [{ title, outcome: 'missing', quote: '', note }];
     const told = story.find(quote);

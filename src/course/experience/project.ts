@@ -1,6 +1,6 @@
 /** The deep dive into a system that the candidate built: its questions, and the brief to reread. */
 import type { ProjectState } from '../../shared/contract/experience.ts';
-import { hasNumber, isDenial, numbers, ownership, sentences, shortened } from './probes.ts';
+import { splitSentences } from '../interview/coverage.ts';
 import { textOf, type Project } from './work.ts';
 
 export interface ProjectQuestion {
@@ -9,8 +9,8 @@ export interface ProjectQuestion {
   readonly heading: string;
   readonly question: string;
   readonly hint: string;
-  /** What the interviewer asks if an answer leaves something out. */
-  followUp?(answer: string): string | undefined;
+  /** What an interviewer is likely to ask next. */
+  readonly followUp?: string;
 }
 
 type Brief = ProjectState['brief'];
@@ -20,7 +20,7 @@ export const PROJECT_STORY: ProjectQuestion = {
   heading: 'The system',
   question: 'Tell me about it. What problem did it solve, for whom, and at what scale?',
   hint: 'About two minutes. Begin with the sentence that you would keep if you had only one.',
-  followUp: (answer) => (hasNumber(answer) ? undefined : 'How big was it, in requests, data or customers?'),
+  followUp: 'How big was it, in requests, data or customers?',
 };
 
 export const PROJECT_QUESTIONS: readonly ProjectQuestion[] = [
@@ -29,14 +29,14 @@ export const PROJECT_QUESTIONS: readonly ProjectQuestion[] = [
     heading: 'What I owned',
     question: 'Which parts did you own, and which decisions were yours?',
     hint: 'Say what others did, too.',
-    followUp: (answer) => unlessMet(ownership(answer)),
+    followUp: 'What wouldn’t have happened without you?',
   },
   {
     id: 'numbers',
     heading: 'Before and after',
     question: 'What were the numbers before and after?',
     hint: 'Latency, error rate, cost or time saved. Give a ratio if a figure is confidential.',
-    followUp: (answer) => unlessMet(numbers(answer)),
+    followUp: 'How did you measure that, and how do you know that your work caused it?',
   },
   {
     id: 'alternatives',
@@ -55,14 +55,14 @@ export const PROJECT_QUESTIONS: readonly ProjectQuestion[] = [
     heading: 'Worst incident',
     question: 'What was its worst incident?',
     hint: 'The impact, the root cause, your part in it, and what prevents it now.',
-    followUp: (answer) => (hasNumber(answer) ? undefined : 'How long did it last, and how many users noticed?'),
+    followUp: 'How long did it last, and how many users noticed?',
   },
   {
     id: 'change',
     heading: 'What I would change',
     question: 'What would you change if you built it again?',
     hint: 'A decision of yours, and what it has cost.',
-    followUp: (answer) => (isDenial(answer) ? 'Which part has caused the most work since the launch?' : undefined),
+    followUp: 'Which part has caused the most work since the launch?',
   },
 ];
 
@@ -71,21 +71,12 @@ const WORDS_PER_SECTION = 45;
 const WORDS_PER_SPOT = 25;
 export const MAX_SPOTS = 4;
 
-function unlessMet({ isMet, followUp }: ReturnType<typeof ownership>): string | undefined {
-  return isMet ? undefined : followUp;
-}
-
 export function nameOf(project: Project): string {
   return textOf(project, 'name') || 'A system that you built';
 }
 
 export function spotField(id: string): string {
   return `spot/${id}`;
-}
-
-export function followUpOn(project: Project, question: ProjectQuestion): string | undefined {
-  const answer = textOf(project, question.id);
-  return answer === '' ? undefined : question.followUp?.(answer);
 }
 
 export function isPrepared(project: Project): boolean {
@@ -112,9 +103,7 @@ export function buildProjectBrief(project: Project, isOutdated: boolean): Brief 
     verdict: probed?.summary ?? '',
     spots,
     open: [
-      ...questions.flatMap((each) =>
-        textOf(project, each.id) === '' ? each.question : (followUpOn(project, each) ?? []),
-      ),
+      ...questions.filter(({ id }) => textOf(project, id) === '').map(({ question }) => question),
       ...(probed ? [] : ['Run your drawing to find its weak spots.']),
       ...(isOutdated ? ['Run your drawing again, because it has changed.'] : []),
       ...spots.filter(({ answer }) => answer === '').map(({ title }) => `Your answer to: ${title}.`),
@@ -145,11 +134,11 @@ export function briefInMarkdown({ title, sections, verdict, spots, open }: Brief
  * what people forget.
  */
 function shortenAnswer(answer: string, mostWords: number): string {
-  const all = sentences(answer).map((text, index) => ({
+  const all = splitSentences(answer).map(({ text }, index) => ({
     text: shortened(text.replace(/^[-*•] +/u, ''), mostWords).replace(/(?<=[\p{L}\p{N}%])$/u, '.'),
     index,
   }));
-  const rank = ({ text, index }: (typeof all)[number]): number => (index === 0 ? 0 : hasNumber(text) ? 1 : 2);
+  const rank = ({ text, index }: (typeof all)[number]): number => (index === 0 ? 0 : /\d/u.test(text) ? 1 : 2);
   const kept = new Set<number>();
   let room = mostWords;
   for (const { text, index } of all.toSorted((one, other) => rank(one) - rank(other))) {
@@ -160,4 +149,10 @@ function shortenAnswer(answer: string, mostWords: number): string {
   }
   // An ellipsis shows where sentences are missing.
   return all.flatMap(({ text, index }) => (kept.has(index) ? text : kept.has(index - 1) ? '[…]' : [])).join(' ');
+}
+
+/** Cuts a text off after some words. Dictated text may have no punctuation, so one sentence can be a whole answer. */
+function shortened(text: string, mostWords: number): string {
+  const words = text.trim().split(/\s+/u);
+  return words.length > mostWords ? `${words.slice(0, mostWords).join(' ')}…` : words.join(' ');
 }

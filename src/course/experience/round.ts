@@ -1,27 +1,13 @@
-/** A behavioral round: two questions, each with follow-ups that depend on the answers, and then a self-review. */
-import { PROBE_TITLES, probesOf, starOf, type Principle, type StoryProbe } from './stories.ts';
-import { ROUNDS, textOf, type Asked, type Round } from './work.ts';
+/** A behavioral round: two questions, each with follow-ups on what its story left out, and then a self-review. */
+import type { FollowUp } from './points.ts';
+import type { Principle } from './stories.ts';
+import { ROUNDS, type Asked, type Round } from './work.ts';
 
 export const BEHAVIORAL_MINUTES = 20;
 /** The minutes left for the design in a round that opens with behavioral questions. */
 export const DESIGN_MINUTES = 35;
 
 const QUESTIONS = 2;
-/** How many probes a round of an earlier version has. */
-const EARLIER_PROBES = 3;
-
-export interface FollowUp {
-  /** The id of the field with its answer. */
-  readonly field: string;
-  readonly ask: string;
-}
-
-interface Probing {
-  readonly probe: StoryProbe;
-  /** There is one follow-up, or two if the first answer lacks the point as well. */
-  readonly followUps: readonly FollowUp[];
-  readonly outcome: 'told' | 'when-asked' | 'missing';
-}
 
 /**
  * Asks about the principles that have come up least, and takes turns among their questions.
@@ -57,32 +43,7 @@ export function isFinished(round: Round): boolean {
 
 export function followUpsOn(round: Round, question: number): FollowUp[] {
   const asked = round.heard?.[question]?.followUps.map((ask, index) => ({ field: `${question}/asked/${index}`, ask }));
-  return asked ?? probingsOf(round, question).flatMap(({ followUps }) => followUps);
-}
-
-export function probingsOf(round: Round, question: number): Probing[] {
-  const probes = probesOf(starOf(round, `${question}/`)).slice(0, round.isProbed ? undefined : EARLIER_PROBES);
-  return probes.map((probe, index) => {
-    const first = { field: `${question}/follow-up/${index}`, ask: probe.followUp };
-    if (probe.isMet) return { probe, followUps: [first], outcome: 'told' };
-    const supplies = ({ field }: FollowUp): boolean => probe.isSuppliedBy(textOf(round, field));
-    const insists = round.isProbed && !supplies(first);
-    const followUps = insists ? [first, { field: `${first.field}/again`, ask: probe.pushback }] : [first];
-    return { probe, followUps, outcome: followUps.some(supplies) ? 'when-asked' : 'missing' };
-  });
-}
-
-/** Whether the learner made every point, and no follow-up was left without an answer. It says nothing about their quality. */
-export function isFullyAnswered(round: Round, question: number): boolean {
-  const heard = round.heard?.[question];
-  if (heard) {
-    const shown = heard.findings.filter(({ outcome }) => outcome === 'told' || outcome === 'when-asked');
-    const isAnswered = followUpsOn(round, question).every(({ field }) => textOf(round, field) !== '');
-    return shown.length === PROBE_TITLES.length && isAnswered;
-  }
-  return probingsOf(round, question).every(
-    ({ outcome, followUps }) => outcome !== 'missing' && textOf(round, followUps.at(-1)!.field) !== '',
-  );
+  return asked ?? round.followUps[question] ?? [];
 }
 
 /**
@@ -93,7 +54,7 @@ export function finishedRounds(written: Readonly<Record<string, string>>): Round
   return ROUNDS.among(written).filter(isFinished);
 }
 
-/** Lists the points of the self-review. No word check can decide them, so the candidate does. */
+/** Lists the further points of the self-review. */
 export function pointsOn({ asked }: Round, question: number): { id: string; text: string }[] {
   const points = {
     principle: asked[question]!.evidence,

@@ -1,7 +1,6 @@
 /** Turns the runs of a candidate's own system into the interviewer's hard questions. */
+import { isServiceLevel } from '../../design/run/goals.ts';
 import { KINDS } from '../../design/run/kinds.ts';
-import { MILLISECOND } from '../../engine/sim/time.ts';
-import { BLANK_QUESTION, type PosedQuestion } from '../../shared/contract/any-question.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { counts, type Finding } from '../../shared/contract/judgment.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
@@ -23,7 +22,8 @@ import { assess } from '../../design/checks/assess.ts';
 import { GOALS, PATHS } from '../../design/checks/check.ts';
 import { isFlaw } from '../../design/checks/verdict.ts';
 import { readLoad } from '../practice/read-load.ts';
-import { MAX_SPOTS, nameOf, PROJECT_STORY, spotField } from './project.ts';
+import { spotField } from './project.ts';
+import { listUsualQuestions } from './usual-questions.ts';
 import { textOf, type Probed, type Project, type WeakSpot } from './work.ts';
 
 /** The load and the goals as the page shows them. The drawing is judged against nothing else. */
@@ -34,6 +34,8 @@ export interface Targets {
 }
 
 type Pool = Pick<DesignPool, 'assess' | 'whatBreaks'>;
+
+const MAX_FAILURES = 2;
 
 const ASKS: Readonly<Record<Harm, string>> = {
   wrong: 'How did you keep the data correct, or how would you repair it?',
@@ -95,17 +97,12 @@ export function parseProjectConditions(project: Project): Conditions {
   return conditions;
 }
 
-/** The system as a question for an interview. @throws UserError like `parseProjectConditions` */
-export function questionAbout(project: Project): PosedQuestion {
-  const { load, goals } = parseProjectConditions(project);
-  const latency = goals.map((goal) => parseGoal(goal, [])).find((goal) => goal?.kind === 'latency');
-  return {
-    ...BLANK_QUESTION,
-    prompt: `${nameOf(project)}\n${textOf(project, PROJECT_STORY.id)}`.trim(),
-    load: formatNumber(load),
-    p99: latency?.percentile === 99 ? `${latency.below / MILLISECOND} ms` : '',
-    design: textOf(project, 'drawing'),
-  };
+/** A goal about data can't be missed while nothing is broken, so such a run hasn't tested it. */
+export function withUntested(goal: Probed['goals'][number]): { title: string; isMet: boolean | null; seen: string } {
+  const parsed = parseGoal(goal.title, []);
+  return goal.isMet && parsed && !isServiceLevel(parsed)
+    ? { ...goal, isMet: null, seen: 'It takes a failure to test this.' }
+    : goal;
 }
 
 /**
@@ -131,14 +128,16 @@ export async function probe(
   const others = onePerBox([
     ...stated.map((finding) => ({ boxes: finding.boxes, spot: spotOfFinding(finding, breaks.failures, text) })),
     ...breaks.failures.map((row) => ({ boxes: row.boxes, spot: spotOf(row, text) })),
-  ]).slice(0, MAX_SPOTS - 1);
+  ]).slice(0, MAX_FAILURES);
   const growth = overview.meetsGoals
     ? 'Traffic keeps growing. What gives way first, and what would you change?'
     : 'In our run, your system misses a goal with nothing broken. What did the real one have that the drawing lacks?';
   const limit = spotOf(breaks.limit, text, 'limit', growth);
   return {
     input: fingerprintInput(project),
-    summary: overview.summary,
+    summary: overview.meetsGoals
+      ? `At ${formatNumber(conditions.load)} req/s with nothing broken, the design misses no goal.`
+      : overview.summary,
     goals: overview.goals.map(({ isMet, seen }, index) => ({ title: conditions.goals[index]!, isMet, seen })),
     notes: [
       `The requests are ${listed(conditions.requests.map(({ name, share }) => `${formatNumber(100 * share, 1)}% ${name}`))}.`,
@@ -146,7 +145,7 @@ export async function probe(
       breaks.unnoticed,
       ...breaks.notes,
     ].filter((note) => note !== ''),
-    spots: overview.meetsGoals ? [...others, limit] : [limit, ...others],
+    spots: [...listUsualQuestions(model), ...(overview.meetsGoals ? [...others, limit] : [limit, ...others])],
   };
 }
 

@@ -3,6 +3,7 @@
  * their written answers, which Settings Sync leaves out.
  */
 import * as v from 'valibot';
+import { listStoredFollowUps } from './legacy/index.ts';
 
 /** This schema is loose, so that saving keeps what a newer version has added. */
 const Work = v.looseObject({
@@ -16,7 +17,10 @@ const Work = v.looseObject({
 });
 export type Work = v.InferOutput<typeof Work>;
 
-export const Story = v.looseObject({ ...Work.entries, principles: v.optional(v.array(v.string()), []) });
+/** The ids of the points that the candidate has ticked. */
+const marks = v.optional(v.array(v.string()), []);
+
+export const Story = v.looseObject({ ...Work.entries, principles: v.optional(v.array(v.string()), []), marks });
 export type Story = v.InferOutput<typeof Story>;
 
 /** A copy of the question that was asked, so that a round stays readable without its pack. */
@@ -37,22 +41,25 @@ const Heard = v.object({
 });
 export type Heard = v.InferOutput<typeof Heard>;
 
-export const Round = v.looseObject({
+const StoredRound = v.looseObject({
   ...Work.entries,
   asked: v.optional(v.array(Asked), []),
   /** How many questions and follow-ups are answered. */
   step: v.optional(v.number(), 0),
-  /** Whether the interviewer insists, and asks what to change. A round of an earlier version keeps its steps. */
-  isProbed: v.optional(v.boolean()),
-  /** The language model that asks the follow-ups. Without one, the words of a story choose them. */
+  /** The follow-ups that the ticks have left for each story, by the index of its question. */
+  followUps: v.optional(v.record(v.string(), v.array(v.object({ field: v.string(), ask: v.string() })))),
+  /** The language model that asks the follow-ups in their place. */
   model: v.optional(v.string()),
   /** What the language model has heard, by the index of the question. */
   heard: v.optional(v.record(v.string(), Heard)),
   /** The state of the round's design part. It is missing unless a design follows the behavioral questions. */
   design: v.optional(v.picklist(['ahead', 'begun', 'skipped'])),
-  /** The ids of the points of the self-review that the candidate has ticked. */
-  marks: v.optional(v.array(v.string()), []),
+  marks,
 });
+const Round = v.pipe(
+  StoredRound,
+  v.transform((round) => ({ ...round, followUps: round.followUps ?? listStoredFollowUps(round) })),
+);
 export type Round = v.InferOutput<typeof Round>;
 
 const WeakSpot = v.object({

@@ -1,19 +1,12 @@
 /** Makes a scenario of a question that no pack has. */
-import { SECOND } from '../../engine/sim/time.ts';
 import type { PosedQuestion } from '../../shared/contract/any-question.ts';
-import { parseNumber } from '../../shared/util/quantity.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import type { StatedGoals } from '../../design/checks/challenges/incidents.ts';
-import { quantityIn } from '../../design/drawing/reading/quantities.ts';
 import { buildDives, type Dive } from '../pack/deep-dives/dive.ts';
 import type { Pack } from '../pack/model.ts';
-import { readLoad } from '../practice/read-load.ts';
 import type { WrittenQuestion } from './material.ts';
 import { ownSystem } from './own-system.ts';
 
 const MAX_NAME_LENGTH = 60;
-/** The allowed latency goals, in seconds. Outside of this range, the goal alone would decide an incident. */
-const P99 = { min: 0.05, max: 10 };
 
 /** The question with the points that every design needs. */
 export function anyQuestion({ prompt, load, p99 }: PosedQuestion): WrittenQuestion {
@@ -34,19 +27,6 @@ export function nameOfQuestion({ prompt }: PosedQuestion): string {
 /** @throws UserError if there is no question */
 export function requirePrompt({ prompt }: PosedQuestion): void {
   if (prompt.trim() === '') throw new UserError('There is no question yet.', 'Paste or type it first.');
-}
-
-/** The load and the latency goal as numbers. @throws UserError that says which field to correct */
-export function readGoals({ load, p99 }: PosedQuestion): StatedGoals {
-  return { load: readLoad(load), p99: readLatency(p99) };
-}
-
-/** Parses a latency into seconds. A number without a unit is in milliseconds. */
-function readLatency(typed: string): number {
-  const quantity = quantityIn(typed.replace(/\bp99\b/iu, ''));
-  const seconds = quantity?.unit === 'duration' ? quantity.amount / SECOND : (parseNumber(typed) ?? 0) / 1000;
-  if (seconds >= P99.min && seconds <= P99.max) return seconds;
-  throw new UserError(`Write the p99 latency as a time from ${P99.min * 1000} ms to ${P99.max} s, such as "300 ms".`);
 }
 
 /** The deep dives that need no scenario, because each of their blanks has a default. */

@@ -19,7 +19,6 @@ import { findRow, type Row } from './report/comparison.ts';
 import { isOpenFlaw } from './report/outcome.ts';
 import { areDecisive, isCleared } from './report/standings.ts';
 import { metPoints } from './review.ts';
-import { countKeyQuestions } from './stages/forgotten.ts';
 import { turnsIn } from './stages/timetable.ts';
 import type { Context, State } from './state.ts';
 import { stagedSteps, WRITTEN_STEPS, type InterviewStep } from './steps.ts';
@@ -204,10 +203,8 @@ function inChallenges(interview: Interview, event: InterviewEvent): Interview | 
 function beginReview(interview: Interview, effects: Effect[]): Interview {
   const { answers, scenario, challenges, flaws, level, isGuided, isSpoken, stages } = interview;
   const wrongEstimates = answers.numbers().estimates.filter(({ right }) => right === false).length;
-  const key = stages && countKeyQuestions(stages);
-  const fewQuestions = key?.areTooFew ? { asked: key.asked, of: key.of } : undefined;
   // The lists refresh when the progress changes, and read the stored interview then.
-  const ended = conclude(interview.with({ current: 0, level, wrongEstimates, fewQuestions }), effects);
+  const ended = conclude(interview.with({ current: 0, level, wrongEstimates }), effects);
   for (const asked of answers.asked) {
     const isRight = answers.feedbackOn(asked)?.correct ?? null;
     if (isRight !== null) effects.push({ kind: 'record', asked, isRight });

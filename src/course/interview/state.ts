@@ -31,8 +31,6 @@ export const State = v.object({
   review: v.optional(SavedReview),
   /** How many typed estimates were wrong when it ended, for the lists, which don't have the scenario to check them. */
   wrongEstimates: v.optional(v.number()),
-  /** How many of the key questions were asked, if that was too few. The lists can't count them either. */
-  fewQuestions: v.optional(v.object({ asked: v.number(), of: v.number() })),
   /** The rows of the comparison that the candidate has marked, in that order. */
   compared: v.optional(v.array(MarkedRow)),
   /** The level that the learner was preparing for when it ended. */

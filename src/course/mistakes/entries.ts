@@ -45,13 +45,8 @@ export interface Material extends Sources {
 /** Builds the sections that have entries. */
 export function sectionsFor(material: Material): Section[] {
   const { mistakes, stories, principles, limits } = material;
-  const unasked = mistakes
-    .filter((mistake) => mistake.kind === 'unasked')
-    .toSorted((one, other) => other.times - one.times);
   return [
     { title: 'Rules from your mistakes', weight: 3, entries: rulesIn(material) },
-    // A question that we misread isn't one that they forgot, so the title doesn't say so.
-    { title: 'Questions to remember to ask', weight: 1, entries: unasked.map(({ question }) => ({ title: question })) },
     {
       title: 'Your stories',
       weight: 3,
@@ -113,8 +108,6 @@ function entryOfMistake(mistake: Mistake): Entry | [] {
       return { title: mistake.scene.title, note: mistake.topic.title };
     case 'exercise':
       return { title: mistake.exercise.title, note: mistake.failed.title };
-    case 'unasked':
-      return [];
   }
 }
 

@@ -1,4 +1,4 @@
-/** What went wrong in mock interviews: challenges, the comparison, stages, estimates and clarifying questions. */
+/** What went wrong in mock interviews: challenges, the comparison, stages and estimates. */
 import * as v from 'valibot';
 import type { DiveOutcome } from '../../shared/contract/dives.ts';
 import type { CheckedEstimate } from '../../shared/contract/questions.ts';
@@ -11,9 +11,8 @@ import { topicOfStage } from '../interview/report/gaps.ts';
 import { rowOfFlaw } from '../interview/report/marks.ts';
 import { adviseOnDive, chooseRemedy, findDrillOrFlowQuestion, subjectOf } from '../interview/report/remedy.ts';
 import { isRightAtFirst, wasMissed } from '../interview/report/standings.ts';
-import { forgottenFacts } from '../interview/stages/forgotten.ts';
 import { designDrillsIn } from '../pack/design-drills/offered.ts';
-import type { DistributedSystemsTopic, Fact, Pack } from '../pack/model.ts';
+import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { daysUntil } from '../practice/days.ts';
 import { checkEstimates } from '../practice/estimates.ts';
 import { findTopic, topicsOf } from '../practice/syllabus.ts';
@@ -28,18 +27,11 @@ const Panel = v.object({
   walked: v.fallback(v.optional(Walked), undefined),
   stages: v.fallback(
     v.object({
-      asked: v.array(
-        v.object({
-          question: v.optional(v.string()),
-          facts: v.array(v.string()),
-          offered: v.optional(v.array(v.string())),
-        }),
-      ),
       ended: v.array(
         v.object({ stage: v.string(), text: v.optional(v.string()), numbers: v.optional(v.array(v.string())) }),
       ),
     }),
-    { asked: [], ended: [] },
+    { ended: [] },
   ),
   /** The stored answers. The answer to the scenario comes first. */
   answers: v.fallback(v.record(v.string(), v.object({ numbers: v.optional(v.array(v.string())) })), {}),
@@ -77,7 +69,7 @@ export function mistakesInMocks(past: readonly PastInterview[], packs: readonly 
       scenario: question?.kind === 'design' ? question : undefined,
     };
   });
-  return [inChallenges, inFlaws, inPoints, inStages, inEstimates, inClarifying].flatMap((find) => find(mocks, packs));
+  return [inChallenges, inFlaws, inPoints, inStages, inEstimates].flatMap((find) => find(mocks, packs));
 }
 
 /** Something that went wrong, with the latest mock in which it did, and the number of such mocks. */
@@ -243,29 +235,4 @@ function estimatesIn({ scenario, stages, answers, review }: Mock): CheckedEstima
     if (error instanceof UserError) return [];
     throw error;
   }
-}
-
-/** Scenarios share questions, so a habit shows. Any question about the same subject gets it right. */
-function inClarifying(mocks: readonly Mock[], packs: readonly Pack[]): Mistake[] {
-  const factsOf = ({ scenario }: Mock): readonly Fact[] => scenario?.interview?.facts ?? [];
-  const subjectOfFact = ({ about, question }: Fact): string => about[0] ?? question;
-  return listOpen(
-    mocks,
-    (mock) => {
-      const requirements = mock.stages.ended.find(({ stage }) => stage === 'requirements');
-      return requirements ? forgottenFacts(factsOf(mock), mock.stages.asked, requirements.text) : [];
-    },
-    ({ question }) => question,
-    (later, { item }) =>
-      factsOf(later).some(
-        (fact) =>
-          subjectOfFact(fact) === subjectOfFact(item) &&
-          later.stages.asked.some(({ facts }) => facts.includes(fact.id)),
-      ),
-  ).map(({ mock, item: { question }, times }) => ({
-    ...describeOrigin(mock, undefined, packs),
-    kind: 'unasked',
-    question,
-    times,
-  }));
 }

@@ -37,13 +37,6 @@ export type Mistake = {
     }
   /** A stage that the candidate skipped. */
   | { readonly kind: 'stage'; readonly mock: string; readonly stage: SkippableStage }
-  /** An essential clarifying question, and in how many mock interviews the learner didn't get its answer. */
-  | {
-      readonly kind: 'unasked';
-      readonly mock: string;
-      readonly question: string;
-      readonly times: number;
-    }
   /** A missed quiz item, flow question, question of a technical round, or prediction in a scene. */
   | {
       readonly kind: 'question';

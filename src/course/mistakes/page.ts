@@ -21,7 +21,7 @@ const STYLE = `
   }
 `;
 
-const EMPTY = `<p>Nothing is here yet. This page collects a rule for each of your mistakes, the questions that you forget to ask, and your stories.</p>\n`;
+const EMPTY = `<p>Nothing is here yet. This page collects a rule for each of your mistakes, and your stories.</p>\n`;
 
 /** @param frame what an editor adds: HTML above the sections, and a style */
 export function beforeTheInterview(

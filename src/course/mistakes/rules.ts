@@ -19,8 +19,7 @@ export interface Rule {
 }
 
 /**
- * Finds the rule to remember from a mistake. Returns undefined if the pack has none, for a skipped stage, and for a
- * question that wasn't asked.
+ * Finds the rule to remember from a mistake. Returns undefined if the pack has none, and for a skipped stage.
  */
 export function ruleFor(mistake: Mistake, { explanations }: Sources): Rule | undefined {
   const rule = (subject: string | undefined, question: string, text: string | undefined) =>
@@ -52,7 +51,6 @@ export function ruleFor(mistake: Mistake, { explanations }: Sources): Rule | und
     case 'drill':
       return rule(mistake.drill.problem, proseIn(mistake.drill.situation).join(' '), mistake.drill.fix);
     case 'stage':
-    case 'unasked':
       return undefined;
   }
 }

@@ -1,7 +1,7 @@
 /** The tasks for the rounds besides system design: stories, the project deep dive, and coding. */
 import { isPrepared } from '../experience/project.ts';
 import { BEHAVIORAL_MINUTES, finishedRounds } from '../experience/round.ts';
-import { isTellable, principlesOf } from '../experience/stories.ts';
+import { isComplete, principlesOf } from '../experience/stories.ts';
 import { PROJECTS, STORIES } from '../experience/work.ts';
 import type { Pack } from '../pack/model.ts';
 import type { Preparation } from '../progress/preparation.ts';
@@ -36,7 +36,7 @@ export function buildOwnWork(
   const pairs =
     goal.rounds.includes('behavioral') && principlesOf(packs).length > 0 ? ENOUGH_STORIES / STORIES_AT_ONCE : 0;
   const inMocks = opensEveryRound(goal, packs) && goal.rounds.includes('design') ? FULL_ROUNDS : 0;
-  const storiesAt = listChangeTimes(STORIES.among(written).filter(isTellable));
+  const storiesAt = listChangeTimes(STORIES.among(written).filter(isComplete));
   const roundsAt = listChangeTimes(finishedRounds(written).filter(({ design }) => design !== 'begun'));
   const [projectAt] = listChangeTimes(PROJECTS.among(written).filter(isPrepared));
   const project: Task[] = [

@@ -3,7 +3,7 @@ import { groupBy } from '../../shared/util/group-by.ts';
 import { memoized } from '../../shared/util/memoized.ts';
 import { BEHAVIORAL_MINUTES, finishedRounds } from '../experience/round.ts';
 import { isPrepared } from '../experience/project.ts';
-import { isTellable } from '../experience/stories.ts';
+import { isComplete } from '../experience/stories.ts';
 import { PROJECTS, STORIES } from '../experience/work.ts';
 import { isIncomplete } from '../interview/past.ts';
 import { DESIGN_DRILL_MINUTES } from '../pack/design-drills/drill.ts';
@@ -67,7 +67,7 @@ function listWork({ progress, past, written = {} }: Learner, packs: readonly Pac
     ...past
       .filter((mock) => !isIncomplete(mock))
       .map(({ at }) => ({ at, minutes: INTERVIEW_MINUTES + MINUTES.review })),
-    ...timed(STORIES.among(written).filter(isTellable), MINUTES.story),
+    ...timed(STORIES.among(written).filter(isComplete), MINUTES.story),
     ...timed(PROJECTS.among(written).filter(isPrepared), MINUTES.project),
     ...timed(finishedRounds(written), BEHAVIORAL_MINUTES + MINUTES.review),
   ];

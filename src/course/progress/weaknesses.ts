@@ -1,6 +1,6 @@
 /** Weighs a learner's open mistakes. Home's gap, the plan's next work and every "Revisit" follow this one ranking. */
 import { groupBy } from '../../shared/util/group-by.ts';
-import { isTellable, principlesOf } from '../experience/stories.ts';
+import { isComplete, principlesOf } from '../experience/stories.ts';
 import { STORIES } from '../experience/work.ts';
 import type { Mistake } from '../mistakes/mistake.ts';
 import { collectMistakes, type History } from '../mistakes/record.ts';
@@ -102,7 +102,7 @@ function weighStories({ progress, written = {} }: Learner, packs: readonly Pack[
   const isAsked = withCompanyRounds(goal, packs).rounds.includes('behavioral') && principlesOf(packs).length > 0;
   if (interview === undefined || !isAsked) return [];
   const wanted = Math.min(ENOUGH_STORIES, Math.floor(daysUntil(interview, dateSetAt) / DAYS_PER_STORY));
-  const missing = wanted - STORIES.among(written).filter(isTellable).length;
+  const missing = wanted - STORIES.among(written).filter(isComplete).length;
   const weight = (missing * STORY_DAYS) / Math.max(1, daysUntil(interview, now));
   return missing > 0 ? [{ topic: undefined, mistakes: [], related: [], weight, at: now }] : [];
 }

@@ -8,14 +8,12 @@ const typed = v.string();
 
 export const PosedQuestion = v.object({
   prompt: typed,
-  /** The peak load in requests per second, as typed. */
+  /** `load`, `p99` and `design` are empty, unless 0.9.0 or an earlier release has stored the question. */
   load: typed,
-  /** The latency goal, as typed. */
   p99: typed,
   /** The ids of the deep dives to take. */
   dives: v.array(v.string()),
   minutes: Length,
-  /** The drawing of a system that the candidate built. With one, the interview begins at the challenges. */
   design: typed,
 });
 export type PosedQuestion = v.InferOutput<typeof PosedQuestion>;

@@ -82,8 +82,6 @@ export type TrialResult = v.InferOutput<typeof TrialResult>;
 /** A challenge that code decides: the candidate predicts, runs, fixes, and names the cost. Or the walk-through before them. */
 const TrialView = v.object({
   kind: v.picklist(['load', 'incident', 'race', 'walk']),
-  /** Whether holding earns nothing. */
-  isDemonstration: v.optional(v.boolean()),
   setup: Setup,
   /** Only a load or an incident limits the board's fields, and names what its run will leave out. */
   fields: v.optional(TestFields),

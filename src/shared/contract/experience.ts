@@ -51,6 +51,9 @@ export interface AnswerContract {
 
 const Entry = v.object({ at: number, title: text, detail: text });
 
+/** The points that a story should make, with the candidate's ticks. */
+const Points = v.array(v.object({ id: text, text, isMarked: flag }));
+
 const BankView = v.object({
   page: v.literal('bank'),
   stories: v.array(Entry),
@@ -70,8 +73,9 @@ const StoryView = v.object({
   title: Field,
   fields: v.array(Field),
   principles: v.array(v.object({ id: text, title: text, evidence: text, isTagged: flag })),
-  /** What an interviewer would probe. The list is empty until the story has an action and a result. */
-  probes: v.array(v.object({ title: text, isMet: flag, finding: text, followUp: text })),
+  points: Points,
+  /** What an interviewer would ask, going by the ticks. */
+  followUps: texts,
   feedback: Feedback,
 });
 export type StoryView = v.InferOutput<typeof StoryView>;
@@ -88,7 +92,10 @@ const QuestionView = v.object({
   question: text,
   /** The story and the follow-ups so far. */
   said: v.array(Exchange),
+  isFollowUp: flag,
   fields: v.array(Field),
+  /** The ticks that choose the follow-ups. There are none if a language model asks them. */
+  points: Points,
   /** Stories of the bank to start from. */
   stories: v.array(Entry),
   /** The state of the interviewing model. It is omitted unless a language model asks the follow-ups, or could. */
@@ -107,12 +114,11 @@ const ReviewView = v.object({
       principle: text,
       length: text,
       said: v.array(Exchange),
-      /** Whether the probes are a language model's findings. */
-      isHeard: v.exactOptional(v.literal(true)),
-      probes: v.array(
+      /** What a language model has heard, if one led the round. */
+      findings: v.array(
         v.object({ title: text, outcome: v.picklist(['told', 'when-asked', 'missing', 'retracted']), finding: text }),
       ),
-      points: v.array(v.object({ id: text, text, isMarked: flag })),
+      points: Points,
       isInBank: flag,
     }),
   ),
@@ -181,7 +187,8 @@ const ProjectState = v.object({
   probed: v.nullable(
     v.object({
       summary: text,
-      goals: v.array(v.object({ title: text, isMet: flag, seen: text })),
+      /** `isMet` is null if the run hasn't tested the goal. */
+      goals: v.array(v.object({ title: text, isMet: v.nullable(flag), seen: text })),
       notes: texts,
       spots: v.array(v.object({ id: text, field: Field, evidence: text, hasRun: flag })),
       isOutdated: flag,
@@ -209,8 +216,6 @@ export const projectContract = {
     run: { params: nothing, result: ProjectState },
     cancel: { params: nothing, result: ProjectState },
     openRun: { params: v.object({ spot: text }), result: nothing },
-    /** Opens an interview with incidents on the drawing. */
-    challenge: { params: nothing, result: nothing },
     /** Asks for a file, and saves the brief to it. */
     saveBrief: { params: nothing, result: nothing },
   },

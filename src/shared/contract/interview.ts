@@ -43,6 +43,8 @@ export const InterviewState = v.object({
   whyNotCounted: v.exactOptional(v.string()),
   /** The title of a harder scenario, after a mock that has left nothing open. */
   harder: v.exactOptional(v.string()),
+  /** After a question of the candidate's own: the title of the worked solution that is closest to it. */
+  unlisted: v.exactOptional(v.object({ nearest: v.nullable(v.string()) })),
   ...afterTask,
   /** The outcomes of the deep dives, for the review. */
   dives: v.exactOptional(v.array(DiveOutcome)),
@@ -55,9 +57,12 @@ export const interviewContract = {
     ...answeringMethods(InterviewState),
     ...continueMethod,
     begin: { params: Format, result: InterviewState },
-    /** Begins with the candidate's own question. With an interviewer, it needs no load and no goal. */
+    /** Begins with the candidate's own question. */
     pose: {
-      params: v.object({ ...PosedQuestion.entries, interviewer: v.optional(Interviewer) }),
+      params: v.object({
+        ...v.pick(PosedQuestion, ['prompt', 'dives', 'minutes']).entries,
+        interviewer: v.optional(Interviewer),
+      }),
       result: InterviewState,
     },
     /** Asks a clarifying question. */
@@ -104,6 +109,9 @@ export const interviewContract = {
     again: { params: v.null(), result: InterviewState },
     /** Starts the harder scenario. */
     startHarder: { params: v.null(), result: v.null() },
+    /** Opens a copy of the candidate's drawing on the whiteboard, which can run it. */
+    runOnWhiteboard: { params: v.null(), result: v.null() },
+    readNearest: { params: v.null(), result: v.null() },
     /** Offers the list of interviews. */
     chooseAnother: { params: v.null(), result: v.null() },
   },

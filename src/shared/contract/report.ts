@@ -76,8 +76,6 @@ export const Report = v.object({
   /** If no gap is open: the titles of the tests that the design survived, and what nothing has checked. */
   coverage: v.optional(v.object({ headline: text, survived: v.array(text), unchecked: v.array(text) })),
   stages: v.array(StageLine),
-  /** The key clarifying questions that the candidate didn't ask. */
-  unasked: v.array(text),
   tests: v.array(ReportedTest),
   comparisons: v.array(Comparison),
   /** The points of the shown question's rubric that no comparison has. */

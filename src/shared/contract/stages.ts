@@ -53,7 +53,7 @@ export const ShownExchange = v.object({
 });
 export type ShownExchange = v.InferOutput<typeof ShownExchange>;
 
-/** Says what the clarifying question at an index meant: one that was offered for it, or none of them. */
+/** Says what the clarifying question at an index meant: one of the fact sheet, or none of them. */
 export const Correction = v.object({ place: v.number(), meant: v.nullable(text) });
 export type Correction = v.InferOutput<typeof Correction>;
 
@@ -84,6 +84,8 @@ export const StagesState = v.object({
   /** The interviewer's first words; empty if the pack has none. */
   opening: text,
   asked: v.array(ShownExchange),
+  /** The questions of the fact sheet, to correct a reading with. */
+  answerable: v.exactOptional(v.array(text)),
   /** What will be done with the drawing, while it can be changed. */
   outlook: v.array(text),
   /** What the candidate has written in the stages that have ended. */
@@ -91,6 +93,6 @@ export const StagesState = v.object({
   /** The feedback on the stage that is shown, which has ended then. */
   feedback: v.exactOptional(StageFeedback),
   /** The facts that the candidate didn't get, once they may see them. */
-  unasked: v.array(v.object({ question: text, answer: text, isForgotten: v.boolean() })),
+  unasked: v.array(v.object({ question: text, answer: text, isEssential: v.boolean() })),
 });
 export type StagesState = v.InferOutput<typeof StagesState>;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { followUpPrompt, readFollowUp } from '../../../src/course/experience/interviewer.ts';
-import { followUpsOn, isFullyAnswered } from '../../../src/course/experience/round.ts';
+import { followUpsOn } from '../../../src/course/experience/round.ts';
 
 const asked = [
   { principle: 'own', title: 'Ownership', evidence: 'You took it on.', question: 'Tell me about a risk.' },
@@ -19,7 +19,7 @@ describe('a language model in a behavioral round', () => {
   it('hears the answers to its follow-ups', () =>
     assert.ok(followUpPrompt(round, 0).includes(`You asked: Which part was yours?\n> ${ADMISSION}`)));
 
-  it('takes the place of word matching', () =>
+  it('takes the place of the ticks', () =>
     assert.deepEqual(
       followUpsOn(round, 0).map(({ ask }) => ask),
       ['Which part was yours?', 'How much faster?'],
@@ -36,18 +36,6 @@ describe('a language model in a behavioral round', () => {
       heard.findings.map(({ outcome }) => outcome),
       ['retracted', 'when-asked', 'told'],
     );
-  });
-
-  it('counts a story as rehearsed only if nothing was taken back', () => {
-    const after = (verdict: string) => {
-      const points = [1, 2, 3, 4].map((point) => ({
-        point,
-        verdict: point === 1 ? verdict : 'shown',
-        quote: ADMISSION,
-      }));
-      return isFullyAnswered({ ...round, heard: { 0: read(round, points) } }, 0);
-    };
-    assert.deepEqual([after('shown'), after('retracted')], [true, false]);
   });
 
   it('asks up to four follow-ups', () =>

@@ -5,7 +5,10 @@ import {
   fingerprintInput,
   targetsOf,
   withProbed,
+  withUntested,
 } from '../../../src/course/experience/weak-spots.ts';
+import { listUsualQuestions } from '../../../src/course/experience/usual-questions.ts';
+import { readModel } from '../../../src/design/drawing/model/read-model.ts';
 import { PROJECTS } from '../../../src/course/experience/work.ts';
 import { readDraft, withPlaces, writeDraft } from '../../../src/design/drawing/board/places.ts';
 import { DRAWING, PROJECT } from './invented.ts';
@@ -23,9 +26,8 @@ describe('the brief', () => {
   it('cuts dictation that has no punctuation', () =>
     assert.equal(gistOf('and so on '.repeat(200)).split(' ').length, 45));
 
-  it('lists unanswered questions, and follow-ups that are open', () =>
+  it('lists unanswered questions, whatever the words of the others', () =>
     assert.deepEqual(buildProjectBrief(project({ ...PROJECT, rollout: ' ', numbers: 'It got faster.' }), false).open, [
-      'How did you measure it? What was the number before, and after?',
       'How did you roll it out, and how could you have rolled it back?',
       'Run your drawing to find its weak spots.',
     ]));
@@ -75,4 +77,27 @@ describe('a run of a system of your own', () => {
       ['c', 'a'],
     );
   });
+});
+
+describe('the weak spots of a system', () => {
+  const titlesOf = (lines) => listUsualQuestions(readModel(`flowchart LR\n${lines}`)).map(({ title }) => title);
+
+  it('begin with a dual write, an outside call and a retry', () =>
+    assert.deepEqual(
+      titlesOf(
+        'u[Merchants] --> api[Payout service] --> db[(Postgres)]\napi --> k[[Kafka]] --> w[Payout worker] --> b[Bank API]',
+      ),
+      ['A write to both Postgres and Kafka', 'A call to Bank API times out', 'A request is retried'],
+    ));
+
+  it('have no dual write if one of two stores is only read', () =>
+    assert.deepEqual(titlesOf('u[Users] --> api[API] --> db[(Postgres)]\napi -- reads --> s[(Elasticsearch)]'), [
+      'A request is retried',
+    ]));
+
+  it('give a goal about data no tick while nothing is broken', () =>
+    assert.deepEqual(
+      ['no accepted write lost', 'errors below 1%'].map((title) => withUntested({ title, isMet: true }).isMet),
+      [null, true],
+    ));
 });

@@ -87,10 +87,9 @@ export function* toldTakeaways({ takeaways, otherTakeaways, coverage }: Report):
 }
 
 export function* toldReport(report: Report) {
-  const { stages, comparisons, tests, unasked, talks, estimates, miscalculations } = report;
+  const { stages, comparisons, tests, talks, estimates, miscalculations } = report;
   yield* toldTakeaways(report);
   yield* stages.map(({ name, tone, fact }) => `  ${name} (${tone}): ${fact}`);
-  if (unasked.length > 0) yield `Next time, ask: ${unasked.join(' ')}`;
   for (const { part, own, rows } of comparisons) {
     yield `  Compared: ${part} ${own.replaceAll('\n', ' ⏎ ')}`.trimEnd();
     yield* rows.map((row) => `    ${row.strong}${row.own ? ` (${row.own})` : ''}${row.mark ? ` [${row.mark}]` : ''}`);

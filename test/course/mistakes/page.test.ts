@@ -80,15 +80,11 @@ describe('the page "Before the Interview"', () => {
     ]);
   });
 
-  it('has the forgotten questions, the finished stories, the limits, and a missed answer before the others', () => {
+  it('has the finished stories, the limits, and a missed answer before the others', () => {
     const spoken = (title) => ({ kind: 'short-answer', title, learnFirst: true, prompt: '', solution: 'So.' });
     const texts = { title: 'The outage', situation: 'S', task: 'T', action: 'A', result: 'Errors fell by half.' };
     const page = pageOf({
-      mistakes: [
-        { kind: 'unasked', question: 'How fresh?', times: 1 },
-        { kind: 'unasked', question: 'How big?', times: 3 },
-        missed(spoken('Why three?')),
-      ],
+      mistakes: [missed(spoken('Why three?'))],
       stories: [
         { texts, principles: ['own'] },
         { texts: { title: 'A draft' }, principles: [] },
@@ -98,9 +94,6 @@ describe('the page "Before the Interview"', () => {
       limits: [{ subject: 'A shard', limit: '1 MB a second.' }],
     });
     assert.deepEqual(linesOf(page).slice(2), [
-      'Questions to remember to ask',
-      'How big?',
-      'How fresh?',
       'Your stories',
       'The outage · Ownership | Errors fell by half.',
       'Common limits',
@@ -115,10 +108,8 @@ describe('the page "Before the Interview"', () => {
 
   it('prints the first entries of every section, and says how many are left out', () => {
     const page = pageOf({
-      mistakes: [
-        ...Array.from({ length: 60 }, (_, at) => ({ ...race, subject: `Race ${at}` })),
-        { kind: 'unasked', question: 'How big?', times: 1 },
-      ],
+      mistakes: [...Array.from({ length: 60 }, (_, at) => ({ ...race, subject: `Race ${at}` }))],
+      limits: [{ subject: 'How big?', limit: '1 MB.' }],
     });
     const extra = page.match(/<article class="extra">/g).length;
     assert.ok(extra > 0 && extra < 60);

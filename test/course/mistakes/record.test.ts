@@ -188,41 +188,6 @@ describe('the record of mistakes', () => {
     assert.deepEqual([open([mock(0, estimating([]))]), open([mock(0, estimating(['no number']))])], [[], []]);
   });
 
-  it('counts the essential questions that were never asked, until they are', () => {
-    const { facts } = scenario().question.interview;
-    const asking = (day, ids) => mock(day, { stages: { asked: [{ facts: ids }], ended: [{ stage: 'requirements' }] } });
-    const [first, ...others] = facts.filter(({ essential }) => essential);
-    const forgetful = [0, 1].map((day) =>
-      asking(
-        day,
-        others.map(({ id }) => id),
-      ),
-    );
-    assert.deepEqual(
-      open(forgetful).map(({ question, times }) => [question, times]),
-      [[first.question, 2]],
-    );
-    assert.deepEqual(
-      open([
-        ...forgetful,
-        asking(
-          3,
-          facts.map(({ id }) => id),
-        ),
-      ]),
-      [],
-    );
-  });
-
-  it('keeps every question that a review listed, even if its subject came up later that day', () => {
-    const { facts } = scenario().question.interview;
-    const asking = (ids) => mock(0, { stages: { asked: [{ facts: ids }], ended: [{ stage: 'requirements' }] } });
-    assert.deepEqual(
-      open([asking([]), asking(facts.map(({ id }) => id))]).map(({ question }) => question),
-      facts.filter(({ essential }) => essential).map(({ question }) => question),
-    );
-  });
-
   it('has a puzzle from a failed attempt until it is solved, and that leaves a newcomer new', () => {
     const [level] = puzzlesOf(topics);
     const tried = recordPuzzleFailure(NO_PROGRESS, levelKey(level), noon);

@@ -1,6 +1,5 @@
 /** A simulated learner with the real Home. They know only its state, and do whatever the commands that it runs ask for. */
 import { PROJECTS, ROUNDS, STORIES } from '../../../src/course/experience/work.ts';
-import { followUpsOn, positionIn } from '../../../src/course/experience/round.ts';
 import { principlesOf } from '../../../src/course/experience/stories.ts';
 import { pastInterviews, writtenInterview } from '../../../src/course/interview/past.ts';
 import { coreOf } from '../../../src/course/pack/core.ts';
@@ -205,10 +204,13 @@ export class Learner {
     const entries = asked.flatMap((_, index) =>
       Object.entries(STORY).map(([part, text]) => [`${index}/${part}`, text]),
     );
-    const round = { asked, step: 0, texts: Object.fromEntries(entries), ...(withDesign && { design: 'begun' }) };
-    for (const index of asked.keys())
-      for (const { field } of followUpsOn(round, index)) round.texts[field] = `${STORY.action} ${STORY.result}`;
-    while (positionIn(round)) round.step++;
+    const round = {
+      asked,
+      step: asked.length,
+      followUps: {},
+      texts: Object.fromEntries(entries),
+      ...(withDesign && { design: 'begun' }),
+    };
     await this.keep(ROUNDS, round);
     if (!withDesign) return;
     const { topic, question } = plannedScenario(

@@ -17,6 +17,8 @@ const said = [
   { question: 'Why?', answer: '' },
 ];
 
+const points = [{ id: '0/numbers', text: 'Numbers', isMarked: false }];
+
 const bank = {
   page: 'bank',
   stories: [entry(11, 'Outage'), entry(12, 'Launch')],
@@ -38,13 +40,10 @@ const story = {
     { id: 'own', title: 'Ownership', evidence: 'You stayed.', isTagged: true },
     { id: 'dig', title: 'Depth', evidence: 'You measured.', isTagged: false },
   ],
-  probes: [],
+  points,
+  followUps: ['How much?'],
   feedback,
 };
-const probes = [
-  { title: 'Your part', isMet: true, finding: 'I led', followUp: 'You said “I led”. How?' },
-  { title: 'Numbers', isMet: false, finding: 'No number.', followUp: 'How much?' },
-];
 const question = {
   page: 'question',
   title: 'Round',
@@ -53,6 +52,8 @@ const question = {
   endsAt: 600_000,
   question: 'What broke?',
   said: [],
+  isFollowUp: false,
+  points,
   fields: [field('Answer')],
 };
 const reviewed = {
@@ -61,7 +62,7 @@ const reviewed = {
   length: '2 min',
   said,
   isInBank: true,
-  probes: ['told', 'when-asked', 'missing'].map((outcome, index) => ({
+  findings: ['told', 'when-asked', 'missing'].map((outcome, index) => ({
     title: `Probe ${index}`,
     outcome,
     finding: 'Seen.',
@@ -71,7 +72,7 @@ const reviewed = {
     { id: 'short', text: 'It was short', isMarked: false },
   ],
 };
-const answers = [reviewed, { ...reviewed, question: 'What else?', probes: [], points: [], isInBank: false }];
+const answers = [reviewed, { ...reviewed, question: 'What else?', findings: [], points: [], isInBank: false }];
 
 export const stories: Script<typeof storiesContract> = {
   panel: 'stories',
@@ -81,7 +82,7 @@ export const stories: Script<typeof storiesContract> = {
   steps: [
     'click New story; click Add a story: Depth; click First round; click Behavioral round',
     ['click Launch', story],
-    ['fill Action = I led it.', { fields: [field('Action', 'I led it.')], probes }],
+    ['fill Action = I led it.', { fields: [field('Action', 'I led it.')] }],
     ['then it is edited beside the panel', { fields: [field('Action', 'We led it.')] }],
     ['fill Title = Unsaved', new UserError('The disk is full.')],
     'click Open in an editor; click Ownership; click Depth',
@@ -103,9 +104,9 @@ export const stories: Script<typeof storiesContract> = {
     'click Delete this story',
     ['click Back to the story bank', { ...bank, rounds: [] }],
     ['click Full round', question],
-    'click Launch',
-    ['click Continue', { step: 1, question: 'And then?', said, stories: [] }],
-    ['click Continue', { page: 'handover', minutes: 35 }],
+    'click Launch; click Numbers; click Or write it',
+    ['click I said it aloud', { step: 1, isFollowUp: true, points: [], question: 'And then?', said, stories: [] }],
+    ['click I said it aloud', { page: 'handover', minutes: 35 }],
     'click Start the design',
     ['click Skip to the review', { page: 'review', answers }],
     'click It was clear; click It was short; click What you said; click Add to the story bank; click Copy for',
@@ -118,6 +119,7 @@ const probed = {
   goals: [
     { title: 'Fast', isMet: true, seen: '9 ms' },
     { title: 'Reliable', isMet: false, seen: '5% errors' },
+    { title: 'Durable', isMet: null, seen: '' },
   ],
   notes: ['One region.'],
   spots: [

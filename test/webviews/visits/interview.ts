@@ -162,12 +162,11 @@ const report = {
   ],
   otherTakeaways: [{ tone: 'fixed', harm: 'Fixed: A fan pays twice.' }],
   stages: [
-    { name: 'Requirements', tone: 'good', fact: '3 of 5 key questions' },
+    { name: 'Requirements', tone: 'good', fact: 'we gave 3 of 5 key facts' },
     { name: 'Estimates', tone: 'mixed', fact: '1 of 2 right' },
     { name: 'Tests', tone: 'failed', fact: '1 of 2 passed' },
     { name: 'Deep dives', tone: 'unchecked', fact: '1 of 1 solved, by your marks' },
   ],
-  unasked: ['Who?', 'What?', 'When?', 'Where?'],
   tests: [
     {
       id: 'hot',
@@ -305,7 +304,7 @@ export const interview = script(
       'then it had challenges',
       { report, dives: [reviewedDive], feedback: feedback(null, { rubric: ['Splits the row'] }) },
     ],
-    'audit; click I missed this; click Learn: Sharding; click Practice: Estimation; click 1 more',
+    'audit; click I missed this; click Learn: Sharding; click Practice: Estimation',
     'click API; audit',
     'click Every test and answer; click What the run assumed; click Show the answers: Retries; audit',
     'click Other points',
@@ -332,7 +331,7 @@ export const interview = script(
     ],
     'audit',
     ['then a question is posed', { report: undefined, review: undefined, interview: going, posing }],
-    'fill Peak load = 5k; click Hot keys; audit; click Start',
+    'click Hot keys; audit; click Start',
     [
       'then a model can talk',
       { posing: undefined, interview: going, ...to(0), stages: null, scenario: 'Design a shop', interviewers: models },

@@ -12,7 +12,7 @@ const KINDS = { load: 'Load', incident: 'Incident', race: 'Race', dive: 'Deep di
 export function Challenge({ initialDesign, ...props }: ChallengeProps & { readonly initialDesign: string }) {
   const { view, design, move } = props;
   const { title, position, total, task } = view;
-  const special = task.kind === 'dive' ? task.label : task.isDemonstration && 'Demonstration';
+  const special = task.kind === 'dive' && task.label;
   const kind = special || (task.kind !== 'walk' && KINDS[task.kind]);
   const board = useContext(BoardDefaults);
   const heading = useRef<HTMLHeadingElement>(null);

@@ -43,6 +43,7 @@ export function ReportView(props: ReportProps) {
         </div>
         {drawings.includes('own') && <Drawing panel={panel} which="own" />}
       </div>
+      <Unlisted panel={panel} hasDrawing={drawings.includes('own')} />
       {conversation ? (
         report.tests.length > 0 && (
           <Card title="Your runs">
@@ -61,6 +62,26 @@ export function ReportView(props: ReportProps) {
         <CopyForAssistant panel={panel} />
       </Folds>
     </section>
+  );
+}
+
+/** What takes the place of our tests and our solution after a question of the candidate's own. */
+function Unlisted({ panel, hasDrawing }: PanelProps & { readonly hasDrawing: boolean }) {
+  const { unlisted } = panel.state.value;
+  if (!unlisted) return null;
+  return (
+    <div class="takeaway-actions">
+      {hasDrawing && (
+        <Button appearance="secondary" onClick={() => void panel.attempt('runOnWhiteboard', null)}>
+          Run it on the whiteboard
+        </Button>
+      )}
+      {unlisted.nearest !== null && (
+        <Button appearance="secondary" onClick={() => void panel.attempt('readNearest', null)}>
+          Read the nearest solution: {unlisted.nearest}
+        </Button>
+      )}
+    </div>
   );
 }
 

@@ -1,5 +1,5 @@
 /** The candidate's clarifying questions, with the interviewer's answers. */
-import type { Signal } from '@preact/signals';
+import { useSignal, type Signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import type { Correction, ShownExchange } from '../../../src/shared/contract/stages.ts';
@@ -10,10 +10,11 @@ import type { Panel } from '../../kit/panel.tsx';
 interface ClarifyingProps {
   readonly panel: Panel<InterviewContract>;
   readonly asked: readonly ShownExchange[];
+  readonly answerable?: readonly string[] | undefined;
   readonly question: Signal<string>;
 }
 
-export function Clarifying({ panel, asked, question }: ClarifyingProps) {
+export function Clarifying({ panel, asked, answerable = [], question }: ClarifyingProps) {
   const log = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => log.current!.scrollTo({ top: log.current!.scrollHeight }), [asked.length]);
   const ask = async (event: Event): Promise<void> => {
@@ -44,8 +45,12 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
               <div key={index}>
                 <dt>{exchange.question}</dt>
                 <dd>{exchange.answer}</dd>
-                {index === asked.length - 1 && (
-                  <Reading {...exchange} onCorrect={(meant) => correct({ place: index, meant })} />
+                {answerable.length > 0 && (
+                  <Reading
+                    {...exchange}
+                    answerable={answerable}
+                    onCorrect={(meant) => correct({ place: index, meant })}
+                  />
                 )}
               </div>
             ))}
@@ -71,24 +76,33 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
 }
 
 interface ReadingProps extends ShownExchange {
+  readonly answerable: readonly string[];
   readonly onCorrect: (meant: string | null) => void;
 }
 
-/** How the latest question was understood, and what else it may have meant. */
-function Reading({ question, understood, offered = [], onCorrect }: ReadingProps) {
-  if (understood.includes(question) || understood.length + offered.length === 0) return null;
+/** Which question we answered, and what else the candidate may have meant. */
+function Reading({ understood, offered = [], answerable, onCorrect }: ReadingProps) {
+  const isPicking = useSignal(false);
+  const list = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => list.current?.querySelector('button')?.focus(), [isPicking.value]);
+  const option = (meant: string | null, label: string) => (
+    <button key={label} type="button" onClick={() => ((isPicking.value = false), onCorrect(meant))}>
+      {label}
+    </button>
+  );
+  const others = [...new Set([...offered, ...answerable])];
   return (
     <dd class="exchange-reading">
-      {understood.length > 0 && <span>Understood as {listed(understood.map((each) => `“${each}”`))}</span>}
-      {offered.map((each) => (
-        <button key={each} type="button" onClick={() => onCorrect(each)}>
-          I meant “{each}”
-        </button>
-      ))}
-      {understood.length > 0 && (
-        <button type="button" onClick={() => onCorrect(null)}>
-          I meant something else
-        </button>
+      {understood.length > 0 && <span>We answered {listed(understood.map((each) => `“${each}”`))}</span>}
+      {understood.length === 0 && !isPicking.value && offered.map((each) => option(each, `I meant “${each}”`))}
+      <button type="button" aria-expanded={isPicking.value} onClick={() => (isPicking.value = !isPicking.value)}>
+        Pick another question
+      </button>
+      {isPicking.value && (
+        <div ref={list} class="exchange-choices" role="group" aria-label="The question that you meant">
+          {others.map((each) => option(each, each))}
+          {option(null, 'None of these')}
+        </div>
       )}
     </dd>
   );

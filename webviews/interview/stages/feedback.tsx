@@ -11,7 +11,7 @@ import { Illustrated } from '../../questions/illustrated.tsx';
 import { Rows } from '../review/comparison.tsx';
 import { Evidence } from '../review/evidence.tsx';
 import type { PanelProps } from '../review/exercise-link.tsx';
-import { clockOf } from './stage-bar.tsx';
+import { clockOf } from '../../kit/clock.ts';
 
 const DESIGN_NOTES: readonly (Stage | null)[] = [...NOTE_STAGES, 'design'];
 
@@ -81,12 +81,12 @@ export function StageReview({ unasked, pace }: StagesState) {
 }
 
 function Unasked({ unasked }: Pick<StagesState, 'unasked'>) {
-  const others = unasked.filter(({ isForgotten }) => !isForgotten);
+  const others = unasked.filter(({ isEssential }) => !isEssential);
   if (unasked.length === 0) return null;
   return (
     <div>
-      <h3>Questions worth asking</h3>
-      <Facts facts={unasked.filter(({ isForgotten }) => isForgotten)} />
+      <h3>The rest of the fact sheet</h3>
+      <Facts facts={unasked.filter(({ isEssential }) => isEssential)} />
       {others.length > 0 && (
         <details>
           <summary>Other facts ({others.length})</summary>

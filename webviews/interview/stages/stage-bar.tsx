@@ -1,5 +1,6 @@
 /** The stages in their order, and the clock. It only shows the pace; nothing ends when the time is up. */
 import { STAGE_TITLES, type StagesState } from '../../../src/shared/contract/stages.ts';
+import { clockOf } from '../../kit/clock.ts';
 import { useNow } from '../time-left.tsx';
 
 export function StageBar({ stages: { stage: shown, pace, since, feedback } }: { readonly stages: StagesState }) {
@@ -36,9 +37,4 @@ export function StageBar({ stages: { stage: shown, pace, since, feedback } }: { 
       </p>
     </div>
   );
-}
-
-export function clockOf(milliseconds: number): string {
-  const seconds = Math.floor(milliseconds / 1000);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }

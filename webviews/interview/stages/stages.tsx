@@ -125,7 +125,9 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
       ...(notes.length > 0 && { notes: Object.fromEntries(notes.map((note) => [note, typed(note).value])) }),
     });
   };
-  const clarifying = <Clarifying panel={panel} asked={stages.asked} question={typed('question')} />;
+  const clarifying = (
+    <Clarifying answerable={stages.answerable} panel={panel} asked={stages.asked} question={typed('question')} />
+  );
   const isOpening = stage === 'requirements';
   // The candidate has to see the conditions before they count.
   const showsScenario = stage === 'estimates' || stage === 'design';

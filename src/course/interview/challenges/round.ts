@@ -113,7 +113,7 @@ export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, des
   if (unmodeled?.isUnfit) return close(round, recordOfUnrunnable(trial, state, unmodeled));
   if (move.kind === 'next') {
     const skipped = state.attempts.length === 0 && { isSkipped: true };
-    return close(round, { ...recordOfTrial(trial, state), ...discountDemonstration(trial, state), ...skipped });
+    return close(round, { ...recordOfTrial(trial, state), ...skipped });
   }
   if (move.kind === 'discuss' && !hasHeld(state)) return discuss(agenda, round, open);
   const moved = moveInTrial(trial, state, move, design);
@@ -126,13 +126,6 @@ function redraw(agenda: Agenda, round: Round, design: string, field: FieldRef | 
   if (!trial?.run || !state) return { ...round, design };
   const before = { text: round.design, challenge: trial.run, variant: state.variant, approach: state.approach };
   return { ...round, design, open: { ...state, approach: followDrawing(before, design, field) } };
-}
-
-/** A demonstration can show a flaw, but holding in one earns nothing. */
-function discountDemonstration({ run }: Trial, state: TrialState): Partial<ChallengeRecord> {
-  if (!run?.isDemonstration || !hasHeld(state)) return {};
-  const { fact } = state.attempts.at(-1)!.result;
-  return { standing: 'not checked', fact: `It held, but was only a demonstration. ${fact}` };
 }
 
 function moveInWalk(agenda: Agenda, round: Round, move: ChallengeMove): Round {

@@ -1,10 +1,8 @@
 /** The agenda of an interview, from its scenario and its format. */
 import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
-import { buildIncidents } from '../../../design/checks/challenges/incidents.ts';
 import { buildWalkthrough, listOperations, setUpWalkthrough } from '../../../design/checks/challenges/walkthrough.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
 import { challengesOf, jobsCheckOf } from '../../pack/design-checks.ts';
-import { readGoals } from '../any-question.ts';
 import { rolesIn } from '../deep-dives/claims.ts';
 import type { Interview } from '../interview.ts';
 import type { Stages } from '../stages/stages.ts';
@@ -13,7 +11,7 @@ import type { Agenda, Planned } from './agenda.ts';
 import { challengeOfDive } from './record.ts';
 import { trialOfRace, trialOfRun, withoutProposals } from './trials.ts';
 
-/** A candidate's own question gets all of its challenges, and no others. */
+/** A candidate's own question gets all of the deep dives that they chose, and no others. */
 const ROOM_FOR_CHOSEN = { challenges: Infinity, dives: 0 };
 
 export function buildInterviewAgenda(interview: Interview): Agenda {
@@ -61,12 +59,8 @@ function plannedChallenges({ scenario: { question }, entries, set, stages }: Int
   });
 }
 
-/** The incidents come from the drawing as it was handed in, so that no fix makes one disappear. */
-function chosenChallenges(posed: PosedQuestion, { entries, set }: Interview): Planned[] {
-  const design = entries[0]?.design;
-  const incidents = design && posed.load !== '' ? buildIncidents(design, readGoals(posed)) : [];
-  const dives = set.dives.filter(({ id }) => posed.dives.includes(id));
-  return [...incidents.map(trialOfRun), ...dives.map(({ id, title }) => challengeOfDive(id, title))];
+function chosenChallenges(posed: PosedQuestion, { set }: Interview): Planned[] {
+  return set.dives.filter(({ id }) => posed.dives.includes(id)).map(({ id, title }) => challengeOfDive(id, title));
 }
 
 export function estimatedIn(stages: Stages): Map<string, number> {

@@ -80,7 +80,6 @@ function viewOfTrial(agenda: Agenda, round: Round, { trial, state }: OpenTrial):
   const age = { isOutdated: isChanged || isEarlier, ...(isEarlier && { isFromEarlierScenario: true }) };
   return {
     kind: trial.kind,
-    ...(trial.run?.isDemonstration && { isDemonstration: true }),
     ...shown,
     ...(binding && {
       fields: buildTestFields(binding),

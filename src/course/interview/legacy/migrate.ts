@@ -7,6 +7,7 @@ import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import { withConversation, withoutRequest } from './conversation.ts';
 import { earlierDecision, Flaw } from './decision.ts';
 import { freeze, StoredDecision } from './frozen.ts';
+import { withoutOpenIncident } from './incidents.ts';
 import { asGuided, OneStageMock, withOtherStages } from './one-stage.ts';
 import { withPreselected } from './proposals.ts';
 import { Interview } from '../interview.ts';
@@ -74,7 +75,7 @@ export function migrate(stored: unknown, context: Context): State {
   const state = v.is(OneStageMock, stored)
     ? withOtherStages(fromEarlier(withoutRequest(asGuided(stored)), context), context)
     : fromEarlier(withoutRequest(stored), context);
-  return withPreselected(withoutOpenBoxes(state), context);
+  return withPreselected(withoutOpenBoxes(withoutOpenIncident(state, context)), context);
 }
 
 /** Reads formats 3 to 5, apart from their conversation. */
@@ -93,7 +94,7 @@ function withTodaysResults(stored: unknown): State {
 
 function fromEarlier(stored: unknown, context: Context): State {
   if (v.is(v.looseObject({ version: v.picklist([4, 5]) }), stored)) {
-    const state = withTodaysResults(stored);
+    const state = withoutOpenIncident(withTodaysResults(stored), context);
     return withConversation(state, state.steps.length > 1 && !state.conversation?.isLeft, context);
   }
   if (!v.is(Third, stored)) return withConversation(...fromSecond(v.parse(Earlier, stored), context), context);

@@ -15,7 +15,9 @@ export function describeCoverage(record: MockRecord): NonNullable<Report['covera
     headline: stateSurvival(record),
     survived: held.map(({ title }) => title),
     unchecked: [
-      ...(unrun.length > 0 ? [`${nameAll(unrun)}, which didn't run`] : []),
+      ...(unrun.length > 0
+        ? [`${nameAll(unrun)}, which ${unrun.some(({ run }) => run) ? 'gave no verdict' : "didn't run"}`]
+        : []),
       ...claimed.map(({ box, does }) => `That ${box} ${does}`),
       `Your API, your data model, and ${held.length > 0 ? 'every other' : 'any'} load or failure`,
     ],

@@ -22,6 +22,7 @@ export const EndedChallenge = v.object({
   cause: v.optional(v.string()),
   flow: optional(v.object({ report: Diagnosed })),
   broken: optional(v.object({ boxes: v.array(v.string()) })),
+  run: v.optional(v.unknown()),
   inWords: v.optional(v.unknown()),
   isSkipped: v.optional(v.boolean()),
   isGap: v.optional(v.boolean()),

@@ -21,7 +21,6 @@ const MockRecord = v.object({
   walked: v.fallback(Walked, { jobs: [], flaws: [] }),
   compared: v.fallback(v.array(MarkedRow), []),
   wrongEstimates: v.fallback(v.number(), 0),
-  fewQuestions: v.fallback(v.optional(v.object({ asked: v.number(), of: v.number() })), undefined),
 });
 export type MockRecord = v.InferOutput<typeof MockRecord>;
 
@@ -60,8 +59,7 @@ export type Gap =
       readonly unfit: string;
     }
   | { readonly kind: 'unusual box' | 'open job'; readonly job: Job }
-  | { readonly kind: 'wrong estimates'; readonly count: number }
-  | { readonly kind: 'few questions'; readonly asked: number; readonly of: number };
+  | { readonly kind: 'wrong estimates'; readonly count: number };
 
 /** @param state the state of a finished interview, as any release has stored it */
 export function readRecord(state: unknown): MockRecord {
@@ -86,7 +84,7 @@ export function isSkipped(stage: Stage, { stages, conversation }: MockRecord): b
  * and last what was fixed. The candidate's own marks aren't among them, so that a mark never reorders the review.
  */
 export function findGaps(record: MockRecord): Gap[] {
-  const { challenges, walked, wrongEstimates, fewQuestions } = record;
+  const { challenges, walked, wrongEstimates } = record;
   const [tests, dives] = [challenges.filter(isTest), challenges.filter((each) => !isTest(each))];
   const broken = (kind: 'failed test' | 'fixed test', outcome: string) =>
     tests
@@ -111,7 +109,6 @@ export function findGaps(record: MockRecord): Gap[] {
     ...dives.flatMap(findGapOfDive),
     ...findSkipped('skipped dives', dives),
     ...jobs('open job', 'open'),
-    ...(fewQuestions && !stages.includes('requirements') ? [{ kind: 'few questions', ...fewQuestions } as const] : []),
     ...harming(failed, 'size'),
     ...flaws.filter(({ flaw }) => flaw.isAboutSize),
     ...(wrongEstimates > 0 ? [{ kind: 'wrong estimates', count: wrongEstimates } as const] : []),

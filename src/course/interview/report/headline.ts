@@ -42,9 +42,6 @@ export function stateGap(gap: Gap): string {
       return `You didn't say which box ${gap.job.does}.`;
     case 'wrong estimates':
       return `${capitalized(inWords(gap.count))} of your estimates ${gap.count === 1 ? 'was' : 'were'} wrong.`;
-    case 'few questions':
-      if (gap.of === 1) return "You didn't ask the key question.";
-      return `You asked ${gap.asked === 0 ? 'none' : `only ${gap.asked}`} of the ${gap.of} key questions.`;
   }
 }
 
@@ -55,7 +52,8 @@ export function stateSurvival({ challenges }: MockRecord): string {
     const { length } = held.filter((test) => test.kind === kind);
     return length > 0 ? counted(length, noun).replace(String(length), inWords(length)) : [];
   });
-  return counts.length === 0 ? 'No test ran on your design.' : `Your design survived ${listed(counts)}.`;
+  if (counts.length > 0) return `Your design survived ${listed(counts)}.`;
+  return challenges.some(({ run }) => run) ? 'No run has judged your design.' : 'No test ran on your design.';
 }
 
 function nameOrCount({ challenges, of }: Extract<Gap, { challenges: unknown }>, noun: string): string {

@@ -37,8 +37,6 @@ export function linkGapToPractice(gap: Gap, interview: Interview): PracticeLink 
       return linkToStage(gap.stages[0]!);
     case 'wrong estimates':
       return linkToStage('estimates');
-    case 'few questions':
-      return linkToStage('requirements');
   }
 }
 

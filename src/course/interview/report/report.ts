@@ -12,7 +12,7 @@ import { isTest } from './outcome.ts';
 import { describeDuration, listStageLines } from './stage-lines.ts';
 import { listTakeaways, MAX_TAKEAWAYS } from './takeaways.ts';
 import { reportTalks } from './talks.ts';
-import { reportTest } from './tests.ts';
+import { isRetired, reportTest } from './tests.ts';
 
 /**
  * Builds the review. Returns undefined for a technical round, and for an interview that ended with the verdict of an
@@ -24,7 +24,7 @@ export function reportOn(interview: Interview): Report | undefined {
   if (scenario.question.kind !== 'design' || decision) return undefined;
   const tests = challenges
     .filter(isTest)
-    .map(reportTest)
+    .map((record) => ({ ...reportTest(record), ...(isRetired(record, interview) && { hasRun: false }) }))
     .toSorted((one, other) => OUTCOMES.indexOf(one.outcome) - OUTCOMES.indexOf(other.outcome));
   const takeaways = listTakeaways(interview).map(({ place: _, ...takeaway }) => takeaway);
   const isHire = !isSpoken || conversation?.feedback?.isHire === true;
@@ -37,7 +37,6 @@ export function reportOn(interview: Interview): Report | undefined {
     coverage: isClear ? describeCoverage(readRecord(interview.state)) : undefined,
     // Nobody asked a conversation's candidate for our key questions or estimates, so they get no tally of them.
     stages: isSpoken ? [] : listStageLines(interview),
-    unasked: stages?.workOf('requirements') ? stages.forgotten.map(({ question }) => question) : [],
     tests,
     comparisons: listComparisons(interview),
     otherPoints: listOtherPoints(interview),

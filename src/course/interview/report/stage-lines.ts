@@ -4,7 +4,6 @@ import { STAGE_TITLES, type Stage } from '../../../shared/contract/stages.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import type { Interview } from '../interview.ts';
-import { countKeyQuestions } from '../stages/forgotten.ts';
 import type { Stages } from '../stages/stages.ts';
 import { isSkipped, readRecord } from './gaps.ts';
 import { isTest, outcomeOf } from './outcome.ts';
@@ -39,12 +38,9 @@ export function describeDuration({ stages }: Interview): string | undefined {
   return `${minutesOf('spent')} of ${minutesOf('planned')} minutes`;
 }
 
-function describeQuestions(stages: Stages): Line {
-  const { asked, of, areTooFew } = countKeyQuestions(stages);
+function describeQuestions({ keyFacts: { given, of } }: Stages): Line {
   if (of === 0) return UNCHECKED;
-  const shortfall = asked === 0 ? 'failed' : 'mixed';
-  const tone = areTooFew ? shortfall : 2 * asked >= of ? 'good' : 'unchecked';
-  return { tone, fact: `${asked} of ${counted(of, 'key question')}` };
+  return { tone: 2 * given >= of ? 'good' : 'unchecked', fact: `we gave ${given} of ${counted(of, 'key fact')}` };
 }
 
 /** An assumption is neither right nor wrong, so it isn't counted. */
@@ -69,7 +65,8 @@ function describeTests({ challenges }: Interview): Line | undefined {
   if (tests.every((test) => test.isSkipped)) return SKIPPED;
   const count = (outcome: string): number => tests.filter((test) => outcomeOf(test) === outcome).length;
   const [fixed, unrun] = [count('broke, then held'), count('not tested')];
-  if (unrun === tests.length) return { tone: 'unchecked', fact: 'none ran' };
+  if (unrun === tests.length)
+    return { tone: 'unchecked', fact: tests.some(({ run }) => run) ? 'no verdict' : 'none ran' };
   const passed = count('held') + fixed;
   const facts = [
     `${passed} of ${tests.length - unrun} passed`,

@@ -2,6 +2,7 @@
 import { passes, tellOtherBreaches } from '../../../shared/contract/flow-report.ts';
 import type { Outcome, ReportedTest } from '../../../shared/contract/report.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
+import type { Interview } from '../interview.ts';
 import { outcomeOf } from './outcome.ts';
 
 const LABELS: Readonly<Record<Outcome, string>> = {
@@ -30,6 +31,11 @@ export function reportTest(record: ChallengeRecord): ReportedTest {
 /** Whether a challenge's last run can be watched. */
 export function hasRun({ run, flow, shownRun }: ChallengeRecord): boolean {
   return (run ?? shownRun) !== undefined || (flow?.report.failure ?? flow?.report.example) !== undefined;
+}
+
+/** The incidents that earlier releases made from the drawing of a candidate's own question can't be made again. */
+export function isRetired({ run, shownRun }: ChallengeRecord, { set }: Interview): boolean {
+  return set.posed !== undefined && run !== undefined && shownRun === undefined;
 }
 
 export function labelOutcome(record: ChallengeRecord): string {

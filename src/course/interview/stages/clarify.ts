@@ -69,13 +69,6 @@ export function closestQuestions(question: string, facts: readonly Fact[], given
     .map(({ fact }) => fact.question);
 }
 
-/** The facts that a part of a longer question may be about, as in "How many users, how big, how fast?" */
-export function findFactsInParts(question: string, facts: readonly Fact[]): Fact[] {
-  const parts = question.split(/[,;:?]| (?:and|or) /iu).filter((part) => /\p{L}/u.test(part));
-  const matches = parts.length > 1 ? parts.flatMap((part) => rankFacts(part, facts)) : [];
-  return matches.filter(({ score }) => score >= OFFERED.score).map(({ fact }) => fact);
-}
-
 function asksForScale(question: string): boolean {
   const telling = rootsIn(question).filter((root) => !ASKING.has(root));
   return telling.join(' ') === phraseOf('scale');

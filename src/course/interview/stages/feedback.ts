@@ -55,17 +55,10 @@ function modelAnswer(stage: Stage, { question: { interview, solution, turns } }:
   return { requirements, estimates: estimation, api, 'data-model': dataModel }[stage];
 }
 
-/** Nobody asks everything in five minutes, so half of the essential questions are enough. */
-function reviewQuestions({ question, unasked }: Stages): Observation[] {
-  const essential = (question.interview?.facts ?? []).filter((fact) => fact.essential);
-  if (essential.length === 0) return [];
-  const asked = essential.filter((fact) => !unasked.includes(fact)).length;
-  return [
-    {
-      text: `You found out ${asked} of the ${essential.length} facts that change the design.`,
-      outcome: 2 * asked >= essential.length ? 'met' : asked > 0 ? 'partly' : 'missed',
-    },
-  ];
+/** Nobody asks everything in five minutes, so half of the essential facts are enough. */
+function reviewQuestions({ keyFacts: { given, of } }: Stages): Observation[] {
+  const text = `Our answers gave you ${given} of the ${of} facts that change the design.`;
+  return of === 0 ? [] : [{ text, outcome: 2 * given >= of ? 'met' : 'unchecked' }];
 }
 
 function reviewEstimates(stages: Stages): Observation[] {

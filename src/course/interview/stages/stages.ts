@@ -16,11 +16,10 @@ import { REVIEW_AREAS } from '../../../shared/contract/scorecard.ts';
 import type { Fact } from '../../pack/model.ts';
 import type { WrittenQuestion } from '../material.ts';
 import { closestQuestions, findAnsweringFacts, questionsIn } from './clarify.ts';
-import { forgottenFacts } from './forgotten.ts';
 import { timetableOf } from './timetable.ts';
 
 const UNCLEAR = "I'm not sure what you mean.";
-const NO_FACT = "That's up to you, unless I misunderstood. State an assumption, or ask it another way.";
+const NO_FACT = 'I found no answer to that. Pick the question that you meant, or state an assumption.';
 const NO_FACT_SHEET = 'Your call: state an assumption.';
 
 export const SavedStages = v.object({
@@ -107,13 +106,13 @@ export class Stages {
     return this.question.interview?.facts ?? [];
   }
 
-  /** Only a language model could tell what a conversation has asked, so nothing counts as forgotten after one. */
-  get forgotten(): Fact[] {
-    if (this.beginsAtDesign) return [];
-    return forgottenFacts(this.facts, this.asked, this.workOf('requirements')?.text);
+  /** How many essential facts our answers gave. We may have misread a question, so the rest says nothing about the candidate. */
+  get keyFacts(): { given: number; of: number } {
+    const key = this.facts.filter(({ essential }) => essential);
+    return { given: key.filter((fact) => !this.unasked.includes(fact)).length, of: key.length };
   }
 
-  /** The facts that the candidate hasn't asked for, the essential ones first. */
+  /** The facts that no answer has given, the essential ones first. */
   get unasked(): Fact[] {
     return this.facts
       .filter(({ id }) => !this.asked.some(({ facts }) => facts.includes(id)))
@@ -139,10 +138,10 @@ export class Stages {
     return { ...this.saved, asked: [...this.asked, ...asked] };
   }
 
-  /** The correction replaces our reading and ends the offers, so one question can't collect the facts around it. */
+  /** The correction replaces our reading with any question of the fact sheet, or with none. */
   afterCorrecting({ place, meant }: Correction): SavedStages {
     const exchange = this.asked[place];
-    if (!exchange || (meant !== null && !exchange.offered?.includes(meant))) return this.saved;
+    if (!exchange) return this.saved;
     const given = this.facts.filter(({ question }) => question === meant);
     return { ...this.saved, asked: this.asked.with(place, this.exchangeOf(exchange.question, given, [])) };
   }

@@ -11,7 +11,7 @@ export function viewOfStages(
   unread: Stage | undefined,
   feedback?: StageFeedback,
 ): Omit<StagesState, 'outlook'> {
-  const { format, current, pace, since, question, facts, forgotten } = stages;
+  const { format, current, pace, since, question, facts } = stages;
   const showsFacts =
     unread === 'requirements' || (current === undefined && stages.workOf('requirements') !== undefined);
   return {
@@ -26,12 +26,13 @@ export function viewOfStages(
       understood: given.flatMap((id) => facts.find((fact) => fact.id === id)?.question ?? []),
       ...(offered && { offered }),
     })),
+    ...(stages.asked.length > 0 && { answerable: facts.map((fact) => fact.question) }),
     notes: stages.ended.flatMap(({ stage, text }) => (text === '' ? [] : { stage, text })),
     ...(feedback && { feedback }),
     unasked: (showsFacts ? stages.unasked : []).map((fact) => ({
       question: fact.question,
       answer: fact.answer,
-      isForgotten: forgotten.includes(fact),
+      isEssential: fact.essential,
     })),
   };
 }

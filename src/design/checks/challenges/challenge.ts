@@ -138,8 +138,6 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly because: Readonly<Partial<Record<MechanismId, string>>>;
   /** The mechanisms that give wrong answers here, so that adding one breaks it. */
   readonly rulesOut?: readonly MechanismId[];
-  /** Whether it only shows what happens, since it can be guessed. Holding then earns nothing. */
-  readonly isDemonstration?: boolean;
   /** Whether only the outcome is wanted, from few requests and without a playback. */
   readonly isRough?: boolean;
   readonly proofs?: {
@@ -156,8 +154,6 @@ export interface Target {
   readonly ask: string;
   readonly by: readonly Role[];
   readonly words: readonly string[];
-  /** The id in the drawing, for a challenge that was made from it. */
-  readonly box?: string;
   /** The id of the box that we propose, whatever its words. */
   readonly proposed?: string;
   readonly needs?: Need;

@@ -135,10 +135,8 @@ export class Questions {
    * @param able those that can run as the target
    */
   askBox(target: Target, able = findEligibleBoxes(target, this.model)): Component | undefined {
-    const { id, ask, by, words, box, needs, proposed } = target;
+    const { id, ask, by, words, needs, proposed } = target;
     const { model } = this;
-    const pinned = box === undefined ? undefined : model.components.get(box);
-    if (pinned) return pinned;
     const fitting = [...model.components.values()].filter((each) => by.includes(roleIn(each)));
     // "Geo index" is likelier to have the data than "Location service" or "Location queue".
     const likely = needs

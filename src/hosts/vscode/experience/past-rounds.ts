@@ -1,6 +1,6 @@
 /** Finished behavioral rounds, as they are listed among the past interviews. */
 import type * as vscode from 'vscode';
-import { finishedRounds, isFullyAnswered } from '../../../course/experience/round.ts';
+import { finishedRounds } from '../../../course/experience/round.ts';
 import { commandOf } from '../commands.ts';
 import type { VsCode } from '../host.ts';
 
@@ -19,8 +19,7 @@ export function pastRounds({ l10n }: VsCode, written: Readonly<Record<string, st
   return finishedRounds(written).map((round) => {
     const { at, asked } = round;
     const title = l10n.t('Behavioral round');
-    const answered = asked.filter((_, question) => isFullyAnswered(round, question)).length;
-    const result = l10n.t('{0} of {1} stories rehearsed', answered, asked.length);
+    const result = asked.map((each) => each.title).join(', ');
     return { at, title, result, command: commandOf('behavioralRound', title, { past: at }) };
   });
 }

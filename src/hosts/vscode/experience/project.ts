@@ -4,7 +4,6 @@ import * as v from 'valibot';
 import {
   briefInMarkdown,
   buildProjectBrief,
-  followUpOn,
   nameOf,
   PROJECT_QUESTIONS,
   PROJECT_STORY,
@@ -15,9 +14,9 @@ import {
   parseProjectConditions,
   fingerprintInput,
   probe,
-  questionAbout,
   targetsOf,
   withProbed,
+  withUntested,
 } from '../../../course/experience/weak-spots.ts';
 import { PROJECTS, textOf, type Project } from '../../../course/experience/work.ts';
 import { withProjectRehearsed } from '../../../course/progress/preparation.ts';
@@ -87,10 +86,6 @@ export class ProjectContent implements PanelContent<ProjectContract> {
         return this.state();
       },
       openRun: ({ spot }) => this.openRun(spot),
-      challenge: async () => {
-        await services.openAnyQuestion(questionAbout(this.project));
-        return null;
-      },
       saveBrief: () => this.saveBrief(),
     };
   }
@@ -150,7 +145,7 @@ export class ProjectContent implements PanelContent<ProjectContract> {
     const { probed } = project;
     const asked = (question: ProjectQuestion) => ({
       field: fieldOf(project, question.id, question.question, question.hint),
-      followUp: followUpOn(project, question) ?? null,
+      followUp: (textOf(project, question.id) !== '' && question.followUp) || null,
     });
     return {
       name: fieldOf(project, 'name', l10n.t('What is the system called?'), l10n.t('For example: Webhook delivery')),
@@ -162,7 +157,7 @@ export class ProjectContent implements PanelContent<ProjectContract> {
       probed: probed
         ? {
             summary: probed.summary,
-            goals: probed.goals,
+            goals: probed.goals.map(withUntested),
             notes: probed.notes,
             spots: probed.spots.map(({ id, question, evidence, run }) => ({
               id,

@@ -1,4 +1,3 @@
-import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { NextStep } from '../course/next-step.ts';
 import type { ProgressService } from '../course/progress-service.ts';
@@ -19,7 +18,6 @@ export interface ExperienceServices {
   readonly runService: Pick<RunService, 'create'>;
   /** Opens a design round as a mock interview. */
   openDesignRound(minutes: 35): Promise<void>;
-  openAnyQuestion(posed: PosedQuestion): Promise<void>;
   openRun(run: Found): Promise<void>;
   choose(): Promise<void>;
 }

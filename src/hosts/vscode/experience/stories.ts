@@ -2,6 +2,7 @@
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import { followUpPrompt, readFollowUp } from '../../../course/experience/interviewer.ts';
+import { chooseFollowUps } from '../../../course/experience/points.ts';
 import { chooseQuestions, DESIGN_MINUTES, isFinished, positionIn } from '../../../course/experience/round.ts';
 import { principlesOf, starOf, titleOf, type Principle } from '../../../course/experience/stories.ts';
 import { ROUNDS, STORIES, type Round, type Story } from '../../../course/experience/work.ts';
@@ -91,9 +92,11 @@ class StoriesContent implements PanelContent<StoriesContract> {
       lead: andState(({ step, model, seen }) => this.lead(step, model, seen)),
       dismiss: andState(({ step }) => this.dismiss(step)),
       handOver: andState(({ toDesign }) => this.handOver(toDesign)),
-      mark: andState(({ point, isMarked }) =>
-        this.changeRound({ marks: setMembership(this.round.marks, point, isMarked) }),
-      ),
+      mark: andState(({ point, isMarked }) => {
+        const change = ({ marks }: Story | Round) => ({ marks: setMembership(marks, point, isMarked) });
+        if (this.place.page === 'story') this.store.change(STORIES, this.place.at, change);
+        else this.changeRound(change(this.round));
+      }),
       addToBank: andState(({ question }) => this.addToBank(question)),
     };
   }
@@ -214,7 +217,7 @@ class StoriesContent implements PanelContent<StoriesContract> {
     const { vscode, progress } = this.services;
     const all = this.store.all(ROUNDS);
     const open = all.findLast((round) => !isFinished(round) && (round.design !== undefined) === withDesign);
-    if (open && !isBlank(open)) return this.show({ page: 'round', at: open.at });
+    if (open && (open.step > 0 || !isBlank(open))) return this.show({ page: 'round', at: open.at });
     const asked = chooseQuestions(
       this.principles,
       interviewGoal(progress.current).company,
@@ -224,7 +227,7 @@ class StoriesContent implements PanelContent<StoriesContract> {
     this.show({ page: 'round', at: this.store.newId(ROUNDS) });
     // Nothing was said in it, and its clock has run.
     if (open) this.store.remove(ROUNDS, open.at);
-    this.changeRound({ asked, isProbed: true, ...(withDesign && { design: 'ahead' }) });
+    this.changeRound({ asked, ...(withDesign && { design: 'ahead' }) });
   }
 
   private retell(story: Story): void {
@@ -240,12 +243,11 @@ class StoriesContent implements PanelContent<StoriesContract> {
     const { round } = this;
     const position = positionIn(round);
     if (!position || step !== round.step) return;
-    if (position.followUps === 0 && starOf(round, `${position.question}/`).action === '')
-      throw new UserError(
-        this.services.vscode.l10n.t('The follow-ups are about what you did, so write the action first.'),
-      );
-    if (round.model === undefined) return this.goOn({ step: step + 1 });
-    const { question } = position;
+    const { question, followUps } = position;
+    if (round.model === undefined) {
+      const chosen = followUps === 0 && { [question]: chooseFollowUps(round.marks, question) };
+      return this.goOn({ step: step + 1, followUps: { ...round.followUps, ...chosen } });
+    }
     this.answers.reader.comment(round.model, followUpPrompt(round, question), (reply) => {
       const heard = readFollowUp(round, question, reply);
       if (!heard) throw new UserError(this.services.vscode.l10n.t("The language model didn't send a usable reply."));

@@ -1,17 +1,9 @@
 /** The pages of the panel of stories, as plain data. */
 import type { Exchange } from '../../../course/experience/feedback.ts';
-import {
-  BEHAVIORAL_MINUTES,
-  followUpsOn,
-  isFinished,
-  pointsOn,
-  positionIn,
-  probingsOf,
-} from '../../../course/experience/round.ts';
+import { chooseFollowUps, listPoints } from '../../../course/experience/points.ts';
+import { BEHAVIORAL_MINUTES, followUpsOn, isFinished, pointsOn, positionIn } from '../../../course/experience/round.ts';
 import {
   isComplete,
-  isTellable,
-  probesOf,
   STAR,
   starOf,
   storiesShowing,
@@ -33,7 +25,7 @@ export function viewOfBank(
 ): Pick<BankView, 'page' | 'stories' | 'rounds' | 'principles'> {
   const detailOf = (story: Story): string => {
     const tags = principles.filter(({ id }) => story.principles.includes(id)).map(({ title }) => title);
-    const state = isTellable(story) ? lengthOf(starOf(story)) : l10n.t('draft');
+    const state = isComplete(story) ? lengthOf(starOf(story)) : l10n.t('draft');
     return [state, ...tags].filter(Boolean).join(' · ');
   };
   return {
@@ -59,8 +51,6 @@ export function viewOfStory(
   story: Story,
   principles: readonly Principle[],
 ): Omit<StoryView, 'feedback'> {
-  const star = starOf(story);
-  const probes = star.action === '' || star.result === '' ? [] : probesOf(star);
   return {
     page: 'story',
     at: story.at,
@@ -72,7 +62,8 @@ export function viewOfStory(
       evidence,
       isTagged: story.principles.includes(id),
     })),
-    probes: probes.map(({ title, isMet, finding, followUp }) => ({ title, isMet, finding, followUp })),
+    points: listPoints(story.marks),
+    followUps: chooseFollowUps(story.marks).map(({ ask }) => ask),
   };
 }
 
@@ -103,7 +94,9 @@ export function viewOfQuestion(
     endsAt: round.at + BEHAVIORAL_MINUTES * 60_000,
     question: round.asked[question]!.question,
     said: followUps === 0 ? [] : saidIn(round, question, followUps - 1),
+    isFollowUp: followUps > 0,
     fields,
+    points: followUps === 0 && round.model === undefined ? listPoints(round.marks, question) : [],
     stories: (isBlank ? bank() : [])
       .filter(isComplete)
       .map((story) => ({ at: story.at, title: titleOf(story), detail: '' })),
@@ -118,22 +111,18 @@ export function viewOfAnswers(round: Round, bank: readonly Story[]): ReviewView[
       principle: title,
       length: lengthOf(star),
       said: saidIn(round, index),
-      ...probesIn(round, index),
-      points: pointsOn(round, index).map((point) => ({ ...point, isMarked: round.marks.includes(point.id) })),
+      findings: (round.heard?.[index]?.findings ?? []).map(({ title: point, outcome, quote, note }) => ({
+        title: point,
+        outcome,
+        finding: quote === '' ? note : `“${quote}” ${note}`,
+      })),
+      points: [
+        ...(round.heard?.[index] ? [] : listPoints(round.marks, index)),
+        ...pointsOn(round, index).map((point) => ({ ...point, isMarked: round.marks.includes(point.id) })),
+      ],
       isInBank: bank.some((story) => JSON.stringify(starOf(story)) === JSON.stringify(star)),
     };
   });
-}
-
-function probesIn(round: Round, question: number): Pick<ReviewView['answers'][number], 'isHeard' | 'probes'> {
-  const findings = round.heard?.[question]?.findings.map(({ title, outcome, quote, note }) => ({
-    title,
-    outcome,
-    finding: quote === '' ? note : `“${quote}” ${note}`,
-  }));
-  if (findings) return { isHeard: true, probes: findings };
-  const probings = probingsOf(round, question);
-  return { probes: probings.map(({ probe: { title, finding }, outcome }) => ({ title, outcome, finding })) };
 }
 
 export function exchangesOfStory(story: Story): Exchange[] {
@@ -143,7 +132,7 @@ export function exchangesOfStory(story: Story): Exchange[] {
 export function exchangesOfRound(round: Round): Exchange[] {
   return round.asked.flatMap(({ question, title }, index) => [
     { question: `${question} (${title})`, answer: told(starOf(round, `${index}/`)) },
-    ...saidIn(round, index).slice(STAR.length),
+    ...listReplies(round, index),
   ]);
 }
 
@@ -151,14 +140,17 @@ function starFields(work: Work, prefix = ''): Field[] {
   return STAR.map(({ id, label, hint }) => fieldOf(work, `${prefix}${id}`, label, hint));
 }
 
+/** A story that was told aloud has no parts to show. */
 function saidIn(round: Round, question: number, followUps = Infinity): Exchange[] {
   const star = starOf(round, `${question}/`);
   return [
-    ...STAR.map(({ id, label }) => ({ question: label, answer: star[id] })),
-    ...followUpsOn(round, question)
-      .slice(0, followUps)
-      .map(({ field, ask }) => ({ question: ask, answer: textOf(round, field) })),
+    ...STAR.flatMap(({ id, label }) => (star[id] === '' ? [] : { question: label, answer: star[id] })),
+    ...listReplies(round, question).slice(0, followUps),
   ];
+}
+
+function listReplies(round: Round, question: number): Exchange[] {
+  return followUpsOn(round, question).map(({ field, ask }) => ({ question: ask, answer: textOf(round, field) }));
 }
 
 function told(star: Star): string {

@@ -1,6 +1,6 @@
 /** Says what the learner is weak in, and why. */
 import { describeSkipped } from '../../../course/interview/report/headline.ts';
-import { isTellable } from '../../../course/experience/stories.ts';
+import { isComplete } from '../../../course/experience/stories.ts';
 import { STORIES } from '../../../course/experience/work.ts';
 import type { Mistake } from '../../../course/mistakes/mistake.ts';
 import { topicOf, type Task } from '../../../course/plan/task.ts';
@@ -120,7 +120,7 @@ function describeChallenges(
 }
 
 function describeStories({ l10n }: VsCode, { written }: Candidate): string {
-  const { length } = STORIES.among(written).filter(isTellable);
+  const { length } = STORIES.among(written).filter(isComplete);
   return length === 0
     ? l10n.t('Interviewers ask for about eight stories, and you have none yet.')
     : l10n.t('Interviewers ask for about eight stories, and you have {0}.', length);

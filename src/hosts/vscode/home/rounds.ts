@@ -1,6 +1,6 @@
 /** A line of "Where you stand" for each round of the interview: how much is done, and how it went or what comes next. */
 import { isPrepared } from '../../../course/experience/project.ts';
-import { isTellable, principlesOf } from '../../../course/experience/stories.ts';
+import { isComplete, principlesOf } from '../../../course/experience/stories.ts';
 import { PROJECTS, STORIES } from '../../../course/experience/work.ts';
 import { refOf } from '../../../course/pack/design-drills/drill.ts';
 import { designDrillsOf } from '../../../course/pack/design-drills/offered.ts';
@@ -112,7 +112,7 @@ function stories(vscode: VsCode, candidate: Candidate): Row | undefined {
   const { l10n } = vscode;
   const { packs, written, agenda } = candidate;
   if (principlesOf(packs).length === 0) return undefined;
-  const done = STORIES.among(written).filter(isTellable).length;
+  const done = STORIES.among(written).filter(isComplete).length;
   const planned = agenda.scope.counted.filter(({ kind }) => kind === 'stories').length * STORIES_AT_ONCE;
   const of = Math.max(done, planned) || ENOUGH_STORIES;
   return {

@@ -349,6 +349,16 @@ export function createPanels({
   };
   const interviewServices: InterviewServices = {
     ...questionsServices,
+    index,
+    readAnswers,
+    openDrawing: async (content) => {
+      const document = await vscode.workspace.openTextDocument({
+        language: 'markdown',
+        content: `\`\`\`mermaid\n${content.trimEnd()}\n\`\`\`\n`,
+      });
+      await vscode.window.showTextDocument(document);
+      await design.open({ file: document.uri.toString(), index: 0 }, Active);
+    },
     readGuide: () => readGuide(vscode, extensionUri),
     openRun: (found) => simulation.open({ found }, interview.column ?? Active),
     openLesson: (topic) => lesson.open(topic, interview.nextColumn),
@@ -462,7 +472,6 @@ export function createPanels({
     models,
     runService,
     openDesignRound: (minutes) => interview.open({ interview: 'design', format: { minutes, mode: 'mock' } }, Active),
-    openAnyQuestion: (posed) => interview.open({ interview: 'design', posed }, Active),
     openRun: (found) => simulation.open({ found }, project.nextColumn),
     choose: mockInterview,
   };

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { finishRun } from '../../../../src/course/interview/challenges/attempts.ts';
 import { advance, makeMove } from '../../../../src/course/interview/challenges/round.ts';
 import { viewOfChallenge } from '../../../../src/course/interview/challenges/view.ts';
-import { loadWith } from '../../../design/checks/challenges/loads.ts';
 import { sampleDive } from '../../pack/deep-dives/sample.ts';
 import { agendaWith, NO_ROUND } from '../deep-dives/mocks.ts';
 
@@ -229,14 +228,4 @@ describe('the walk-through', () => {
     const begun = makeMove(walking, play('draw'), NEXT, 'a');
     assert.equal(advance(walking, begun).open.id, 'slow');
   });
-});
-
-describe('a demonstration', () => {
-  const showing = agendaWith(dives, {
-    challenges: [{ ...HOT, run: { ...loadWith({}).challenge, isDemonstration: true } }],
-  });
-  const standingAfter = (script) => makeMove(showing, play(script), { kind: 'next' }, 'a').challenges[0].standing;
-
-  it('earns nothing if it holds, and still shows a flaw', () =>
-    assert.deepEqual(['held', 'broke'].map(standingAfter), ['not checked', 'unsolved']));
 });

@@ -6,7 +6,7 @@ import { collectMistakes, listPracticedTopics } from '../../../../src/course/mis
 import { NO_PROGRESS } from '../../../../src/course/progress/progress.ts';
 import { DAY } from '../../practice/topics.ts';
 import { contextFor, DESIGN, open } from '../box-office.ts';
-import { headlineIn, moveOf } from '../interviewee.ts';
+import { moveOf } from '../interviewee.ts';
 
 const STAGED = ['api', 'api', 'data-model', 'data-model'].map(
   (stage, index) => `{ area: api-and-data, stage: ${stage}, point: ${stage} ${index} }`,
@@ -174,9 +174,6 @@ describe("the review's comparison", () => {
     const { feedback } = await play({ mode: 'guided', guide });
     assert.deepEqual([feedback.design[0], feedback['deep-dives'].at(-1)], ['api 1', 'api 0']);
   });
-
-  it('stands under a headline about the key questions if nothing else went wrong', async () =>
-    assert.equal(headlineIn((await play({ asks: false })).report()), "You didn't ask the key question."));
 });
 
 describe('what went wrong in a comparison', () => {

@@ -37,7 +37,6 @@ const TAKEAWAYS = [
   ['You left the deep dive “Caches” unsolved.', { challenges: [DIVE] }],
   ['You skipped the deep dive “Caches”.', { challenges: [{ ...DIVE, isSkipped: true }] }],
   ["You didn't say which box keeps the files.", { jobs: [{ ...JOB, standing: 'open' }] }],
-  ['You asked only 1 of the 6 key questions.', { fewQuestions: { asked: 1, of: 6 } }],
   ['Too many servers.', { challenges: [broken('size', 'Too many servers.')] }],
   ['Too many caches.', { flaws: [{ ...FLAW, headline: 'Too many caches.', isAboutSize: true }] }],
   ['Two of your estimates were wrong.', { wrongEstimates: 2 }],
@@ -62,9 +61,6 @@ describe('the takeaways of a mock', () => {
       findGaps(readRecord({ challenges: [{ ...DIVE, dive: { comparison: approaches } }] })).map(stateGap),
       ["Your approach to “Caches” doesn't work."],
     ));
-
-  it('say only once that the requirements were skipped', () =>
-    assert.equal(findGaps(readRecord({ stages: empty('requirements'), fewQuestions: { asked: 0, of: 6 } })).length, 1));
 });
 
 describe('the headline of a mock', () => {
@@ -78,7 +74,6 @@ describe('the headline of a mock', () => {
     ['No test ran on your design', { stages: empty('estimates', 'data-model'), conversation: {} }],
     ['You skipped the requirements', { stages: empty('requirements') }],
     ['One of your estimates was wrong', { wrongEstimates: 1 }],
-    ['You asked none of the 6 key questions', { fewQuestions: { asked: 0, of: 6 } }],
     ['Your design survived two load tests and one race', { challenges: [HELD, HELD, { ...HELD, kind: 'race' }] }],
     ['No test ran on your design', { walked: { jobs: [JOB, JOB], flaws: [] } }],
     [

@@ -64,13 +64,13 @@ describe("the lines for a mock's stages", () => {
     );
   });
 
-  it('give no partial credit for asking none of the key questions', async () => {
+  it('blame nobody for facts that no answer gave', async () => {
     const interview = (await finish()).interview();
     const value = [{ essential: true }];
-    const stages = Object.create(interview.stages, { facts: { value }, unasked: { value }, forgotten: { value } });
+    const stages = Object.create(interview.stages, { facts: { value }, unasked: { value } });
     assert.equal(
       told(Object.create(interview, { stages: { value: stages } })).Requirements,
-      'failed: 0 of 1 key question',
+      'unchecked: we gave 0 of 1 key fact',
     );
   });
 

@@ -17,7 +17,6 @@ const QUESTION = {
 function stagesWith(work, more) {
   return {
     question: QUESTION,
-    unasked: [],
     isNote: () => false,
     workOf: (stage) => work[stage],
     ...more,
@@ -30,10 +29,10 @@ function feedbackOn(stage, work, more) {
 }
 
 describe('the feedback on a stage', () => {
-  for (const [asked, outcome] of ['missed', 'partly', 'met'].entries())
-    it(`is "${outcome}" for ${asked} of 4 essential questions, and one that isn't`, () => {
-      const feedback = feedbackOn('requirements', {}, { unasked: FACTS.slice(asked, 4) });
-      assert.equal(feedback, `${outcome}: You found out ${asked} of the 4 facts that change the design.`);
+  for (const [asked, outcome] of ['unchecked', 'unchecked', 'met'].entries())
+    it(`is "${outcome}" for ${asked} of 4 essential questions`, () => {
+      const feedback = feedbackOn('requirements', {}, { keyFacts: { given: asked, of: 4 } });
+      assert.equal(feedback, `${outcome}: Our answers gave you ${asked} of the 4 facts that change the design.`);
     });
 
   const drawn = (lines) => ({ design: `flowchart LR\n${lines}` });

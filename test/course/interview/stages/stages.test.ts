@@ -45,21 +45,16 @@ describe('a clarifying question that is unclear', () => {
     new Stages({ ...question, interview: { facts } }, { turns: 0, asked: [], ended: [], ...saved });
   const asking = (typed) => stagesOf(stagesOf({}).afterAsking(typed));
   const meaning = (stages, meant) => stagesOf(stages.afterCorrecting({ place: 0, meant }));
-  const forgottenIn = ({ forgotten }) => forgotten.map(({ id }) => id);
-
-  it('keeps the facts that it may have meant from counting as forgotten', () =>
-    assert.deepEqual(forgottenIn(asking('And photos?')), ['owner']));
 
   it('gets the fact that the candidate meant, in place of the one that we gave', () => {
     const corrected = meaning(asking('Megabytes per photo?'), 'How old is a photo?');
-    assert.deepEqual([corrected.asked[0].answer, forgottenIn(corrected)], ['age.', ['size', 'owner']]);
+    assert.deepEqual([corrected.asked[0].answer, corrected.keyFacts], ['age.', { given: 1, of: 3 }]);
   });
 
-  it('can be corrected once, and only to a question that was offered', () => {
-    const unclear = asking('And photos?');
-    assert.deepEqual(meaning(unclear, 'Who uploads?').asked, unclear.asked);
-    assert.deepEqual(meaning(meaning(unclear, 'How old is a photo?'), 'How large is a photo?').asked[0].facts, ['age']);
-  });
+  it('can be corrected again, and to any question of the fact sheet', () =>
+    assert.deepEqual(meaning(meaning(asking('And photos?'), 'How old is a photo?'), 'Who uploads?').asked[0].facts, [
+      'owner',
+    ]));
 
   it('loses its fact if it meant something else', () =>
     assert.deepEqual(meaning(asking('Megabytes per photo?'), null).asked[0].facts, []));

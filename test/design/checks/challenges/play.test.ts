@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { tellGivens } from '../../../../src/shared/contract/challenge.ts';
 import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
 import { tellArithmetic } from '../../../../src/design/checks/challenges/arithmetic.ts';
-import { buildIncidents } from '../../../../src/design/checks/challenges/incidents.ts';
 import { assertOutcome, challengeOf, inputOf, PLAIN, play, setUp, target, traffic, using } from './small.ts';
 
 describe('a load on a hot key', () => {
@@ -381,11 +380,40 @@ describe('a slow provider', () => {
   });
 });
 
-describe('incidents from a drawing’s own boxes', () => {
-  const incident = (drawing, id) => [
-    buildIncidents(`flowchart LR\n${drawing}`, { load: 20, p99: 1 }).find((each) => each.id === id),
-    drawing,
-  ];
+describe('incidents at one box', () => {
+  const INCIDENTS = {
+    failover: [target('it', ['database']), { errors: 0.01, kept: true }, { fault: 'failover', seconds: 60 }],
+    'slow-dependency': [
+      target('it', ['outside service'], { seconds: 0.2 }, { fallback: true }),
+      { errors: 0.01, p99: 1 },
+      { fault: 'slow', seconds: 20 },
+    ],
+    'consumer-down': [
+      { ...target('it', ['server']), proposed: 'w' },
+      { errors: 0.01, kept: true },
+      { fault: 'down', seconds: 20 },
+    ],
+  };
+  const incident = (drawing, id) => {
+    const [box, goals, fault] = INCIDENTS[id];
+    const traffic = [{ name: 'request', does: 'writes', words: [], rate: 20, reaches: ['it'], goals }];
+    const timing = { seconds: fault.seconds + 30, incident: { box: 'it', ...fault } };
+    return [
+      {
+        id,
+        kind: 'incident',
+        title: id,
+        situation: '',
+        numbers: {},
+        choices: [],
+        because: {},
+        boxes: [box],
+        traffic,
+        ...timing,
+      },
+      drawing,
+    ];
+  };
 
   it('lose writes in a failover, unless replication is synchronous', () => {
     const outcomes = ['none', 'asynchronous', 'synchronous'].map(

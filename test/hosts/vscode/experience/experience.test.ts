@@ -53,7 +53,7 @@ describe("a candidate's own work", function () {
   /** @returns the follow-up questions */
   async function answerFollowUps(...answers) {
     const asked = [];
-    for (let page = await next(); page.said?.length > 0; page = await next()) {
+    for (let page = await next(); page.isFollowUp; page = await next()) {
       const [{ id, label }] = page.fields;
       asked.push(label);
       await write({ [id]: answers.shift() ?? '' });
@@ -63,7 +63,8 @@ describe("a candidate's own work", function () {
   async function answerBoth() {
     await write(VAGUE, '0/');
     const asked = await answerFollowUps('I wrote the parser.', 'No idea.', 'From 9 s to 2 s.', 'Nothing.');
-    await write({ action: STORY.action, result: STORY.result }, '1/');
+    // The second story is told aloud.
+    for (const { id } of (await state()).points.slice(0, 3)) await ask('mark', { point: id, isMarked: true });
     return [...asked, ...(await answerFollowUps())];
   }
   /** A new window on another folder: no panel is restored, and the workspace's state is gone. */
@@ -120,13 +121,12 @@ describe("a candidate's own work", function () {
   });
 
   describe('in a round', () => {
-    it('gets follow-ups on what each story left out, and then a self-review', async () => {
+    it('gets follow-ups on the points that aren’t ticked, and then a self-review', async () => {
       await run('behavioralRound');
       const asked = await answerBoth();
-      const review = (await state()).answers.flatMap(({ question, principle, probes, points }) => [
+      const review = (await state()).answers.flatMap(({ question, principle, points }) => [
         `\n${question} (${principle})`,
-        ...probes.map(({ title, outcome, finding }) => `  ${title}: ${outcome}. ${finding}`),
-        ...points.map(({ text }) => `  [ ] ${text}`),
+        ...points.map(({ text, isMarked }) => `  [${isMarked ? 'x' : ' '}] ${text}`),
       ]);
       await expectText(new URL('./round.txt', import.meta.url), [...asked, ...review]);
     });
@@ -216,7 +216,9 @@ describe("a candidate's own work", function () {
       editor.window.answers.push('workspace/brief.md');
       await ask('saveBrief');
       await expectText(new URL('./project.txt', import.meta.url), [
-        ...probed.goals.map(({ title, isMet, seen }) => `${isMet ? 'Met' : 'Missed'}: ${title}. ${seen}`),
+        ...probed.goals.map(
+          ({ title, isMet, seen }) => `${isMet === null ? 'Not tested' : isMet ? 'Met' : 'Missed'}: ${title}. ${seen}`,
+        ),
         ...probed.spots.map(({ field }) => `Asks: ${field.label}`),
         ...probed.notes,
         '',

@@ -13,6 +13,7 @@ import { interviewPanel } from '../../../../src/hosts/vscode/panels/interview/ki
 import { PanelManager } from '../../../../src/hosts/vscode/panels/manager.ts';
 import { questionsPanel } from '../../../../src/hosts/vscode/panels/questions/kind.ts';
 import { SavedWork } from '../../../../src/hosts/vscode/panels/saved-work.ts';
+import { indexOf } from '../../../course/pack/indexed.ts';
 import { load, SAMPLE, type Files } from '../../../course/pack/packs.ts';
 import { createFake, createMemento, readGuide, type FakePanel } from '../fake.ts';
 import { runServiceFor } from '../run-service.ts';
@@ -92,7 +93,10 @@ export async function learnerWith(files: Files = {}) {
     written: new WrittenAnswers(createMemento()),
     runService: runServiceFor(vscode),
     models: new LanguageModels(vscode, createMemento()),
+    index: { get: () => indexOf({ ...SAMPLE, ...files }) },
     readGuide,
+    readAnswers: (_, from) => opens(from),
+    openDrawing: opens,
     openScenario: opens,
     openDesign: (_: unknown, index: number) => opens(`design ${index}`),
     openMoment: opens,

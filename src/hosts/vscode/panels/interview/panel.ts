@@ -1,22 +1,26 @@
 /** A mock interview in its panel: what the page can ask for, and the next interview after it. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
-import type { PosedQuestion } from '../../../../shared/contract/any-question.ts';
+import { BLANK_QUESTION, type PosedQuestion } from '../../../../shared/contract/any-question.ts';
 import type { InterviewContract, InterviewState } from '../../../../shared/contract/interview.ts';
+import type { QuestionRow } from '../../../../shared/contract/question-list.ts';
 import { EditedField, type Level } from '../../../../shared/contract/questions.ts';
 import { Format } from '../../../../shared/contract/stages.ts';
-import { readGoals, requirePrompt, sharedDives } from '../../../../course/interview/any-question.ts';
+import { requirePrompt, sharedDives } from '../../../../course/interview/any-question.ts';
 import type { InterviewEvent } from '../../../../course/interview/events.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
 import { chatPrompt } from '../../../../course/interview/material.ts';
 import { challengesFaced, mistakesIn } from '../../../../course/interview/mistakes.ts';
 import { pastInterviews } from '../../../../course/interview/past.ts';
+import { chooseOwnDrawing } from '../../../../course/interview/report/drawings.ts';
 import { findHarderScenario } from '../../../../course/interview/report/harder.ts';
 import { shortenNames } from '../../../../course/interview/report/short-names.ts';
 import { writtenIn } from '../../../../course/interview/situation.ts';
 import { designDrillsIn } from '../../../../course/pack/design-drills/offered.ts';
 import { buildDives } from '../../../../course/pack/deep-dives/dive.ts';
 import { titleOf } from '../../../../course/practice/interview.ts';
+import { questionList } from '../../../../course/practice/question-list.ts';
+import { searchRows } from '../../../../course/practice/question-search.ts';
 import type { TopicQuestion } from '../../../../course/practice/topic-question.ts';
 import { buildAnswerDrawing } from '../../designs/beside-answers.ts';
 import { inBackground } from '../../errors.ts';
@@ -130,6 +134,15 @@ class InterviewContent implements PanelContent<InterviewContract> {
       await this.services.openInterview({ interview: 'design', scenario });
       return null;
     },
+    runOnWhiteboard: async () => {
+      if (this.isInReview) await this.services.openDrawing(chooseOwnDrawing(this.interview).text);
+      return null;
+    },
+    readNearest: async () => {
+      const nearest = await this.findNearest();
+      if (nearest) await this.services.readAnswers([nearest.name], nearest.name);
+      return null;
+    },
     chooseAnother: async () => {
       await this.services.choose();
       return null;
@@ -196,10 +209,12 @@ class InterviewContent implements PanelContent<InterviewContract> {
 
   async state(): Promise<InterviewState> {
     const onward = this.isFinished() && (await this.services.next.after('mock'));
+    const unlisted = this.isFinished() &&
+      this.interview.set.posed && { unlisted: { nearest: (await this.findNearest())?.title ?? null } };
     const { view } = this.session;
     const harder = view.report?.coverage && this.findHarder();
     const offer = harder && { harder: titleOf(harder.question) };
-    return { ...view, ...this.editor.state, ...onward, ...this.explainCounting(), ...offer };
+    return { ...view, ...this.editor.state, ...onward, ...this.explainCounting(), ...offer, ...unlisted };
   }
 
   restoreData(): Session['saved'] {
@@ -244,6 +259,16 @@ class InterviewContent implements PanelContent<InterviewContract> {
     return findHarderScenario(scenario.question, set.packQuestions, pastInterviews(this.services.written.all));
   }
 
+  /** The scenario that a search for the candidate's own question finds first. */
+  private async findNearest(): Promise<QuestionRow | undefined> {
+    const { course, index, progress } = this.services;
+    const rows = questionList((await course.catalog()).packs, progress.current, []).rows.filter(
+      ({ kind }) => kind === 'scenario',
+    );
+    const [best] = searchRows(await index.get(), rows, this.interview.set.posed?.prompt ?? '');
+    return rows.find(({ name }) => name === best?.name);
+  }
+
   /** Whether a mock counts depends on the learner's earlier mocks and reading, which the interview doesn't know. */
   private explainCounting(): Pick<InterviewState, 'whyNotCounted'> {
     const { vscode, written, progress } = this.services;
@@ -268,21 +293,15 @@ class InterviewContent implements PanelContent<InterviewContract> {
     return this.state();
   }
 
-  /** A system that is already drawn needs no stages. */
-  private async pose(typed: PosedQuestion, interviewer?: { model: string; level: Level }): Promise<void> {
+  private async pose(
+    typed: Pick<PosedQuestion, 'prompt' | 'dives' | 'minutes'>,
+    interviewer?: { model: string; level: Level },
+  ): Promise<void> {
     if (this.interview.hasBegun) return;
-    // Refuses a mistake now, and not after the design.
-    requirePrompt(typed);
-    if (!interviewer) readGoals(typed);
-    // An interviewer settles the load and the goals in the conversation.
-    const posed = interviewer ? { ...typed, load: '', p99: '' } : typed;
+    const posed = { ...BLANK_QUESTION, ...typed };
+    requirePrompt(posed);
     await this.begin({ interview: 'design', posed });
-    const { prompt, design, minutes } = posed;
-    await this.session.dispatch(
-      design === ''
-        ? { kind: 'begin', format: { mode: 'mock', minutes } }
-        : { kind: 'answer', answer: { kind: 'text', text: prompt, numbers: [], design } },
-    );
+    await this.session.dispatch({ kind: 'begin', format: { mode: 'mock', minutes: posed.minutes } });
     if (interviewer) await this.session.dispatch({ kind: 'converse', ...interviewer });
   }
 

@@ -1,4 +1,5 @@
 import type { DrillRef } from '../../../../course/pack/design-drills/drill.ts';
+import type { CourseIndex } from '../../course/course-index.ts';
 import type { NextStep } from '../../course/next-step.ts';
 import type { QuestionsRef, TopicRef } from '../../course/refs.ts';
 import type { InterviewSubject } from '../questions/subject.ts';
@@ -9,6 +10,10 @@ export interface InterviewServices extends Omit<QuestionsPanelServices, 'next' |
   readonly next: Pick<NextStep, 'after' | 'open' | 'onDidChange'>;
   /** Reads the interviewer's guide. */
   readonly readGuide: () => Promise<string>;
+  readonly index: CourseIndex;
+  readAnswers(names: string[], from: string): Promise<void>;
+  /** Opens a copy of a drawing on the whiteboard. */
+  openDrawing(text: string): Promise<void>;
   openLesson(topic: TopicRef): Promise<void>;
   openQuestion(ref: QuestionsRef, questionId?: string): Promise<void>;
   openDrill(ref: DrillRef): Promise<void>;

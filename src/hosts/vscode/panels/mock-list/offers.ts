@@ -68,7 +68,7 @@ export function otherRounds({ vscode }: MockListServices, { packs, topics }: Cat
     ...experienceChoices(vscode, packs),
     {
       label: l10n.t('Any question'),
-      detail: l10n.t("Bring a question that isn't listed, and face incidents on your own drawing"),
+      detail: l10n.t("Bring a question that isn't listed, and take it against the clock"),
       ref: { interview: 'design', posed: BLANK_QUESTION },
     },
   ];

@@ -102,7 +102,6 @@ function tell({ l10n, env }: VsCode, mistake: Mistake): string | undefined {
     case 'drill':
     case 'puzzle':
     case 'exercise':
-    case 'unasked':
       return undefined;
   }
 }

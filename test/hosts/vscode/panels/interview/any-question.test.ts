@@ -1,28 +1,23 @@
 import assert from 'node:assert/strict';
 import { pastInterviews } from '../../../../../src/course/interview/past.ts';
-import { until } from '../../../../harness/until.ts';
+import { samplePack } from '../../../../course/pack/deep-dives/sample.ts';
 import { learnerWith, signal } from '../kinds.ts';
 
 const DESIGN = 'flowchart LR\n  users --> api[API] --> db[(PostgreSQL)]\n  api --> pay[Stripe]';
 const BLANK = { prompt: '', load: '', p99: '', dives: [], minutes: 45, design: '' };
-const POSED = { ...BLANK, prompt: 'Design a kiosk. It sells tea.', load: '200', p99: '500 ms' };
+const POSED = { prompt: 'Design a kiosk. It sells tea.', dives: [], minutes: 45 };
 
 describe('an interview about any question', () => {
   const subject = { interview: 'design', posed: BLANK };
   let learner, panel;
   beforeEach(async () => {
-    learner = await learnerWith({});
+    learner = await learnerWith(samplePack());
     panel = await learner.open(subject);
   });
   afterEach(() => panel.dispose());
 
-  async function move(made: object) {
-    const { id, design } = (await panel.state()).challenge;
-    return panel.methods.move({ step: id, move: made, design }, signal);
-  }
-
-  it('stays at its form until the goals can be read', async () => {
-    await assert.rejects(panel.methods.pose({ ...POSED, load: 'lots' }), /peak load/);
+  it('stays at its form until it has a question', async () => {
+    await assert.rejects(panel.methods.pose({ ...POSED, prompt: ' ' }), /no question yet/);
     assert.ok((await panel.state()).posing);
   });
 
@@ -34,20 +29,57 @@ describe('an interview about any question', () => {
     assert.match(questions[0].prompt, /It sells tea/);
   });
 
-  it("strikes a built system's own boxes, replays the run, and offers the same question again", async () => {
-    await panel.methods.pose({ ...POSED, design: DESIGN });
-    const { challenge } = await move({ kind: 'next' });
-    for (const { id, options, answer } of challenge.task.setup.questions)
-      if (!answer) await move({ kind: 'answer', question: id, value: options[0].id });
-    await move({ kind: 'run', predicted: 'held' });
-    await until(async () => (await panel.state()).challenge.task.result, 'the run has ended');
-    await move({ kind: 'next' });
-    const [failover, slow] = (await move({ kind: 'next' })).report.tests;
-    assert.deepEqual([failover.title, slow.title], ['PostgreSQL loses a node', 'Stripe is slow']);
-    const { playback } = await panel.methods.replay({ id: failover.id }, signal);
-    assert.equal(playback.chain.at(-1).text, failover.paragraphs[0]);
-    assert.equal(pastInterviews(learner.written.all)[0].title, 'Design a kiosk');
-    assert.deepEqual(learner.progress.current.items, {});
-    assert.equal((await panel.methods.again(null)).posing.prompt, POSED.prompt);
+  it('tests nothing, and ends with the whiteboard and the nearest solution', async () => {
+    await panel.methods.pose({ ...POSED, prompt: 'Design a mail sender.' });
+    for (const stage of ['requirements', 'estimates', 'design', 'wrap-up'])
+      await panel.methods.endStage({ stage, text: 'So.', numbers: [], design: DESIGN });
+    const { report, unlisted } = await panel.state();
+    await panel.methods.runOnWhiteboard(null);
+    await panel.methods.readNearest(null);
+    assert.deepEqual([report.tests, typeof unlisted.nearest, learner.opened[0]], [[], 'string', DESIGN]);
+    assert.match(learner.opened[1], /\/mail$/);
+    assert.equal(pastInterviews(learner.written.all)[0].title, 'Design a mail sender');
+    assert.equal((await panel.methods.again(null)).posing.prompt, 'Design a mail sender.');
+  });
+
+  it('keeps the incidents that 0.9.0 has stored, without their replays', async () => {
+    const approach = { answers: {}, paths: {}, mechanisms: [] };
+    const result = { outcome: 'held', fact: 'Fast.', notes: [], costs: [] };
+    const broken = {
+      id: 'failover',
+      kind: 'incident',
+      title: 'PostgreSQL loses a node',
+      subject: 'Failover',
+      variant: 0,
+      standing: 'unsolved',
+      fact: 'Lost.',
+      run: { text: DESIGN, approach },
+    };
+    panel = await learner.open(subject, {
+      version: 5,
+      set: { since: 1, posed: { ...BLANK, ...POSED, load: '200', p99: '500 ms', design: DESIGN }, questions: [] },
+      steps: [{ kind: 'challenges' }, { kind: 'review' }],
+      answers: { '1/own': { kind: 'text', text: 'Tea.', numbers: [], design: DESIGN } },
+      design: DESIGN,
+      challenges: [broken],
+      open: {
+        kind: 'trial',
+        id: 'slow-dependency',
+        variant: 0,
+        approach,
+        isHinted: false,
+        attempts: [{ text: DESIGN, approach, result }],
+      },
+    });
+    const { report, answer } = await panel.state();
+    assert.deepEqual(
+      report.tests.map(({ paragraphs, hasRun }) => [...paragraphs, hasRun]),
+      [
+        ['Lost.', false],
+        ['It held, but was only a demonstration. Fast.', false],
+      ],
+    );
+    assert.deepEqual([answer.design, report.takeaways[0].replay], [DESIGN, undefined]);
+    await assert.rejects(panel.methods.replay({ id: 'failover' }, signal), /can't be repeated/);
   });
 });

@@ -1,0 +1,2 @@
+/** Translates a behavioral round that an earlier release has stored. */
+export { listStoredFollowUps } from './round.ts';
