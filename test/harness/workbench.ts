@@ -30,7 +30,7 @@ export interface WorkbenchOptions extends Partial<Pick<Scenario, 'workspace' | '
 export interface Window {
   readonly page: Page;
   /** The document of the open webview with this title. Waits until it exists. */
-  webview(title: string): Promise<Frame>;
+  webview(title: string | RegExp): Promise<Frame>;
   /** Runs a command by its title in the command palette, such as `Distributed Systems Mastery: Open Lesson`. */
   command(title: string): Promise<void>;
   /** Reloads the window and waits until it is usable again. */
@@ -181,15 +181,17 @@ async function runCommand(page: Page, title: string): Promise<void> {
  * Waits for the webview with this title. A webview is a frame within a frame. The inner one is replaced whenever the
  * extension sets its HTML.
  */
-async function findWebview(page: Page, title: string): Promise<Frame> {
+async function findWebview(page: Page, title: string | RegExp): Promise<Frame> {
+  const fits = (found: string): boolean => (typeof title === 'string' ? found === title : title.test(found));
   const deadline = Date.now() + patience;
   for (;;) {
     for (const frame of page.frames()) {
       // A frame that disappears during the query isn't the right one.
-      if (frame.url().includes('/webview/browser/pre/fake.html') && (await frame.title().catch(() => '')) === title)
+      if (frame.url().includes('/webview/browser/pre/fake.html') && fits(await frame.title().catch(() => '')))
         return frame;
     }
-    if (Date.now() > deadline) throw new Error(`No webview titled "${title}" was open within ${patience / 1000} s.`);
+    if (Date.now() > deadline)
+      throw new Error(`No webview titled "${String(title)}" was open within ${patience / 1000} s.`);
     await page.waitForTimeout(100);
   }
 }

@@ -80,7 +80,7 @@ for (const hasApi of [true, false])
 
     it('holds a mock interview up to its review', async () => {
       await chooseInterview(workbench, 'Design a URL shortener');
-      const interview = await waitForPanel(workbench, 'Mock interview: design');
+      const interview = await waitForPanel(workbench, /^Mock interview: /u);
       await (hasApi ? talk : write)(interview);
       await button(interview, 'The whole solution').waitFor();
       await button(interview, 'Copy for an assistant').waitFor();

@@ -79,7 +79,7 @@ export async function showMock(workbench: Workbench): Promise<void> {
   await workbench.page.setViewportSize(LAPTOP);
   await closeSideBar(workbench);
   await chooseInterview(workbench, 'flash sale', 'flash sale');
-  const frame = await waitForPanel(workbench, 'Mock interview: design');
+  const frame = await waitForPanel(workbench, /^Mock interview: /u);
   await handInDesign(frame);
   await press(frame, 'Yes, go on');
   await frame.getByRole('textbox', { name: 'How many servers' }).fill('27');
@@ -112,7 +112,7 @@ export async function showReview(workbench: Workbench): Promise<void> {
   await workbench.page.setViewportSize({ ...LAPTOP, height: 960 });
   await closeSideBar(workbench);
   await chooseInterview(workbench, 'flash sale', 'flash sale');
-  const frame = await waitForPanel(workbench, 'Mock interview: design');
+  const frame = await waitForPanel(workbench, /^Mock interview: /u);
   const type = (name: string, text: string) => frame.getByRole('textbox', { name }).fill(text);
   await playFlashSaleIn(frame, think, async (stage) => {
     if (stage === 'requirements') {

@@ -36,7 +36,8 @@ function correctionsOf(model: Model, { about, boxes, rate }: Caveat): readonly A
   });
   if (rate !== undefined)
     return [editing('Use that load', [{ action: 'set', target: id, name: 'rate', value: String(rate) }])];
-  const show = { label: about === 'load' ? 'Set it' : 'Show me', run: reveal };
+  if (about === 'load') return [{ label: 'Set it', run: () => void (model.revealed.value = { id, setting: 'rate' }) }];
+  const show = { label: 'Show me', run: reveal };
   if (about !== 'idle') return [show];
   return [
     show,

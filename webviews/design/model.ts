@@ -10,7 +10,7 @@ export interface Model extends Panel<DesignContract> {
   /** The id of the tab that is shown. */
   readonly tab: Signal<string>;
   /** The box to select on the whiteboard. */
-  readonly revealed: Signal<{ readonly id: string } | undefined>;
+  readonly revealed: Signal<{ readonly id: string; readonly setting?: string } | undefined>;
   /** The slider's multiple of the design's own load. */
   readonly loadFactor: Signal<number>;
   /** The run that the whiteboard shows. */

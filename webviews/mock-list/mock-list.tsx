@@ -5,6 +5,7 @@ import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';
 import { focusByKey } from '../kit/roving.ts';
 import { useSearch } from '../question-list/search.ts';
+import { Unlisted } from '../kit/unlisted.tsx';
 
 const RESULTS = { new: '', read: 'Read', missed: '✗ Missed', known: '✓ Solved' } as const;
 
@@ -34,7 +35,7 @@ export function MockList({ panel }: { readonly panel: Panel<MockListContract> })
           </p>
         ))}
       </header>
-      <Scenarios rows={scenarios} open={open} search={(text) => panel.attempt('search', { text })} />
+      <Scenarios rows={scenarios} open={open} panel={panel} />
       <div class="mock-others">
         <Offers title="Other rounds" offers={rounds} open={open} />
         <Offers title="Past interviews" offers={past} open={open} />
@@ -45,10 +46,11 @@ export function MockList({ panel }: { readonly panel: Panel<MockListContract> })
 
 interface ScenariosProps extends Opening {
   readonly rows: readonly QuestionRow[];
-  readonly search: (text: string) => Promise<SearchResult | null>;
+  readonly panel: Panel<MockListContract>;
 }
 
-function Scenarios({ rows, open, search }: ScenariosProps) {
+function Scenarios({ rows, open, panel }: ScenariosProps) {
+  const search = (typed: string) => panel.attempt('search', { text: typed });
   const text = useSignal('');
   const latest = useSignal<SearchResult | null>(null);
   const query = text.value.trim();
@@ -59,8 +61,8 @@ function Scenarios({ rows, open, search }: ScenariosProps) {
       : 'No scenario matches. “Any question” takes a prompt of your own.';
   // The rows may still be those of an earlier keystroke.
   const openBest = async (): Promise<void> => {
-    const best = (await search(text.value))?.found[0];
-    if (best) open(best.name);
+    const result = await search(text.value);
+    if (result?.found[0] && !result.isUnlisted) open(result.found[0].name);
   };
   return (
     <section class="mock-scenarios" aria-labelledby="scenarios-heading">
@@ -74,9 +76,10 @@ function Scenarios({ rows, open, search }: ScenariosProps) {
         onInput={({ currentTarget }) => (text.value = currentTarget.value)}
         onKeyDown={({ key }) => key === 'Enter' && text.value.trim() !== '' && void openBest()}
       />
-      <p class={shown.length === 0 ? 'muted' : 'visually-hidden'} role="status">
+      <p class={shown.length === 0 && !latest.value?.isUnlisted ? 'muted' : 'visually-hidden'} role="status">
         {shown.length === 0 ? whyEmpty : `Scenarios: ${shown.length}`}
       </p>
+      {latest.value?.isUnlisted && <Unlisted onPose={() => panel.attempt('pose', { text: query })} />}
       <ul onKeyDown={moveInList}>
         {shown.map(({ name, title, company, runs, difficulty, result, mockResult }, index) => (
           <li key={name}>

@@ -13,6 +13,7 @@ import { Filters, meets } from './filters.tsx';
 import { Save } from './save.tsx';
 import { useSearch } from './search.ts';
 import { Table } from './table.tsx';
+import { Unlisted } from '../kit/unlisted.tsx';
 
 const Look = v.object({
   filter: v.optional(QuestionFilter, {}),
@@ -88,6 +89,7 @@ export function QuestionList({ panel }: { readonly panel: Panel<QuestionListCont
           </button>
         </p>
       )}
+      {result.value?.isUnlisted && <Unlisted onPose={() => panel.attempt('pose', { text: query })} />}
       {shown.length > 0 && <Table rows={shown} onPractice={practice} onRead={read} />}
     </main>
   );

@@ -35,6 +35,8 @@ export function useMoves(panel: AnsweringPanel, isAside = false) {
     if (nextFocus.current === 'question' || (nextFocus.current === 'exam' && !isOver)) heading.current?.focus();
     if (nextFocus.current === 'feedback') {
       verdict.current?.focus();
+      // A browser centers what gets the focus, which would skip the beginning of a long solution.
+      if (panel.state.value.answer?.kind === 'none') verdict.current?.scrollIntoView({ block: 'start' });
       // Feedback that is taller than the window would push the offer of a review half out of it.
       verdict.current?.querySelector('.reading')?.scrollIntoView({ block: 'nearest' });
     }

@@ -83,7 +83,7 @@ export interface WhiteboardProps {
   /** Ends the picking of a path, from a button right behind the canvas. */
   readonly onPathEnd?: (() => void) | undefined;
   /** Each new object selects its box. */
-  readonly reveal?: { readonly id: string } | undefined;
+  readonly reveal?: { readonly id: string; readonly setting?: string } | undefined;
   /** More items for the context menu of a box or a frame. If the drawing can't be changed, a click opens it. */
   readonly actionsFor?: ((id: string) => readonly Action[]) | undefined;
   readonly openTopic?: ((kind: string) => void) | undefined;

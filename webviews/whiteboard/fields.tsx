@@ -16,7 +16,17 @@ interface SettingProps {
 export function Setting({ model, target, number: { name, label, value, isStated, source } }: SettingProps) {
   const editOf = (typed: string): SingleEdit => ({ action: 'set', target, name, value: typed });
   if (typeof value === 'string')
-    return <Field model={model} label={label} value={value} isAssumed={!isStated} source={source} editOf={editOf} />;
+    return (
+      <Field
+        model={model}
+        name={name}
+        label={label}
+        value={value}
+        isAssumed={!isStated}
+        source={source}
+        editOf={editOf}
+      />
+    );
   return <Switch label={label} isOn={value} source={source} toggle={() => edit(model, editOf(value ? 'off' : 'on'))} />;
 }
 
@@ -42,6 +52,7 @@ export function Switch({ label, isOn, source, toggle }: SwitchProps) {
 
 interface FieldProps {
   readonly model: Model;
+  readonly name?: string;
   readonly label: string;
   readonly value: string;
   readonly editOf: (typed: string) => SingleEdit;
@@ -51,7 +62,16 @@ interface FieldProps {
   readonly source?: string;
 }
 
-export function Field({ model, label, value, editOf, isAssumed = false, isWide = false, source = '' }: FieldProps) {
+export function Field({
+  model,
+  name,
+  label,
+  value,
+  editOf,
+  isAssumed = false,
+  isWide = false,
+  source = '',
+}: FieldProps) {
   const id = useId();
   const [draft, setDraft] = useState<string | null>(null);
   const [isInvalid, setInvalid] = useState(false);
@@ -80,6 +100,7 @@ export function Field({ model, label, value, editOf, isAssumed = false, isWide =
       <label for={id}>{label}</label>
       <input
         id={id}
+        name={name}
         type="text"
         spellcheck={false}
         value={draft ?? value}

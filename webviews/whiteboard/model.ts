@@ -178,6 +178,9 @@ export function createModel(first: WhiteboardProps) {
           chosen.value = [next.reveal.id];
           view.show(next.reveal.id);
           view.focus();
+          // On the canvas, typing would add a box. The field is there once the selection is rendered.
+          const field = next.reveal.setting && `.board-inspector input[name=${next.reveal.setting}]`;
+          if (field) requestAnimationFrame(() => document.querySelector<HTMLElement>(field)?.focus());
         }
       }),
   };

@@ -144,19 +144,15 @@ function buildChallengeMistake(mock: Mock, record: ChallengeRecord, packs: reado
     title,
     wrong: [mistake, ...laterMistakes],
     subject: dive?.title ?? subjectOf(record),
-    fix: dive ? fixOfDive(dive, packs) : fix,
+    fix: dive ? fixOfDive(dive) : fix,
     topic: [origin.topic, practice?.topic].find((topic) => topic && topic !== estimation),
     practice,
     ...(exercise && 'drillId' in exercise && { drill: exercise }),
   };
 }
 
-function fixOfDive(outcome: DiveOutcome, packs: readonly Pack[]): string {
-  const probes = packs.flatMap(
-    ({ deepDives = [] }) => deepDives.find(({ diveId }) => diveId === outcome.dive)?.probes ?? [],
-  );
-  const sums = probes.filter(({ number }) => number !== undefined).map(({ id }) => id);
-  const { question = '', fix } = adviseOnDive(outcome, sums);
+function fixOfDive(outcome: DiveOutcome): string {
+  const { question = '', fix } = adviseOnDive(outcome);
   return `${question} ${fix}`.trim();
 }
 

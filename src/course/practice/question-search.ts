@@ -7,12 +7,29 @@ import type { SearchIndex } from '../pack/search.ts';
 
 const LABELS = ['hard', ...QuestionRow.entries.difficulty.options, ...QuestionRow.entries.result.options];
 
+/** A query of this many words is a whole question, and a row that has this share of them may be that question. */
+const PASTED = { words: 4, coverage: 0.75 };
+
+/** Whether a query is a whole question that names no row, so that its results only share some words with it. */
+export function isUnlisted({ passages }: SearchIndex, rows: readonly QuestionRow[], query: string): boolean {
+  const terms = termsIn(query);
+  const isNamed = ({ title, hidden = [] }: Entry): boolean =>
+    [title, ...hidden.flatMap(({ kind, text }) => (kind === 'name' ? text : []))]
+      .flatMap((names) => names.replace(/^Design /u, '').split(/[.()\n]/u))
+      .map(termsIn)
+      .some((name) => name.length > 0 && name.every((term) => terms.includes(term)));
+  const fits = ({ item, coverage }: Match<Entry>): boolean => coverage >= PASTED.coverage || isNamed(item);
+  return terms.length >= PASTED.words && !searchAmong(passages, query, rows).some(fits);
+}
+
+function searchAmong(passages: PassageIndex<Entry>, text: string, rows: readonly QuestionRow[]): Match<Entry>[] {
+  const names = new Set(rows.map(({ name }) => name));
+  return passages.search(text, (entry) => +(entry.kind === 'question' && names.has(nameOfEntry(entry))));
+}
+
 /** Finds the rows that match a query, the best first. */
 export function searchRows({ passages }: SearchIndex, rows: readonly QuestionRow[], query: string): FoundRow[] {
-  const search = (text: string, among: readonly QuestionRow[]): Match<Entry>[] => {
-    const names = new Set(among.map(({ name }) => name));
-    return passages.search(text, (entry) => +(entry.kind === 'question' && names.has(nameOfEntry(entry))));
-  };
+  const search = (text: string, among: readonly QuestionRow[]): Match<Entry>[] => searchAmong(passages, text, among);
   const words = splitWords(query.toLowerCase());
   const labels = findLabels(words, rows, passages);
   if (labels.length === 0) return search(query, rows).map(foundRowOf);

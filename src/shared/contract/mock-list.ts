@@ -1,7 +1,7 @@
 /** The state and the methods of the Mock Interview page: the scenarios, the other rounds, and the learner's own interviews. */
 import * as v from 'valibot';
 import type { PanelContract } from './protocol.ts';
-import { QuestionRow, searchMethod } from './question-list.ts';
+import { QuestionRow, searchMethods } from './question-list.ts';
 
 export const Offer = v.object({ id: v.string(), label: v.string(), detail: v.string() });
 export type Offer = v.InferOutput<typeof Offer>;
@@ -21,6 +21,6 @@ export type MockListState = v.InferOutput<typeof MockListState>;
 
 export const mockListContract = {
   state: MockListState,
-  methods: { search: searchMethod, open: { params: v.object({ id: v.string() }), result: v.null() } },
+  methods: { ...searchMethods, open: { params: v.object({ id: v.string() }), result: v.null() } },
 } as const satisfies PanelContract;
 export type MockListContract = typeof mockListContract;

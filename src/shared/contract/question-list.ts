@@ -47,10 +47,16 @@ export const SearchResult = v.object({
   found: v.array(FoundRow),
   /** Whether the search is for a behavioral question, which the story bank has. */
   isBehavioral: v.exactOptional(v.boolean()),
+  /** Whether the search is for a whole question that the list doesn't have. */
+  isUnlisted: v.exactOptional(v.boolean()),
 });
 export type SearchResult = v.InferOutput<typeof SearchResult>;
 
-export const searchMethod = { params: v.object({ text: v.string() }), result: SearchResult };
+export const searchMethods = {
+  search: { params: v.object({ text: v.string() }), result: SearchResult },
+  /** Opens *Any question* with the text of a search. */
+  pose: { params: v.object({ text: v.string() }), result: v.null() },
+};
 
 /** A row has to meet every condition that is set. */
 export const QuestionFilter = v.partial(
@@ -84,7 +90,7 @@ const SketchPicture = v.pipe(v.string(), v.startsWith('data:image/svg+xml;'));
 export const questionListContract = {
   state: QuestionListState,
   methods: {
-    search: searchMethod,
+    ...searchMethods,
     /** Asks the questions among these. If there are only scenarios, starts a mock of one. */
     practice: { params: v.object({ names }), result: v.null() },
     /** Opens a solution, from which the learner can page through the others. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { searchRows } from '../../../src/course/practice/question-search.ts';
+import { isUnlisted, searchRows } from '../../../src/course/practice/question-search.ts';
 import { indexOf } from '../pack/indexed.ts';
 import { SAMPLE } from '../pack/packs.ts';
 
@@ -71,4 +71,30 @@ describe('the search for interview questions', () => {
     assert.equal(search('quorum read')[0], 'Quorums');
     assert.deepEqual(search('why are quorums hard'), ['Quorums']);
   });
+});
+
+describe('a pasted question', () => {
+  const question = {
+    id: 'q',
+    kind: 'short-answer',
+    difficulty: 'beginner',
+    title: 'Gossip protocols',
+    prompt: 'How does a rumor reach every server?',
+    solution: 'So.',
+    rubric: ['So'],
+  };
+
+  for (const [query, expected] of [
+    ['Design a device locator that alerts every owner from a server', true],
+    ['Explain gossip protocols to a colleague from sales, with examples', false],
+    ['How does a rumor reach every server?', false],
+    ['device locator', false],
+  ])
+    it(`is ${expected ? '' : 'not '}called unlisted: ${query}`, async () => {
+      const index = await indexOf({
+        ...SAMPLE,
+        'topics/order/interview-questions.yaml': JSON.stringify({ questions: [question] }),
+      });
+      assert.equal(isUnlisted(index, [{ name: 'sample/order/q' }], query), expected);
+    });
 });

@@ -59,7 +59,7 @@ export async function handInDesign(frame: Frame, inStage?: InStage): Promise<voi
  */
 export async function playFlashSale(workbench: Workbench, look?: (moment: string) => Promise<unknown>): Promise<Frame> {
   await chooseInterview(workbench, 'flash sale', 'flash sale');
-  return playFlashSaleIn(await waitForPanel(workbench, 'Mock interview: design'), look);
+  return playFlashSaleIn(await waitForPanel(workbench, /^Mock interview: /u), look);
 }
 
 /** Like `playFlashSale`, but in a panel that is already open. */

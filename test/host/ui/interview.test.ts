@@ -24,7 +24,7 @@ describe('an interview with a language model, in the window', () => {
 
   it('runs a design that was only described, and plays the run on the board', async () => {
     await chooseInterview(workbench, 'Start: ');
-    const interview = await waitForPanel(workbench, 'Mock interview: design');
+    const interview = await waitForPanel(workbench, /^Mock interview: /u);
     await interview.getByRole('combobox', { name: 'Model' }).selectOption({ label: 'interviews' });
     await interview.getByRole('button', { name: 'Talk with interviews' }).click();
     await say(interview, 'I check the stock in PostgreSQL, and then take one off.');
@@ -35,7 +35,7 @@ describe('an interview with a language model, in the window', () => {
   });
 
   it("opens the review with the interviewer's feedback, and then the runs", async () => {
-    const interview = await waitForPanel(workbench, 'Mock interview: design');
+    const interview = await waitForPanel(workbench, /^Mock interview: /u);
     for (const name of ['End the interview', 'End it, and get the feedback']) await press(interview, name);
     await interview.getByText('You led the interview.').waitFor();
     await interview.getByRole('heading', { name: 'Two buyers get the last lamp.' }).waitFor();
@@ -77,12 +77,12 @@ describe('the links of a mock that an assistant has led, in the window', () => {
   it('record the mock once the learner agrees, and only once', async () => {
     await follow(played.ended, 'Cancel');
     await follow(played.ended, 'Record Mock');
-    const review = await waitForPanel(workbench, 'Mock interview: design');
+    const review = await waitForPanel(workbench, /^Mock interview: /u);
     await review.getByText('You fixed the race, but not the rush.').waitFor();
     await review.getByRole('heading', { name: /too many fans with a hold can't check out/u }).waitFor();
     await closeEditors(workbench);
     await follow(played.ended);
-    await waitForPanel(workbench, 'Mock interview: design');
+    await waitForPanel(workbench, /^Mock interview: /u);
   });
 });
 
@@ -96,7 +96,7 @@ describe('a mock interview with challenges, in the window', () => {
   it('plays a load, a race and two deep dives', async () => {
     const interview = await playFlashSale(workbench);
     await interview.getByRole('heading', { name: 'You skipped the requirements.' }).waitFor();
-    await interview.getByRole('img', { name: /^Your design\. Takeaway 2 is at/ }).waitFor();
+    await interview.getByRole('img', { name: /^Your design\. Takeaway 1 is at/ }).waitFor();
     await interview.getByRole('tab', { name: 'API' }).click();
     await interview.getByRole('checkbox', { name: 'I missed this' }).first().click();
     await interview.getByRole('checkbox', { name: 'I missed this', checked: true }).waitFor();
@@ -105,7 +105,7 @@ describe('a mock interview with challenges, in the window', () => {
   });
 
   it('has other numbers in a retake, and takes a corrected path', async () => {
-    const interview = await waitForPanel(workbench, 'Mock interview: design');
+    const interview = await waitForPanel(workbench, /^Mock interview: /u);
     await press(interview, 'Try again');
     await handInDesign(interview);
     await interview.getByRole('button', { name: 'Change path' }).nth(1).click();

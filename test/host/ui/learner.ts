@@ -97,7 +97,7 @@ export async function runDesign({ page }: Window): Promise<void> {
 }
 
 /** Waits until the panel with this title shows something, and returns its frame. */
-export async function waitForPanel(workbench: Window, name: string): Promise<Frame> {
+export async function waitForPanel(workbench: Window, name: string | RegExp): Promise<Frame> {
   const frame = await workbench.webview(name);
   await frame.locator('h1, .transport').first().waitFor();
   return frame;

@@ -91,7 +91,7 @@ for (const [edition, open] of Object.entries(EDITIONS))
     });
 
     describe('has an unfinished interview, which', () => {
-      const interview = () => waitForPanel(window, 'Mock interview: design');
+      const interview = () => waitForPanel(window, /^Mock interview: /u);
       const notes = async () => (await interview()).getByRole('textbox', { name: 'Sum up the requirements' });
       const write = async (text: string): Promise<void> => {
         await (await notes()).fill(text);

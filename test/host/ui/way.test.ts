@@ -137,7 +137,7 @@ describe("a newcomer's way through a window", () => {
 
     it('takes a path by keyboard, and breaks without a box', async () => {
       await chooseInterview(workbench, 'flash sale', 'flash sale');
-      const interview = await waitForPanel(workbench, 'Mock interview: design');
+      const interview = await waitForPanel(workbench, /^Mock interview: /u);
       const button = (name: string | RegExp) => interview.getByRole('button', { name, exact: true });
       for (const name of ['Start', 'Next: Estimates', 'Next: High-level design']) await button(name).click();
       await interview.getByRole('textbox', { name: 'Explain your drawing' }).fill('A CDN answers most page views.');

@@ -126,7 +126,7 @@ export function NextMove({ view, trial, move, isOther, isBusy, isUnwritten }: Ne
       <span class="challenge-exits">
         {canHint && link('Hint', { kind: 'hint' })}
         {kind === 'race' && link('Something else', { kind: 'discuss' })}
-        {link('Move on', { kind: 'next' })}
+        {link(runs > 0 && result?.isOutdated ? 'Move on without running it' : 'Move on', { kind: 'next' })}
       </span>
     </Ask>
   );

@@ -15,6 +15,7 @@ import {
   type Unmodeled,
 } from '../../../shared/contract/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
+import { describeOwnFix } from './own-fix.ts';
 import { headingOf, isOnlyFailover, unsafeOf, type ChallengeRecord, type Heading } from './record.ts';
 import type { Trial } from './trials.ts';
 import { withMove } from './walk.ts';
@@ -142,6 +143,8 @@ export function recordOfTrial(
   const input = { text, approach, variant: state.variant };
   const setup = hasRun ? trial.setUp?.(input) : undefined;
   const choices = (hasRun && trial.choicesIn?.(input)) || [];
+  const ownFix =
+    broken && result.outcome === 'held' && trial.setUp && describeOwnFix(trial.setUp, { ...input, ...broken }, input);
   const cause = broken?.result.report?.failure?.diagnosis?.cause;
   // After a fix, the flaw to learn from is that of the design as it was handed in.
   const { failure } = (result.outcome === 'held' ? broken : attempts.findLast(isBroken))?.result ?? {};
@@ -150,6 +153,7 @@ export function recordOfTrial(
     standing: standingOf(state, result),
     fact: isUnchecked && broken ? `${breaks.at(-1)} We couldn't check your fix.` : result.fact,
     ...(mistake !== undefined && { mistake, fix: trial.fix ?? trial.hint, breaks: breaks.length }),
+    ...(ownFix && { ownFix }),
     ...(arithmetic && { arithmetic }),
     ...(isMiscalculated && { isMiscalculated }),
     ...(result.sizing && { sizing: result.sizing }),

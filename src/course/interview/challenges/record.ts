@@ -54,6 +54,8 @@ export const ChallengeRecord = v.object({
   laterMistakes: v.optional(v.array(v.string())),
   /** The pack's fix, or else its hint, if something went wrong. */
   fix: v.optional(v.string()),
+  /** What the candidate changed between the first run that broke and the one that held. */
+  ownFix: v.optional(v.string()),
   /** The calculation behind the first mistake, if a number was off. */
   arithmetic: v.optional(v.string()),
   /** Whether only a count or a rate was wrong in the first run that broke. */
@@ -83,7 +85,7 @@ export const ChallengeRecord = v.object({
   /** Whether the candidate moved on without a run or an answer. Earlier versions didn't record that. */
   isSkipped: v.optional(v.boolean()),
   isHinted: v.optional(v.boolean()),
-  /** Whether the candidate answered a broken run with a change that nothing could check. */
+  /** Whether the candidate answered a broken run with a change that no run has tested. */
   isFixUntested: v.optional(v.boolean()),
   /** What the candidate said instead of a run. */
   inWords: v.optional(MarkedAnswer),
@@ -138,16 +140,15 @@ export function withAnswerInWords(record: ChallengeRecord, inWords: MarkedAnswer
   return { ...record, inWords, standing: 'unsolved', fact, mistake: record.mistake ?? fact };
 }
 
-/** The follow-ups that a dive has to get right. After one miss, the strong answer has helped with the rest. */
+/** Fewer follow-ups than this don't show that a dive is solved. */
 const MIN_RIGHT = 2;
 
 function standingOfDive({ found, answers, hints, contradictions, comparison }: DiveOutcome): Standing {
-  const missed = answers.filter(({ result }) => result === 'missed').length;
-  const right = answers.length - missed;
+  const wasShown = answers.some(({ result }) => result === 'missed');
   const isContradicted = contradictions.some(({ isResolved }) => !isResolved);
-  if (found === 'never' || isContradicted || (missed > 0 && right < MIN_RIGHT)) return 'unsolved';
-  if (found === 'unlisted' || right < MIN_RIGHT) return 'not checked';
-  if (found === 'after pushback' && missed + hints.length === 0) return 'fixed when asked';
+  if (found === 'never' || isContradicted || wasShown) return 'unsolved';
+  if (found === 'unlisted' || answers.length < MIN_RIGHT) return 'not checked';
+  if (found === 'after pushback' && hints.length === 0) return 'fixed when asked';
   const wasWeak = comparison.some(({ isChosen, unfit }) => isChosen && unfit !== undefined);
-  return found === 'with help' || wasWeak || missed + hints.length > 0 ? 'fixed with a hint' : 'held';
+  return found === 'with help' || wasWeak || hints.length > 0 ? 'fixed with a hint' : 'held';
 }

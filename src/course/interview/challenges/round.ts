@@ -13,7 +13,16 @@ import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
 import { hasOnlyMiscalculated, outcomeOf } from '../deep-dives/outcome.ts';
 import { DiveState, stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, divesBesides, type Agenda, type Planned } from './agenda.ts';
-import { hasHeld, moveInTrial, recordOfTrial, recordOfUnrunnable, startTrial, TrialState } from './attempts.ts';
+import {
+  countedAttempts,
+  hasChanged,
+  hasHeld,
+  moveInTrial,
+  recordOfTrial,
+  recordOfUnrunnable,
+  startTrial,
+  TrialState,
+} from './attempts.ts';
 import { answerQuestion, askInWords, OpenQuestion, OPERATIONS } from './question.ts';
 import { afterFixes } from './jobs.ts';
 import { Walked } from './walked.ts';
@@ -113,7 +122,11 @@ export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, des
   if (unmodeled?.isUnfit) return close(round, recordOfUnrunnable(trial, state, unmodeled));
   if (move.kind === 'next') {
     const skipped = state.attempts.length === 0 && { isSkipped: true };
-    return close(round, { ...recordOfTrial(trial, state), ...skipped });
+    const record = recordOfTrial(trial, state);
+    // A statement that we couldn't read is no run.
+    const isUnrun = hasChanged({ ...state, attempts: countedAttempts(state) }, design);
+    const untested = record.standing === 'unsolved' && isUnrun && { isFixUntested: true };
+    return close(round, { ...record, ...skipped, ...untested });
   }
   if (move.kind === 'discuss' && !hasHeld(state)) return discuss(agenda, round, open);
   const moved = moveInTrial(trial, state, move, design);

@@ -10,7 +10,7 @@ export function describeCoverage(record: MockRecord): NonNullable<Report['covera
   const tests = record.challenges.filter(isRunTest);
   const unrun = tests.filter((test) => outcomeOf(test) === 'not tested');
   const held = tests.filter((test) => !unrun.includes(test));
-  const claimed = record.walked.jobs.filter(({ standing }) => standing === 'claimed');
+  const claimed = record.walked.jobs.filter(({ standing }) => standing === 'claimed' || standing === 'unusual');
   return {
     headline: stateSurvival(record),
     survived: held.map(({ title }) => title),
@@ -18,7 +18,10 @@ export function describeCoverage(record: MockRecord): NonNullable<Report['covera
       ...(unrun.length > 0
         ? [`${nameAll(unrun)}, which ${unrun.some(({ run }) => run) ? 'gave no verdict' : "didn't run"}`]
         : []),
-      ...claimed.map(({ box, does }) => `That ${box} ${does}`),
+      ...claimed.map(
+        ({ box, does, followUp, standing }) =>
+          `That ${box} ${does}${standing === 'unusual' ? `. An interviewer would ask: “${followUp}”` : ''}`,
+      ),
       `Your API, your data model, and ${held.length > 0 ? 'every other' : 'any'} load or failure`,
     ],
   };

@@ -25,6 +25,7 @@ export const EndedChallenge = v.object({
   run: v.optional(v.unknown()),
   inWords: v.optional(v.unknown()),
   isSkipped: v.optional(v.boolean()),
+  isFixUntested: v.optional(v.boolean()),
   isGap: v.optional(v.boolean()),
   dive: optional(v.object({ comparison: v.array(Approach) })),
 });

@@ -80,8 +80,8 @@ export function isSkipped(stage: Stage, { stages, conversation }: MockRecord): b
 }
 
 /**
- * Lists a mock's gaps, the worst first: wrong data, outages and missing or unfit boxes, unsolved or skipped work, sizes,
- * and last what was fixed. The candidate's own marks aren't among them, so that a mark never reorders the review.
+ * Lists a mock's gaps, the worst first: open flaws, fixed ones, unsolved or skipped work, estimates, and last the doubts
+ * about boxes. The candidate's own marks aren't among them, so that a mark never reorders the review.
  */
 export function findGaps(record: MockRecord): Gap[] {
   const { challenges, walked, wrongEstimates } = record;
@@ -94,26 +94,29 @@ export function findGaps(record: MockRecord): Gap[] {
   const harming = (all: typeof failed, kind: Failure['kind']) => all.filter(({ failure }) => failure.kind === kind);
   const outages = harming(failed, 'outage');
   const flaws = walked.flaws.map((flaw) => ({ kind: 'flaw', flaw, topic: findJobOf(flaw, record)?.topic }) as const);
-  const jobs = (kind: 'unusual box' | 'open job', standing: Job['standing']): Gap[] =>
-    walked.jobs.filter((job) => job.standing === standing).map((job) => ({ kind, job }));
+  const unusual = walked.jobs
+    .filter(({ standing }) => standing === 'unusual')
+    .map((job) => ({ kind: 'unusual box', job }) as const);
   const stages = SKIPPABLE.filter((stage) => isSkipped(stage, record));
-  return [
+  const gaps: Gap[] = [
     ...harming(failed, 'wrong data'),
     ...outages.filter(({ challenge }) => !challenge.isGap),
     ...flaws.filter(({ flaw }) => !flaw.isAboutSize),
     // A test that couldn't run for lack of a box says less than the responsibility that the box would have.
     ...outages.filter(({ challenge }) => challenge.isGap),
-    ...jobs('unusual box', 'unusual'),
+    ...unusual.filter(({ job }) => job.isUnfit),
+    ...harming(failed, 'size'),
+    ...flaws.filter(({ flaw }) => flaw.isAboutSize),
+    ...(['wrong data', 'outage', 'size'] as const).flatMap((kind) => harming(fixed, kind)),
     ...(stages.length > 0 ? [{ kind: 'skipped stages', stages } as const] : []),
     ...findSkipped('skipped tests', tests),
     ...dives.flatMap(findGapOfDive),
     ...findSkipped('skipped dives', dives),
-    ...jobs('open job', 'open'),
-    ...harming(failed, 'size'),
-    ...flaws.filter(({ flaw }) => flaw.isAboutSize),
+    ...walked.jobs.filter(({ standing }) => standing === 'open').map((job) => ({ kind: 'open job', job }) as const),
     ...(wrongEstimates > 0 ? [{ kind: 'wrong estimates', count: wrongEstimates } as const] : []),
-    ...(['wrong data', 'outage', 'size'] as const).flatMap((kind) => harming(fixed, kind)),
   ];
+  // An unusual design may be right, so a doubt never heads a review. Alone, it's among what wasn't checked.
+  return gaps.length === 0 ? [] : [...gaps, ...unusual.filter(({ job }) => !job.isUnfit)];
 }
 
 function findJobOf({ job }: Flaw, { walked }: MockRecord): Job | undefined {

@@ -21,7 +21,7 @@ export function describeSkipped(stages: readonly SkippableStage[]): string {
 export function stateGap(gap: Gap): string {
   switch (gap.kind) {
     case 'failed test':
-      return gap.failure.harm;
+      return `${gap.challenge.isFixUntested ? 'Fix not tested: ' : ''}${gap.failure.harm}`;
     case 'fixed test':
       return `Fixed: ${gap.failure.harm}`;
     case 'flaw':
@@ -46,13 +46,15 @@ export function stateGap(gap: Gap): string {
 }
 
 /** Says how far the mock has looked, because it can't vouch for the rest. */
-export function stateSurvival({ challenges }: MockRecord): string {
+export function stateSurvival({ challenges, walked }: MockRecord): string {
   const held = challenges.filter((each) => isRunTest(each) && ['held', 'broke, then held'].includes(outcomeOf(each)));
   const counts = Object.entries(TESTS).flatMap(([kind, noun]) => {
     const { length } = held.filter((test) => test.kind === kind);
     return length > 0 ? counted(length, noun).replace(String(length), inWords(length)) : [];
   });
-  if (counts.length > 0) return `Your design survived ${listed(counts)}.`;
+  const unusual = walked.jobs.find(({ standing }) => standing === 'unusual');
+  const doubt = unusual ? `, with “${unusual.box}” unchecked` : '';
+  if (counts.length > 0) return `Your design survived ${listed(counts)}${doubt}.`;
   return challenges.some(({ run }) => run) ? 'No run has judged your design.' : 'No test ran on your design.';
 }
 

@@ -63,20 +63,17 @@ function particularRemedy({ isMiscalculated, unsafe }: ChallengeRecord, planned:
 }
 
 /**
- * The fix for the first thing that went wrong in a deep dive: an approach that works, or the right decision with its
- * question. After a sum, the approach's trade-off.
- * @param sums the ids of the dive's follow-ups that ask for a number
+ * The fix for the first thing that went wrong in a deep dive: an approach that works, or the right answer with its
+ * question.
  */
-export function adviseOnDive(
-  { comparison, answers }: DiveOutcome,
-  sums: readonly string[],
-): { readonly question?: string; readonly fix: string } {
+export function adviseOnDive({ comparison, answers }: DiveOutcome): {
+  readonly question?: string;
+  readonly fix: string;
+} {
   const fitting = comparison.find(({ unfit }) => unfit === undefined);
   if (fitting && comparison.some(({ isChosen, unfit }) => isChosen && unfit !== undefined))
     return { fix: `A better choice is “${fitting.name}”. ${fitting.when ?? ''}`.trim() };
-  const decisions = answers.filter(({ probe }) => !sums.includes(probe));
-  const answer =
-    decisions.find(({ result }) => result === 'missed') ?? decisions.find(({ result }) => result === 'hinted');
+  const answer = answers.find(({ result }) => result === 'missed') ?? answers.find(({ result }) => result === 'hinted');
   if (answer) return { question: answer.question, fix: answer.explanation };
   const chosen = comparison.find(({ isChosen }) => isChosen) ?? fitting;
   return { fix: chosen?.when ? `${chosen.name}: ${chosen.when}` : '' };

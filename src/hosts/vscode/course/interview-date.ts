@@ -36,11 +36,11 @@ export async function setInterviewDate(
   const rounds = level && (await askRounds(vscode, before));
   const company = rounds && (await askCompany(vscode, before, packs));
   if (level === undefined || rounds === undefined || company === undefined) return undefined;
+  // A plan works without this answer, so leaving it out doesn't cost the others.
   const minutes = await askMinutes(vscode, dailyMinutes(progress.current));
-  if (minutes === undefined) return undefined;
   await progress.update((current, now) => {
     const prepared = withGoal(withInterview(current, dateOf(day), now), { level, rounds, company }, now);
-    return withDailyMinutes(prepared, minutes, now);
+    return minutes === undefined ? prepared : withDailyMinutes(prepared, minutes, now);
   });
   return 'date';
 }

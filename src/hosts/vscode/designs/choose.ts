@@ -92,7 +92,7 @@ export async function chooseRival(
   });
 }
 
-async function designsInWorkspace(vscode: VsCode): Promise<readonly Choice[]> {
+export async function designsInWorkspace(vscode: VsCode): Promise<readonly Choice[]> {
   const { workspace } = vscode;
   const found = await workspace.findFiles('**/*.{md,markdown,mmd,mermaid}', '**/node_modules/**', MAX_FILES);
   const documents = [...workspace.textDocuments];

@@ -6,6 +6,7 @@ import { scenarioName } from '../../../course/practice/interview.ts';
 import { underConditions } from '../../../design/checks/conditions.ts';
 import { parseFlowchart } from '../../../design/drawing/reading/parser.ts';
 import type { VsCode } from '../host.ts';
+import { designsInWorkspace, type Choice } from './choose.ts';
 import type { DesignSubject } from './subject.ts';
 import { createDesignFile } from './new-document.ts';
 
@@ -18,20 +19,23 @@ interface Start extends vscode.QuickPickItem {
 const BLANK = 'flowchart LR\n';
 
 /**
- * Lets the user start a design, from a blank whiteboard or a solution of the course.
+ * Lets the user go on with a design of the workspace, or start from a blank whiteboard or a solution of the course.
  * @throws CancellationError if the user chooses none
  */
 export async function newDesign(vscode: VsCode, questions: readonly Question[]): Promise<DesignSubject> {
   const { window, workspace, l10n } = vscode;
-  const chosen = await window.showQuickPick<Start>(
+  const own = await designsInWorkspace(vscode);
+  const chosen = await window.showQuickPick<Start | Choice>(
     [
       { label: l10n.t('Blank whiteboard'), alwaysShow: true },
+      ...own,
       { label: l10n.t('Solutions from the course'), kind: vscode.QuickPickItemKind.Separator },
       ...questions.flatMap(solutionOf),
     ],
     { placeHolder: l10n.t('What do you want to start from?'), matchOnDetail: true },
   );
   if (!chosen) throw new vscode.CancellationError();
+  if ('file' in chosen) return { file: chosen.file.toString(), index: chosen.drawing.index };
   const text = chosen.text?.() ?? BLANK;
   const folder = workspace.workspaceFolders?.[0]?.uri;
   if (folder) return createDesignFile(vscode, vscode.Uri.joinPath(folder, chosen.name ?? 'design'), text);

@@ -115,6 +115,8 @@ function formatTimeLeft({ l10n }: VsCode, candidate: Candidate, lines: readonly 
   const open = sumMinutes(lines.filter(({ isDone }) => !isDone));
   const spent = countMinutesToday(candidate, packs, now);
   const time = Math.max(agenda.plan.minutesPerDay, sumMinutes(lines));
+  const isEve = lines.some(({ task, isDone }) => task.kind === 'page' && !isDone);
+  if (isEve && open > time - spent) return l10n.t('Time is short, so read what to remember first.');
   if (spent >= time) return l10n.t("You've put in today's time. The rest can wait.");
   if (open > time - spent)
     return l10n.t("About {0} min of today's time is left. The rest can wait.", Math.ceil(time - spent));

@@ -10,6 +10,7 @@ const setUp = ({ text, approach }) => ({
   situation: 'All buy.',
   givens: [],
   questions: [],
+  mechanisms: [],
   paths: [{ operation: 'buy', path: approach.paths.buy?.filter((id) => id !== 'deleted') ?? [text[0]] }],
   ...(!text && { obstacle: 'Draw.' }),
 });
@@ -86,6 +87,24 @@ describe('a challenge that code decides', () => {
   it('records the first mistake and the last run', () => {
     const [{ mistake, fact, run }] = play('broke held next').challenges;
     assert.deepEqual({ mistake, fact, text: run.text }, { mistake: 'Slow.', fact: 'Fast.', text: 'drawing 1' });
+  });
+
+  it('calls a fix untested only if something has changed since the run that broke', () =>
+    assert.deepEqual(
+      ['drawing 0', 'fixed'].map(
+        (text) => makeMove(agenda, play('broke'), { kind: 'next' }, text).challenges[0].isFixUntested,
+      ),
+      [undefined, true],
+    ));
+
+  it("names the candidate's own fix", () => {
+    const mechanisms = [{ mechanism: 'rate-limit', box: 'api', value: '900' }];
+    const running = makeMove(agenda, makeMove(agenda, play('broke'), { kind: 'apply', mechanisms }, 'a'), RUN, 'a');
+    const held = { ...running, open: finishRun(running.open, RESULTS.held) };
+    assert.match(
+      makeMove(agenda, held, { kind: 'next' }, 'a').challenges[0].ownFix,
+      /^Your fix: “Rate limit.*” at api \(900\)\.$/,
+    );
   });
 
   it('blames a failover if nothing else breaks a flow', () =>

@@ -28,7 +28,7 @@ describe('the outcome of a deep dive', () => {
     ['a fix in their own words', { rejected: ['retry'] }, 'after pushback, fixed when asked'],
     ['a fix with help', { rejected: ['retry'], isHelped: true }, 'with help, fixed with a hint'],
     ['two answers before time ran out', { answers: [UNAIDED, UNAIDED] }, 'at once, held'],
-    ['two answers and a miss', { answers: [UNAIDED, MISSED, UNAIDED] }, 'at once, fixed with a hint'],
+    ['two answers and a miss', { answers: [UNAIDED, MISSED, UNAIDED] }, 'at once, unsolved'],
     ['one answer and two misses', { answers: [UNAIDED, MISSED, MISSED] }, 'at once, unsolved'],
     ['one answer and a hinted one', { answers: [UNAIDED, HINTED], hints: ['Wait.'] }, 'at once, fixed with a hint'],
   ] as const)

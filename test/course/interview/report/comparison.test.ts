@@ -113,9 +113,12 @@ describe("the review's comparison", () => {
       'My data | Keys',
     ]));
 
-  it('leaves a box in doubt to the takeaways', async () => {
+  it('leaves a box in doubt to what wasn’t checked', async () => {
     const { report, rows } = await play({ says: { 'keep-writes': 'api' } });
-    assert.match(report().takeaways[0].harm, /^“Booking service.* keeps the writes durably/);
+    assert.match(
+      report().coverage.unchecked.join(),
+      /That Booking service.* keeps the writes durably\. An interviewer would ask/,
+    );
     assert.equal(rows().filter(({ own }) => own).length, 0);
   });
 

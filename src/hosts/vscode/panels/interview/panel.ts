@@ -203,7 +203,9 @@ class InterviewContent implements PanelContent<InterviewContract> {
     this.editor = editor;
     this.changed = changed;
     this.onDidChange = changed.event;
-    this.title = session.interview.set.title;
+    const { set, scenario } = session.interview;
+    const isListed = subject.interview === 'design' && set.own === undefined;
+    this.title = isListed ? services.vscode.l10n.t('Mock interview: {0}', titleOf(scenario.question)) : set.title;
     this.following = services.next.onDidChange(() => (this.isFinished() ? changed.fire() : undefined));
   }
 

@@ -1,7 +1,8 @@
 /** Serves the Mock Interview page. */
 import { pastInterviews } from '../../../../course/interview/past.ts';
 import { questionList } from '../../../../course/practice/question-list.ts';
-import { searchRows } from '../../../../course/practice/question-search.ts';
+import { isUnlisted, searchRows } from '../../../../course/practice/question-search.ts';
+import { BLANK_QUESTION } from '../../../../shared/contract/any-question.ts';
 import type { MockListContract, MockListState } from '../../../../shared/contract/mock-list.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import type { Catalog } from '../../course/catalog.ts';
@@ -55,9 +56,14 @@ export function mockListContent(services: MockListServices): PanelContent<MockLi
     onDidChange: changed.event,
     state,
     methods: {
-      search: async ({ text }) => ({
-        found: searchRows(await services.index.get(), scenariosIn(await course.catalog()), text),
-      }),
+      async search({ text }) {
+        const [index, rows] = [await services.index.get(), scenariosIn(await course.catalog())];
+        return { found: searchRows(index, rows, text), ...(isUnlisted(index, rows, text) && { isUnlisted: true }) };
+      },
+      async pose({ text }) {
+        await openInterview({ interview: 'design', posed: { ...BLANK_QUESTION, prompt: text } });
+        return null;
+      },
       async open({ id }) {
         const ref = refs.get(id);
         if (!ref) throw new UserError(l10n.t('No loaded pack has such questions.'));

@@ -5,8 +5,9 @@ import { answersPage, sketchOf } from '../../../../course/practice/answers-page.
 import { chooseAmong, isPracticed } from '../../../../course/practice/choose.ts';
 import { questionList } from '../../../../course/practice/question-list.ts';
 import { createBehavioralMatcher } from '../../../../course/experience/behavioral-search.ts';
-import { searchRows } from '../../../../course/practice/question-search.ts';
+import { isUnlisted, searchRows } from '../../../../course/practice/question-search.ts';
 import { exampleKey, nameOf, questionsNamed, type TopicQuestion } from '../../../../course/practice/topic-question.ts';
+import { BLANK_QUESTION } from '../../../../shared/contract/any-question.ts';
 import {
   QuestionFilter,
   type QuestionListContract,
@@ -48,7 +49,13 @@ export function questionListContent(services: QuestionListServices): PanelConten
         const { packs } = await course.catalog();
         const { rows } = questionList(packs, progress.current, pastInterviews(written.all));
         const isBehavioral = (await createBehavioralMatcher(packs))(text) !== undefined;
-        return { found: searchRows(await index.get(), rows, text), isBehavioral };
+        const indexed = await index.get();
+        const unlisted = !isBehavioral && isUnlisted(indexed, rows, text) && { isUnlisted: true };
+        return { found: searchRows(indexed, rows, text), isBehavioral, ...unlisted };
+      },
+      async pose({ text }) {
+        await openInterview({ interview: 'design', posed: { ...BLANK_QUESTION, prompt: text } });
+        return null;
       },
       async practice({ names }) {
         const all = named(names);

@@ -150,7 +150,7 @@ conditions:
       otherwise: Customers get marketing after they have opted out.
       remedy: Check the customer's preferences just before sending.
       topic: data-modeling
-      by: [database, cache]
+      by: [database, cache, server]
       words: [preference, prefs, unsubscri*, opt out, opt in, consent, suppress]
 mistakes:
   - answer: Use a queue with exactly-once delivery.
