@@ -408,15 +408,15 @@ retest:
     kind: number
     difficulty: intermediate
     prompt: |
-      A training job reads 30 million small files from S3, at 48,000 GET requests a second. S3 promises at least 5,500 of them a second for each partitioned prefix. Over how many prefixes do you spread the files, at least?
+      A training job reads 30 million small files from S3, at 96,000 GET requests a second. S3 promises at least 11,000 of them a second for each partitioned prefix. Over how many prefixes do you spread the files, at least?
     answer: 9
     unit: prefixes
     tolerance: 0
     mistakes:
-      - answer: "14"
+      - answer: "28"
         why: It divides by 3,500, which is the promise for writes.
     solution: |
-      48,000 / 5,500 = 8.7, so nine. The files have to be read evenly from all of them, so their names should begin with something like a hash, and not with the date.
+      96,000 / 11,000 = 8.7, so nine. The files have to be read evenly from all of them, so their names should begin with something like a hash, and not with the date.
 
       S3 doesn't split the bucket at once. Until it has, you get `503 Slow Down`, so begin slowly. And ask whether it has to be 30 million files: a thousand large ones with many pictures each need a tiny part of the requests.
     references:

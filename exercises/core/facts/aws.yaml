@@ -2,7 +2,7 @@
 # `topics` says which lessons, questions and scenes to look at when one changes. `kind` tells what Amazon documents from what others
 # have measured and what is inferred. Prices are US dollars on demand in US East (N. Virginia), and `listed` says where we read them.
 # `secondHand` names what we know only from quotations or other people's accounts of the source.
-checked: 2026-12-19
+checked: 2027-01-05
 sources:
   capacity: https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/provisioned-capacity-mode.html
   partition-keys: https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/bp-partition-key-design.html
@@ -77,6 +77,8 @@ sources:
   firehose-put: https://docs.aws.amazon.com/firehose/latest/APIReference/API_PutRecord.html
   dax: https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/DAX.consistency.html
   kinesis-distribution: https://docs.aws.amazon.com/kinesis/latest/APIReference/API_UpdateStreamRecordDistributionStrategy.html
+  kinesis-queues: https://docs.aws.amazon.com/kinesis/latest/APIReference/API_CreateQueue.html
+  kinesis-channels: https://docs.aws.amazon.com/kinesis/latest/APIReference/API_CreateChannel.html
   step-functions: https://docs.aws.amazon.com/step-functions/latest/dg/concepts-standard-vs-express.html
   price-list: https://pricing.us-east-1.amazonaws.com/offers/v1.0/aws/index.json
   cloudfront-prices: https://aws.amazon.com/cloudfront/pricing/
@@ -335,8 +337,8 @@ facts:
     source: s3-consistency
     topics: [cap, s3-consistency]
   S3:
-    says: S3 serves at least 3,500 writes or 5,500 reads a second for each partitioned prefix. While it scales to a higher rate, requests may get 503 Slow Down.
-    values: { writes: 3500, reads: 5500 }
+    says: S3 serves at least 3,500 writes or 11,000 reads a second for each partitioned prefix (5,500 reads until November 2026). While it scales to a higher rate, requests may get 503 Slow Down.
+    values: { writes: 3500, reads: 11000 }
     kind: documented
     source: s3-performance
     topics: [s3-scale]
@@ -607,6 +609,16 @@ facts:
     kind: documented
     source: kinesis-distribution
     topics: [kinesis]
+  K-queues:
+    says: An on-demand stream can have a queue, whose consumers acknowledge each record. It has a visibility timeout and dead letters, and keeps no order.
+    kind: documented
+    source: kinesis-queues
+    topics: [messaging, kinesis]
+  K-channels:
+    says: A channel delivers the records of an on-demand stream to an S3 bucket, or to Iceberg tables.
+    kind: documented
+    source: kinesis-channels
+    topics: [kinesis]
   K9:
     says: The hash of the partition key, a number of 128 bits, decides on the shard. The open shards together cover all hashes.
     kind: documented
@@ -682,7 +694,8 @@ facts:
     source: dax
     topics: [dynamodb-consistency]
   L5-timeout:
-    says: A function runs for at most 15 minutes. On Managed Instances, asynchronous work may take 90.
+    says: A function runs for at most 30 minutes (15 until November 2026). On Managed Instances, asynchronous work may take 90.
+    values: { minutes: 30 }
     kind: documented
     source: lambda-quotas
     topics: [lambda-execution]

@@ -4,4 +4,4 @@
  * their actions at the same times. The golden runs in test/engine/sim and test/engine/protocols
  * fail if you forget it.
  */
-export const ENGINE_VERSION = 7;
+export const ENGINE_VERSION = 8;

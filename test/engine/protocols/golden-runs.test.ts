@@ -9,7 +9,7 @@ import { ENGINE_VERSION } from '../../../src/engine/sim/version.ts';
 import { traceHash } from '../sim/trace-text.ts';
 import { FAULTED_RUNS } from './faulted-runs.ts';
 
-const VERSION = 7;
+const VERSION = 8;
 const DIGESTS: Readonly<Record<string, string>> = {
   balancing: '6b7318498bd2cdba',
   caching: '58b18c372b18e2bd',
@@ -42,7 +42,7 @@ const DIGESTS: Readonly<Record<string, string>> = {
   'regional-outage': '48d3234543a935bf',
   'replicated-store': '5fec0fd229fc9683',
   s3: 'db1339805ae34bf0',
-  's3, any options': 'ecedb8f6cc699bb0',
+  's3, any options': '7ef03fe30866271b',
   's3-inside': 'd46ff74bc0f04fbb',
   saga: '2a59127cb04a7b20',
   'sharded-sql': '3d2627c295d44ea3',

@@ -17,7 +17,7 @@ import { traceHash } from './trace-text.ts';
 
 /** Raise ENGINE_VERSION before you write another digest here. */
 const GOLDEN = {
-  engine: 7,
+  engine: 8,
   digests: {
     'Raft, nothing fails': '909b7842d9d641cd',
     'Raft under faults': '9e7045448026f469',

@@ -164,7 +164,7 @@ describe('a stored run', () => {
       const other = changed(stored, (copy) => copy.fingerprints[0]?.hashes.fill('0'.repeat(16)));
       assert.match(
         (await replayRun(other)).deviation ?? '',
-        /“first run” is not the run that was stored\. It was recorded by version 99 of the engine, and this is version 7\. It differs within its first \d+ events\./,
+        /“first run” is not the run that was stored\. It was recorded by version 99 of the engine, and this is version 8\. It differs within its first \d+ events\./,
       );
     });
   });

@@ -61,7 +61,7 @@ questions:
           Kinesis splits and merges hash ranges and records which shard came from which, so consumers can keep a key's order. Kafka can only add partitions, and that remaps keys without any such handover.
       - question: When is Firehose enough?
         answer: |
-          When the data only has to land in S3, Redshift or OpenSearch. It buffers, optionally transforms, and delivers, with no consumer code. But I can't attach my own readers to it, or replay from it.
+          When the data only has to land in S3, Redshift or OpenSearch. It buffers, optionally transforms, and delivers, with no consumer code. But I can't attach my own readers to it, or replay from it. If the data is already in an on-demand stream, a Kinesis channel can deliver it to S3 without Firehose.
       - question: Which one costs less?
         answer: |
           Usually Kinesis at a modest volume, since there's no cluster to pay for or staff. I pay mainly by the shard, or by the gigabyte in on-demand mode, which adds shards for me. That bill grows with the traffic and the readers, so Kafka tends to win at a high, steady volume. For Kafka, I'd also count the traffic between zones and the engineers who run it.

@@ -103,7 +103,7 @@ questions:
 
       Resizing images goes to SQS, where a message can wait up to 14 days. "Order placed" goes to an SNS topic, with one queue for billing and one for shipping. The queues matter, because a standard topic keeps nothing to read later. If billing is down, only its queue grows. I prefer SNS to EventBridge for very large fan-out or lower latency.
 
-      Kinesis keeps records for a day by default, or up to a year. The trade-off is that I have to think about shards, where one bad record can block the rest.
+      Kinesis keeps records for a day by default, or up to a year. The trade-off is that I have to think about shards, where one bad record can block the rest. An on-demand stream can now also have a queue, with a visibility timeout and dead letters but no order. So if the events are already in Kinesis, I don't need SQS just to retry single records.
 
       With all four, my consumers have to tolerate duplicates.
     rubric:

@@ -6,7 +6,7 @@ questions:
     prompt: |
       On launch day, S3 starts returning 503 Slow Down. Why, and how do you get high throughput from S3?
     core: |
-      S3's limits apply per partitioned prefix: at least 3,500 writes or 5,500 reads a second. It adds partitions gradually under sustained load, so a sudden launch gets throttled. Right now, I'd retry with backoff. Next time, I'd ramp up beforehand and spread the keys over many prefixes, instead of starting them with a timestamp. Popular objects go through CloudFront, and large transfers use parallel connections.
+      S3's limits apply per partitioned prefix: at least 3,500 writes or 11,000 reads a second. It adds partitions gradually under sustained load, so a sudden launch gets throttled. Right now, I'd retry with backoff. Next time, I'd ramp up beforehand and spread the keys over many prefixes, instead of starting them with a timestamp. Popular objects go through CloudFront, and large transfers use parallel connections.
     solution: |
       A slash doesn't create a partition, so a new bucket can be throttled even if the keys are in a hundred folders. With a leading timestamp, all new writes land at the end of the range, wherever S3 splits it. A user ID or a short hash spreads them.
 
@@ -17,7 +17,7 @@ questions:
       - Key names must let the load spread.
       - Uses a CDN, batching or parallel transfers, depending on the limit.
     mistakes:
-      - answer: Each folder gets 5,500 reads a second, so I'd create more folders.
+      - answer: Each folder gets 11,000 reads a second, so I'd create more folders.
         why: Different prefixes only make a split possible. The capacity arrives after S3 has seen the load and repartitioned.
     followUps:
       - question: Do a million uploads an hour need special key names?

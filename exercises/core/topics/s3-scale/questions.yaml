@@ -76,9 +76,9 @@ questions:
       system s3 { additions 0, traffic 6000, operation put }
       until 10min
     outcomes:
-      - text: All are served from the start, since 6,000 is close to the 5,500 that S3 promises.
+      - text: All are served from the start, since 6,000 is below the 11,000 that S3 promises.
         claim: "never: throttled happens"
-        note: 5,500 is for reads.
+        note: 11,000 is for reads.
       - text: Some fail at first, and after one split all are served.
         claim: "finally: index has partitions = 2 and traffic has served-rate > 5940"
       - text: Some fail until the end, since two partitions aren't enough.

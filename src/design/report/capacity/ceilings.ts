@@ -25,6 +25,7 @@ const ADVICE: Readonly<Record<Limit['resource'], readonly [title: string, advice
   'row lock': ['The hot row', 'Split the row, or batch its updates.'],
   'message groups': ['The order of messages', 'Use a message group for each key that needs an order.'],
   quota: ['A rate limit', 'Raise it, or design around it.'],
+  prefix: ['The rate of one prefix', 'Spread the keys over more prefixes, and ramp up so that it has time to scale.'],
   provider: ['The provider', 'Ask for a higher limit, or call it less.'],
   bandwidth: ['Bandwidth', 'Serve the bytes from a CDN or an object store.'],
   connections: ['The number of connections', 'Hold fewer of them open.'],
@@ -66,7 +67,7 @@ export function findCeilings(drawn: Design, design: Design): readonly Ceiling[] 
   const soft = all.filter(({ isSoft, load }) => isSoft && load <= reach);
   const provider = soft.find(({ resource, id }) => resource === 'provider' && needed.has(id!));
   const first = all.filter((ceiling) => ceiling === provider || firm.includes(ceiling));
-  const quotas = soft.filter(({ resource, load }) => resource === 'quota' || load <= own);
+  const quotas = soft.filter(({ resource, load }) => resource !== 'provider' || load <= own);
   return [
     ...plan.parts.flatMap(ceilingOfPayload),
     ...findDelays(design, plan).slice(0, 1).map(ceilingOfDelay),

@@ -23,6 +23,7 @@ export interface Limit {
     | 'message groups'
     | 'row lock'
     | 'quota'
+    | 'prefix'
     | 'provider';
   /** The share of the limit that is in use. Above 1 is overload. */
   readonly utilization: number;
@@ -178,15 +179,20 @@ function rateLimits({ part, traffic }: Loaded): readonly Limit[] {
 }
 
 function quotas(box: Loaded): readonly Limit[] {
-  const { label } = box.part.box;
+  const { kind, label } = box.part.box;
   return quotasOf(box.part, box.traffic, concurrencyOf(box)).map(({ provider, name, value, used }) => {
+    const soft = { utilization: used / value, remedy: 'quota', isSoft: true } as const;
+    const needs = `At this load, ${label} needs ${about(used)}.`;
+    // S3's rates are a minimum, beyond which it scales by itself. Nobody can ask for more.
+    if (kind === 'object-store')
+      return { ...soft, resource: 'prefix', statement: `AWS promises at least ${about(value)} ${name}. ${needs}` };
     const statement =
       provider === 'AWS'
-        ? `On AWS, the default quota is ${about(value)} ${name}. At this load, ${label} needs ${about(used)}.`
+        ? `On AWS, the default quota is ${about(value)} ${name}. ${needs}`
         : `${label} gets ${rateAt(box.part, used)}. We assume that it allows ${about(value)}, as ${provider} does by default.`;
     // Only users who are offline get a push, and its quota grows with the app.
     const resource = provider === 'Stripe' ? 'provider' : 'quota';
-    return { resource, utilization: used / value, remedy: 'quota', statement, isSoft: true };
+    return { ...soft, resource, statement };
   });
 }
 

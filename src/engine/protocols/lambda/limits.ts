@@ -14,6 +14,9 @@ export const NEW_ENVIRONMENTS = {
 /** An environment serves at most ten synchronous requests per second (L4). */
 export const SYNCHRONOUS_REQUEST = SECOND / AWS.L4.perSecond;
 
+/** The longest timeout that a function can have (L5-timeout). */
+export const LONGEST_TIMEOUT = AWS.L5_TIMEOUT.minutes * MINUTE;
+
 /** The part of the quota that can't be reserved for single functions (L9). */
 export const UNRESERVED = AWS.L9.unreserved;
 

@@ -1,5 +1,10 @@
 /** The parameters of an account's functions and their load. */
-import { DEFAULT_QUOTA, POLLED_BATCHES, VISIBILITY_FACTOR } from '../../../engine/protocols/lambda/limits.ts';
+import {
+  DEFAULT_QUOTA,
+  LONGEST_TIMEOUT,
+  POLLED_BATCHES,
+  VISIBILITY_FACTOR,
+} from '../../../engine/protocols/lambda/limits.ts';
 import type { LambdaParameters } from '../../../engine/protocols/lambda/system.ts';
 import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import { choice, count, duration, readerOf, SEED_PARAMETER } from '../kit/common-parameters.ts';
@@ -35,7 +40,7 @@ export const LAMBDA_PARAMETERS = [
   ),
   duration('timeout', 'Timeout', 'An invocation that takes longer times out.', {
     initial: TIMEOUT,
-    range: [100 * MILLISECOND, 900 * SECOND],
+    range: [100 * MILLISECOND, LONGEST_TIMEOUT],
     step: SECOND,
   }),
   count('quota', 'Account concurrency', 'The quota for concurrent executions, shared by all functions.', {

@@ -24,7 +24,7 @@ import { S3_WORDS } from './words.ts';
 
 const LEAVES_OUT = [
   'Replicas: the index and the witness are one node each. In S3 they are fleets that survive a zone.',
-  'Request rates: Amazon promises at least 5,500 reads or 3,500 writes a second for each partitioned prefix. Here a partition serves that and no more.',
+  'Request rates: Amazon promises at least 11,000 reads or 3,500 writes a second for each partitioned prefix. Here a partition serves that and no more.',
   'Splits: Amazon doesn’t say how long a partition has to be busy, nor how long a split takes. Here it is five minutes in all.',
   'Erasure coding: Amazon publishes neither how many shards an object has nor how many rebuild it.',
   'Writes while disks are down: here a PUT succeeds with just enough shards to rebuild the object. Amazon doesn’t say how many S3 requires, and S3 has other disks to choose from.',

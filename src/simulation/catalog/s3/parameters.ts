@@ -54,7 +54,7 @@ export const S3_PARAMETERS = [
     { initial: 1, range: [1, 100] },
   ),
   choice('operation', 'Background requests are', 'A prefix serves more reads than writes.', [
-    ['GET', 'At least 5,500 a second for each partitioned prefix.'],
+    ['GET', 'At least 11,000 a second for each partitioned prefix.'],
     ['PUT', 'At least 3,500 a second for each partitioned prefix.'],
   ]),
   choice('names', 'Background key distribution', 'Which names the other requests are for.', [

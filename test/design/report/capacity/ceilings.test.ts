@@ -68,7 +68,7 @@ rules('the ceilings of a design', named, [
   [
     "include only the tighter of a box's two quotas",
     mixed('users -> files', { users: { hotKey: 0.1 } }),
-    ['files hot key at 68750', 'files quota at 6875'],
+    ['files hot key at 137500', 'files prefix at 13750'],
   ],
   ['include a quota that a million requests a second reach', rarely(0.01), ['gateway quota at 1000000']],
   ['leave out a quota that takes more', rarely(0.009), []],

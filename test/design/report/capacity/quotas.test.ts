@@ -25,7 +25,7 @@ rules('a default quota', quotasIn, [
     'counts the reads and the writes of a bucket apart',
     box('object-store'),
     [
-      [800, 5_500],
+      [800, 11_000],
       [200, 3_500],
     ],
   ],

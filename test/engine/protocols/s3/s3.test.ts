@@ -85,11 +85,11 @@ describe('an S3 bucket', () => {
 });
 
 describe("consequences of S3's rules", () => {
-  it('include 55,000 reads per second for ten prefixes from the start', () => {
-    const { life } = bucket('', { clients: 1, rate: 60_000, prefixes: 10 }, 10);
+  it('include 110,000 reads per second for ten prefixes from the start', () => {
+    const { life } = bucket('', { clients: 1, rate: 120_000, prefixes: 10 }, 10);
     const { served, throttled } = itemsOf(life(DynamoClient).state.past).at(-1)!;
-    assert.equal(Math.round(served), 55_000);
-    assert.equal(Math.round(throttled), 5_000);
+    assert.equal(Math.round(served), 110_000);
+    assert.equal(Math.round(throttled), 10_000);
   });
 
   /** The outcome of an upload that takes a second. */

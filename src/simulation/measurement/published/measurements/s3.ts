@@ -21,7 +21,7 @@ export const table = {
   upload: 's3, uploads in parts',
 } as const;
 
-const SPLIT: S3Parameters = { ...s3Parameters({}), clients: 1, rate: 7_000 };
+const SPLIT: S3Parameters = { ...s3Parameters({}), clients: 1, rate: 14_000 };
 /** The setting for measuring stale reads. The first application writes, and the others read. */
 const STALE: S3Parameters = { ...s3Parameters({}), clients: 101, frontEnds: 10 };
 const CREATE: S3Parameters = { ...s3Parameters({}), clients: 100, frontEnds: 10 };

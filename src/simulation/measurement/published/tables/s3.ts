@@ -19,13 +19,13 @@ export const s3Tables: readonly Table[] = [
     source: GUIDE,
     place: '“Best practices design patterns: optimizing Amazon S3 performance”',
     year: 2026,
-    setting: '7,000 GET requests a second, spread evenly over the keys of a new bucket. Clients don’t retry.',
+    setting: '14,000 GET requests a second, spread evenly over the keys of a new bucket. Clients don’t retry.',
     remark:
-      'Amazon promises at least 5,500 reads a second for each partitioned prefix, and 503 responses while it scales. The model takes the floor for a ceiling, and splits after five minutes.',
+      'Amazon promises at least 11,000 reads a second for each partitioned prefix, and 503 responses while it scales. The model takes the floor for a ceiling, and splits after five minutes.',
     rows: [
-      row(table.split, 'served before', 'Served before the split', 'qps', rate(5_500)),
-      row(table.split, 'refused before', 'Refused with 503 before the split', 'qps', rate(1_500)),
-      row(table.split, 'served after', 'Served after it', 'qps', rate(7_000)),
+      row(table.split, 'served before', 'Served before the split', 'qps', rate(11_000)),
+      row(table.split, 'refused before', 'Refused with 503 before the split', 'qps', rate(3_000)),
+      row(table.split, 'served after', 'Served after it', 'qps', rate(14_000)),
     ],
   },
   {
