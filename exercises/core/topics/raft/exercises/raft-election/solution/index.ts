@@ -127,13 +127,15 @@ export class RaftServer implements Process<Message> {
   }
 
   #stepDown(term: number): void {
+    // A later term alone leaves a running timer as it is, or a refused candidate could keep delaying the others.
+    const restartsTimer = term === this.#term || this.#role === 'leader';
     if (term > this.#term) {
       this.#term = term;
       this.#votedFor = null;
     }
     this.#role = 'follower';
     this.#context.cancelTimer('heartbeat');
-    this.#waitForLeader();
+    if (restartsTimer) this.#waitForLeader();
   }
 
   #waitForLeader(): void {

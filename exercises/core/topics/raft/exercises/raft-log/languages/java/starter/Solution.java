@@ -146,13 +146,16 @@ class RaftServer {
   }
 
   private void stepDown(int newTerm) {
+    // A later term alone leaves a running timer as it is, or a refused
+    // candidate could keep delaying the others.
+    boolean restartsTimer = newTerm == term || role == Role.LEADER;
     if (newTerm > term) {
       term = newTerm;
       votedFor = null;
     }
     role = Role.FOLLOWER;
     context.cancelTimer("heartbeat");
-    waitForLeader();
+    if (restartsTimer) waitForLeader();
   }
 
   private void waitForLeader() {

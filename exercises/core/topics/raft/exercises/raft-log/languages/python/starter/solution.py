@@ -148,12 +148,16 @@ class RaftServer:
             self._replicate()
 
     def _step_down(self, term: int) -> None:
+        # A later term alone leaves a running timer as it is, or a refused
+        # candidate could keep delaying the others.
+        restarts_timer = term == self._term or self._role == "leader"
         if term > self._term:
             self._term = term
             self._voted_for = None
         self._role = "follower"
         self._context.cancel_timer("heartbeat")
-        self._wait_for_leader()
+        if restarts_timer:
+            self._wait_for_leader()
 
     def _wait_for_leader(self) -> None:
         spread = LONGEST_TIMEOUT - SHORTEST_TIMEOUT

@@ -280,12 +280,16 @@ class RaftServer:
             await self._add("")
 
     def _step_down(self, term: int) -> None:
+        # A later term alone leaves a running timer as it is, or a refused
+        # candidate could keep delaying the others.
+        restarts_timer = term == self._term or self._role == "leader"
         if term > self._term:
             self._term = term
             self._voted_for = None
         self._role = "follower"
         self._context.cancel_timer("heartbeat")
-        self._wait_for_leader()
+        if restarts_timer:
+            self._wait_for_leader()
         # The next leader may put other commands at the positions that these wait for.
         while self._proposals:
             self._proposals.popitem()[1].set_result(None)
