@@ -26,6 +26,12 @@ export function explainReplay(
   oldBalances: readonly number[],
 ): Explanation {
   const length = balances.length - 1;
+  if (version !== length && cents === balances[length] && steps.length < length)
+    return {
+      message: `load() returned the right state from a snapshot, but version ${version} instead of ${length}.`,
+      hint: 'Where does load() get the version from when it starts from a snapshot? The version also counts the events that the snapshot covers, even if no event follows.',
+      evidence: citeLoad(t),
+    };
   if (version !== length)
     return {
       message: `load() returned version ${version}, but readAll() has that stream at version ${length}.`,

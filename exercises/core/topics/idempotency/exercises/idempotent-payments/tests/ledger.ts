@@ -90,6 +90,11 @@ export class Ledger {
     return this.requests.findLast((each) => each.key === key && each.since < since);
   }
 
+  /** Whether the service has written to its store while it handled a request. */
+  hasWritten({ event }: Request): boolean {
+    return findEvents(this.t, 'write', event, event?.end).length > 0;
+  }
+
   attemptsFor(request: Request): Attempt[] {
     return this.attempts.filter((each) => isSame(each, request) && each.at >= request.since);
   }

@@ -31,7 +31,7 @@ function explainUnusedKey(ledger: Ledger, request: Request): Finding {
       hint: hintForNewKey(ledger, request),
     };
   const message = `${key} was first used ${hours(at - old.since)} ago, so it has expired. But a new payment with it got a ${answer?.status}, and the card network wasn’t asked.`;
-  if (at - old.at < DAY)
+  if (at - old.at < DAY && ledger.hasWritten(old))
     return {
       message,
       hint: 'Its last retry was less than 24 hours ago. Does a retry, or saving the response, renew the timestamp? The 24 hours count from the first request.',

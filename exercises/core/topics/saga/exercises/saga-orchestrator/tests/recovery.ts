@@ -84,7 +84,14 @@ function explainNotResumed(scene: Scene): Finding {
       hint: 'Look at how recover() goes through the stored orders: which ones it finds, which ones it skips, and whether the list changes meanwhile.',
       evidence,
     };
-  if (life - order.callers[0]!.life > 1)
+  const crashes = life - order.callers[0]!.life;
+  if (crashes > 2 && last.life === life - 1 && last.life > order.callers[0]!.life + 1)
+    return {
+      message: `The process had crashed ${crashes} times, and the recovery before this one still resumed the order.`,
+      hint: 'Does recover() give up after some number of attempts? Every order has to end, however often the process crashes.',
+      evidence,
+    };
+  if (crashes > 1)
     return {
       message: 'A second crash had interrupted the first recovery.',
       hint: 'Does recover() mark an order as taken before the order has ended?',
