@@ -70,8 +70,8 @@ export async function main({
       return createPoolFor({ script: scripts.scenarios, scenes, size }, programs);
     },
     onInterrupt: (listener) => {
-      process.once('SIGINT', listener);
-      return () => void process.off('SIGINT', listener);
+      process.once('SIGINT', listener).once('SIGTERM', listener);
+      return () => void process.off('SIGINT', listener).off('SIGTERM', listener);
     },
   });
   await started?.dispose();

@@ -141,6 +141,7 @@ export async function grade(args: readonly string[], context: CommandContext): P
     // A class fills the cores with its submissions. Fewer submissions spread their cases over the rest.
     cores: Math.max(1, Math.floor(jobs / Math.max(1, submissions.length))),
     warm: submissions.length > 1,
+    watchesCalls: true,
     warn: context.complain,
   });
   const work: Work = { exercise, grader, jobs, timeLimitFactor, release, signal: stopping.signal, context };
@@ -259,7 +260,10 @@ async function gradeOne({ code, attempts, isUndecided, ...learner }: Submission,
 }
 
 async function gradeCode(learner: Learner, code: Code, cases: readonly string[], work: Work): Promise<Grade> {
-  const verdict = await work.grader.grade({ ...requestFor(code, work), cases }, { signal: work.signal });
+  const verdict = await work.grader.grade(
+    { ...requestFor(code, work), cases },
+    { signal: work.signal, onSlowCall: warnOfSlowCalls(learner, work.context) },
+  );
   const fault = whyUngraded(verdict);
   if (fault !== undefined) return { ...learner, problem: fault, cases: [], isPending: true };
   const problem = problemOf(verdict);
@@ -270,6 +274,18 @@ async function gradeCode(learner: Learner, code: Code, cases: readonly string[],
     cases: problem === null ? verdict.cases : [],
     wording,
     notes: describeCode(code, work.exercise),
+  };
+}
+
+/** Names each method that hangs, once. The grade takes much longer, because every case gets the whole time limit. */
+function warnOfSlowCalls({ learner }: Learner, context: CommandContext): (caseId: string, method?: string) => void {
+  const named = new Set<string>();
+  return (_, method) => {
+    if (method === undefined || named.has(method)) return;
+    named.add(method);
+    context.complain(
+      `${learner}: ${method}() hasn't returned for several seconds, so it may be in an infinite loop. Each test goes on until its time limit.`,
+    );
   };
 }
 

@@ -1,4 +1,5 @@
 /** Puts the entries of a journal into words: a label for the picture, and a sentence for the text. */
+import { format } from 'node:util';
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { Entry } from '../../grading/journal-entry.ts';
 import { describeLostWrites, formatInline, formatWholeDuration } from '../../grading/words.ts';
@@ -66,7 +67,9 @@ export function describeEntry(entry: Entry, end: Entry | undefined, lanes: Lanes
       };
     }
     case 'print': {
-      const label = `prints ${entry.values.map(formatInline).join(' ')}`;
+      const [first] = entry.values;
+      const isTemplate = typeof first === 'string' && /%[sdifjoOc]/.test(first);
+      const label = `prints ${(isTemplate ? [format(...entry.values)] : entry.values).map(formatInline).join(' ')}`;
       return { kind: 'note', label, sentence: `${actor} ${label}.` };
     }
     case 'note':
