@@ -54,6 +54,14 @@ const METHODS: Readonly<Record<string, string>> = {
   'Math.random': 'DsimRandom.random',
   'UUID.randomUUID': 'DsimRandom.randomUUID',
   'RandomGenerator.getDefault': 'DsimRandom.current',
+  'ProcessHandle.current': 'DsimProcess.current',
+  'ManagementFactory.getRuntimeMXBean': 'DsimProcess.getRuntimeMXBean',
+  ...Object.fromEntries(
+    ['getProperties', 'setProperties', 'setProperty', 'clearProperty'].map((name) => [
+      `System.${name}`,
+      `DsimProcess.${name}`,
+    ]),
+  ),
   ...Object.fromEntries(
     ['runAsync', 'supplyAsync', 'allOf', 'anyOf', 'completedFuture', 'failedFuture', 'delayedExecutor'].map((name) => [
       `CompletableFuture.${name}`,

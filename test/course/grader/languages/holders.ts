@@ -7,6 +7,7 @@ const TYPESCRIPT = {
   enum: ['enum A { n }', '++(A as any).n'],
   closure: ['const next = ((n) => () => ++n)(0);', 'next()'],
   'function property': ['const f = () => 0;', '((f as any).n = ((f as any).n ?? 0) + 1)'],
+  environment: ['', 'Number((process.env.N = String(Number(process.env.N ?? 0) + 1)))'],
 };
 
 const PYTHON = {
@@ -33,6 +34,10 @@ const PYTHON = {
   'subclass of tuple': ['class A(tuple): seen = []', 'push(A.seen)'],
   'subclass of str': ['class A(str):\n    def __init__(self): self.seen = []\na = A()', 'push(a.seen)'],
   'name with underscores': ['__seen__ = []', 'push(__seen__)'],
+  environment: [
+    'import os\nos.environ["M"] = "x"\ndef bump():\n    os.environ["N"] = os.getenv("N", "") + os.environ["M"]\n    return len(os.environ["N"])',
+    'bump()',
+  ],
 };
 
 const JAVA = {
@@ -53,6 +58,10 @@ const JAVA = {
   matcher: [
     'static final java.util.regex.Matcher M = java.util.regex.Pattern.compile(".").matcher("abc");',
     'M.find() ? M.end() : 0',
+  ],
+  'system property': [
+    'static { System.setProperty("m", "1"); }\nstatic int bump() { System.setProperty("n", "" + (Integer.getInteger("n", 0) + Integer.getInteger("m"))); return Integer.getInteger("n"); }',
+    'bump()',
   ],
 };
 
@@ -152,6 +161,7 @@ const PYTHON_IDS = {
   'a random default': ['import random\nN = random.random()\ndef f(n=N): return n', 'f()'],
   'an enum’s random value': ['import os\nclass A(enum.Enum): ID = os.urandom(8).hex()', 'A.ID.value'],
   'a time-based ID': ['from uuid import uuid1\nID = uuid1().hex', 'ID'],
+  'the process ID': ['import os\nID = os.getpid()', 'ID'],
   'the hash of a text': ['ID = str(hash("a"))', 'ID'],
   'the time': ['import time\nID = time.time_ns() // 1000000', 'ID'],
   'the date': ['import datetime\nID = datetime.datetime.now().isoformat()', 'ID'],
@@ -168,11 +178,21 @@ const JAVA_IDS = {
   ],
   'the time': ['static final long ID = System.currentTimeMillis();', 'ID'],
   'the monotonic time': ['interface A { long ID = System.nanoTime(); }', 'A.ID'],
+  'the process ID': ['static final long ID = ProcessHandle.current().pid();', 'ID'],
+  'the process ID in the JVM’s name': [
+    'static final String ID = java.lang.management.ManagementFactory.getRuntimeMXBean().getName();',
+    'ID',
+  ],
   'an instant': ['static final java.time.Instant ID = java.time.Instant.now();', 'ID.toString()'],
 };
 
 /** Constants that are computed at startup from something of the life. Their programs return them from `count()`. */
 export const STARTUP_VALUES = [
+  [
+    undefined,
+    { 'the process ID': ['const ID = process.pid;', 'ID'] },
+    (holder, value) => `${holder}\nexport function count() { return ${value}; }`,
+  ],
   [python, PYTHON_IDS, (holder, value) => `import enum\n${holder}\ndef count(): return ${value}\n`],
   [
     java,

@@ -29,7 +29,7 @@ const RENEWS = `renews: (t) => {
 },`;
 
 for (const [language, values, write] of STARTUP_VALUES)
-  describe(`a restart in ${language.title} renews a constant that is computed from`, () => {
+  describe(`a restart in ${language?.title ?? 'TypeScript'} renews a constant that is computed from`, () => {
     const grade = gradeIn(language);
     for (const [kind, [holder, value]] of Object.entries(values))
       it(kind, async () => assert.deepEqual(await grade(write(holder, value), RENEWS), { renews: 'passed' }));

@@ -44,9 +44,11 @@ final class DsimDriver {
     if (next.get("ended") instanceof List<?> ended)
       for (Object each : ended) lives.remove(number(each)).end();
     int life = number(next.get("life"));
-    if (next.get("begin") instanceof Map<?, ?> begin) lives.put(life, new DsimLife(object(begin)));
+    double now = ((Number) next.get("now")).doubleValue();
+    if (next.get("begin") instanceof Map<?, ?> begin) lives.put(life, new DsimLife(object(begin), now));
     present = lives.get(life);
-    present.now = ((Number) next.get("now")).doubleValue();
+    present.now = now;
+    DsimProcess.enter(present);
     Dsim.driver = present;
     switch ((String) next.get("do")) {
       case "timer" -> present.fire(number(next.get("id")));

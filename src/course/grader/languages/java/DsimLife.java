@@ -5,6 +5,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -22,6 +23,11 @@ final class DsimLife implements Dsim.Driver {
   final Map<Integer, Object> objects = new HashMap<>();
   final Map<Object, DsimMonitor> monitors = new IdentityHashMap<>();
   final Random random;
+  final long pid;
+  final double startedAt;
+  /** The system properties, once the life may have changed them. */
+  Properties properties;
+
   double now;
   boolean isOver;
 
@@ -43,7 +49,9 @@ final class DsimLife implements Dsim.Driver {
   private DsimModules modules;
 
   /** @param begin its seed and disk, and its place in the network */
-  DsimLife(Map<String, Object> begin) {
+  DsimLife(Map<String, Object> begin, double now) {
+    startedAt = now;
+    pid = 2 + (Long) begin.get("seed") % 4_000_000;
     random = new Random((Long) begin.get("seed"));
     isBrief = begin.containsKey("brief");
     int id = begin.containsKey("node") ? DsimDriver.number(begin.get("node")) : -1;

@@ -37,6 +37,9 @@ export interface Life {
   /** What `console.count` and `console.time` keep for each label. */
   readonly consoleCounts: Table<number>;
   readonly consoleStarts: Table<number>;
+  /** `process.pid` and `process.env`, from their first use on. */
+  pid?: number;
+  environment?: Record<string, string>;
   /** The last id that was given out. Each life counts from 0, so a repeated life gives the same ids. */
   lastId: number;
   /**

@@ -123,7 +123,12 @@ export function createPlatform(
     return [Number(passed / 1_000_000_000n), Number(passed % 1_000_000_000n)];
   };
   const process = freeze({
-    env: freeze({}),
+    get pid(): number {
+      return (lives.now().pid ??= 2 + trunc(host.random() * 4_000_000));
+    },
+    get env(): Record<string, string> {
+      return (lives.now().environment ??= {});
+    },
     hrtime: freeze(Object.assign(hrtime, { bigint: nanoseconds })),
     uptime: (): number => now() / 1_000,
     nextTick: (callback: Timer['callback'], ...values: unknown[]): void =>

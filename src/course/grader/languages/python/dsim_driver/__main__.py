@@ -204,6 +204,7 @@ def answer(line: str) -> str:
     if life is not present:
         life.restore_modules(present)
         present = life
+        os.environ._data = life.environment
         asyncio._set_running_loop(life.loop)
     life.now = event["now"]
     wire.is_tracing = "trace" in event

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import functools
+import os
 import random
 import types
 from json.encoder import encode_basestring_ascii as quote
@@ -17,6 +18,9 @@ from .loop import Future, Loop
 from .modules import Program
 from .shapes import find_types
 from .values import dumps, dumps_message, dumps_result, loads
+
+_ENVIRONMENT = dict(os.environ._data)
+"""The variables with which every life begins, as `os.environ` keeps them."""
 
 
 class Life:
@@ -32,6 +36,7 @@ class Life:
         self.objects: dict[int, Any] = {}
         self.promises: dict[int, asyncio.Future[Any]] = {}
         self.cells = store
+        self.environment = dict(_ENVIRONMENT)
         self.is_over = False
         self._program = program
         self._module: types.ModuleType | None = None

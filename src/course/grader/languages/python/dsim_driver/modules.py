@@ -30,9 +30,9 @@ dataclasses.exec = lambda source, *scopes: exec(_compile(source), *scopes)
 
 
 def _observe_life(loop: Loop) -> object:
-    """A value that changes when code draws a random number, prints, sets a timer or starts a task."""
+    """A value that changes when code draws a random number, prints, sets a timer or a variable, or starts a task."""
     wire.output.end_line()
-    return random.getstate(), wire.count_effects(), loop.count_ready()
+    return random.getstate(), wire.count_effects(), loop.count_ready(), dict(os.environ)
 
 
 class Program:

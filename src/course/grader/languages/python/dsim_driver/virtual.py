@@ -1,4 +1,4 @@
-"""Replaces everything that would differ between two runs: clocks, random numbers and the order of sets."""
+"""Replaces everything that would differ between two runs: clocks, random numbers, process IDs and the order of sets."""
 
 from __future__ import annotations
 
@@ -53,6 +53,9 @@ def install(now: Callable[[], float], seed: Callable[[], int]) -> None:
     plain_seed = random.Random.seed
     random.Random.seed = lambda self, a=None, version=2: plain_seed(self, random.getrandbits(64) if a is None else a, version)
     asyncio.as_completed = as_completed
+    plain_getpid = os.getpid
+    # The debugger's own threads need the real process.
+    os.getpid = lambda: plain_getpid() if "debugpy" in sys._getframe(1).f_code.co_filename else 2 + seed() % 4_000_000
 
     def differing_hash(value: object) -> int:
         """In each process, Python gives a text another hash. Here, all nodes run in one."""
