@@ -70,7 +70,7 @@ describe('a language model of VS Code', () => {
     for (const name of ['uses up its quota', 'refuses', 'breaks off', 'talks nonsense', 'says nothing'])
       problems[name] = (await read(name)).problem;
     assert.deepEqual(problems, {
-      'uses up its quota': "The language model's quota is exhausted. Try again later, or go on without it.",
+      'uses up its quota': 'The quota for this language model is used up. Kontingent erschöpft.',
       refuses: 'The provider blocked the request: This was filtered.',
       'breaks off': 'The language model failed: The connection was lost.',
       'talks nonsense': "The language model didn't send a usable review.",

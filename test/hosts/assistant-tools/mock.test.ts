@@ -93,16 +93,17 @@ describe('a mock that an assistant leads', function () {
     await run({ ...HOLD, design: CARELESS });
     const unquoted = { ...CAREFUL, lines: CAREFUL.lines.map(({ code }) => ({ code })) };
     assert.match(await run({ ...HOLD, design: unquoted }), /^Nothing ran\.\nThe quote for/u);
-    assert.equal(await run({ ...HOLD, design: CAREFUL, replaces: 2 }), 'There is no run 2.');
     await run({ ...HOLD, design: CAREFUL, replaces: 1 });
     assert.match(await end(), /that ran\n\n1\. [^\n]*: It holds\.[^\n]*\n\n#/u);
+    await run({ replaces: 1 });
+    assert.match(await end(), /that ran\n\nNone\./u);
   });
 
   it("leaves the earliest runs out of a link that can't hold all, and says so", async () => {
     const { run, end } = await start();
     for (let count = 0; count < 21; count++) await run({ ...HOLD, design: CAREFUL });
     const ended = await end();
-    assert.match(ended, /only for the runs after number 1\./u);
+    assert.match(ended, /only for the last 20 runs\./u);
     assert.equal(v.parse(LinkedMock, dataIn(ended)).runs.length, 20);
   });
 

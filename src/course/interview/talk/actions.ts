@@ -14,7 +14,7 @@ export type Action = v.InferOutput<typeof Action>;
 /** The examples are from a library, which no scenario is about. */
 export const ABOUT_ACTIONS = `# How to act
 
-To act, end your reply with one JSON object on a line of its own. The candidate doesn't see it. Before a run, say one short sentence at most, and ask nothing: you get the result, or the reason why there is none, and speak again right away.
+To act, end your reply with one JSON object on a line of its own. The candidate doesn't see it. Before a run, say one short sentence at most, such as "Let's see." Ask nothing, and promise no run: you get the result, or the reason why there is none, and speak again right away.
 
 You write only the situation. A translator who doesn't know your brief writes down the design, from the candidate's own words and their board, which may be empty. So they must have said how it works, step by step. Nothing that you say becomes a part of their design.
 

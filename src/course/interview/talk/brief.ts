@@ -5,7 +5,7 @@ import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
 import type { Dive } from '../../pack/deep-dives/dive.ts';
 import type { WrittenQuestion } from '../material.ts';
 import { LEVEL_NAMES } from '../review.ts';
-import { listParts, listPromises } from './race-parts.ts';
+import { listParts, listPromises, tellOperations } from './race-parts.ts';
 import { listTests, type Test } from './test.ts';
 
 export interface BriefSource {
@@ -51,12 +51,11 @@ function tellTest(test: Test['check'], variant: number): string {
     return [heading, setup.situation, `Goals: ${setup.goals.join('; ')}.`, ...tellGivens(setup), ...choices].join(' ');
   }
   const { task } = test;
-  const operations = Object.entries(task.plain?.operations ?? {}).map(([name, does]) => `${name}: ${does}`);
   const parts = listParts(task).map((part) => JSON.stringify(part));
   const promises = listPromises(task).map((harm, index) => `(${index + 1}) ${harm}`);
   return [
     `${heading} ${task.ask.trim()}`,
-    ...operations,
+    ...tellOperations(task),
     ...(parts.length > 1 ? [`Operations that can run by themselves: ${parts.join(', ')}`] : []),
     `Faults: ${task.faults.join(', ')}`,
     `Its promises rule out that: ${promises.join(' ')}`,

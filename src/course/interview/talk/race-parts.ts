@@ -24,6 +24,14 @@ export function listParts(task: FlowTask): string[][] {
   return [...apart!.map((each) => [nameOf(each)]), together!.map(nameOf)].filter((part) => part.length > 0);
 }
 
+/** What each operation does, in the author's words. */
+export function tellOperations(task: FlowTask): string[] {
+  const given = sectionsOf(task).operations.flatMap((each) => (each.body.length > 0 ? nameOf(each) : []));
+  return Object.entries(task.plain?.operations ?? {}).map(
+    ([name, does]) => `${name}${given.includes(name) ? " (given, so it's none of the candidate's)" : ''}: ${does}`,
+  );
+}
+
 /** What users suffer if each promise breaks, in the author's words. */
 export function listPromises(task: FlowTask): string[] {
   return sectionsOf(task).invariants.flatMap(({ text }) => (SOMETIMES.test(text) ? [] : (HARM.exec(text)?.[1] ?? [])));

@@ -12,6 +12,7 @@ import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { Boxes } from '../../../design/flow/boxes.ts';
 import { compileBlock } from '../../../design/flow/prepare.ts';
 import type { Words } from '../quotes.ts';
+import { listDoubtful } from './board.ts';
 import type { Reading } from './conversation.ts';
 import { listParts } from './race-parts.ts';
 import { setUpTest } from './result.ts';
@@ -62,6 +63,7 @@ function draw({ boxes, arrows, settings, roles, paths, answers }: Translation, b
   const base = isBlank(board) ? EMPTY_BOARD : board;
   const before = readDesign(base);
   const added = boxes.filter(({ id }) => isBlank(board) || !before.boxes.some((box) => box.id === id));
+  const clarified = boxes.filter(({ id, kind }) => kind && listDoubtful(board).includes(id));
   const names = new Map([...before.boxes, ...added].map(({ id, label }) => [id, label]));
   const hops = paths.flatMap(({ boxes: ids }) => ids.slice(1).map((to, index) => ({ from: ids[index]!, to })));
   const unknown = [...arrows, ...hops].flatMap(({ from, to }) => [from, to]).find((id) => !names.has(id));
@@ -74,7 +76,7 @@ function draw({ boxes, arrows, settings, roles, paths, answers }: Translation, b
     ...linked.map(({ from, to }) => `${from} --> ${to}`),
   ]);
   const comments = [
-    ...added.flatMap(({ id, kind }) => (kind === undefined ? [] : `${id}: ${kind}`)),
+    ...[...added, ...clarified].flatMap(({ id, kind }) => (kind === undefined ? [] : `${id}: ${kind}`)),
     ...settings.map(({ at, value }) => `${at}: ${value}`),
   ];
   const whole = [text.trimEnd(), ...comments.map((comment) => `  %% ${comment}`), ''].join('\n');
@@ -88,6 +90,7 @@ function draw({ boxes, arrows, settings, roles, paths, answers }: Translation, b
     approach: { ...AS_DRAWN, answers: named },
     entries: [
       ...added.map(({ label, quote }) => ({ text: `A box: ${label}`, quote })),
+      ...clarified.map(({ id, kind, quote }) => ({ text: `${nameOf(id)}: ${kind}`, quote })),
       // A path says the same as its arrows.
       ...(paths.length > 0 ? [] : linked).map(({ from, to, quote }) => ({
         text: `An arrow: ${nameOf(from)} → ${nameOf(to)}`,

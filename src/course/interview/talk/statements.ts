@@ -15,7 +15,7 @@ Above the first heading, only if the candidate adds them:
 In an operation:
 - SQL on one table, without joins: select, insert, update, delete, with subqueries, "for update", "on conflict (id) do nothing", "returning" and "on replica". A select makes a variable of each column, and "n = select count(*) from loan" names its result. In SQL, copies is the column and :copies the variable. rows is how many rows the last statement matched.
 - begin (optionally "begin repeatable read" or "begin serializable"), commit, rollback. A return rolls back what is open.
-- Redis: "n = redis decr copies", "got = redis set lock:1 :user nx ex 30", "redis zincrby ranks 1 1", and the other commands of redis-cli. A Lua script is an indented block under "atomic:".
+- Redis: "n = redis decr copies", "got = redis set lock:1 :user nx ex 30", "redis zincrby ranks 1 1", and the other commands of redis-cli, except WAIT. A Lua script is an indented block under "atomic:".
 - DynamoDB: "old = GetItem book {id: 1}" (optionally "consistent"; then old.copies), "PutItem loan {id: 1, title: 2} if attribute_not_exists(id)", "UpdateItem book {id: 1} set copies = copies - 1 if copies > 0", DeleteItem, and an indented block under "TransactWriteItems:". Conditions are optional.
 - A lock with a lease: "lock shelf in BOX", "unlock shelf in BOX".
 - An outside service: "call BOX NAME", optionally with ", idempotency key VALUE". "call BOX refund" undoes a charge.

@@ -6,9 +6,9 @@ import { MECHANISM_IDS } from '../../../shared/contract/challenge.ts';
 import { MECHANISMS } from '../../../design/checks/mechanisms.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { quoted } from '../material.ts';
-import { tellBoard } from './board.ts';
+import { listDoubtful, tellBoard } from './board.ts';
 import type { Conversation } from './conversation.ts';
-import { listParts, tellWithoutPromises } from './race-parts.ts';
+import { listParts, tellOperations, tellWithoutPromises } from './race-parts.ts';
 import { STATEMENTS } from './statements.ts';
 import type { RaceTest, Test } from './test.ts';
 
@@ -30,10 +30,17 @@ const DRAWING = `Refer to the boxes of the board by their ids. Add the boxes and
 const ABOUT_MEANINGS =
   "Each operation gets only the steps that belong to it by this list, even if the candidate does several in one request. Leave out the steps of an operation that you aren't asked to write.";
 
+const ABOUT_TABLES =
+  'The checker looks only at the given tables, so never keep their data in a key or a table of your own. If the candidate splits that data between two stores, this test would misjudge them, so reply only with a "question" that says so.';
+
 /** The rules, the board, and the form of a translation for this test. */
 export function tellHowToTranslate({ check }: Test, board: string): string {
   const form = check.kind === 'race' ? tellRace(check) : tellLoad(check);
-  return [RULES, `# The board\n\n${tellBoard(board)}`, DRAWING, form].join('\n\n');
+  const doubtful = listDoubtful(board).map((id) => `"${id}"`);
+  const doubt = `We can't tell what kind of box these are: ${doubtful.join(', ')}. If the run needs one, put it into "boxes" with its id and its kind.`;
+  return [RULES, `# The board\n\n${tellBoard(board)}`, DRAWING, ...(doubtful.length > 0 ? [doubt] : []), form].join(
+    '\n\n',
+  );
 }
 
 export function translationPrompt(test: Test, { said, board, translation }: Conversation): string {
@@ -55,12 +62,13 @@ export function translationPrompt(test: Test, { said, board, translation }: Conv
 
 function tellRace({ task }: RaceTest): string {
   const open = listParts(task).flat();
-  const meanings = Object.entries(task.plain?.operations ?? {}).map(([name, meaning]) => `- ${name}: ${meaning}`);
+  const meanings = tellOperations(task).map((meaning) => `- ${meaning}`);
   const calls = task.calls.map(({ name }) => `"${name}"`).join(', ');
   return [
     `# The language\n\n${STATEMENTS}`,
     `# What to write\n\nThese tables, rows and operations exist, so don't repeat them:\n\n${tellWithoutPromises(task)}`,
     ...(meanings.length > 0 ? [meanings.join('\n'), ABOUT_MEANINGS] : []),
+    ABOUT_TABLES,
     `Write all statements of ${open.map((name) => `"${name}:"`).join(' and ')}, under exactly these headings, with the given tables, rows and names in place of the candidate's${calls && `. Calls to outside services have these names: ${calls}`}. Add a consumer, a worker or a reconciliation job only if they describe one that finishes this work. Add a condition, a check of a result, a transaction, a lock, a constraint or an idempotency key only where they describe one.`,
     `- "lines": [{"code": "lend:"}, {"code": "  select copies from book where id = 1", "quote": "…"}]. The given headings, "else:", "commit" and a last "return 200" need no quote.
 - "roles": {"tables": "db"}, the box that keeps the given tables.`,

@@ -50,7 +50,7 @@ function tellLink(mock: LinkedMock, base: string, left = Math.max(0, mock.runs.l
   if (link === null) return tellLink(mock, base, left + 1);
   return [
     'Copy it exactly. Nothing is recorded unless the user opens it and agrees. The mock then counts for their plan, and what broke returns in their practice.',
-    ...(left > 0 ? [`Tell them that it has room only for the runs after number ${left}.`] : []),
+    ...(left > 0 ? [`Tell them that it has room only for the last ${mock.runs.length - left} runs.`] : []),
     `[Record this mock in your editor](${link})`,
   ].join('\n');
 }

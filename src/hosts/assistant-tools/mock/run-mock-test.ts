@@ -37,19 +37,26 @@ export const runMockTest = defineTool({
     board: v.optional(
       v.pipe(v.string(), v.maxLength(MAX_CHARACTERS), v.description('A Mermaid flowchart, if the candidate drew one.')),
     ),
-    replaces: v.optional(v.pipe(v.number(), v.description('The number of a run that misread the candidate.'))),
+    replaces: v.optional(
+      v.pipe(
+        v.number(),
+        v.description(
+          'The number of a run that misread the candidate. It no longer counts, even if nothing else runs.',
+        ),
+      ),
+    ),
   }),
   run: async ({ mock: id, test: name, design, board = '', replaces, ...part }, means, signal) => {
     const mock = await findMock(id, means);
     const time = (): string => tellTimeLeft(mock, means.now());
+    const runs = runsOf(mock);
+    const misread = runs.findIndex(({ number }) => number === replaces);
+    if (misread !== -1) runs.splice(misread, 1);
     if (name === undefined) return time();
     const situation: NamedTest = { do: 'test', id: name, ...part };
     const test = buildTest(situation, mock.asked.question);
     if (!design)
       return `${tellHowToTranslate(test, board)}\n\nCall this tool again with those members as "design".\n\n${time()}`;
-    const runs = runsOf(mock);
-    if (replaces !== undefined && !runs.some(({ number }) => number === replaces))
-      throw new UserError(`There is no run ${replaces}.`);
     const written = JSON.stringify(design);
     if (written.length > MAX_CHARACTERS)
       throw new UserError('The design is too long.', 'Write only what this test needs.');
@@ -60,9 +67,9 @@ export const runMockTest = defineTool({
     if (!played) throw nothingRan(['The run took too long.']);
     const { playback: _, ...result } = played;
     if (isEmptyResult(result)) throw nothingRan([result.line, ...result.notes]);
-    const number = replaces ?? runs.length + 1;
+    const number = Math.max(0, ...runs.map((each) => each.number)) + 1;
     const run = { ...buildRun(number, { situation, variant: 0, reading }, test, result), situation };
-    runs[number - 1] = run;
+    runs.push(run);
     const link = encodeLink(means.linkBase, LINK_PATHS.mockRun, {
       scenario: scenarioOf(mock),
       ...inputOf(run),

@@ -81,3 +81,22 @@ reconcile, afterward:
     assert.match(findings.at(-1), /^Another promise breaks too: Two buyers get the last lamp\. .*between/u);
   });
 });
+
+describe('a drawn box whose label is ambiguous', () => {
+  it("gets its kind from the candidate's words", async () => {
+    const mock = await startTalk();
+    mock.say(
+      `So ${SAID}.`,
+      'flowchart LR\n  users --> api[Order service] --> c[Postgres counters]\n',
+    );
+    const promises = [{ holds: 'count(orders) = 2', harm: 'An order is lost.' }];
+    await mock.reply({ do: 'race', title: 'Two', ...ORDERS, requests: ['order x2'], promises, faults: ['race'] });
+    assert.match(mock.request(), /can't tell what kind of box these are: "c"\./u);
+    await mock.reply({
+      boxes: quoted([{ id: 'c', label: 'Counters', kind: 'database' }]),
+      lines: quoted([{ code: "order:\n  insert into orders values (:user, 'new')" }]),
+    });
+    const [{ reading, result }] = mock.conversation().runs;
+    assert.deepEqual([reading.entries[0].text, result.outcome], ['Postgres counters: database', 'held']);
+  });
+});
