@@ -10,7 +10,8 @@ export type Command =
   | { readonly verb: 'lose' | 'servers'; readonly count: number }
   | { readonly verb: 'bring back' | 'empty' | 'fail over' };
 
-const MAX_FACTOR = 1_000;
+/** A cache that takes 30 seconds instead of half a millisecond is already 60,000 times as slow. */
+const MAX_FACTOR = { load: 1_000, slow: 1_000_000 };
 
 /** One example of each command that a box takes. */
 export function commandsOf({ behavior, box, settings }: Part): readonly string[] {
@@ -39,7 +40,7 @@ export function parseCommand(text: string): Command | undefined {
   if (words === 'bring back' || words === 'empty' || words === 'fail over') return { verb: words };
   const [, verb, digits] = /^(\w+) (\d+(?:\.\d+)?) ?[x×]?$/.exec(words) ?? [];
   const number = Number(digits);
-  if (verb === 'load' || verb === 'slow') return number <= MAX_FACTOR ? { verb, factor: number } : undefined;
+  if (verb === 'load' || verb === 'slow') return number <= MAX_FACTOR[verb] ? { verb, factor: number } : undefined;
   const isCount = Number.isInteger(number) && number >= 1 && number <= SETTINGS.servers.most;
   return (verb === 'lose' || verb === 'servers') && isCount ? { verb, count: number } : undefined;
 }

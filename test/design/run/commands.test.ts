@@ -40,7 +40,7 @@ describe('the commands of a box', () => {
       'slow',
       'lose',
       'slow -1x',
-      'slow 1001x',
+      'slow 1000001x',
       'lose 10001',
       'lose 1 server',
       'now lose 1',

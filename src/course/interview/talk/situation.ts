@@ -11,6 +11,8 @@ const phrase = (longest: number) => v.pipe(v.string(), v.trim(), v.regex(/^.+$/u
 const Name = v.pipe(v.string(), v.regex(/^[a-z]\w{0,29}$/iu, 'Write one word, such as "seat" or "pay_key".'));
 const Rate = v.pipe(v.number(), v.minValue(1), v.maxValue(1_000_000));
 const Seconds = v.pipe(v.number(), v.gtValue(0), v.maxValue(120));
+/** We assume a millisecond for each box that the situation doesn't name, and that must not decide a run. */
+const Deadline = v.pipe(Seconds, v.minValue(0.05, "A run can't judge less than 0.05 s. Ask about that in words."));
 const Share = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
 const Value = v.nullable(v.union([v.number(), v.boolean(), v.pipe(v.string(), v.regex(/^[\w .:@-]{0,30}$/u))]));
 const Faults = list(v.picklist(FLOW_FAULTS), 1, FLOW_FAULTS.length);
@@ -61,7 +63,8 @@ const Box = v.object({
   id: Name,
   /** A few words by which the translator finds the box, such as "the email provider". */
   is: phrase(50),
-  seconds: v.optional(Seconds),
+  /** The longest fault has to stay within the factor by which a run can slow a box down. */
+  seconds: v.optional(v.pipe(Seconds, v.minValue(0.0002))),
   servers: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(10_000))),
   rate: v.optional(Rate),
   /** The requests a second that one key takes. */
@@ -85,8 +88,8 @@ const Request = v.object({
   promise: v.optional(
     v.strictObject({
       errors: v.exactOptional(Share),
-      p99: v.exactOptional(Seconds),
-      done: v.exactOptional(Seconds),
+      p99: v.exactOptional(Deadline),
+      done: v.exactOptional(Deadline),
       rate: v.exactOptional(Rate),
       kept: v.exactOptional(v.boolean()),
     }),

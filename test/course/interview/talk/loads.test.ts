@@ -79,6 +79,17 @@ describe('a what-if with a load', () => {
     assert.match(await attempt(emails({}, { box: 'mail', is: 'slow', seconds: 4 }), workers), /^broke: .*too late/u);
   });
 
+  it('slows down a very fast box too', async () => {
+    const stall = { box: 'mail', is: 'slow', seconds: 4 };
+    assert.match(await attempt(emails({ seconds: 0.0005 }, stall), workers), /^broke: .*too late/u);
+  });
+
+  it('refuses a goal that our own assumptions would decide', async () => {
+    const load = emails({});
+    const requests = [{ ...load.requests[0], promise: { p99: 0.005 } }];
+    assert.match(await attempt({ ...load, requests }), /can't judge less than 0\.05 s/u);
+  });
+
   it("is only a remark if it breaks on the interviewer's guess", async () => {
     assert.match(await attempt(emails({ quota: 20 }), workers), /^broke/u);
     assert.match(await attempt(emails({ quota: 20, assumed: true }), workers), /^unchecked: Only a remark/u);

@@ -85,10 +85,7 @@ reconcile, afterward:
 describe('a drawn box whose label is ambiguous', () => {
   it("gets its kind from the candidate's words", async () => {
     const mock = await startTalk();
-    mock.say(
-      `So ${SAID}.`,
-      'flowchart LR\n  users --> api[Order service] --> c[Postgres counters]\n',
-    );
+    mock.say(`So ${SAID}.`, 'flowchart LR\n  users --> api[Order service] --> c[Postgres counters]\n');
     const promises = [{ holds: 'count(orders) = 2', harm: 'An order is lost.' }];
     await mock.reply({ do: 'race', title: 'Two', ...ORDERS, requests: ['order x2'], promises, faults: ['race'] });
     assert.match(mock.request(), /can't tell what kind of box these are: "c"\./u);
