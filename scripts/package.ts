@@ -120,6 +120,10 @@ try {
     await layOutForWeb(web);
     await pack(web, 'distributed-systems-mastery-web.vsix', 'web');
     if (flags.release) await checkPublishedAddresses('distributed-systems-mastery.vsix');
+    else if (!('repository' in manifest))
+      console.log(
+        'These packages are for installing by hand: their listing has no pictures, because package.json names no repository. For a store, use the workflow Publish (docs/contributing/releases.md).',
+      );
   }
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
