@@ -6,8 +6,8 @@ import { OUT_OF_MEMORY, type Job } from './messages.ts';
 import type { GradeRequest, GradingOutcome } from './verdict.ts';
 
 /** Go's runtime reports a deadlock, but the other goroutines only wait for their turn. */
-const BLOCKED_ON_CHANNEL =
-  "A goroutine blocked on a channel or in a select, where the simulation can't let the others run. Wait with Await(func() bool { … }), a sync.WaitGroup or a sync.Cond instead.";
+const BLOCKED_IN_LIBRARY =
+  "A goroutine blocked inside the standard library, for example in an io.Pipe or in reflect.Select, where the simulation can't let the others run. Use a channel of your own instead.";
 
 /**
  * Adds the reason to a program's crash. If the runtime has reported none, as after Go's `log.Fatal`, the program's last
@@ -34,7 +34,7 @@ function addReport(crash: Crash, stderr: string, { language }: Job, memory: numb
   if (error !== undefined && /out of memory|OutOfMemoryError|MemoryError/.test(error))
     return outOfMemory(memory, crash);
   if (error?.includes('all goroutines are asleep'))
-    return { ...crash, message: `${crash.message} ${BLOCKED_ON_CHANNEL}` };
+    return { ...crash, message: `${crash.message} ${BLOCKED_IN_LIBRARY}` };
   // Python, Java and Go print the reason on one line and then dump their stacks, so only that line is shown.
   if (error !== undefined && language?.toolchain) return { ...crash, message: `${crash.message} ${error}` };
   return undefined;

@@ -1,10 +1,10 @@
 /**
- * Keeps the latest build of what all solutions in a language share, because Java's takes longer than most gradings.
+ * Keeps the latest build of what all solutions in a language share, because it takes longer than most gradings.
  * Builds are copied in and out, so a running grader doesn't depend on the cache.
  * An entry's only folder is named by its checksum. Any failure or damage only costs a new build.
  */
 import { createHash } from 'node:crypto';
-import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { computeChecksum } from './folder-snapshot.ts';
 
@@ -13,9 +13,7 @@ import { computeChecksum } from './folder-snapshot.ts';
  * @param inputs all that it depends on, besides the files in `sources`
  */
 export async function entryFor(cache: string, sources: string, inputs: unknown): Promise<string> {
-  const names = (await readdir(sources)).sort();
-  const texts = await Promise.all(names.map((name) => readFile(path.join(sources, name), 'utf8')));
-  const hash = createHash('sha256').update(JSON.stringify([inputs, names, texts]));
+  const hash = createHash('sha256').update(JSON.stringify([inputs, await computeChecksum(sources)]));
   return path.join(cache, hash.digest('hex').slice(0, 16));
 }
 

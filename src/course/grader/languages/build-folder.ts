@@ -113,14 +113,18 @@ export class BuildFolder {
     // No line of the solution can be at fault in the shared build.
     if (shared?.failure !== undefined) return explainBuildFailure(shared, tools, { ...project, sources: [] }, solution);
     if (language.build) {
-      const usual = fillCommand(tools, language.build, solution, project);
-      const variable = this.options.isFresh ? language.cacheVariable : undefined;
-      const build = variable ? { ...usual, env: { ...usual.env, [variable]: path.join(root, 'cache') } } : usual;
+      const build = this.withCache(fillCommand(tools, language.build, solution, project), tools);
       const ending = (isWarm ? await this.compileWarm(tools, build, project) : undefined) ?? (await this.run(build));
       if (ending.failure !== undefined) return explainBuildFailure(ending, tools, project, solution);
     }
     this.snapshots.set(solution, await takeSnapshot(solution));
     return { kind: 'built', command: fillCommand(tools, language.run, solution, project, start), entry, sources };
+  }
+
+  /** Gives a fresh folder's builds a cache of their own. */
+  private withCache(build: ProgramCommand, { language: { cacheVariable } }: Tools): ProgramCommand {
+    if (!this.options.isFresh || cacheVariable === undefined) return build;
+    return { ...build, env: { ...build.env, [cacheVariable]: path.join(build.folder, '../cache') } };
   }
 
   private compileWarm(tools: Tools, build: ProgramCommand, project: Project): Promise<Ending | undefined> | undefined {
@@ -179,19 +183,16 @@ export class BuildFolder {
     return ending;
   }
 
-  /**
-   * Runs the shared build, which only Java has. Its sources get their package here, because the learner's `Dsim.java`
-   * has none.
-   */
+  /** Runs the shared build. Java's sources get their package here, because the learner's `Dsim.java` has none. */
   private async buildShared(tools: Tools, prepare: readonly string[], shared: string): Promise<Ending> {
     const { language } = tools;
     const folder = `${shared}-sources`;
     await mkdir(shared, { recursive: true });
-    const driver = await readDriver(tools, await readdir(tools.driver));
+    const driver = await readDriver(tools, language.beside ? [] : await readdir(tools.driver));
     const copies = driver.map((file) => ({ ...file, text: `package ${DRIVER_PACKAGE}; ${file.text}` }));
     await writeFiles(folder, withSourceList(copies, language, prepare));
     const compile = (command: readonly string[]): Promise<Ending> =>
-      this.run(fillCommand(tools, command, folder, { entry: language.entry, copies }));
+      this.run(this.withCache(fillCommand(tools, command, folder, { entry: language.entry, copies }), tools));
     const ending = await compile(prepare);
     if (ending.failure === undefined || ending.isTimedOut || language.speedUp === undefined) return ending;
     return compile(prepare.filter((argument) => argument !== language.speedUp));

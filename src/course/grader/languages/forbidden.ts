@@ -10,19 +10,18 @@ const MAX_PLACES = 10;
 interface Finding {
   readonly message: string;
   readonly location: Location;
-  readonly isAdvice: boolean;
 }
 
 export function findForbidden({ forbidden = [] }: Language, sources: readonly SourceFile[]): BuildFailure | undefined {
-  const findings = forbidden.flatMap(({ pattern, message, isAdvice = false }) =>
+  const findings = forbidden.flatMap(({ pattern, message }) =>
     sources.flatMap(({ path: file, text }) =>
       Array.from(text.matchAll(new RegExp(pattern, 'gm')), (match): Finding => {
         const line = text.slice(0, match.index).split('\n').length;
-        return { message: message.replace('{name}', match[1] ?? ''), location: { file, line, column: 1 }, isAdvice };
+        return { message: message.replace('{name}', match[1] ?? ''), location: { file, line, column: 1 } };
       }),
     ),
   );
-  const first = findings.find(({ isAdvice }) => !isAdvice);
+  const [first] = findings;
   if (!first) return undefined;
   const reasons = [...groupBy(findings, ({ message }) => message)];
   const all = reasons.map(([message, own]) => `- ${listPlaces(own)}: ${message}`).join('\n');

@@ -25,14 +25,11 @@ export interface Language {
   /** A solution that does nothing. If it can't be built or started, the fault is the machine's. */
   readonly empty?: string;
   /** Regular expressions for code that a solution must not use. In each reason, `{name}` is the first group. */
-  readonly forbidden?: readonly {
-    readonly pattern: string;
-    readonly message: string;
-    /** Whether such code may work, so that it is only listed if other code is refused. */
-    readonly isAdvice?: boolean;
-  }[];
+  readonly forbidden?: readonly { readonly pattern: string; readonly message: string }[];
   /** A regular expression for the complaint about an import that isn't there. */
   readonly missingPackage?: string;
+  /** The version that has added each newer package of the standard library. */
+  readonly newerPackages?: Readonly<Record<string, readonly string[]>>;
   /** Builds the parts that all solutions share, once, into `{shared}`. Its sources are the language's files. */
   readonly prepare?: readonly string[];
   /** An argument of `prepare` that only saves time. If the command fails, it runs again without it. */
@@ -43,7 +40,7 @@ export interface Language {
    * `{package}` its folder.
    */
   readonly build?: readonly string[];
-  /** The environment variable that tells `build` where to cache its work. */
+  /** The environment variable that tells `prepare` and `build` where to cache their work. */
   readonly cacheVariable?: string;
   /** Starts a compiler that runs the arguments of `build` again and again, as `resident-compiler.ts` describes. */
   readonly compiler?: readonly string[];
@@ -311,6 +308,11 @@ const GO_FILES = [
   'dsim_values.go',
 ];
 
+const GO_DRIVER = [...GO_FILES, 'dsim_simulation.go', 'dsim_start.go'];
+
+/** Builds a solution through `go/gopath/src/dsim/rewrite`, which edits each package before the compiler gets it. */
+const GO_BUILD = ['go', 'build', `-toolexec="{solution}/{shared}/rewrite.exe" ${GO_DRIVER.join()}`, '-o', GO_PROGRAM];
+
 export const go: Language = {
   id: 'go',
   title: 'Go',
@@ -329,34 +331,26 @@ export const go: Language = {
   // The driver is one package, so the editor needs all of its files.
   support: GO_FILES,
   manifest: 'go.mod',
-  beside: [...GO_FILES, 'dsim_start.go', 'dsim_sync.go', 'dsim_variables.go'],
+  beside: GO_DRIVER,
   empty: 'package main\n\nfunc main() { Run() }\n',
   missingPackage: '^cannot find package',
-  forbidden: [
-    {
-      pattern: String.raw`^[\t ]*go\s+[\w(]`,
-      message: "The simulation doesn't see goroutines that go starts. Start yours with Go(func() { … }).",
-    },
-    {
-      pattern: String.raw`(?<![.\w])(time\.(?:Sleep|After|AfterFunc|Tick|NewTicker|NewTimer))\(`,
-      message: '{name} would wait in real time. Call Sleep(), with a number of milliseconds.',
-    },
-    {
-      pattern: String.raw`(?<![.\w])(time\.(?:Now|Since|Until))\(`,
-      message: '{name} reads real time, but the simulation uses virtual time. Call Now().',
-    },
-    {
-      pattern: String.raw`<-(?!\s*chan\b)`,
-      message: "The simulation can't wait on a channel. Keep results in a variable, and wait for them with Await().",
-      isAdvice: true,
-    },
-  ],
+  // From the files api/go1.*.txt of Go's distribution.
+  newerPackages: {
+    '1.20': ['crypto/ecdh'],
+    '1.21': ['cmp', 'log/slog', 'maps', 'slices'],
+    '1.22': ['go/version', 'math/rand/v2'],
+    '1.23': ['iter', 'structs', 'unique'],
+    '1.24': ['crypto/fips140', 'crypto/hkdf', 'crypto/mlkem', 'crypto/pbkdf2', 'crypto/sha3', 'weak'],
+    '1.25': ['testing/synctest'],
+    '1.26': ['crypto/hpke'],
+  },
+  prepare: ['go', 'build', '-ldflags=-s -w', '-o', '{shared}/rewrite.exe', 'dsim/rewrite'],
   // Debug information takes a quarter of a build's time, and stack traces don't need it.
-  build: ['go', 'build', '-gcflags=-dwarf=false', '-ldflags=-w', '-o', GO_PROGRAM, './{package}'],
+  build: [...GO_BUILD, '-gcflags=-dwarf=false', '-ldflags=-w', './{package}'],
   cacheVariable: 'GOCACHE',
   run: [GO_PROGRAM],
   debug: {
-    build: ['go', 'build', '-gcflags=-N -l', '-o', GO_PROGRAM, './{package}'],
+    build: [...GO_BUILD, '-gcflags=-N -l', './{package}'],
     run: ['{tool}', 'exec', '--headless', '--listen=127.0.0.1:0', '--api-version=2', GO_PROGRAM],
   },
   env: {
@@ -369,8 +363,7 @@ export const go: Language = {
     // Heaps this small would be collected all the time, in the compiler as in the solution.
     GOGC: '400',
   },
-  surprises:
-    'the order of a map, goroutines that were started without Go(), and math/rand or crypto/rand in place of Random()',
+  surprises: 'the order of a map, the address in a pointer, and files',
   toolchain: {
     commands: [['go']],
     home: 'GOROOT',
@@ -399,5 +392,13 @@ export function nameIn(language: Language | null, name: string): string {
 /** Adds why an import isn't found, if that is the complaint. @param language null for TypeScript */
 export function explainImport(language: Language | null, message: string): string {
   if (language?.missingPackage === undefined || !new RegExp(language.missingPackage).test(message)) return message;
-  return `${message.replace(/ in any of:$/, '')}. The tests run without installed packages: use the standard library and your own files.`;
+  const [version] =
+    Object.entries(language.newerPackages ?? {}).find(([, names]) =>
+      names.some((name) => message.includes(`"${name}"`)),
+    ) ?? [];
+  const remedy =
+    version === undefined
+      ? 'The tests run without installed packages: use the standard library and your own files.'
+      : `It needs ${language.title} ${version} or newer. ${language.toolchain?.install}, or do without that package.`;
+  return `${message.replace(/ in any of:$/, '')}. ${remedy}`;
 }

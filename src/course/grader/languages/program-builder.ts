@@ -146,7 +146,7 @@ export class ProgramBuilder {
     const { problem } = tools.installation;
     if (problem !== undefined) return { kind: 'unable', message: problem };
     if (this.disposal.signal.aborted) return STOPPED;
-    const refused = findMissingEntry(language, project) ?? findForbidden(language, project.running);
+    const refused = findMissingEntry(language, project) ?? findForbidden(language, project.running ?? []);
     if (refused) return refused;
     const order = { tools, project, start };
     const key = createHash('sha256').update(JSON.stringify(order)).digest('hex');

@@ -107,14 +107,13 @@ export async function renderInstructions(
   parts?: number,
 ): Promise<string> {
   const { folder, packId, topicId, language } = found.exercise;
-  const [task, { renderLesson }, { hasUnusualRules, LIBRARIES, librariesOf }] = await Promise.all([
+  const [task, { renderLesson }, { LIBRARIES, librariesOf }] = await Promise.all([
     readTask(found, parts),
     import('../../../course/pack/markdown.ts'),
     import('../../../course/grader/languages/task.ts'),
   ]);
   const render = (text: string): string => renderLesson(text, { packId, topicId, folder, imageUrl }).html;
   const libraries = librariesOf(language);
-  const open = hasUnusualRules(language) ? ' open' : '';
-  const folded = libraries ? `<details${open}><summary>${LIBRARIES}</summary>${render(libraries)}</details>` : '';
+  const folded = libraries ? `<details><summary>${LIBRARIES}</summary>${render(libraries)}</details>` : '';
   return render(task.replace(/^\s*# .*/, '')) + folded;
 }

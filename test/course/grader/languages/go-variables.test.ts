@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { inProject } from '../../../../scripts/lib/project.ts';
 import { go } from '../../../../src/course/grader/languages/language.ts';
-import { findVariables, readUnit } from '../../../../src/course/grader/languages/projects/go-unit.ts';
+import { readUnit } from '../../../../src/course/grader/languages/projects/go-unit.ts';
 import { file, request, sourceGrader } from '../support.ts';
 import { writeGo } from './holders.ts';
 import { needs } from './needs.ts';
@@ -36,32 +36,18 @@ const ACCEPTED = {
     `${OWN_ERROR}\nfunc is(known error) func(error) bool { return func(err error) bool { return err == known } }\nvar checks = []func(error) bool{is(ErrOwn)}`,
     'checks[0](ErrOwn)',
   ],
-  'a table that is written out, whatever it holds': [
-    'var table = map[int]any{0: rand.Int(), 1: make(chan int)}',
-    'len(table) == 2',
+  'a closure, a method value or a channel': [
+    `var next = counter()\nvar size = (&strings.Builder{}).Len\nvar slots = make(chan int, 1)\n${COUNTER}`,
+    'slots <- 1; next() == 1 && size() == 0',
   ],
-  'a declaration that gofmt would indent otherwise': [`var (\n    next = counter()\n)\n${COUNTER}`, 'next() > 0'],
-  'a variable that random code at startup only reads': [
-    'var limit = 3\nfunc init() { log.Print(rand.Intn(limit)) }',
-    'limit == 3',
+  'one of several results, or blank': [
+    'var _, b, _ = strings.Cut("a=b", "=")\nvar n, ok = map[int]int{1: 2}[1]\nvar _ error = nil\nvar _ uint64 = 1 << 63',
+    'b == "b" && n == 2 && ok',
   ],
-};
-
-/** The variable `x` is in the first line of each. */
-const REFUSED = {
-  'a closure': [`var x = counter()\n${COUNTER}`, 'holds a closure'],
-  'a library’s closure': ['var x = struct{ f func(int, int) }{reflect.Swapper([]int{1, 2})}', 'holds a closure'],
-  'a method value': ['var x = (&strings.Builder{}).Len', 'holds a closure'],
-  'a channel': ['var x = make(chan int, 1)', 'holds a channel'],
-  'a sync.Map with entries': ['var x sync.Map\nfunc init() { x.Store(1, 1) }', "holds a library's internal state"],
-  'a random number': ['var x = rand.Int()', 'depends on'],
-  'a random number from a method': [
-    'var x = newID()\nfunc newID() int { return source{}.next() }\ntype source struct{}\nfunc (source) next() int { return rand.Int() }',
-    'depends on',
+  'a flag or a metric, which can be defined only once': [
+    'import ("expvar"; "flag")\nvar limit = flag.Int("limit", 3, "")\nvar calls = expvar.NewInt("calls")',
+    'calls.Add(1); *limit == 3 && calls.Value() == 1',
   ],
-  'the real clock': ['var x = time.Now', 'depends on'],
-  'a random number that init assigns': ['var x int\nfunc init() { n := rand.Int(); x = n }', 'depends on'],
-  'random bytes that init reads': ['var x = make([]byte, 8)\nfunc init() { rand.Read(x) }', 'depends on'],
 };
 
 const CASES = `holds: (t) => {
@@ -83,41 +69,10 @@ describe('a package-level variable in Go', () => {
     it(`may be ${what}`, async () =>
       assert.equal(await grade(writeGo(declarations, `if ${condition} { return 1 }\nreturn 0`)), 'passed'));
 
-  for (const [what, [declarations, reason]] of Object.entries(REFUSED))
-    it(`is refused at its line if it has ${what}`, async () =>
-      assert.match(
-        await grade(writeGo(declarations)),
-        new RegExp(`^solution.go:2:\\d+: compile-error: The package-level variable x ${reason}`),
-      ));
-
-  it('is refused if it reads crypto/rand under another name, in another package', async () => {
-    const ids =
-      'package ids\nimport secure "crypto/rand"\nvar Boot = draw()\nfunc draw() (id [8]byte) { secure.Read(id[:]); return }';
-    const main = writeGo('import "shop/ids"', 'return len(ids.Boot)');
-    assert.match(
-      await grade(main, { 'go.mod': 'module shop', 'ids/ids.go': ids }),
-      /^ids\/ids.go:3:\d+: .* Boot depends on/,
-    );
+  it('is set by main, whose deferred calls wait for the end', async () => {
+    const main = 'func main() { n++; defer func() { n++ }(); Go(func() { m++ }); Run(Count) }';
+    assert.equal(await grade(`package main\nvar n, m int\nfunc Count() int { return n * m }\n${main}`), 'passed');
   });
-
-  for (const call of ['Now()', 'Random().Int63()'])
-    it(`is refused at its line if it leads to ${call}`, async () =>
-      assert.match(
-        await grade(writeGo(`var x = read()\nfunc read() int64 { return ${call} }`)),
-        /^solution.go:2:\d+: compile-error: This line leads to Now\(\) or Random\(\)/,
-      ));
-
-  it('is listed with all others that are refused', async () =>
-    assert.match(
-      await grade(writeGo('var a = rand.Int()\nvar b = 1\nvar c chan int = make(chan int)')),
-      /have to change:\n- solution.go:2: .* a .*\n- solution.go:4: .* c .*$/,
-    ));
-
-  it("isn't refused in a file that the solution doesn't need", async () =>
-    assert.equal(
-      await grade(writeGo('', 'return 1'), { 'draft.go': 'package main\nvar done = make(chan int)' }),
-      'passed',
-    ));
 
   it('is reset in a file for some systems', async () => {
     const files = {
@@ -176,13 +131,5 @@ describe("the names of Go's driver", () => {
       'Sleep',
       'Store',
     ]);
-  });
-});
-
-describe("a Go file's variables", () => {
-  it('are found in groups whose declarations span lines', () => {
-    const text =
-      'package main\nvar a, _ int\nvar (\r\n\tb = f(\n\t\tx, y,\n\t) // z\r\n\tc = 1 +\n\t\tx\n\td, e []T; g = `\nx`\n\th struct {\n\t\tx int\n\t}\n\ti = x.\n\t\ty()\n)\nfunc f() { var x int }';
-    assert.deepEqual(findVariables(readUnit(file('a.go', text))), [...'abcdeghi']);
   });
 });

@@ -206,7 +206,7 @@ describe('a solution in Go', function () {
     assert.deepEqual(found, [
       [`${nothingThere} (uncaught, in a timer or a background task)`, 51],
       [nothingThere, 58],
-      ["panic: a constructor can't wait: start what takes time with Go", 87],
+      ["panic: a constructor can't wait: move what takes time into a goroutine", 87],
       ['panic: there is no function or method Rank', 95],
       ['panic: the fields of hidden need names with a capital, or nobody else can read them', 69],
       ['panic: store.Get("total", …) has to know where to put the value: pass a pointer, such as &value', 73],
@@ -226,10 +226,6 @@ describe('a solution in Go', function () {
       assert.equal(outcomeOf(await grade(text)), `solution.go:${place}: compile-error: ${why}`);
     const unknown = 'confirmed.Cent undefined (type Sale has no field or method Cent)';
     await refuses(TILL.replace('confirmed.Cents', 'confirmed.Cent'), '33:30', unknown);
-    const unseen = "The simulation doesn't see goroutines that go starts. Start yours with Go(func() { … }).";
-    await refuses(`${TILL}\nfunc (t *Till) save() {\n\tgo t.store.Sync()\n}\n`, `${END + 2}:1`, unseen);
-    const real = 'time.Now reads real time, but the simulation uses virtual time. Call Now().';
-    await refuses(`${TILL}\nfunc Hour() int { return time.Now().Hour() }\n`, `${END + 1}:1`, real);
   });
 
   it('says what is not handed to Run', async () => {

@@ -85,6 +85,15 @@ const GO = {
   'pointer into a slice': ['var n = make([]int, 2)\nvar last = &n[1]', '*last++\nreturn n[1]'],
   'function variable': ['var f = func() int { return 1 }', 'n := f()\nf = func() int { return n + 1 }\nreturn n'],
   'sync.Map': ['var n = &sync.Map{}', 'if _, isKnown := n.LoadOrStore(1, 1); isKnown { return 2 }\nreturn 1'],
+  'closure in a table': [
+    'var table = []func() int{func(n int) func() int { return func() int { n++; return n } }(0)}',
+    'return table[0]()',
+  ],
+  channel: ['var n = make(chan int, 9)', 'n <- 0\nreturn len(n)'],
+  environment: [
+    'func init() { os.Setenv("M", "x") }',
+    'os.Setenv("N", os.Getenv("N")+os.Getenv("M"))\nreturn len(os.Getenv("N"))',
+  ],
   'sync.Once': ['var once sync.Once', 'n := 2\nonce.Do(func() { n = 1 })\nreturn n'],
   'atomic number': ['var n atomic.Int64', 'return int(n.Add(1))'],
   'library’s list': ['var n = list.New()', 'n.PushBack(0)\nreturn n.Len()'],
@@ -186,6 +195,17 @@ const JAVA_IDS = {
   'an instant': ['static final java.time.Instant ID = java.time.Instant.now();', 'ID.toString()'],
 };
 
+const GO_IDS = {
+  'a random number': ['var (\n    id = rand.Intn(1e9)\n)', 'return id'],
+  'a random number in a table': ['var ids = map[string]int{"boot": Random().Intn(1e9)}', 'return ids["boot"]'],
+  'a random number in an error': [
+    'var id = fmt.Errorf("%w", &os.PathError{Op: fmt.Sprint(rand.Intn(1e9)), Err: io.EOF})',
+    'n := 0\nfmt.Sscan(id.Error(), &n)\nreturn n',
+  ],
+  'the time, in init': ['var id int\nfunc init() { id = int(time.Now().UnixMilli()) }', 'return id'],
+  'the process ID': ['var id = os.Getpid()', 'return id'],
+};
+
 /** Constants that are computed at startup from something of the life. Their programs return them from `count()`. */
 export const STARTUP_VALUES = [
   [
@@ -193,6 +213,7 @@ export const STARTUP_VALUES = [
     { 'the process ID': ['const ID = process.pid;', 'ID'] },
     (holder, value) => `${holder}\nexport function count() { return ${value}; }`,
   ],
+  [go, GO_IDS, writeGo],
   [python, PYTHON_IDS, (holder, value) => `import enum\n${holder}\ndef count(): return ${value}\n`],
   [
     java,

@@ -21,12 +21,14 @@ const INSTALLED: Record<string, Answer> = {
   '': [''],
 };
 
+const GO_BUILD = `go build -toolexec="./../go-1.22/rewrite.exe" ${go.beside.join()} -o ./program.exe`;
+
 /** A compiler that fails for every solution but the empty one. */
 function failingForCode(stdout: string, stderr: string): Answer {
   return ({ cwd }) => {
     const entry = [go, java].find((each) => existsSync(path.join(cwd, each.entry)));
     const isEmpty = entry && readFileSync(path.join(cwd, entry.entry), 'utf8').includes(entry.empty);
-    return isEmpty || /java-[^\\/]*$/.test(cwd) ? [''] : [stdout, stderr, 1];
+    return isEmpty || /(?:java|go)-[^\\/]*$/.test(cwd) ? [''] : [stdout, stderr, 1];
   };
 }
 
@@ -95,10 +97,11 @@ describe('the builder of programs', () => {
       compiles,
       'then java -agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:0 -cp ../java-21 dsimdriver.DsimDriver',
       'go version',
-      'go build -gcflags=-dwarf=false -ldflags=-w -o ./program.exe ./',
+      'go build -ldflags=-s -w -o ../go-1.22/rewrite.exe dsim/rewrite',
+      `${GO_BUILD} -gcflags=-dwarf=false -ldflags=-w ./`,
       'then ./program.exe',
       'then ./program.exe',
-      'go build -gcflags=-N -l -o ./program.exe ./',
+      `${GO_BUILD} -gcflags=-N -l ./`,
       'then  exec --headless --listen=127.0.0.1:0 --api-version=2 ./program.exe',
     ]);
   });
@@ -151,7 +154,7 @@ describe('the builder of programs', () => {
     const built = await builder.build(go, [{ path: 'solution.go', text: 'package main' }, ...go.support.map(read)]);
     const { folder, env } = built.kind === 'built' ? built.command : assert.fail(built.message);
     assert.deepEqual([machine.options.cwd, machine.options.env], [folder, env]);
-    assert.deepEqual(readdirSync(folder), [...own, 'solution.go']);
+    assert.deepEqual(readdirSync(folder), ['dsim-imports.go', ...own, 'solution.go']);
     assert.equal(readFileSync(path.join(folder, 'solution.go'), 'utf8'), 'package main');
     assert.deepEqual([python.support, java.support], [['dsim.py'], ['Dsim.java']]);
   });
@@ -277,7 +280,7 @@ describe('the builder of programs', () => {
         builds.push({ root: path.dirname(cwd), cache: env.GOCACHE }),
         answers.shift() ?? ['']
       );
-      machine.tools = { 'go build': compile, ...INSTALLED };
+      machine.tools = { 'go build -toolexec': compile, ...INSTALLED };
       return builds;
     }
 
@@ -312,7 +315,7 @@ describe('the builder of programs', () => {
     it("leaves the build's folder out of a message", async () => {
       const mixed = ({ cwd }) =>
         readFileSync(`${cwd}/solution.go`, 'utf8') === go.empty ? [''] : ['', `two packages in ${cwd}`, 1];
-      machine.tools = { 'go build': mixed, ...INSTALLED };
+      machine.tools = { 'go build -toolexec': mixed, ...INSTALLED };
       assert.equal(await complaint(go, 'func main() {}'), 'solution.go:1:1 two packages in .');
     });
 
@@ -383,16 +386,11 @@ describe('the builder of programs', () => {
   });
 
   it('refuses what the simulation can’t control, but not in comments', async () => {
-    for (const [language, lines] of [
-      [java, ['a.parallelStream()', 'new CyclicBarrier(2)']],
-      [go, ['go a()', 'time.Sleep(1)', 'time.Now()']],
-    ] as const)
-      for (const [index, line] of lines.entries()) {
-        const code = `${'\n'.repeat(index)}${line}\n`;
-        const message = language.forbidden![index]!.message.replace('{name}', /(?:time\.)?\w+(?=\()/.exec(line)?.[0]);
-        assert.equal(await complaint(language, code), `${language.entry}:${index + 1}:1 ${message}`);
-        assert.equal(await complaint(language, `// ${line}`), 'built');
-      }
+    for (const [index, line] of ['a.parallelStream()', 'new CyclicBarrier(2)'].entries()) {
+      const message = java.forbidden![index]!.message.replace('{name}', /\w+(?=\()/.exec(line)?.[0]);
+      assert.equal(await complaint(java, `${'\n'.repeat(index)}${line}\n`), `${java.entry}:${index + 1}:1 ${message}`);
+      assert.equal(await complaint(java, `// ${line}`), 'built');
+    }
     assert.match(await complaint(java, 'new java.util.concurrent.Phaser()'), /:1:1 Phaser would block/);
   });
 });

@@ -33,7 +33,7 @@ class Sum:
   int total;
   Sum(Object context) {}
   int add(java.util.function.Function<String, Integer> ask) {
-    System.setProperty("calls", String.valueOf(calls() + 1));
+    java.security.Security.setProperty("calls", String.valueOf(calls() + 1));
     total += ask.apply("é\\t");
     System.out.println("total " + total);
     return total;
@@ -43,7 +43,7 @@ class Sum:
     try { return ask.apply(total); } catch (RuntimeException error) { return error.getMessage(); }
   }
   boolean isFresh() { return calls() <= 500; }
-  int calls() { return Integer.getInteger("calls", 0); }
+  int calls() { return Integer.parseInt(java.util.Objects.toString(java.security.Security.getProperty("calls"), "0")); }
   void onCommand(String command) { total++; }
   int inspect() { return total; }
 }`,
@@ -51,11 +51,11 @@ class Sum:
   [
     go,
     `package main
-import ("fmt"; "os")
+import ("fmt"; "log")
 type Sum struct{ total int }
 func NewSum() *Sum { return &Sum{} }
 func (s *Sum) Add(ask func(string) int) int {
-	os.Setenv("CALLS", os.Getenv("CALLS")+".")
+	log.SetPrefix(log.Prefix() + ".")
 	s.total += ask("é\\t")
 	fmt.Println("total", s.total)
 	return s.total
@@ -67,7 +67,7 @@ func (s *Sum) Fetch(ask func(int) (string, error)) string {
 	return answer
 }
 func (s *Sum) IsFresh() bool { return s.Calls() <= 500 }
-func (s *Sum) Calls() int { return len(os.Getenv("CALLS")) }
+func (s *Sum) Calls() int { return len(log.Prefix()) }
 func (s *Sum) OnCommand(command string) { s.total++ }
 func (s *Sum) Inspect() int { return s.total }
 func main() { Run(NewSum) }`,

@@ -4,7 +4,7 @@ package main
 //
 // Time passes only when nothing is left to do, and everything random is seeded, so every run can be repeated. One
 // goroutine runs at a time. Others can run only where yours waits: in Sleep, Await, Sync, and in calls of other
-// services. Start them with Go, because the simulation doesn't see those that you start with "go".
+// services. The statement go, channels, and the packages time, context, sync and rand work as usual, too.
 
 import (
 	dsimMath "math"
@@ -14,11 +14,19 @@ import (
 // Run hands your constructors and functions to the tests, and a value of each error type that the instructions name.
 func Run(exports ...any) { dsimServe(exports) }
 
-// Sleep waits in virtual time.
-func Sleep(milliseconds float64) { dsimPresent.sleep(milliseconds) }
+// Sleep is time.Sleep in milliseconds.
+func Sleep(milliseconds float64) {
+	if dsimPresent != nil {
+		dsimPresent.sleep(milliseconds)
+	}
+}
 
-// Go starts a function that runs at the same time as the code after this.
-func Go(work func()) { dsimPresent.start(work, dsimPresent.reportUncaught) }
+// Go starts a goroutine.
+func Go(work func()) {
+	if dsimPresent != nil {
+		dsimPresent.start(work, dsimPresent.reportUncaught)
+	}
+}
 
 // Await waits until other code has made a condition true.
 func Await(condition func() bool) { dsimPresent.await(condition, dsimForever) }
@@ -31,7 +39,7 @@ func AwaitFor(milliseconds float64, condition func() bool) bool {
 // Now is the time in milliseconds since 1970. It begins in the year 2030.
 func Now() int64 { return dsimEpoch + int64(dsimLifeToRead().now) }
 
-// Random is where random numbers come from.
+// Random returns a seeded generator.
 func Random() *dsimRand.Rand { return dsimLifeToRead().random }
 
 // RemoteError says that what you called has failed: a service, a table, another server.

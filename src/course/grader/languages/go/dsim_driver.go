@@ -11,6 +11,7 @@ import (
 	dsimFilepath "path/filepath"
 	dsimReflect "reflect"
 	dsimRuntime "runtime"
+	dsimDebug "runtime/debug"
 	dsimStrconv "strconv"
 	dsimStrings "strings"
 	dsimTime "time"
@@ -26,10 +27,6 @@ var (
 	// dsimPrinted has what the solution has printed since the last reply. It has been read up to dsimPrintedTo.
 	dsimPrinted   *dsimOS.File
 	dsimPrintedTo int64
-	// dsimPrintedAtStart has the output of init and main, which every life shows, as a restarted process would.
-	dsimPrintedAtStart []any
-	// dsimRefusal is the error about package-level variables that a crash can't reset.
-	dsimRefusal map[string]any
 	// dsimIsTracing is set while the tests replay a failure, and want to know the lines behind each effect.
 	dsimIsTracing bool
 	// dsimBatch has the messages of the last line that haven't been read, and dsimReplies the replies to the others.
@@ -127,6 +124,11 @@ func dsimOptionalInt(value any) *int {
 }
 
 func dsimServe(exports []any) {
+	if dsimPresent != nil {
+		dsimPresent.tasks.park()
+	}
+	// With Go's own limit of 1 GB, an infinite recursion would run out of memory before it overflows the stack.
+	dsimDebug.SetMaxStack(64 << 20)
 	// One goroutine runs at a time, so a second thread would be woken for nothing at every turn.
 	dsimRuntime.GOMAXPROCS(1)
 	// The machine's time zone would show in the times that a solution formats.
@@ -141,9 +143,7 @@ func dsimServe(exports []any) {
 			dsimTypes[dsimKindOf(each)] = each
 		}
 	}
-	dsimRefusal = dsimCheckVariables()
 	dsimReadPrinted()
-	dsimPrintedAtStart = dsimEffects
 	for message := dsimRead(); message != nil; message = dsimRead() {
 		each := dsimEventOf(message)
 		dsimIsTracing = each.Trace
@@ -207,10 +207,14 @@ func dsimAnswer(each dsimEvent) map[string]any {
 	dsimEffects = nil
 	if each.Begin != nil {
 		dsimLives[each.Life] = dsimNewLife(each.Begin)
-		dsimEffects = append(dsimEffects, dsimPrintedAtStart...)
 	}
 	dsimEnter(dsimLives[each.Life])
 	dsimPresent.now = each.Now
+	if each.Begin != nil {
+		if failure := dsimPresent.boot(); failure != nil {
+			return map[string]any{"error": failure}
+		}
+	}
 	reply := map[string]any{}
 	dsimHandle(each, reply)
 	dsimPresent.tasks.run()
@@ -221,10 +225,6 @@ func dsimHandle(each dsimEvent, reply map[string]any) {
 	objects := dsimPresent.objects
 	switch each.Do {
 	case "load":
-		if dsimRefusal != nil {
-			reply["error"] = dsimRefusal
-			return
-		}
 		names := []string{}
 		for name := range dsimFunctions {
 			names = append(names, dsimStrings.TrimPrefix(name, "New"), dsimLower(name))
@@ -322,9 +322,10 @@ func dsimPerform(each dsimEvent, reply map[string]any, function dsimReflect.Valu
 		}
 	}
 	self.start(func() {
-		self.tasks.call = each.ID
-		self.tasks.isInstant = each.Do == "create"
-		defer func() { self.tasks.isInstant = false }()
+		self.tasks.running = dsimTask{call: each.ID, isInspecting: each.Do == "show"}
+		if each.Do == "create" {
+			self.tasks.running.instant = "a constructor"
+		}
 		if !function.IsValid() {
 			message, _ := dsimMissing(each.Name)
 			panic(message)
@@ -517,7 +518,7 @@ func dsimIsOwn(name string) bool {
 
 func dsimIsDriver(file string) bool {
 	switch dsimFilepath.Base(file) {
-	case "dsim.go", "dsim_capitals.go", "dsim_driver.go", "dsim_json.go", "dsim_life.go", "dsim_tasks.go", "dsim_values.go":
+	case "dsim.go", "dsim_capitals.go", "dsim_driver.go", "dsim_json.go", "dsim_life.go", "dsim_simulation.go", "dsim_tasks.go", "dsim_values.go":
 		return true
 	}
 	return false
@@ -534,6 +535,9 @@ func dsimPlaces() []any {
 		isOwn := dsimIsOwn(frame.Function) && !dsimIsDriver(frame.File)
 		if isOwn {
 			name := frame.Function[dsimStrings.LastIndexByte(frame.Function, '.')+1:]
+			if dsimStrings.HasPrefix(name, "dsimInit") {
+				name = "init"
+			}
 			found = append(found, []any{name, frame.File, frame.Line})
 		}
 	}

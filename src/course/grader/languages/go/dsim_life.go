@@ -10,25 +10,20 @@ import (
 // dsimEpoch is when virtual time begins: 2030-01-01.
 const dsimEpoch = 1_893_456_000_000
 
-// dsimPresent is the life whose code is running.
+// dsimPresent is the life whose code is running. It is nil during Go's own initialization, whose results every life
+// replaces with its own.
 var dsimPresent *dsimLife
 
-// These are set in dsim_variables.go.
+// These are set in dsim_simulation.go.
 var (
-	dsimSwapVariables  = func(previous, next *dsimLife) {}
-	dsimCheckVariables = func() map[string]any { return nil }
+	// dsimBoot runs the solution's initializers, its init functions and main.
+	dsimBoot    func()
+	dsimConnect func(life *dsimLife, seed int64, node int) (enter func())
 )
 
-// dsimEarlyPlaces are the lines that have first asked for the time or a random number before there was a life.
-var dsimEarlyPlaces []any
-
-// dsimLifeToRead returns the present life. Before the first one, it notes the caller, whose line is then refused.
 func dsimLifeToRead() *dsimLife {
 	if dsimPresent != nil {
 		return dsimPresent
-	}
-	if dsimEarlyPlaces == nil {
-		dsimEarlyPlaces = dsimPlaces()
 	}
 	return &dsimLife{random: dsimEarlyRandom}
 }
@@ -36,7 +31,7 @@ func dsimLifeToRead() *dsimLife {
 var dsimEarlyRandom = dsimRand.New(&dsimLazySource{})
 
 func dsimEnter(life *dsimLife) {
-	dsimSwapVariables(dsimPresent, life)
+	life.enter()
 	dsimPresent = life
 }
 
@@ -54,8 +49,8 @@ type dsimLife struct {
 	isOver    bool
 	// Whether the tests can do without the places of writes and messages, which take long to find.
 	isBrief bool
-	// The values of the package-level variables, while another life runs.
-	variables []dsimReflect.Value
+	// This gives the package-level variables the values that they have in this life.
+	enter func()
 }
 
 // dsimLazySource seeds a generator when it is first used. Seeding takes longer than most events, and few lives need it.
@@ -98,6 +93,7 @@ func dsimNewLife(begin *dsimBeginning) *dsimLife {
 		cells:    begin.Store,
 		isBrief:  begin.Brief,
 	}
+	made.enter = dsimConnect(made, begin.Seed, node+1)
 	made.context = &Context{ID: node, Store: &Store{life: made}, life: made}
 	for peer := 0; peer < begin.Nodes; peer++ {
 		if peer != node {
@@ -105,6 +101,16 @@ func dsimNewLife(begin *dsimBeginning) *dsimLife {
 		}
 	}
 	return made
+}
+
+// boot runs what a new process would, up to the call of Run. It returns why that has panicked, or nil.
+func (l *dsimLife) boot() (failure map[string]any) {
+	l.start(func() {
+		l.tasks.running.instant = "the code that runs before Run"
+		dsimBoot()
+	}, func(described map[string]any) { failure = described })
+	l.tasks.run()
+	return failure
 }
 
 func (l *dsimLife) end() {
@@ -156,19 +162,6 @@ func (l *dsimLife) start(work func(), failed func(failure map[string]any)) {
 
 func (l *dsimLife) reportUncaught(failure map[string]any) { l.did("uncaught", failure) }
 
-// dsimRecovered gets what the solution's recover() has returned. The tests name that panic if one of them fails.
-func dsimRecovered(thrown any) any {
-	if thrown != nil && thrown != (dsimBlocked{}) && dsimPresent != nil {
-		failure := dsimDescribe(thrown, true)
-		// The deferred function runs on top of the one that has panicked.
-		if places := failure["frames"].([]any); len(places) > 1 {
-			failure["frames"] = places[1:]
-		}
-		dsimPresent.did("caught", failure)
-	}
-	return thrown
-}
-
 // dsimDelay refuses invalid delays, such as the result of a division by 0.
 func dsimDelay(milliseconds float64) float64 {
 	if !(milliseconds >= 0) || dsimMath.IsInf(milliseconds, 1) {
@@ -185,6 +178,13 @@ func (l *dsimLife) setTimer(milliseconds float64, due func()) int {
 	return l.lastTimer
 }
 
+func (l *dsimLife) cancelTimer(timer int) {
+	if l.timers[timer] != nil {
+		delete(l.timers, timer)
+		l.did("cancel", timer)
+	}
+}
+
 func (l *dsimLife) sleep(milliseconds float64) {
 	isDue := false
 	l.setTimer(milliseconds, func() { isDue = true })
@@ -195,8 +195,8 @@ func (l *dsimLife) sleep(milliseconds float64) {
 const dsimForever = -1
 
 func (l *dsimLife) await(condition func() bool, milliseconds float64) bool {
-	if condition() {
-		return true
+	if holds := condition(); holds || l == nil {
+		return holds
 	}
 	isDue := false
 	timer := 0
@@ -204,10 +204,7 @@ func (l *dsimLife) await(condition func() bool, milliseconds float64) bool {
 		timer = l.setTimer(milliseconds, func() { isDue = true })
 	}
 	l.tasks.await(func() bool { return isDue || dsimHasEnded(condition) }, timer != 0)
-	if l.timers[timer] != nil {
-		delete(l.timers, timer)
-		l.did("cancel", timer)
-	}
+	l.cancelTimer(timer)
 	return condition()
 }
 

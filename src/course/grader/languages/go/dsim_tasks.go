@@ -12,12 +12,20 @@ type dsimTasks struct {
 	waiting []*dsimWaiter
 	back    chan bool
 	isOver  bool
-	// Whether a constructor is running. The tests need its object at once.
-	isInstant bool
 	// Whether the scheduler is evaluating a condition, which can't wait itself.
 	isChecking bool
-	// The id of the tests' call that the running function serves, or 0.
+	running    dsimTask
+}
+
+// dsimTask says what a goroutine is for.
+type dsimTask struct {
+	// The id of the tests' call that it serves, or 0.
 	call int
+	// This names code that has to end within its event, such as a constructor, whose object the tests need at once.
+	instant      string
+	isInspecting bool
+	// Whether this is main, which waits in Run until the life ends.
+	isMain bool
 }
 
 // dsimBlocked ends the evaluation of a condition that would have to wait, as for a mutex. It doesn't hold yet.
@@ -27,8 +35,9 @@ type dsimWaiter struct {
 	condition func() bool
 	// True gives the function its turn, and false only asks for its places.
 	turn     chan bool
-	call     int
+	task     dsimTask
 	hasTimer bool
+	isStuck  bool
 	places   []any
 }
 
@@ -42,7 +51,7 @@ func (t *dsimTasks) run() {
 		if len(t.ready) > 0 {
 			next := t.ready[0]
 			t.ready = t.ready[1:]
-			t.call = 0
+			t.running = dsimTask{}
 			go func() {
 				defer func() { t.back <- true }()
 				next()
@@ -51,7 +60,7 @@ func (t *dsimTasks) run() {
 			continue
 		}
 		able := -1
-		t.isChecking = true
+		t.isChecking, t.running = true, dsimTask{}
 		for index, each := range t.waiting {
 			if each.condition() {
 				able = index
@@ -59,6 +68,11 @@ func (t *dsimTasks) run() {
 			}
 		}
 		t.isChecking = false
+		for index := 0; able < 0 && index < len(t.waiting); index++ {
+			if each := t.waiting[index]; each.task.instant != "" {
+				able, each.isStuck = index, true
+			}
+		}
 		if able < 0 {
 			return
 		}
@@ -79,29 +93,38 @@ func (t *dsimTasks) await(condition func() bool, hasTimer bool) {
 	if t.isChecking {
 		panic(dsimBlocked{})
 	}
-	if t.isInstant {
-		panic(dsimErrors.New("a constructor can't wait: start what takes time with Go"))
-	}
-	self := &dsimWaiter{condition: condition, turn: make(chan bool), call: t.call, hasTimer: hasTimer}
+	self := &dsimWaiter{condition: condition, turn: make(chan bool), task: t.running, hasTimer: hasTimer}
 	t.waiting = append(t.waiting, self)
 	t.back <- true
 	for !<-self.turn {
 		self.places = dsimPlaces()
 		t.back <- true
 	}
-	t.call = self.call
+	t.running = self.task
 	if t.isOver {
 		dsimRuntime.Goexit()
 	}
+	if self.isStuck {
+		panic(dsimErrors.New(self.task.instant + " can't wait: move what takes time into a goroutine"))
+	}
+}
+
+// park keeps a life's main from returning, so that its deferred calls don't run.
+func (t *dsimTasks) park() {
+	t.running = dsimTask{isMain: true}
+	t.await(func() bool { return false }, false)
 }
 
 // listStacks describes where each function waits, in the form that the tests receive.
 func (t *dsimTasks) listStacks() []any {
 	stacks := []any{}
 	for _, each := range t.waiting {
+		if each.task.isMain {
+			continue
+		}
 		each.turn <- false
 		<-t.back
-		stacks = append(stacks, map[string]any{"call": each.call, "frames": each.places, "timer": each.hasTimer})
+		stacks = append(stacks, map[string]any{"call": each.task.call, "frames": each.places, "timer": each.hasTimer})
 	}
 	return stacks
 }

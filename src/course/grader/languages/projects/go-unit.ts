@@ -9,8 +9,6 @@ const NAMES = String.raw`${NAME}(?:\s*,\s*${NAME})*`;
 const STATEMENT = String.raw`(?:^|;)[\t ]*`;
 const SINGLE = new RegExp(String.raw`${STATEMENT}(?:func|type|var|const)\s+(${NAMES})`, 'gmu');
 const IN_GROUP = new RegExp(`${STATEMENT}(${NAMES})`, 'gmu');
-const LEADING_NAMES = new RegExp(String.raw`^\s*(${NAMES})`, 'u');
-const STATEMENT_END = /;|(?<=(?:[\p{L}\w"\]}]|\b\d+\.)[\t\r ]*)\n/u;
 const METHOD = new RegExp(
   String.raw`${STATEMENT}func\s*\([^()[\]]*?(${NAME})(?:\[[^\]]*\])?\s*\)\s*(${NAME})\s*\(`,
   'gmu',
@@ -65,22 +63,6 @@ export function readUnit({ path, text }: SourceFile): Unit {
     words: new Set(code.match(new RegExp(NAME, 'gu'))),
     isConstrained: /^\/\/go:build /m.test(text) || new RegExp(`_${SYSTEM_TAG}`).test(path),
   };
-}
-
-/** The names of the package-level variables. */
-export function findVariables({ code }: Unit): readonly string[] {
-  const outline = blankBlocks(code);
-  const specs = [...outline.matchAll(/\bvar\b\s*(?:\(|([^;\n]*))/g)].flatMap(
-    ({ 0: head, 1: single, index }) =>
-      single ?? splitGroup(outline.slice(index + head.length, findClosingBracket(outline, index))),
-  );
-  const lists = specs.flatMap((spec) => LEADING_NAMES.exec(spec)?.[1] ?? []);
-  return lists.flatMap((list) => list.split(/\s*,\s*/)).filter((name) => name !== '_');
-}
-
-/** Splits a group of declarations wherever Go ends a statement. What is in parentheses or braces gets lost. */
-function splitGroup(group: string): readonly string[] {
-  return blankBlocks(group.replaceAll('(', '{').replaceAll(')', '}')).split(STATEMENT_END);
 }
 
 function findDeclarations(code: string): readonly string[] {

@@ -3,18 +3,31 @@
  * nothing is downloaded and go.mod may ask for any version. For that, imports of the project's own packages become
  * relative.
  */
+import { groupBy } from '../../../../shared/util/group-by.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { SourceFile } from '../../verdict.ts';
 import { applyEdits, type Edit } from '../source-text.ts';
-import { shadowPrints } from './go-prints.ts';
-import { reportRecovers } from './go-recovers.ts';
 import { isIgnored, readUnit, type Unit } from './go-unit.ts';
-import { listVariables } from './go-variables.ts';
 import { fileNameOf, FIT, folderOf, type Layout, type Project } from './layout.ts';
 import { keepLowest, sharedDepth } from './ranking.ts';
 
 /** Takes the place of the package `sync`, whose locks would block outside of virtual time. It is in `go/gopath`. */
 const SYNC_TWIN = 'dsim/sync';
+
+/** The standard packages of which `go/gopath/src/dsim/std` simulates a part. */
+const TWINNED = [
+  'context',
+  'crypto/rand',
+  'expvar',
+  'flag',
+  'math/rand',
+  'math/rand/v2',
+  'net/http',
+  'os',
+  'runtime',
+  'syscall',
+  'time',
+];
 
 const NO_MAIN = 'There is no func main. As in the starter, main has to call Run with your constructors and functions.';
 
@@ -39,20 +52,12 @@ export const goLayout: Layout = {
       // A learner may have moved the driver into a package of its own, so that other packages can call it.
       const imported = used.flatMap((unit) => importedFolders(unit, locate));
       const home = drivers.find((driver) => driver.package !== 'main' && imported.includes(driver.folder));
-      const withDriver = used.filter(({ folder }) => folder === (home ?? main).folder);
-      const adapt = (unit: Unit): string =>
-        applyEdits(unit.text, [
-          ...rewriteImports(unit, locate),
-          ...(withDriver.includes(unit) ? reportRecovers(unit, withDriver) : []),
-        ]);
       return {
         entry: entry.path,
         sources: used.map(({ path, text }) => ({ path, text })),
-        running: used.map((unit) => ({ path: unit.path, text: unit.code })),
         copies: [
-          ...used.map((unit) => ({ path: unit.path, text: adapt(unit) })),
-          ...listVariables(used, needed),
-          ...shadowPrints(used),
+          ...used.map((unit) => ({ path: unit.path, text: applyEdits(unit.text, rewriteImports(unit, locate)) })),
+          ...importTwins(used),
         ],
         ...(!main.declared.includes('main') && { flaw: NO_MAIN }),
         placeDriver: ({ path, text }) => ({
@@ -125,6 +130,17 @@ function selectNeeded(main: Unit, units: readonly Unit[], locate: Locate, export
   const findNext = (): Unit | undefined => candidates.find(isNeeded) ?? candidates.find(isMissing);
   for (let next = findNext(); next; next = findNext()) used.push(next);
   return used;
+}
+
+/** Returns a file for each package. Go lists a package's imports before `dsim/rewrite` adds those that its edits need. */
+function importTwins(units: readonly Unit[]): readonly SourceFile[] {
+  return [...groupBy(units, ({ folder }) => folder)].map(([folder, own]) => {
+    const imported = own.flatMap(({ imports }) => imports.map(({ path }) => path));
+    const twins = TWINNED.filter((path) => imported.includes(path)).map((path) => `dsim/std/${path}`);
+    const imports = ['dsim/simulation', ...twins].map((path) => `import _ "${path}"\n`);
+    const { package: name } = own.find(({ isConstrained }) => !isConstrained) ?? own[0]!;
+    return { path: `${folder}dsim-imports.go`, text: `package ${name}\n${imports.join('')}` };
+  });
 }
 
 function rewriteImports(unit: Unit, locate: Locate): readonly Edit[] {

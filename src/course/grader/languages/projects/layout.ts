@@ -17,7 +17,7 @@ export interface Project {
   /** The files that the solution may use, as they were written. */
   readonly sources: readonly SourceFile[];
   /** The sources' code that may run, without comments and literals. Forbidden constructs are looked for here. */
-  readonly running: readonly SourceFile[];
+  readonly running?: readonly SourceFile[];
   /** The files that the compiler or interpreter gets. Those of the learner keep their paths and line numbers. */
   readonly copies: readonly SourceFile[];
   /** Moves a file of the driver to where this project needs it, if the two are compiled together. */

@@ -11,7 +11,7 @@ const MAIN = `package main\n${TILL}\nfunc main() { Run(NewTill) }`;
 const ON_ALIAS = `package main\ntype Register = Till\n${SPLIT.replace('Till', 'Register')}`;
 
 const LOCKING = `package main
-import ("fmt"; "sync")
+import ("fmt"; "io"; "sync")
 type ClosedError struct{}
 func (ClosedError) Error() string { return "closed" }
 var _ error = ClosedError{}
@@ -36,12 +36,12 @@ func (*Till) Queue() (ends []int64) {
 	ready.Wait()
 	return append(ends, Now()-start)
 }
-func (*Till) Receive() { done := make(chan bool); Go(func() { close(done) }); <-done }
+func (*Till) Pipe() { reader, _ := io.Pipe(); reader.Read(make([]byte, 1)) }
 func main() { Run(NewTill, ClosedError{}) }`;
 
 describe('a project in Go', () => {
   const grade = testLayouts(go, {
-    'several files, and unused ones that are broken or forbidden': {
+    'several files, and unused ones that are broken': {
       files: {
         'main.go': 'package main\n/*\ngo run .\n*/\nfunc main() { Run(NewTill) }',
         'solution.go': `package main\n${TILL}`,
@@ -100,9 +100,9 @@ describe('a project in Go', () => {
 
     it('is told so if the compiler misses a name', async () => {
       const calling = `${MAIN}\nfunc half() int { return NewTill().Split(2) }`;
-      const forbidden = 'package main\n\nfunc wait() { time.Sleep(1) }';
+      const broken = 'package main\n\nfunc wait() { time.Sleep(1) }';
       assert.match(
-        await grade({ ...files, 'solution.go': calling, 'wip.go': forbidden }),
+        await grade({ ...files, 'solution.go': calling, 'wip.go': broken }),
         new RegExp(`^solution.go:5:\\d+: compile-error: .*Split undefined.*\\. ${note}$`, 'm'),
       );
     });
@@ -131,8 +131,8 @@ describe('a project in Go', () => {
     assert.equal(await grade({ 'solution.go': LOCKING }, cases), 'completed');
   });
 
-  it('is told what to use in place of a channel', async () => {
-    const cases = `receives: (t) => void t.learner.create('Till').call('receive'),`;
-    assert.match(await grade({ 'solution.go': LOCKING }, cases), /blocked on a channel.*Wait with Await/);
+  it('is told what to use in place of a pipe', async () => {
+    const cases = `receives: (t) => void t.learner.create('Till').call('pipe'),`;
+    assert.match(await grade({ 'solution.go': LOCKING }, cases), /blocked inside the standard library.*Use a channel/);
   });
 });

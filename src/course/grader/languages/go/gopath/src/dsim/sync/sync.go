@@ -2,17 +2,20 @@
 // for a real lock would never give the lock's holder a turn.
 package sync
 
-import standard "sync"
+import (
+	"dsim/simulation"
+	standard "sync"
+)
 
-// Await is set by the driver. It lets other goroutines run until a condition holds.
-var Await func(condition func() bool)
-
-// Code that initializes a package may lock a mutex before there is anything to take turns with.
 func waitUntil(condition func() bool) {
 	if !condition() {
-		Await(condition)
+		simulation.Present.Await(condition, false)
 	}
 }
+
+// isExempt says whether the running code ignores locks. The tests look at a node after every event, even while one of
+// its goroutines holds a lock and waits for the disk.
+func isExempt() bool { return simulation.Present.IsInspecting() }
 
 type (
 	Locker = standard.Locker
@@ -23,17 +26,25 @@ type (
 type Mutex struct{ isLocked bool }
 
 func (m *Mutex) Lock() {
+	if isExempt() {
+		return
+	}
 	waitUntil(func() bool { return !m.isLocked })
 	m.isLocked = true
 }
 
 func (m *Mutex) TryLock() bool {
-	wasFree := !m.isLocked
-	m.isLocked = true
-	return wasFree
+	if m.isLocked && !isExempt() {
+		return false
+	}
+	m.Lock()
+	return true
 }
 
 func (m *Mutex) Unlock() {
+	if isExempt() {
+		return
+	}
 	if !m.isLocked {
 		panic("sync: unlock of unlocked mutex")
 	}
@@ -47,6 +58,9 @@ type RWMutex struct {
 }
 
 func (m *RWMutex) Lock() {
+	if isExempt() {
+		return
+	}
 	m.writer.Lock()
 	// A wait can be abandoned, when it is part of a condition.
 	defer func() { m.writer.isLocked = m.readers == 0 }()
@@ -58,18 +72,25 @@ func (m *RWMutex) TryLock() bool { return m.readers == 0 && m.writer.TryLock() }
 func (m *RWMutex) Unlock() { m.writer.Unlock() }
 
 func (m *RWMutex) RLock() {
+	if isExempt() {
+		return
+	}
 	waitUntil(func() bool { return !m.writer.isLocked })
 	m.readers++
 }
 
 func (m *RWMutex) TryRLock() bool {
-	if !m.writer.isLocked {
-		m.readers++
+	if m.writer.isLocked && !isExempt() {
+		return false
 	}
-	return !m.writer.isLocked
+	m.RLock()
+	return true
 }
 
 func (m *RWMutex) RUnlock() {
+	if isExempt() {
+		return
+	}
 	if m.readers == 0 {
 		panic("sync: RUnlock of unlocked RWMutex")
 	}
@@ -84,9 +105,6 @@ func (r reader) Lock() { r.mutex.RLock() }
 
 func (r reader) Unlock() { r.mutex.RUnlock() }
 
-// Start is set by the driver. It starts a goroutine that takes turns with the others.
-var Start func(work func())
-
 type WaitGroup struct{ count int }
 
 func (g *WaitGroup) Add(delta int) {
@@ -99,7 +117,7 @@ func (g *WaitGroup) Done() { g.Add(-1) }
 
 func (g *WaitGroup) Go(work func()) {
 	g.Add(1)
-	Start(func() {
+	simulation.Start(func() {
 		defer g.Done()
 		work()
 	})

@@ -1,0 +1,194 @@
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"strings"
+)
+
+// replace returns the text that takes a node's place, or nothing if the node stays.
+func (f *file) replace(node ast.Node) string {
+	switch node := node.(type) {
+	case *ast.Ident:
+		return f.replaceName(node, node)
+	case *ast.SelectorExpr:
+		if qualifier, ok := node.X.(*ast.Ident); ok {
+			if _, isPackage := f.info.Uses[qualifier].(*types.PkgName); isPackage {
+				return f.replaceName(node, node.Sel)
+			}
+		}
+	case *ast.CallExpr:
+		if f.info.Uses[calleeOf(node.Fun)] == types.Universe.Lookup("recover") {
+			return f.simulated("Recovered") + "(recover())"
+		}
+	case *ast.SendStmt:
+		if f.cases[node] {
+			return fmt.Sprintf("<-%s(%s).Case(dsimSelect, %s)", f.simulated("To"), f.text(node.Chan), f.text(node.Value))
+		}
+		return fmt.Sprintf("%s(%s).Send(%s)", f.simulated("To"), f.text(node.Chan), f.text(node.Value))
+	case *ast.UnaryExpr:
+		if node.Op == token.ARROW {
+			return f.replaceReceive(node)
+		}
+	case *ast.RangeStmt:
+		if isChannel(f.info.TypeOf(node.X)) {
+			return f.replaceRange(node)
+		}
+	case *ast.SelectStmt:
+		return f.replaceSelect(node)
+	case *ast.GoStmt:
+		return f.replaceGo(node.Call)
+	case *ast.FuncDecl:
+		if node.Recv == nil && node.Name.Name == "init" {
+			return f.replaceInit(node)
+		}
+	}
+	return ""
+}
+
+// realTime has the functions that would wait in real time or read the real clock, and that have no twin.
+var realTime = []string{"syscall.Nanosleep", "syscall.Select", "syscall.Gettimeofday", "syscall.Time"}
+
+// replaceName replaces a reference, such as time.Now, or Now after a dot import.
+func (f *file) replaceName(reference ast.Expr, name *ast.Ident) string {
+	object := f.info.Uses[name]
+	switch {
+	case object == types.Universe.Lookup("print"):
+		return f.simulated("Print")
+	case object == types.Universe.Lookup("println"):
+		return f.simulated("Println")
+	case object == nil || object.Pkg() == nil || object.Pkg().Scope().Lookup(name.Name) != object:
+		return ""
+	}
+	path, written := object.Pkg().Path(), types.ExprString(reference)
+	if contains(realTime, path+"."+name.Name) {
+		reason := written + " uses real time, but the tests run in virtual time. Use the package time instead"
+		return fmt.Sprintf("%s(%s, %q)", f.simulated("Refuse"), written, reason)
+	}
+	if !strings.HasPrefix(path, twins) {
+		return ""
+	}
+	// The standard package has to stay in use, or its import would be an error.
+	if signature, isFunction := object.Type().(*types.Signature); !isFunction {
+		f.declare("var _ " + written)
+	} else if signature.TypeParams().Len() > 0 {
+		f.declare("var _ = " + written + "[int]")
+	} else {
+		f.declare("var _ = " + written)
+	}
+	return f.qualify(path, name.Name)
+}
+
+func (f *file) replaceReceive(receive *ast.UnaryExpr) string {
+	if f.cases[receive] {
+		return fmt.Sprintf("<-%s(dsimSelect, %s)", f.simulated("Case"), f.text(receive.X))
+	}
+	function := "Receive"
+	if _, hasOK := f.info.TypeOf(receive).(*types.Tuple); hasOK {
+		function = "ReceiveOK"
+	}
+	return fmt.Sprintf("%s(%s)", f.simulated(function), f.text(receive.X))
+}
+
+// isChannel also holds for a type parameter that stands for channels.
+func isChannel(kind types.Type) bool {
+	switch kind := kind.Underlying().(type) {
+	case *types.Chan:
+		return true
+	case *types.Union:
+		return isChannel(kind.Term(0).Type())
+	case *types.Interface:
+		for index := 0; index < kind.NumEmbeddeds(); index++ {
+			if isChannel(kind.EmbeddedType(index)) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// replaceRange writes a loop with three clauses, whose variable has the same scope on each version of Go.
+func (f *file) replaceRange(loop *ast.RangeStmt) string {
+	variable, pointer, assignment := "_", "nil", ""
+	if name, isName := loop.Key.(*ast.Ident); isName && loop.Tok == token.DEFINE {
+		variable, pointer = name.Name, "&"+name.Name
+	} else if loop.Key != nil {
+		assignment = f.text(loop.Key) + " = dsimLoop.Value;"
+	}
+	start := f.simulated("Range") + "(" + f.text(loop.X) + ")"
+	body := f.mark(loop.Body.Lbrace+1) + f.splice(loop.Body, loop.Body.Lbrace+1, loop.Body.End())
+	return fmt.Sprintf("for %s, dsimLoop := %s; dsimLoop.Next(%s); {%s%s", variable, start, pointer, assignment, body)
+}
+
+// replaceSelect keeps the statement. Go evaluates the operands of all cases in order before it chooses, so a last one
+// can make the choice. The switch only declares a variable; unlike a block, it can take over a label for break.
+func (f *file) replaceSelect(statement *ast.SelectStmt) string {
+	hasDefault, separator := false, ""
+	for _, clause := range statement.Body.List {
+		separator = ";"
+		switch operation := clause.(*ast.CommClause).Comm.(type) {
+		case nil:
+			hasDefault = true
+		case *ast.ExprStmt:
+			f.cases[withoutParentheses(operation.X)] = true
+		case *ast.AssignStmt:
+			f.cases[withoutParentheses(operation.Rhs[0])] = true
+		default:
+			f.cases[operation] = true
+		}
+	}
+	cases := f.splice(statement.Body, statement.Pos(), statement.Body.Rbrace)
+	choice := fmt.Sprintf("%scase <-dsimSelect.Wait(%t): select {}", f.mark(statement.Pos()), hasDefault)
+	return fmt.Sprintf("switch dsimSelect := %s(); { default: %s%s%s }}", f.simulated("NewSelect"), cases, separator, choice)
+}
+
+func (f *file) replaceGo(call *ast.CallExpr) string {
+	callee := calleeOf(call.Fun)
+	if _, isGeneric := f.info.Instances[callee]; !isGeneric && !f.info.Types[call.Fun].IsBuiltin() {
+		arguments := f.mark(call.Lparen) + f.splice(call, call.Lparen, call.End())
+		return fmt.Sprintf("%s(%s)%s", f.simulated("Go"), f.text(call.Fun), arguments)
+	}
+	// These functions are no values, so their arguments wait in variables.
+	var declarations, arguments []string
+	for _, argument := range call.Args {
+		known, first := f.info.Types[argument], len(arguments)
+		if known.Value != nil || known.IsNil() {
+			arguments = append(arguments, f.text(argument))
+			continue
+		}
+		results, _ := known.Type.(*types.Tuple)
+		for len(arguments) == first || len(arguments) < results.Len() {
+			arguments = append(arguments, fmt.Sprint("dsimArgument", len(arguments)))
+		}
+		declarations = append(declarations, strings.Join(arguments[first:], ", ")+" := "+f.text(argument)+"; ")
+	}
+	list := strings.Join(arguments, ", ")
+	if call.Ellipsis.IsValid() {
+		list += "..."
+	}
+	return fmt.Sprintf("{ %s%s(func() { %s(%s) }) }", strings.Join(declarations, ""), f.simulated("Start"), f.text(call.Fun), list)
+}
+
+// calleeOf returns the name of the function that an expression refers to or instantiates, or nil.
+func calleeOf(function ast.Expr) *ast.Ident {
+	switch function := withoutParentheses(function).(type) {
+	case *ast.Ident:
+		return function
+	case *ast.SelectorExpr:
+		return function.Sel
+	case *ast.IndexExpr:
+		return calleeOf(function.X)
+	case *ast.IndexListExpr:
+		return calleeOf(function.X)
+	}
+	return nil
+}
+
+func withoutParentheses(expression ast.Expr) ast.Expr {
+	if outer, ok := expression.(*ast.ParenExpr); ok {
+		return withoutParentheses(outer.X)
+	}
+	return expression
+}

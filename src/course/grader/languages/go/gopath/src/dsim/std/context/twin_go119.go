@@ -1,0 +1,5 @@
+//go:build !go1.20
+
+package context
+
+type cancelCauseFunc = func(cause error)

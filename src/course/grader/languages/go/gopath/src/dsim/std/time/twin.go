@@ -1,0 +1,125 @@
+// Package time has the clock and the timers in virtual time. On every version of Go, timers behave as they have since
+// 1.23: after Stop or Reset, the channel has no stale value.
+package time
+
+import (
+	"dsim/simulation"
+	"time"
+)
+
+func Now() time.Time { return simulation.Now() }
+
+func Since(moment time.Time) time.Duration { return Now().Sub(moment) }
+
+func Until(moment time.Time) time.Duration { return moment.Sub(Now()) }
+
+func Sleep(delay time.Duration) {
+	isDue := false
+	simulation.After(delay, nil, func() { isDue = true })
+	simulation.Present.Await(func() bool { return isDue }, true)
+}
+
+type Timer struct {
+	C <-chan time.Time
+	// The channel is nil for a timer of AfterFunc.
+	channel chan time.Time
+	due     func()
+	// This is nil unless the timer is running.
+	cancel func()
+}
+
+func NewTimer(delay time.Duration) *Timer {
+	timer := newStoppedTimer()
+	timer.due = timer.send
+	timer.Reset(delay)
+	return timer
+}
+
+func newStoppedTimer() *Timer {
+	channel := make(chan time.Time, 1)
+	return &Timer{C: channel, channel: channel}
+}
+
+func After(delay time.Duration) <-chan time.Time { return NewTimer(delay).C }
+
+func AfterFunc(delay time.Duration, work func()) *Timer {
+	timer := &Timer{due: func() { simulation.Start(work) }}
+	timer.Reset(delay)
+	return timer
+}
+
+func (t *Timer) Stop() bool {
+	if t.due == nil {
+		panic("time: Stop or Reset called on uninitialized Timer")
+	}
+	wasRunning := t.cancel != nil
+	if wasRunning {
+		t.cancel()
+		t.cancel = nil
+	}
+	select {
+	case <-t.channel:
+		return true
+	default:
+		return wasRunning
+	}
+}
+
+func (t *Timer) Reset(delay time.Duration) bool {
+	wasRunning := t.Stop()
+	t.start(delay)
+	return wasRunning
+}
+
+func (t *Timer) start(delay time.Duration) {
+	t.cancel = simulation.After(delay, t.channel, func() {
+		t.cancel = nil
+		t.due()
+	})
+}
+
+// send drops the time if the receiver hasn't taken the previous one.
+func (t *Timer) send() {
+	select {
+	case t.channel <- Now():
+	default:
+	}
+}
+
+type Ticker struct {
+	C      <-chan time.Time
+	timer  *Timer
+	period time.Duration
+}
+
+func NewTicker(period time.Duration) *Ticker {
+	timer := newStoppedTimer()
+	ticker := &Ticker{C: timer.C, timer: timer}
+	timer.due = func() {
+		timer.send()
+		timer.start(ticker.period)
+	}
+	ticker.Reset(period)
+	return ticker
+}
+
+func Tick(period time.Duration) <-chan time.Time {
+	if period <= 0 {
+		return nil
+	}
+	return NewTicker(period).C
+}
+
+func (t *Ticker) Stop() {
+	if t.timer != nil {
+		t.timer.Stop()
+	}
+}
+
+func (t *Ticker) Reset(period time.Duration) {
+	if period <= 0 {
+		panic("non-positive interval for a Ticker")
+	}
+	t.period = period
+	t.timer.Reset(period)
+}

@@ -1,0 +1,169 @@
+/** Goroutines, channels, clocks and random numbers, as people write them in Go. */
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { inProject } from '../../../../scripts/lib/project.ts';
+import { explainImport, go } from '../../../../src/course/grader/languages/language.ts';
+import { onLinux } from '../../../harness/systems.ts';
+import { packExercises } from '../pack-exercises.ts';
+import { file, request, sourceGrader } from '../support.ts';
+import { writeGo } from './holders.ts';
+import { needs } from './needs.ts';
+import { outcomeOf } from './outcome.ts';
+
+const readFixture = (name) => readFileSync(inProject(`test/fixtures/lab/go/${name}/solution.go`), 'utf8');
+
+const REAL_RUN = `package main
+import ("encoding/json"; "os")
+func Run(forms func() []string) { json.NewEncoder(os.Stdout).Encode(forms()) }`;
+
+function runInRealGo(text) {
+  const folder = mkdtempSync(path.join(tmpdir(), 'dsim-test-'));
+  try {
+    writeFileSync(path.join(folder, 'solution.go'), text);
+    writeFileSync(path.join(folder, 'run.go'), REAL_RUN);
+    return execFileSync('go', ['run', 'solution.go', 'run.go'], { cwd: folder, encoding: 'utf8' });
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+const CLOCK = `package main
+import ("context"; "time")
+var now = time.Now
+func Times() (seen []int64) {
+	start := now()
+	note := func() { seen = append(seen, time.Since(start).Microseconds()) }
+	time.Sleep(1001 * time.Microsecond)
+	note()
+	ticker := time.NewTicker(time.Second)
+	time.Sleep(3500 * time.Millisecond)
+	for i := 0; i < 2; i++ { <-ticker.C; note() }
+	ticker.Reset(time.Minute)
+	<-ticker.C
+	note()
+	ctx, cancel := context.WithDeadline(context.Background(), start.Add(90*time.Second+time.Nanosecond))
+	defer cancel()
+	select { case <-ticker.C: case <-ctx.Done(): }
+	ticker.Stop()
+	note()
+	return append(seen, now().UnixMilli()-Now())
+}
+func main() { Run(Times) }`;
+
+const SEEDS = `package main
+import (secure "crypto/rand"; "math/rand"; "time")
+var constant = rand.New(rand.NewSource(42))
+var fromClock = rand.New(rand.NewSource(time.Now().Unix()))
+func init() { rand.Seed(time.Now().UnixNano()) }
+type Node struct{ drawn []int }
+func NewNode(*Context) *Node {
+	bytes, a, b, choices := make([]byte, 3), make(chan int), make(chan int), 0
+	secure.Read(bytes)
+	close(a); close(b)
+	for i := 0; i < 30; i++ { select { case <-a: choices += 1 << i; case <-b: } }
+	return &Node{[]int{constant.Intn(1000), fromClock.Intn(1e9), rand.Intn(1e9), int(bytes[0])<<16 | int(bytes[1])<<8 | int(bytes[2]), choices}}
+}
+func (n *Node) Inspect() []int { return n.drawn }
+func main() { Run(NewNode) }`;
+
+describe('ordinary Go', function () {
+  this.timeout(300_000);
+  const grader = sourceGrader({ reuse: true });
+  after(() => grader.dispose());
+  before(needs(go));
+
+  async function grade(text, cases, others = {}) {
+    const sources = Object.entries({ 'solution.go': text, ...others }).map(([name, code]) => file(name, code));
+    const verdict = await grader.grade(request('', `run: (t) => { ${cases} },`, { language: go, sources }));
+    const [{ message, actual, location }] = verdict.cases;
+    if (verdict.outcome.kind !== 'completed') return outcomeOf(verdict);
+    return message === '' ? 'passed' : `${location?.line}: ${message} ${actual ?? ''}`.trim();
+  }
+  const returns = (name, expected) => `t.expect.equal(t.learner.call('${name}'), ${expected}, 'It differs.')`;
+
+  it('gives the same results as in real Go, for every form of go, select and channels', async () => {
+    const text = readFixture('forms');
+    assert.equal(await grade(text, `t.seeds(20, (t) => ${returns('forms', runInRealGo(text))})`), 'passed');
+  });
+
+  it('has its clock, tickers and deadlines in virtual time', async () =>
+    assert.equal(await grade(CLOCK, returns('times', '[1001, 3501001, 4001001, 64001001, 90000001, 0]')), 'passed'));
+
+  it('draws other numbers on each node and in each life, unless its seed is a constant', async () => {
+    const cases = `const seen = [];
+      t.simulate({ nodes: 3, process: 'Node', until: 1, check: ({ inspect }) => [0, 1, 2].forEach((node) => (seen[node] = inspect(node))) });
+      for (const _ of [0, 1]) { seen.push(t.learner.create('Node', null).call('inspect')); t.crash(); }
+      t.expect.equal([seen[0][0], ...seen[0].map((_, index) => new Set(seen.map((each) => each[index])).size)], [305, 1, 5, 5, 5, 5], 'They differ.');`;
+    assert.equal(await grade(SEEDS, cases), 'passed');
+  });
+
+  it("passes Raft's election with a ticker goroutine, a mutex and channels", async () => {
+    const exercise = packExercises.find(({ id }) => id === 'raft-election');
+    const { cases } = await exercise.gradeIn(grader, go, [
+      file('solution.go', readFixture('raft-election.goroutines')),
+    ]);
+    assert.deepEqual(
+      cases.map(({ message }) => message),
+      exercise.cases.map(() => ''),
+    );
+  });
+
+  it('passes a timer between its packages', async () => {
+    const clock = 'package clock\nimport . "time"\nvar Short = NewTimer(Second)';
+    const main = writeGo('import "shop/clock"', 'var timer *time.Timer = clock.Short\nreturn (<-timer.C).Second()');
+    assert.equal(await grade(main, returns('count', 1), { 'go.mod': 'module shop', 'clock/a.go': clock }), 'passed');
+  });
+
+  for (const [what, code, line] of [
+    ['a send', 'make(chan int) <- 1', 4],
+    ['a range', 'for range make(chan int) {\n}', 4],
+    ['a select', 'c := make(chan int)\nselect {\ncase <-c:\nprint(1)\n}', 5],
+  ])
+    it(`is told that it waits in ${what}`, async () =>
+      assert.match(
+        await grade(writeGo('', `${code}\nreturn 0`), returns('count', 0)),
+        new RegExp(`^${line}: Count\\(\\) never returns[^]* waits at solution.go:${line}\\.`),
+      ));
+
+  it('has the line of a panic after a rewritten statement', async () =>
+    assert.match(
+      await grade(
+        writeGo('', 'c := make(chan int, 1)\nc <-\n0\nselect {\ncase n := <-c:\nreturn 1 / n\n}'),
+        returns('count', 0),
+      ),
+      /^9: panic: runtime error: integer divide by zero/,
+    ));
+
+  it("gets the compiler's message about its own text", async () =>
+    assert.match(
+      await grade(writeGo('', 'var n int = <-time.After(1)\nreturn n'), ''),
+      /^solution.go:4:13: compile-error: cannot use <-time.After\(1\) \(/,
+    ));
+
+  it("can't wait for time to pass before Run", async () =>
+    assert.match(
+      await grade(writeGo('func init() { <-time.After(time.Second) }'), returns('count', 0)),
+      /^2: panic: the code that runs before Run can't wait/,
+    ));
+
+  it('overflows its stack in an infinite recursion', async () =>
+    assert.match(await grade(writeGo('', 'return 1 + Count()'), returns('count', 0)), /stack overflow/));
+
+  onLinux.it('is refused where it reaches the real clock', async () =>
+    assert.match(
+      await grade(writeGo('import "syscall"', 'syscall.Time(nil)\nreturn 0'), returns('count', 0)),
+      /^4: panic: syscall.Time uses real time/,
+    ),
+  );
+});
+
+describe('a missing package of a newer Go', () => {
+  it('says which version it needs', () =>
+    assert.match(
+      explainImport(go, 'cannot find package "math/rand/v2" in any of:'),
+      /^cannot find package "math\/rand\/v2". It needs Go 1.22 or newer/,
+    ));
+});
