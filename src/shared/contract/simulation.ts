@@ -53,6 +53,10 @@ const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 const micros = index;
 const NodeId = index;
 
+/** The verdict of one of the engine's properties on the run so far, for a tile under a simulator's picture. */
+const Guarantee = v.object({ isBroken: v.boolean(), title: v.string(), detail: v.string() });
+export type Guarantee = v.InferOutput<typeof Guarantee>;
+
 /** The other side of a comparison, at the same moment. */
 export const TwinView = v.object({
   main: MainView,
@@ -61,6 +65,7 @@ export const TwinView = v.object({
   cuts: v.array(v.object({ from: NodeId, to: NodeId })),
   /** The titles of its violations so far. */
   broken: v.array(v.string()),
+  guarantees: v.exactOptional(v.array(Guarantee)),
   messages: v.array(MessageView),
 });
 export type TwinView = v.InferOutput<typeof TwinView>;
@@ -183,6 +188,7 @@ export const SimulationView = v.object({
   ),
   /** Reports on how violations could have been prevented. */
   preventions: v.array(PreventionView),
+  guarantees: v.exactOptional(v.array(Guarantee)),
   /** Why the run is stuck. Null if the run can continue, or has nothing to do. */
   stuck: v.nullable(StuckView),
   /** Published figures against which the model was checked; null if there are none. */

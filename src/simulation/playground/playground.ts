@@ -351,13 +351,15 @@ function computeRunKey({ branch, parameters }: SimulationView): string {
 }
 
 /** Keeps what the other side of a comparison shows. A scene with controls always has a main view, so `main` is set. */
-function toTwinView({ main, nodes, elements, cuts, violations, cursor, messages }: SimulationView): TwinView {
+function toTwinView(view: SimulationView): TwinView {
+  const { main, nodes, elements, cuts, violations, guarantees, cursor, messages } = view;
   return {
     main: main!,
     nodes,
     elements: { ...NO_ELEMENTS, groups: elements.groups, operations: elements.operations },
     cuts,
     broken: violations.filter(({ step }) => step <= cursor.step).map(({ title }) => title),
+    ...(guarantees && { guarantees }),
     messages,
   };
 }

@@ -57,6 +57,7 @@ type RunView = Pick<
   | 'now'
   | 'properties'
   | 'violations'
+  | 'guarantees'
   | 'stuck'
 >;
 
@@ -89,6 +90,9 @@ export function describeRun(
   const described = simulator.nodes.map(describeNode);
   const main = drawMainView(definition, system, moment);
   const story = definition.story?.(moment);
+  const guarantees = definition.guarantees?.(
+    ({ id }) => run.violations.filter((found) => found.property === id && found.step <= step).length,
+  );
   const inFlight = messagesInFlight(definition, simulator, nameOf);
   return {
     simulationId: definition.type,
@@ -137,6 +141,7 @@ export function describeRun(
     })),
     properties: describeProperties(definition.watched(values), branch, step, simulator.now, quietUntil),
     violations: describeViolations(definition.watched(values), run),
+    ...(guarantees && { guarantees }),
     stuck: definition.stuck?.(moment) ?? null,
   };
 }

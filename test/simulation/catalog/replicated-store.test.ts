@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
-import { viewAfter } from './sessions.ts';
+import { learnerAfter, viewAfter } from './sessions.ts';
 
 const CUT = 'go 1; part s1 c1';
 
@@ -43,11 +43,57 @@ describe('the simulation of a replicated store', () => {
     const letters = async (seconds: number, values: Values) =>
       (await elementsAfter(values, `${seconds > 1 ? `${CUT}; ` : ''}go ${seconds}`)).groups.map(({ note }) => note);
     assert.deepEqual(await letters(0.5, {}), ['', '', '']);
-    assert.deepEqual(await letters(1.5, {}), ['A, not C', 'Neither C nor A', 'Neither C nor A']);
-    assert.deepEqual(await letters(5, {}), ['A, not C', 'A, not C', 'A, not C']);
-    assert.deepEqual(await letters(5, { failover: 1 }), ['A, not C', 'Neither C nor A', 'Neither C nor A']);
-    assert.deepEqual(await letters(5, { store: 1 }), ['C, not A', 'C and A', 'C and A']);
-    assert.deepEqual(await letters(5, { store: 2 }), ['Neither C nor A', 'A, not C', 'A, not C']);
+    assert.deepEqual(await letters(1.5, {}), ['Available, may be stale', 'Unavailable', 'Unavailable']);
+    assert.deepEqual(await letters(5, {}), [
+      'Available, may be stale',
+      'Available, may be stale',
+      'Available, may be stale',
+    ]);
+    assert.deepEqual(await letters(5, { failover: 1 }), ['Available, may be stale', 'Unavailable', 'Unavailable']);
+    assert.deepEqual(await letters(5, { store: 1 }), ['Unavailable', 'Available, consistent', 'Available, consistent']);
+    assert.deepEqual(await letters(5, { store: 2 }), [
+      'Unavailable',
+      'Available, may be stale',
+      'Available, may be stale',
+    ]);
+  });
+
+  const tilesAfter = async (store: number, deeds: string) =>
+    (await viewAfter('replicated-store', { store }, deeds)).guarantees.map(
+      ({ title, detail }) => `${title}: ${detail}`,
+    );
+  const KEPT = ['Consistent: no stale read yet', 'Available: no error response yet'];
+
+  it('holds a lost write against neither C nor A', async () => {
+    const deeds = `${CUT}; tell c1 write x 1; go 2; tell c3 write x 2; go 3; heal; go 8`;
+    assert.deepEqual(await tilesAfter(3, deeds), [...KEPT, 'Write lost: after its OK']);
+  });
+
+  it('doesn’t hold a request to a crashed replica against A', async () => {
+    assert.deepEqual(await tilesAfter(3, 'go 1; crash s2; tell c2 write x 1; go 8'), KEPT);
+  });
+
+  it('counts stale reads against C, and errors against A', async () => {
+    const deeds = `${CUT}; tell c2 write x 1; go 2; tell c1 read x; go 5; tell c1 read x; go 8`;
+    assert.deepEqual(await tilesAfter(3, deeds), ['Not consistent: 2 stale reads', KEPT[1]]);
+    assert.deepEqual(await tilesAfter(1, deeds), [KEPT[0], 'Not available: 2 error responses']);
+  });
+
+  it('says what repairs a stale replica of the majority store, once that can happen', async () => {
+    const learner = await learnerAfter(
+      'replicated-store',
+      { store: 1 },
+      `tell c1 write x 1; ${CUT}; tell c2 write x 2`,
+    );
+    await learner.session.showView('cluster');
+    const after = async (deeds: string) => {
+      await learner.follow(deeds);
+      const [{ holds, remarks }] = learner.view.main.servers;
+      return [holds[0].text, ...remarks.map(({ text }) => text)];
+    };
+    assert.deepEqual(await after('go 3'), ['x = 1']);
+    assert.deepEqual(await after('heal; go 9'), ['x = 1', 'until next read']);
+    assert.deepEqual(await after('tell c1 read x; go 10'), ['x = 2']);
   });
 
   it('compares the sides of a partition, without irrelevant rows', async () => {

@@ -33,6 +33,14 @@ describe('the picture of S3', () => {
     assert.deepEqual(cacheOfB(view), ['cache was stale', 'v1, struck', 'v2']);
   });
 
+  it('says that a GET overlapped the PUT whose version the index shows', async () => {
+    const overlap = `until 2s at 10ms { app1 does "put photo v1" } at 1s { app1 does "put photo v2" app2 does "get photo" }`;
+    const [view] = await play(`system s3-inside ${overlap}`).views();
+    assert.equal(arrowsIn(view).at(-1), 'Front end B → App 2: v1 ✓');
+    const { value, lines } = view.sketch.board.cards.find(({ id }) => id === 'index');
+    assert.deepEqual([value.text, lines[0].text], ['photo → v2', 'The GET overlapped this PUT']);
+  });
+
   it('shows the stale entry that the design before 2020 keeps', async () => {
     const [view] = await play(`system s3-inside { cache unchecked } ${STALE}`).views();
     assert.deepEqual(cacheOfB(view), ['stale cache', 'v1']);

@@ -41,6 +41,23 @@ describe('the comparison of three-phase commit with two-phase commit', () => {
     ]);
   });
 
+  /** Begins a transaction in the same instant as an earlier step, and cuts p2 off once so many have voted. */
+  async function cutAfterVotes(votes) {
+    const session = createSession('three-phase-commit', STEADY);
+    const { cursor } = await acted(session, 1000, crash(3), restart(3), begin);
+    await session.seek({ step: cursor.step + votes });
+    await session.act({ kind: 'partition', groups: [[2], [0, 1, 3]] });
+    return session.seek({ time: 500_000 });
+  }
+
+  it('blocks a participant that is cut off in the instant of its yes', async () => {
+    assert.equal(readRows(await cutAfterVotes(3)).at(-1), 'With the same faults, 2PC blocks p2');
+  });
+
+  it('is left out if the fault came between the prepares of one instant', async () => {
+    assert.deepEqual((await cutAfterVotes(1)).main.table.columns, ['Precommit', 'Decision']);
+  });
+
   it('is left out after a fault that names one message', async () => {
     const session = createSession('three-phase-commit', STEADY);
     const { messages } = await acted(session, 1000, begin);

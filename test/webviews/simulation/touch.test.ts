@@ -35,6 +35,10 @@ describe('a simulator’s picture', () => {
     await pick('[data-node="5"]', 'Read price');
     await pane(/^AP/).getByText('Not consistent').waitFor();
     await pane(/^CP/).getByText('Not available').waitFor();
+    await page
+      .locator('.sentence')
+      .getByText(/^[AC]P: /)
+      .waitFor();
     await audit();
   });
 
@@ -47,7 +51,7 @@ describe('a simulator’s picture', () => {
       await pane(/^AP/).getByRole('button', { name: 'Heal the network between Virginia and Oregon' }).waitFor();
       await pane(/^AP/).getByRole('button', { name: 'Ana', exact: true }).press('Enter');
       await press('Enter');
-      await pane(/^CP/).getByText('1 failed request').waitFor();
+      await pane(/^CP/).getByText('1 error response').waitFor();
       assert.equal(await page.locator(':focus').innerText(), 'Ana');
       await press('u u');
       await untilText('No link is cut.');

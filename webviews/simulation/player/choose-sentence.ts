@@ -26,6 +26,14 @@ export function chooseSentence(
   return (showsLatest ? telling?.latest : undefined) ?? readSentence(view);
 }
 
+/** The side of a comparison that the sentence speaks for, if both are shown. */
+export function nameSideOfSentence(view: SimulationView, experiment: ExperimentView | undefined): string | undefined {
+  const { twin, play } = view;
+  if (!twin || !play) return undefined;
+  const isOnTwin = Boolean(experiment?.finding?.sentence && isAtProof(view, experiment) && experiment.finding.isOnTwin);
+  return play.sides[(play.input.side === 1) === isOnTwin ? 0 : 1];
+}
+
 /** Reads the current step's sentence. A page that an earlier version saved has none, so its first event stands in. */
 function readSentence({ telling, now: [event] }: SimulationView): Sentence | null {
   if (telling) return telling.now;

@@ -20,14 +20,22 @@ import { findMoveToPointAt } from './first-move.ts';
 
 export function Panes({ model }: { readonly model: SimulationModel }) {
   const view = model.view.value;
-  const { nodes, messages, elements, cuts, play } = view;
+  const { nodes, messages, elements, cuts, guarantees, play } = view;
   const isPlain = !model.showsMain.value;
   const main = isPlain ? plainNetwork(view) : view.main!;
   const twin =
     view.twin && isPlain
       ? { ...view.twin, main: plainNetwork({ ...view, ...view.twin, lost: [], now: [] }) }
       : view.twin;
-  const own: TwinView = { main, nodes, messages, elements, cuts, broken: brokenIn(model) };
+  const own: TwinView = {
+    main,
+    nodes,
+    messages,
+    elements,
+    cuts,
+    broken: brokenIn(model),
+    ...(guarantees && { guarantees }),
+  };
   const runs = twin ? (play?.input.side === 1 ? [twin, own] : [own, twin]) : [own];
   const replay = replayIn(model, main);
   const scaled = shareScale([...runs.map((run) => run.main), ...(replay?.earlier ? [replay.earlier.main] : [])]);
@@ -91,14 +99,13 @@ export function Panes({ model }: { readonly model: SimulationModel }) {
 }
 
 function Foot({
-  run: { main, elements, broken, nodes },
+  run: { main, guarantees, broken, nodes },
   isLive,
 }: {
   readonly run: TwinView;
   readonly isLive: boolean;
 }) {
-  if (isLive && main.kind === 'cluster' && elements.operations.length > 0)
-    return <Guarantees operations={elements.operations} />;
+  if (isLive && main.kind === 'cluster' && guarantees) return <Guarantees guarantees={guarantees} />;
   return <Broken titles={broken} nodes={isLive && main.kind !== 'network' ? nodes : []} />;
 }
 

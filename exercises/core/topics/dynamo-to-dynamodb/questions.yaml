@@ -104,7 +104,8 @@ questions:
     scenario: |
       scenario "A leader is cut off"
       system replicated-store { store dynamodb-strongly-consistent-reads }
-      label s1 "Zone A", s2 "Zone B", s3 "Zone C"
+      view cluster
+      label s1 "Zone A", s2 "Zone B", s3 "Zone C", c1 "Ana", c2 "Ben", c3 "Cleo"
       until 12s
       at 500ms { c1 does "write x 1" }
       at 1s { partition s1, c1 from the rest }

@@ -27,11 +27,17 @@ export function describeParticipant<Message>(
   const latest = ledger.find(([, each]) => isInDoubt(each)) ?? ledger.at(-1);
   if (!latest) return undefined;
   const [transaction, { hasCommitted, hasAborted }] = latest;
-  if (hasCommitted) return { text: 'committed', tone: 'good' };
-  if (hasAborted) return { text: 'aborted', tone: 'bad' };
+  if (hasCommitted) return { text: `${transaction} committed`, tone: 'good' };
+  if (hasAborted) return { text: `${transaction} aborted`, tone: 'bad' };
   return isBlocked(transaction)
     ? { text: 'blocked, holds locks', tone: 'bad' }
     : { text: 'in doubt, holds locks', tone: 'warning' };
+}
+
+/** Puts the transaction's name before a caption, once the run has more than one. */
+export function transactionNamer(moment: TracedMoment<unknown>): (transaction: TransactionId, text: string) => string {
+  const hasSeveral = notesUntil<Decided>(moment).filter(({ note }) => note.note === 'began').length > 1;
+  return (transaction, text) => (hasSeveral ? `${transaction}: ${text}` : text);
 }
 
 /** The captions of `decided` notes. The first decision that contradicts an earlier one is marked as the damage. */

@@ -200,6 +200,11 @@ function phasesCard(phases: Phase[]): Card {
   if (last < 0) return { ...card, title: 'Leadership over time', content: { kind: 'phases', phases } };
   const first = phases.findLastIndex(({ tone }, index) => index < last && tone === 'good') + 1;
   const duration = phases.slice(first, last + 1).reduce((sum, phase) => sum + phase.duration, 0);
-  const outage = { first, last, text: `No writes for ${(duration / SECOND).toFixed(1)} s` };
+  // Writes can fail before a lease runs out, and the phases only know who leads. The earliest may have scrolled away.
+  const outage = {
+    first,
+    last,
+    text: `No active leader for ${first === 0 ? 'over ' : ''}${(duration / SECOND).toFixed(1)} s`,
+  };
   return { ...card, title: '', content: { kind: 'phases', phases, outage } };
 }

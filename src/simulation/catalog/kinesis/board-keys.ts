@@ -106,14 +106,20 @@ function measureLane(
   };
 }
 
-/** Each worker stands as near as possible to its first shard, so that few arrows cross. */
+/**
+ * Each worker stands as near as possible to its first shard, so that few arrows cross. One without a shard stands
+ * beside a shard that has no reader, so that a crash moves nobody.
+ */
 function layOutGrid(
   moment: KinesisMoment,
   lanes: readonly Lane[],
   workers: readonly Node<KinesisMessage>[],
   columns: number[],
 ): Grid {
-  const laneOf = (worker: Node<KinesisMessage>): number => lanes.findIndex(({ readers }) => readers.includes(worker));
+  const laneOf = (worker: Node<KinesisMessage>): number => {
+    const own = lanes.findIndex(({ readers }) => readers.includes(worker));
+    return own >= 0 ? own : lanes.findIndex(({ readers }) => readers.length === 0);
+  };
   const reading = workers.filter((each) => laneOf(each) >= 0).sort((one, other) => laneOf(one) - laneOf(other));
   const ordered = workers.map((each) => (laneOf(each) < 0 ? each : reading.shift()!));
   const rows = SAMPLE_KEYS.map((key, row): [number, ...string[]] => [

@@ -10,6 +10,7 @@ import type {
   ChoiceParameterView,
   CommandFormView,
   FieldView,
+  Guarantee,
   LogEntryView,
   LogWords,
   MajoritiesView,
@@ -311,6 +312,8 @@ export interface SimulationDefinition<Message> {
   standing?(node: Node<Message>, moment: RunMoment<Message>): readonly string[];
   /** Explains why the protocol is stuck for good; undefined while it can still make progress. */
   stuck?(moment: RunMoment<Message>): StuckView | undefined;
+  /** Words the verdicts of its properties. It gets only their violations so far, so that it can't judge by itself. */
+  guarantees?(countViolations: (property: Property) => number): Guarantee[];
   /** The majorities that count, if there is more than one group. */
   majorities?(moment: RunMoment<Message>): MajoritiesView | undefined;
   /** Questions about what will happen, for learners to predict. */

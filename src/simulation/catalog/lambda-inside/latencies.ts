@@ -19,6 +19,9 @@ export const LATENCIES = 'latencies';
 /** The usual routing and cold start. The scale has room for them from the start, so that a bar is seen to grow. */
 const OVERHEAD = 170 * MILLISECOND;
 
+/** A running total would look final, and a cold start then faster than a warm one. */
+const UNKNOWN = '? ms';
+
 const STAGES: Readonly<Record<Stage['kind'], Remark>> = {
   failed: remark('failed', 'bad'),
   routing: remark('routing'),
@@ -48,7 +51,7 @@ export function latencyCard(moment: PicturedMoment<InvokeMessage>): Card {
   const shown = [earlier, latest].filter((order) => order !== undefined);
   const blanks = [HEADINGS.cold, HEADINGS.warm]
     .slice(shown.length)
-    .map(({ text }): Bar => ({ text, tone: 'plain', caption: '', total: '? ms', stages: [] }));
+    .map(({ text }): Bar => ({ text, tone: 'plain', caption: '', total: UNKNOWN, stages: [] }));
   const bars = [...shown.map((order) => drawBar(order, now)), ...blanks];
   const scale = Math.max(
     invokeSettings(moment.values).duration + OVERHEAD,
@@ -68,7 +71,7 @@ function drawBar(order: Order, now: Micros): Bar {
   return {
     ...HEADINGS[classify(order)],
     caption: `Order ${number}`,
-    total: formatLatency(measureOrder(order, now)),
+    total: end ? formatLatency(measureOrder(order, now)) : UNKNOWN,
     stages: stages.map(({ kind, from }, index) => {
       const duration = (stages[index + 1]?.from ?? end?.at ?? now) - from;
       const name =

@@ -25,7 +25,11 @@ export function explainResult(
   const took = `It took ${formatLatency(measureOrder(order, at))}`;
   if (order.charges > 1)
     return `${took}, and has ${counted(order.charges, 'charge')}, because the handler isn’t idempotent.`;
-  if (outcome === 'throttled') return `${took} to find that the concurrency quota was used up.`;
+  if (outcome === 'throttled') {
+    const hasCrashed = moment.trace.inputsUntil(moment.step).some(({ kind }) => kind === 'crash');
+    const leftover = hasCrashed ? ' A call on a crashed server counts until Lambda notices its silence.' : '';
+    return `${took} to find that the concurrency quota was used up.${leftover}`;
+  }
   if (outcome === 'function-error') return 'The handler got no confirmation of its charge in time.';
   if (outcome === 'error' && order.timeout)
     return `In its last attempt, ${nameOf(order.timeout.node)} timed out waiting for ${nameOf(order.timeout.peer)}.`;

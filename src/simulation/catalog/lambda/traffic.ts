@@ -36,6 +36,9 @@ export function drawLambdaTraffic(moment: Moment): TrafficView {
   const served = showsAdmission ? Math.max(0, rate - throttled) : succeeded;
   // The rates are those of the last full second, so they don't show throttling that has begun since.
   const isNewlyThrottled = first?.state.isThrottled && failed + throttled === 0;
+  const measured = outcome(served, failed + throttled, isBlocked ? rate : 0);
+  // For the same reason, “all served” would be about the load before the latest change.
+  const verdict = measured.tone === 'good' && !isSteady ? status('plain', '') : measured;
   return {
     kind: 'traffic',
     crossing: 3 * SECOND,
@@ -43,9 +46,7 @@ export function drawLambdaTraffic(moment: Moment): TrafficView {
     stations: [
       stationOf(moment, APPLICATION, {
         icon: 'client',
-        status: isNewlyThrottled
-          ? status('warning', 'throttled')
-          : outcome(served, failed + throttled, isBlocked ? rate : 0),
+        status: isNewlyThrottled ? status('warning', 'throttled') : verdict,
       }),
       stationOf(moment, lambda.id, {
         icon: 'function',

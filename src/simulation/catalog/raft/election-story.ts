@@ -1,7 +1,7 @@
 /** The story of an election or a pre-vote: who asked, who voted, and who refused. */
-import type { VoteReason } from '../../../engine/protocols/raft/messages.ts';
+import type { RaftMessage, VoteReason } from '../../../engine/protocols/raft/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import { arrivedBefore, withoutLate, type Sent } from '../kit/views/sent-messages.ts';
+import { arrivedBefore, findArrival, withoutLate, type Sent } from '../kit/views/sent-messages.ts';
 import { nameSenders, type Story, type StoryStep } from '../kit/views/story.ts';
 import {
   countMajority,
@@ -49,6 +49,26 @@ export function tellElection(candidate: NodeId, notes: Notes, moment: Moment): S
       },
     ],
     majority: countMajority(voters, `${noun}s for ${name} counted`, notes, moment),
+  };
+}
+
+/** A leader that learns of a higher term from a reply. No election shows that, because its requests never arrived. */
+export function tellDeposal(
+  { node, event, note }: NotedAs<'stepped-down'>,
+  { trace, nameOf }: Moment,
+): Story | undefined {
+  const reply = findArrival<RaftMessage>(trace, event);
+  if (note.was !== 'leader' || reply?.message.type !== 'AppendEntriesReply') return undefined;
+  return {
+    title: `The end of ${nameOf(node)}’s leadership`,
+    steps: [
+      {
+        text: `${nameOf(reply.from)} rejected a message, and reported term ${note.term}`,
+        tone: 'bad',
+        messages: [reply],
+      },
+      { text: `${nameOf(node)} stepped down, because it only led term ${note.previousTerm}`, tone: 'warning', node },
+    ],
   };
 }
 

@@ -12,6 +12,7 @@ import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { actorAt, listDeliveredTo, notesOfStep, notesUntil, type Noted } from '../kit/notes.ts';
+import { isRoutineMessage } from '../kit/routine.ts';
 import { buildNetworkView, remark, drawTimer, type NodeLook } from '../kit/views/network.ts';
 import { listCalls, isStaleAnswer } from './calls.ts';
 import { countCopies, countVotes, drawTally, findWaitingEntry, withholdTick } from './counts.ts';
@@ -181,7 +182,8 @@ function describeOutcome({ command, result }: Extract<RaftNote, { note: 'complet
 }
 
 /** Whether the election or the leadership that the message belongs to is over. */
-function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment): boolean {
+function isObsolete(envelope: Envelope<RaftMessage>, moment: Moment): boolean {
+  const { from, to, message } = envelope;
   const { nodes } = moment.simulator;
   const leader = findLeader(moment);
   const isDown = (node: number): boolean => nodes[node]!.status === 'crashed';
@@ -202,7 +204,11 @@ function isObsolete({ from, to, message }: Envelope<RaftMessage>, moment: Moment
     case 'AppendEntries':
       return !hasRole(from, 'leader') || isDown(from) || isResent(message, nodes[to]!);
     case 'AppendEntriesReply':
-      return !hasRole(to, 'leader') || (isDown(to) && !message.success);
+      // The lost ack of a heartbeat would look like that of the last write.
+      return (
+        !hasRole(to, 'leader') ||
+        (isDown(to) && (!message.success || isRoutineMessage(RAFT_WORDS, moment.trace, envelope)))
+      );
     default:
       return false;
   }

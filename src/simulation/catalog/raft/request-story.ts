@@ -1,5 +1,6 @@
 /** The story of a client's request: its way to the leader, the copies of its entry, and the answer. */
 import type { Majority } from '../../../shared/contract/views/network.ts';
+import { counted } from '../../../shared/util/numbers.ts';
 import type { ClientReply, Entry } from '../../../engine/protocols/raft/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { EventId } from '../../../engine/sim/trace.ts';
@@ -48,8 +49,10 @@ export function tellRequest(client: NodeId, serial: number, notes: Notes, moment
       (!answer || (node === answer.from && event < answer.id)),
   );
   // A retry makes a leader append the command again, but the first of its entries is committed first.
-  const appended = appends.find(({ note }) => note.entries[0]!.term === appends.at(-1)!.note.entries[0]!.term);
-  const copying = appended && tellReplication(appended, notes, moment);
+  const [appended, ...retries] = appends.filter(
+    ({ note }) => note.entries[0]!.term === appends.at(-1)!.note.entries[0]!.term,
+  );
+  const copying = appended && tellReplication(appended, retries.length, notes, moment);
   // An answer that precedes the commit rests on an entry of an earlier leader.
   const replication = answer && copying && answer.id < copying.commit ? undefined : copying;
   const server = answer?.from ?? appended?.node;
@@ -83,6 +86,7 @@ function pickAnswer(replies: readonly Sent<ClientReply>[]): Sent<ClientReply> | 
 
 function tellReplication(
   { node: leader, event, note }: NotedAs<'appended'>,
+  retries: number,
   notes: Notes,
   moment: Moment,
 ): Replication {
@@ -106,9 +110,10 @@ function tellReplication(
     ({ to, message }) => to === leader && message.success && message.term === term && message.index >= index,
   );
   const holders = [leader, ...arrivedBefore(acks, Math.min(commit, retreat)).map(({ from }) => from)];
+  const repeats = retries > 0 ? ` and ${counted(retries, 'retry', 'retries')}` : '';
   return {
     steps: [
-      { text: `${nameOf(leader)} logged it, and sent it to its followers`, messages: copies },
+      { text: `${nameOf(leader)} logged it${repeats}, and sent it to its followers`, messages: copies },
       { text: `${nameSenders(acks, nameOf)} stored it and acknowledged`, tone: 'good', messages: acks },
     ],
     majority: countMajority(holders, 'copies confirmed', notes, moment),

@@ -2,7 +2,7 @@
 import type { RaftNote } from '../../../engine/protocols/raft/messages.ts';
 import { notesUntil } from '../kit/notes.ts';
 import type { Story } from '../kit/views/story.ts';
-import { tellElection } from './election-story.ts';
+import { tellDeposal, tellElection } from './election-story.ts';
 import { tellRepair } from './repair-story.ts';
 import { tellRequest } from './request-story.ts';
 import type { Moment } from './story-facts.ts';
@@ -14,6 +14,8 @@ export function tellRaft(moment: Moment): Story | undefined {
     const { node, note } = notes[index]!;
     if (note.note === 'invoked' || note.note === 'completed') return tellRequest(node, note.serial, notes, moment);
     if (['pre-election', 'election', 'leader'].includes(note.note)) return tellElection(node, notes, moment);
+    const deposal = note.note === 'stepped-down' && tellDeposal({ ...notes[index]!, note }, moment);
+    if (deposal) return deposal;
     if (note.note !== 'appended') continue;
     if (note.deleted.length > 0) return tellRepair({ ...notes[index]!, note }, notes, moment);
     const [entry] = note.entries;

@@ -14,7 +14,12 @@ import {
 import { CachedReads } from '../../../engine/protocols/replicated-store/object-store.ts';
 import { QuorumReplica } from '../../../engine/protocols/replicated-store/quorum.ts';
 import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
-import { GLOBAL_TABLE_EVENTUAL, LAST_WRITER_WINS, QUORUM } from '../../../engine/protocols/replicated-store/stores.ts';
+import {
+  GLOBAL_TABLE_EVENTUAL,
+  LAST_WRITER_WINS,
+  MAJORITY,
+  QUORUM,
+} from '../../../engine/protocols/replicated-store/stores.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
@@ -27,6 +32,7 @@ import {
   type ClusterRequest,
   type ServerLook,
 } from '../kit/views/cluster.ts';
+import { canServe } from './elements.ts';
 import { storeOf } from './parameters.ts';
 import { describePeerMessage, ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
 import { describeWait, roundsUntil, type Round } from './rounds.ts';
@@ -40,6 +46,8 @@ const DAMAGE: Partial<Record<Problem, Remark>> = {
   lost: { text: 'write lost', tone: 'bad' },
   wrong: { text: 'stale read', tone: 'bad' },
 };
+
+const STALE: Remark = { text: 'stale', tone: 'warning' };
 
 /** The cluster view of a store. @param detailOf what to say of a completed request; its latency by default */
 export function storeCluster(moment: Moment, detailOf?: (round: Round) => string | undefined): ClusterView {
@@ -126,12 +134,28 @@ function describeReplica(
   const wasLeader = notesUntil<StoreNote>(moment).some(({ node, note }) => node === id && note.note === 'steps-down');
   const follower = wasLeader ? 'former leader' : 'replica';
   const role = hasCopy ? follower : 'stand-in';
+  const holds = describeHoldings(life, rounds, showsTimestamps, moment);
+  const isBehind = holds.some(({ remark }) => remark === STALE);
   return {
     role: life.isLeader ? 'leader' : role,
     isLeader: life.isLeader,
-    holds: describeHoldings(life, rounds, showsTimestamps, moment),
-    remarks: [...conflictsOf(life), ...leaseOf(life), ...staleCacheOf(life, moment)],
+    holds,
+    remarks: [
+      ...conflictsOf(life),
+      ...leaseOf(life),
+      ...staleCacheOf(life, moment),
+      ...(isBehind ? catchUpOf(id, life, moment) : []),
+    ],
   };
+}
+
+/** The majority store repairs nothing in the background, so a replica that has missed a write stays stale after a heal. */
+function catchUpOf(id: number, replica: Replica, moment: Moment): Remark[] {
+  if (storeOf(moment.values) !== MAJORITY || !canServe(replica, moment)) return [];
+  const isOnItsWay = moment.simulator
+    .messagesInFlight()
+    .some(({ to, message }) => to === id && message.type === 'store');
+  return isOnItsWay ? [] : [{ text: 'until next read', tone: 'plain' }];
 }
 
 function describeHoldings(
@@ -144,19 +168,18 @@ function describeHoldings(
     const hints = new Set(replica.hints.all.map(({ key, value }) => sayEntry(key, value, nameOf.word)));
     return [...hints].map((text) => ({ text, remark: { text: 'hint', tone: 'active' } }));
   }
-  const stale: Remark = { text: 'stale', tone: 'warning' };
   const isTimed = replica instanceof LastWriterWinsReplica;
   if (replica instanceof SiblingsReplica && (showsTimestamps || !isTimed))
     return stampedValuesOf(replica).map(({ key, value, stamp }) => {
       const stamped: Remark = { text: isTimed ? `timestamp ${stamp}` : stamp, tone: 'plain' };
       return {
         text: sayEntry(key, value, nameOf.word),
-        remark: isTimed && isStale(key, value, rounds) ? stale : stamped,
+        remark: isTimed && isStale(key, value, rounds) ? STALE : stamped,
       };
     });
   return Array.from(replica.contents(), ([key, value]) => ({
     text: sayEntry(key, value, nameOf.word),
-    remark: isStale(key, value, rounds) ? stale : null,
+    remark: isStale(key, value, rounds) ? STALE : null,
   }));
 }
 

@@ -21,6 +21,7 @@ import { drawFaults } from '../kit/fault-level.ts';
 import { STORE_CHOICE_WORDS } from './choice-words.ts';
 import { storeCluster } from './cluster.ts';
 import { storeElements } from './elements.ts';
+import { storeGuarantees } from './guarantees.ts';
 import { offersOfStore } from './offers.ts';
 import { storeParameters, STORE_PARAMETERS, storeOf } from './parameters.ts';
 import { STORE_PREVENTION } from './prevention.ts';
@@ -48,6 +49,7 @@ export const replicatedStoreSimulation = defineSimulation<StoreMessage>({
   },
   properties: [STORE_PROPERTIES.consistency, STORE_PROPERTIES.availability, STORE_PROPERTIES.durability],
   monitor: () => new StoreGuarantees(),
+  guarantees: storeGuarantees,
   prevention: STORE_PREVENTION,
   schedule,
   leavesOut: [

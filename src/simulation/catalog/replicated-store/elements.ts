@@ -35,7 +35,7 @@ export function storeElements(moment: Moment): Partial<ElementsView> {
       kind,
       name,
       nodes: [region, region + regions.length],
-      note: moment.simulator.network.cuts().length === 0 ? '' : lettersOf(region, moment),
+      note: moment.simulator.network.cuts().length === 0 ? '' : describeService(region, moment),
     })),
     links: replicas.flatMap((replica) =>
       linksBetween([replica], [...replicas.slice(replica), replica + regions.length]),
@@ -98,19 +98,25 @@ const notedUntil = scanner(
   },
 );
 
-/** The letters of CAP that a region still offers its clients during a partition. */
-function lettersOf(region: number, { simulator: { nodes, network }, values }: Moment): string {
-  const replica = nodes[region]!.life;
-  if (!(replica instanceof Replica)) return 'Down';
-  if (nodes[region]!.status === 'paused') return 'Paused';
-  const reach = nodes.flatMap(({ id, life, status }) =>
-    life instanceof Replica && status === 'up' && !network.isBlocked(region, id) && !network.isBlocked(id, region)
-      ? [life]
-      : [],
+/** What a region still offers its clients during a partition. CAP's letters would be read as the names of zones. */
+function describeService(region: number, moment: Moment): string {
+  const { life, status } = moment.simulator.nodes[region]!;
+  if (!(life instanceof Replica)) return 'Down';
+  if (status === 'paused') return 'Paused';
+  if (!canServe(life, moment)) return 'Unavailable';
+  return storeOf(moment.values).isLinearizable ? 'Available, consistent' : 'Available, may be stale';
+}
+
+/** Whether a replica reaches enough others to serve a request. */
+export function canServe(replica: Replica, { simulator: { nodes, network } }: Moment): boolean {
+  const own = nodes.findIndex(({ life }) => life === replica);
+  return replica.servesWith(
+    nodes.flatMap(({ id, life, status }) =>
+      life instanceof Replica && status === 'up' && !network.isBlocked(own, id) && !network.isBlocked(id, own)
+        ? [life]
+        : [],
+    ),
   );
-  const isConsistent = storeOf(values).isLinearizable;
-  if (replica.servesWith(reach)) return isConsistent ? 'C and A' : 'A, not C';
-  return isConsistent ? 'C, not A' : 'Neither C nor A';
 }
 
 function operationsFrom(client: number, operations: readonly StoreOperation[]): readonly StoreOperation[] {

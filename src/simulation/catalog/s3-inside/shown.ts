@@ -9,6 +9,7 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
+import { findMissedPut } from './steps.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
 
@@ -22,6 +23,18 @@ export function findShownObject(moment: Moment): Shown {
   const key = latest?.note === 'called' ? latest.key : '';
   const current = INDEX.map((node) => entriesOn(moment.simulator.nodes[node]!.disk)[key] ?? null).reduce(newerOf);
   return { key, current };
+}
+
+/** Whether the latest request is a GET whose result a concurrent PUT has replaced. Such a result isn't stale. */
+export function isOvertaken({ current }: Shown, moment: Moment): boolean {
+  const notes = notesUntil<InsideNote>(moment);
+  const call = notes.findLast(({ note }) => note.note === 'called');
+  const answer = notes.findLast(
+    ({ node, event, note }) => note.note === 'answered' && node === call?.node && event > call.event,
+  );
+  if (answer?.note.note !== 'answered' || answer.note.request !== 'GET' || answer.note.status === 503) return false;
+  const isReplaced = (current?.version ?? 0) > (answer.note.entries[0]?.version ?? 0);
+  return isReplaced && findMissedPut(answer.node, answer.note, notes) === undefined;
 }
 
 export function cachedBy({ simulator }: Moment, node: NodeId, key: string): Entry | undefined {

@@ -27,7 +27,7 @@ import { insideParameters } from './parameters.ts';
 import { narrowGrid, wideGrid } from './grids.ts';
 import { listSupportingParts } from './supporting.ts';
 import { drawRequest } from './paths.ts';
-import { cachedBy, findShownObject, findStaleVersion, type Shown } from './shown.ts';
+import { cachedBy, findShownObject, findStaleVersion, isOvertaken, type Shown } from './shown.ts';
 import { findContent, findContentOfWrite } from './steps.ts';
 import { findHolders, listUploads } from './uploads.ts';
 import { isSubsystem, summaryOf } from './view.ts';
@@ -48,6 +48,7 @@ export function drawS3Sketch(moment: Moment, view: Service): Sketch {
   const { hasWitness } = insideParameters(moment.values);
   const minor = moment.simulator.nodes.filter(isSubsystem);
   const latest = shown.current && findContent(shown.current.data, notesUntil<InsideNote>(moment));
+  const isReplaced = isOvertaken(shown, moment);
   return buildSketch(
     moment,
     view,
@@ -59,6 +60,7 @@ export function drawS3Sketch(moment: Moment, view: Service): Sketch {
         ...FRONT_ENDS.map((node) => frontEndCard(moment, node, shown)),
         ...fleetCards(moment, 'index', 'Index', INDEX, {
           value: remark(latest ? `${moment.nameOf.word(shown.key)} → ${latest}` : 'empty'),
+          ...(isReplaced && { lines: [remark('The GET overlapped this PUT', 'active')] }),
         }),
         ...(hasWitness ? [...journalCards(moment), ...witnessCards(moment, shown)] : []),
         ...(minor.length > 0
@@ -79,7 +81,11 @@ export function drawS3Sketch(moment: Moment, view: Service): Sketch {
       narrowGrid: narrowGrid(hasWitness),
       messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
     },
-    (request) => drawRequest(request, view.requests),
+    (request) => {
+      const arrows = drawRequest(request, view.requests);
+      const isPast = isReplaced && request === view.requests.at(-1);
+      return isPast ? arrows.map((each) => ({ ...each, isFaded: true })) : arrows;
+    },
   );
 }
 

@@ -1,15 +1,16 @@
 /** Runs two-phase commit under the same commands and faults, and sets its outcome beside that of three-phase commit. */
 import type { Cell, NetworkTable, TableRow } from '../../../shared/contract/views/network.ts';
 import type { Decision, TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
-import type { ThreePhaseMessage } from '../../../engine/protocols/three-phase-commit/messages.ts';
+import type { ThreePhaseMessage, ThreePhaseNote } from '../../../engine/protocols/three-phase-commit/messages.ts';
 import type { TwoPhaseMessage, TwoPhaseNote } from '../../../engine/protocols/two-phase-commit/messages.ts';
 import { twoPhaseSystem } from '../../../engine/protocols/two-phase-commit/system.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { Action, Schedule, ScheduledAction } from '../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../engine/sim/simulator.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { drawDecision, findLock } from '../atomic-commitment/records.ts';
-import type { Subject } from '../atomic-commitment/subject.ts';
+import { listNotes, type Subject } from '../atomic-commitment/subject.ts';
 import { formatNodes } from '../atomic-commitment/words.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { remark } from '../kit/views/network.ts';
@@ -26,8 +27,8 @@ const SETTLING_ROUNDS = 30;
 
 interface Outcome {
   readonly nodes: readonly Node<TwoPhaseMessage>[];
-  /** Each node's decisions. Its log may not have them, because a coordinator discards the records of what is finished. */
-  readonly decisions: readonly ReadonlyMap<TransactionId, Decision>[];
+  /** The logs may not have the decisions, because a coordinator discards the records of what is finished. */
+  readonly notes: readonly { readonly node: NodeId; readonly note: TwoPhaseNote }[];
 }
 
 /** Every frame asks, but the outcome only changes with an action. It's stored under the last one. */
@@ -45,12 +46,20 @@ export function compareWithTwoPhase(own: NetworkTable, subject: Subject, moment:
   if (actions.some(({ at, action }) => at >= time && UNTRANSFERABLE.has(action.kind))) return undefined;
   const outcome = runTwoPhase(actions, moment);
   if (!outcome) return undefined;
-  const { nodes, decisions } = outcome;
+  const { nodes, notes } = outcome;
+  const findDecision = (node: NodeId): Decision | undefined =>
+    notes.flatMap(({ node: at, note }) =>
+      at === node && note.note === 'decided' && note.transaction === transaction ? note.decision : [],
+    )[0];
+  const yesVoters = notes.flatMap(({ node, note }) =>
+    note.note === 'voted' && note.transaction === transaction && note.yes ? node : [],
+  );
+  if (!hasSameVote(subject, yesVoters, findDecision(subject.coordinator) === 'commit')) return undefined;
   const blocked = participants.filter((id) => isBlocked(nodes[id]!, transaction));
   const rows = own.rows.map(({ name, node, cells }): TableRow => ({
     name,
     node: node!,
-    cells: [cells.at(-1)!, drawOutcome(nodes[node!]!, transaction, decisions[node!]!.get(transaction))],
+    cells: [cells.at(-1)!, drawOutcome(nodes[node!]!, transaction, findDecision(node!))],
   }));
   const verdict =
     blocked.length > 0
@@ -62,6 +71,20 @@ export function compareWithTwoPhase(own: NetworkTable, subject: Subject, moment:
     isLog: false,
     rows: [...rows, { name: '', cells: [], verdict }],
   };
+}
+
+/**
+ * Both protocols begin with the same vote. If it went differently, the fault has struck at another point, such as between
+ * two messages of one instant, and the runs can't be compared.
+ */
+function hasSameVote(subject: Subject, yesVoters: readonly NodeId[], isUnanimous: boolean): boolean {
+  const own = listNotes<Extract<ThreePhaseNote, { note: 'voted' }>>(subject, 'voted').filter(({ note }) => note.yes);
+  const hasPrecommitted = listNotes(subject, 'precommitted', subject.coordinator).length > 0;
+  return (
+    hasPrecommitted === isUnanimous &&
+    own.length === yesVoters.length &&
+    own.every(({ node }) => yesVoters.includes(node))
+  );
 }
 
 function isBlocked(participant: Node<TwoPhaseMessage>, transaction: TransactionId): boolean {
@@ -87,19 +110,21 @@ function runTwoPhase(actions: Schedule, { simulator, values }: Moment): Outcome 
   if (system.nodes.length !== simulator.nodes.length) return undefined;
   const twin = new Simulator({ system, seed: values['seed'] ?? 0, schedule: transfer(actions) });
   const end = last.at + Math.max(MIN_SETTLING_TIME, SETTLING_ROUNDS * round);
-  const decisions = twin.nodes.map(() => new Map<TransactionId, Decision>());
+  const notes = [];
   while (twin.advance(end))
-    for (const note of twin.lastNotes as readonly TwoPhaseNote[])
-      if (note.note === 'decided') decisions[twin.lastNode]!.set(note.transaction, note.decision);
-  const outcome = { key, nodes: twin.nodes, decisions };
+    for (const note of twin.lastNotes as readonly TwoPhaseNote[]) notes.push({ node: twin.lastNode, note });
+  const outcome = { key, nodes: twin.nodes, notes };
   outcomes.set(last, outcome);
   return outcome;
 }
 
-/** An action that came between two events of one instant comes right after that instant, whose events differ there. */
+/**
+ * An action that came between two events of one instant comes right after that instant, whose events differ there. Its
+ * consequences are then a microsecond late, so all later actions have to be as well.
+ */
 function transfer(actions: Schedule): Schedule {
-  let time = 0;
+  let delay = 0;
   return actions
     .filter(({ action }) => !UNTRANSFERABLE.has(action.kind))
-    .map(({ at, after, action }) => ({ at: (time = Math.max(time, after === undefined ? at : at + 1)), action }));
+    .map(({ at, after, action }) => ({ at: at + (after === undefined ? delay : ++delay), action }));
 }

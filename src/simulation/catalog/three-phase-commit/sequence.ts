@@ -1,7 +1,12 @@
 /** Draws the three phases, and how survivors decide without their coordinator. */
 import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
 import type { ThreePhaseMessage, ThreePhaseNote } from '../../../engine/protocols/three-phase-commit/messages.ts';
-import { decisionCaptions, describeParticipant, IN_DOUBT } from '../atomic-commitment/decision-captions.ts';
+import {
+  decisionCaptions,
+  describeParticipant,
+  IN_DOUBT,
+  transactionNamer,
+} from '../atomic-commitment/decision-captions.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { buildSequenceView } from '../kit/views/sequence.ts';
 import type { ThreePhaseDecision } from './precommits.ts';
@@ -10,13 +15,14 @@ import { threePhaseParameters } from './parameters.ts';
 export function drawThreePhaseSequence(moment: PicturedMoment<ThreePhaseMessage>): SequenceView {
   const { coordinators } = threePhaseParameters(moment.values);
   const captionOf = decisionCaptions(moment);
+  const about = transactionNamer(moment);
   return buildSequenceView<ThreePhaseMessage, ThreePhaseNote>(moment, {
     messages: {
-      prepare: () => 'prepare',
+      prepare: ({ transaction }) => about(transaction, 'prepare'),
       vote: ({ yes }) => (yes ? 'vote yes' : { text: 'vote no', tone: 'bad' }),
       precommit: () => 'precommit',
       acknowledgement: () => ({ text: 'ack', isMinor: true }),
-      decision: ({ decision }) => decision,
+      decision: ({ transaction, decision }) => about(transaction, decision),
       'state-request': () => 'your state?',
       inquiry: () => ({ text: 'outcome?', isMinor: true }),
       state: ({ state }) => (state === 'uncertain' ? 'uncertain (no precommit)' : state),

@@ -2,6 +2,7 @@
 import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
 import type { Remark } from '../../../shared/contract/views/tone.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
+import { listed } from '../../../shared/util/text.ts';
 import type {
   DecisionReason,
   TwoPhaseMessage,
@@ -9,7 +10,7 @@ import type {
 } from '../../../engine/protocols/two-phase-commit/messages.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { EventId } from '../../../engine/sim/trace.ts';
-import { describeParticipant } from '../atomic-commitment/decision-captions.ts';
+import { describeParticipant, transactionNamer } from '../atomic-commitment/decision-captions.ts';
 import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { buildSequenceView, type Caption, type Wording } from '../kit/views/sequence.ts';
@@ -35,10 +36,9 @@ export function drawTwoPhaseSequence(moment: PicturedMoment<TwoPhaseMessage>): S
   const presumptions = new Set(
     notes.flatMap(({ note, event }) => (note.note === 'presumed-abort' ? moment.trace.stepOf(event) : [])),
   );
-  const hasSeveral = notes.filter(({ note }) => note.note === 'began').length > 1;
   const hasCommitted = (transaction: string): boolean =>
     notes.some(({ note }) => note.note === 'decided' && note.transaction === transaction && note.decision === 'commit');
-  const about = (transaction: string, text: string): string => (hasSeveral ? `${transaction}: ${text}` : text);
+  const about = transactionNamer(moment);
   const { coordinators } = twoPhaseParameters(moment.values);
   return buildSequenceView<TwoPhaseMessage, TwoPhaseNote>(moment, {
     messages: {
@@ -58,11 +58,12 @@ export function drawTwoPhaseSequence(moment: PicturedMoment<TwoPhaseMessage>): S
       }),
       recovered({ transactions }, { node }) {
         if (node >= coordinators) return transactions.length > 0 ? RECOVERED : undefined;
-        return transactions.length > 0 ? { text: 'finds commit in its log', tone: 'good' } : undefined;
+        return transactions.length > 0 ? { text: `finds commit of ${listed(transactions)}`, tone: 'good' } : undefined;
       },
+      // The record that ends a transaction isn't synced, so a restart may find the commit again.
       forgotten: ({ transaction, missing }) =>
         missing.length === 0 && hasCommitted(transaction)
-          ? { text: 'all acks: deletes record', isMinor: true }
+          ? { text: `all acks: forgets ${transaction}`, isMinor: true }
           : undefined,
     },
     status: (node) => (node.id < coordinators ? undefined : describeStatus(node, notes)),

@@ -94,8 +94,20 @@ function* auditRaft(run, { view, values, events }, { idOf, sentBy, sentTo }) {
       (step, names) => sentBy(step, names, { serial: request.serial, result: null }),
     ],
     [
-      /^(\S+) logged it/,
-      (step, name) => sentBy(step, name, {}) && step.sent.every(({ message }) => message.entries.some(isOwn)),
+      /^(\S+) logged it(?: and (\d+) retr)?/,
+      (step, name, retries = 0) =>
+        sentBy(step, name, {}) &&
+        step.sent.every(({ message }) => message.entries.some(isOwn)) &&
+        logged().filter(({ node }) => node === idOf(name)).length > Number(retries),
+    ],
+    [
+      /^(\S+) rejected a message, and reported term (\d+)$/,
+      (step, name, reported) => sentBy(step, name, { success: false, term: Number(reported) }),
+    ],
+    [
+      /^(\S+) stepped down, because it only led term (\d+)$/,
+      ({ node }, name, led) =>
+        node === idOf(name) && run.list('stepped-down', { node, was: 'leader', previousTerm: Number(led) }).length > 0,
     ],
     [
       /^(.+) stored it/,

@@ -23,6 +23,8 @@ interface Look {
 
 export interface StoryLine extends Look, Line {
   readonly isBold: boolean;
+  /** Whether one of its nodes has crashed since the message arrived. */
+  readonly isFaded: boolean;
   /** Whether it also stands for the same message in the other direction. */
   readonly isTwoWay: boolean;
 }
@@ -78,6 +80,7 @@ export function layOutStory(
         tone: same.every((each) => each.step.tone === step.tone) ? step.tone : 'plain',
         fate,
         isBold: same.some((each) => each.step.boldLabel),
+        isFaded: fate === 'arrived' && [from, to].some((end) => figures.get(end)!.node.status === 'crashed'),
         isTwoWay: isMutual(same[0]!, all),
       };
       for (const arrow of same) lineOf.set(arrow, line);

@@ -21,6 +21,7 @@ export const StoryArrows = memo(({ lines }: Pick<StoryLayout, 'lines'>) => (
         headSize={line.isBold ? 14 : 9}
         data-tone={line.tone}
         data-story={line.fate}
+        data-faded={line.isFaded || undefined}
         data-bold={line.isBold || undefined}
       >
         {line.fate === 'missing' && <circle cx={line.end.x} cy={line.end.y} r={4.5} />}

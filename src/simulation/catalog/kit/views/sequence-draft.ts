@@ -1,6 +1,7 @@
 /**
  * Puts messages and changes of state into as few rows as possible. A broadcast shares a row, and so do equal replies
- * and what a message causes where it arrives. Each lifeline keeps the order of its own events.
+ * and what a message causes where it arrives. Each lifeline keeps the order of its own events, and nothing that follows
+ * a crash is drawn above it.
  */
 import type { SequenceArrow, LaneState, Mark } from '../../../../shared/contract/views/sequence.ts';
 import type { Remark, Tone } from '../../../../shared/contract/views/tone.ts';
@@ -153,22 +154,23 @@ export class SequenceDraft {
       each.id > row.id && this.isRecent(each) && !each.marks.has(arrow.to) && canJoin(each, arrow, caption);
     const arrival = candidates.find(fits) ?? this.addRow();
     const passed = this.drafted.slice(row.id + 1, arrival.id);
-    const isTelling = (each: DraftRow): boolean =>
-      touches(each, arrow.from) || each.marks.get(arrow.to)?.state === 'down';
-    // Drawn wholly in its new row, it would seem to leave after what its sender did since, or after the receiver's crash.
+    const isTelling = (each: DraftRow): boolean => touches(each, arrow.from) || hasCrash(each);
+    // Drawn wholly in its new row, it would seem to leave after what its sender did since, or after a crash.
     if (isSlow || passed.some(isTelling)) arrow.leftIn = row.id;
     arrival.caption = caption;
     arrival.arrows.push(arrow);
     return arrival;
   }
 
-  /** Whether the receiver has moved on, other than by answering an equal message at this very time. */
+  /** Whether a node has crashed since, or the receiver has moved on other than by answering an equal message just now. */
   private isOvertaken({ arrow, row }: Flight): boolean {
     const followsEqual = hasReached(row, arrow.to);
     const isReply = ({ at, marks, arrows }: DraftRow): boolean =>
       followsEqual && at === this.now && marks.size === 0 && arrows[0]?.from === arrow.to;
     const later = this.drafted.slice(row.id + 1);
-    return row.marks.has(arrow.to) || later.some((each) => touches(each, arrow.to) && !isReply(each));
+    return (
+      row.marks.has(arrow.to) || later.some((each) => hasCrash(each) || (touches(each, arrow.to) && !isReply(each)))
+    );
   }
 
   private rowToMark(lane: number, { text, stamped }: Caption): DraftRow | undefined {
@@ -182,10 +184,11 @@ export class SequenceDraft {
     });
   }
 
-  /** The recent rows below everything that has happened on a lane. */
+  /** The recent rows below everything that has happened on a lane, from the latest crash on. */
   private rowsOpenTo(lane: number): readonly DraftRow[] {
     const rows = this.drafted.slice(-MAX_ROWS_BACK);
-    return rows.slice(rows.findLastIndex((row) => touches(row, lane) || !this.isRecent(row)) + 1);
+    const below = rows.findLastIndex((row) => touches(row, lane) || !this.isRecent(row)) + 1;
+    return rows.slice(Math.max(below, rows.findLastIndex(hasCrash)));
   }
 
   private isLast(row: DraftRow): boolean {
@@ -209,6 +212,10 @@ export function emptyDraftRow(id: number, at: Micros): DraftRow {
 
 function isEmpty({ arrows, marks, remark }: DraftRow): boolean {
   return arrows.length === 0 && marks.size === 0 && !remark;
+}
+
+function hasCrash({ marks }: DraftRow): boolean {
+  return [...marks.values()].some(({ state }) => state === 'down');
 }
 
 function hasReached({ arrows }: DraftRow, lane: number): boolean {

@@ -204,6 +204,23 @@ function* checkQuorums({ quorums }, values) {
       yield `The ${name} has ${columns.length} replicas.`;
 }
 
+/** The tiles. Only a read can be inconsistent, and a request that no replica has answered isn't an error response. */
+function* checkGuarantees({ guarantees: [consistent, available, lost], main }, ledger) {
+  const requests = listRequests(ledger);
+  const countIn = ({ isBroken, detail }) => (isBroken ? Number.parseInt(detail) : 0);
+  const reads = requests.filter(({ op, completed }) => op === 'read' && completed);
+  const least = reads.filter(({ id, completed }) => isReplacedAt(id, completed.value, requests)).length;
+  const most = reads.filter((read) => isBehind(read, requests)).length;
+  if (countIn(consistent) < least || countIn(consistent) > most)
+    yield `The tile says “${consistent.detail}”, but ${least} to ${most} reads are stale.`;
+  const errors = ledger.listNotes('failed').filter(({ why }) => why !== 'no-answer').length;
+  if (countIn(available) !== errors) yield `The tile says “${available.detail}”, but there are ${errors}.`;
+  const losses = ['dropped', 'discarded', 'overruled'].flatMap((name) => ledger.listNotes(name));
+  if (lost && losses.length === 0) yield 'A tile says that a write is lost, but no replica has dropped one.';
+  const isOnlyCopyGone = (row) => row.damage?.text === 'write lost' && ledger.listNotes('dropped').length === 0;
+  if (!lost && main.history.some(isOnlyCopyGone)) yield 'A write is lost, but no tile says so.';
+}
+
 function start(ledger, values) {
   return function* (moment) {
     const { main } = moment.view;
@@ -213,6 +230,7 @@ function start(ledger, values) {
     yield* checkServers(main, ledger);
     yield* checkHistory(main, ledger);
     yield* checkQuorums(main, values);
+    yield* checkGuarantees(moment.view, ledger);
   };
 }
 

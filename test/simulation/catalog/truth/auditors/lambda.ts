@@ -90,6 +90,10 @@ function listRules(ledger, values) {
   ];
 }
 
+/** An order ends with its answer, or with a crash of its caller, which may abandon any number of them. */
+const countEnded = (ledger) =>
+  ledger.faults.some(({ kind }) => kind === 'crash') ? Infinity : ledger.listNotes('answered').length;
+
 export const AUDITORS = [
   defineAuditor(
     'lambda',
@@ -99,6 +103,9 @@ export const AUDITORS = [
         const { main } = moment.view;
         yield* checkSentence(moment, listClaims(ledger));
         yield* checkNames(moment);
+        const bars = main.sketch?.board.cards.find(({ id }) => id === 'latencies')?.content.bars ?? [];
+        if (bars.filter(({ total }) => /\d/.test(total)).length > countEnded(ledger))
+          yield 'An order that is still running has a total.';
         yield* checkMarks(keepLatestPath(main), main.kind === 'architecture' ? listRules(ledger, values) : []);
       },
   ),
