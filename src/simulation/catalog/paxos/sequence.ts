@@ -8,10 +8,12 @@ import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { DOWN } from '../kit/views/sequence-faults.ts';
 import { numberedCaption } from '../kit/views/sequence-folding.ts';
-import { buildSequenceView, type Occasion, type Wording } from '../kit/views/sequence.ts';
+import { buildSequenceView, type Caption, type Occasion, type Wording } from '../kit/views/sequence.ts';
 import { findHighestPromise } from './ballots.ts';
 import { findChoices, type Choice } from './choices.ts';
 import { stateOf, type NodeState } from './node-state.ts';
+
+const BACKS_OFF: Caption = { text: 'backs off', tone: 'warning', state: 'waiting' };
 
 export function drawPaxosSequence(moment: PicturedMoment<PaxosMessage>): SequenceView {
   const { nodes } = moment.simulator;
@@ -20,6 +22,8 @@ export function drawPaxosSequence(moment: PicturedMoment<PaxosMessage>): Sequenc
   const choices = findChoices(notes, majority(acceptors.length));
   const breaksPromise = (ballot: number, { node, event }: Occasion): boolean =>
     findHighestPromise(node, event, moment) > ballot;
+  const retriesAtOnce = ({ event }: Occasion): boolean =>
+    moment.trace.eventsOf(moment.trace.stepOf(event)).some(({ kind }) => kind === 'send');
   return buildSequenceView<PaxosMessage, PaxosNote>(moment, {
     // Rivals stand on opposite sides of the acceptors.
     lanes: [...new Set([...proposers.slice(0, 1), ...acceptors, ...proposers, ...learners])],
@@ -35,6 +39,8 @@ export function drawPaxosSequence(moment: PicturedMoment<PaxosMessage>): Sequenc
       inquiry: () => 'what was accepted?',
     },
     notes: {
+      abandons: (_, occasion) => (retriesAtOnce(occasion) ? undefined : BACKS_OFF),
+      prepares: ({ reason }) => (reason.kind === 'preempted' && reason.hasWaited ? 'retries' : undefined),
       proposes: ({ value, adopted, promises }) => {
         const counted = `${promises.length} of ${acceptors.length} promised`;
         return adopted ? { text: `${counted}: adopts ${value}`, tone: 'active' } : counted;
