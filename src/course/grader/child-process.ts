@@ -84,7 +84,7 @@ export class LabChild<Order = Job, Message = ChildMessage> {
     this.ended = this.watch();
     void this.ended.then(() => this.callLog?.close());
     this.process.stderr?.setEncoding('utf8').on('data', (text: string) => {
-      this.stderr = (this.stderr + text).slice(-STDERR_KEPT);
+      this.stderr = keepEnd(this.stderr + text);
     });
     this.process.on('message', (message) => this.receive(message as Message));
     this.idle(true);
@@ -256,6 +256,12 @@ export function findErrorLine(stderr: string): string | undefined {
     .split('\n')
     .find((line) => /error|panic|exception/i.test(line))
     ?.trim();
+}
+
+/** Shortens a text to its end, after its first error. Go names the error, and then dumps the stacks of all goroutines. */
+function keepEnd(stderr: string): string {
+  if (stderr.length <= STDERR_KEPT) return stderr;
+  return `${findErrorLine(stderr)?.slice(0, STDERR_KEPT) ?? ''}\n${stderr.slice(-STDERR_KEPT)}`;
 }
 
 function buildNodeFlags({ readable, memory, startsPrograms, inspect }: LabChildOptions): string[] {
