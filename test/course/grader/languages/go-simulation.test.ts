@@ -92,6 +92,12 @@ describe('ordinary Go', function () {
   it('has its clock, tickers and deadlines in virtual time', async () =>
     assert.equal(await grade(CLOCK, returns('times', '[1001, 3501001, 4001001, 64001001, 90000001, 0]')), 'passed'));
 
+  it('may forget to stop a ticker', async () =>
+    assert.equal(
+      await grade(writeGo('', '<-time.Tick(time.Millisecond)\nreturn 1'), `${returns('count', 1)}; t.advance(1e10)`),
+      'passed',
+    ));
+
   it('draws other numbers on each node and in each life, unless its seed is a constant', async () => {
     const cases = `const seen = [];
       t.simulate({ nodes: 3, process: 'Node', until: 1, check: ({ inspect }) => [0, 1, 2].forEach((node) => (seen[node] = inspect(node))) });
@@ -150,7 +156,13 @@ describe('ordinary Go', function () {
     ));
 
   it('overflows its stack in an infinite recursion', async () =>
-    assert.match(await grade(writeGo('', 'return 1 + Count()'), returns('count', 0)), /stack overflow/));
+    assert.match(
+      await grade(
+        writeGo('func init() { for i := 0; i < 99; i++ { go time.Sleep(time.Hour) } }', 'return 1 + Count()'),
+        returns('count', 0),
+      ),
+      /stack overflow/,
+    ));
 
   onLinux.it('is refused where it reaches the real clock', async () =>
     assert.match(

@@ -45,6 +45,33 @@ func dsimNewTasks() *dsimTasks { return &dsimTasks{back: make(chan bool)} }
 
 func (t *dsimTasks) start(work func()) { t.ready = append(t.ready, work) }
 
+// dsimIdle has a channel to each goroutine that has finished its work. A new one would have to grow its stack, which takes
+// a fifth of an event's time.
+var dsimIdle = make(chan chan func(), 16)
+
+func (t *dsimTasks) launch(work func()) {
+	var worker chan func()
+	select {
+	case worker = <-dsimIdle:
+	default:
+		worker = make(chan func(), 1)
+		go func() {
+			for job := range worker {
+				job()
+			}
+		}()
+	}
+	worker <- func() {
+		defer func() { t.back <- true }()
+		work()
+		select {
+		case dsimIdle <- worker:
+		default:
+			close(worker)
+		}
+	}
+}
+
 // run goes on until everything waits.
 func (t *dsimTasks) run() {
 	for {
@@ -52,10 +79,7 @@ func (t *dsimTasks) run() {
 			next := t.ready[0]
 			t.ready = t.ready[1:]
 			t.running = dsimTask{}
-			go func() {
-				defer func() { t.back <- true }()
-				next()
-			}()
+			t.launch(next)
 			<-t.back
 			continue
 		}

@@ -193,20 +193,36 @@ func dsimWhole(text string) any {
 
 // dsimSetFields also sets those of embedded structs, as if they were the struct's own.
 func dsimSetFields(target dsimReflect.Value, fields map[string]any) {
-	for index := 0; index < target.NumField(); index++ {
-		field := target.Type().Field(index)
-		if dsimIsEmbedded(field) {
+	for index, field := range dsimLayoutOf(target.Type()) {
+		if field.isEmbedded {
 			dsimSetFields(target.Field(index), fields)
-		} else if item, ok := fields[dsimNameOf(field)]; ok && field.IsExported() {
+		} else if item, ok := fields[field.wireName]; ok && field.IsExported() {
 			target.Field(index).Set(dsimFit(item, field.Type))
 		} else if ok {
-			dsimWarn(dsimLost(target.Type(), field), dsimPlaces())
+			dsimWarn(dsimLost(target.Type(), field.StructField), dsimPlaces())
 		}
 	}
 }
 
-func dsimIsEmbedded(field dsimReflect.StructField) bool {
-	return field.Anonymous && field.Type.Kind() == dsimReflect.Struct && field.Tag.Get("json") == ""
+// dsimFieldLayout says how a struct's field travels.
+type dsimFieldLayout struct {
+	dsimReflect.StructField
+	wireName               string
+	isEmbedded, omitsEmpty bool
+}
+
+var dsimLayouts = map[dsimReflect.Type][]dsimFieldLayout{}
+
+func dsimLayoutOf(kind dsimReflect.Type) []dsimFieldLayout {
+	layout, isKnown := dsimLayouts[kind]
+	for index := 0; !isKnown && index < kind.NumField(); index++ {
+		field := kind.Field(index)
+		tag := field.Tag.Get("json")
+		isEmbedded := field.Anonymous && field.Type.Kind() == dsimReflect.Struct && tag == ""
+		layout = append(layout, dsimFieldLayout{field, dsimNameOf(field), isEmbedded, dsimStrings.HasSuffix(tag, ",omitempty")})
+		dsimLayouts[kind] = layout
+	}
+	return layout
 }
 
 // dsimToldPlain refuses a struct that would lose all of its fields on its way, as in encoding/json.
@@ -319,16 +335,15 @@ func (form dsimForm) plain(value dsimReflect.Value) any {
 			return string(text)
 		}
 		fields := make(dsimFields, 0, value.NumField()+1)
-		for index := 0; index < value.NumField(); index++ {
-			field := value.Type().Field(index)
-			if dsimIsEmbedded(field) {
+		for index, field := range dsimLayoutOf(value.Type()) {
+			if field.isEmbedded {
 				embedded, _ := form.plain(value.Field(index)).(dsimFields)
 				fields = append(fields, embedded...)
 				continue
 			}
-			isLeftOut := dsimStrings.HasSuffix(field.Tag.Get("json"), ",omitempty") && value.Field(index).IsZero()
+			isLeftOut := field.omitsEmpty && value.Field(index).IsZero()
 			if field.IsExported() && !isLeftOut {
-				fields = append(fields, dsimField{dsimNameOf(field), form.plain(value.Field(index))})
+				fields = append(fields, dsimField{field.wireName, form.plain(value.Field(index))})
 			}
 		}
 		return fields

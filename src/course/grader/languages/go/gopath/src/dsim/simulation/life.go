@@ -31,6 +31,8 @@ type Life struct {
 	selects []*Select
 	// The channels that a timer will send on or close.
 	timed map[uintptr]bool
+	// What to do at the next receive from a channel.
+	onReceive map[uintptr]func()
 	// The values of the package-level variables and the environment, while another life runs.
 	variables   []reflect.Value
 	environment []string
@@ -40,7 +42,7 @@ type Life struct {
 var Present = NewLife(&rehearsal{back: make(chan bool)}, 0, 0)
 
 func NewLife(driver Driver, seed int64, node int) *Life {
-	return &Life{Driver: driver, seed: seed, node: node, timed: map[uintptr]bool{}}
+	return &Life{Driver: driver, seed: seed, node: node, timed: map[uintptr]bool{}, onReceive: map[uintptr]func(){}}
 }
 
 // Entropy takes the place of the operating system's random numbers. It is seeded on first use, which takes longer than
@@ -100,4 +102,14 @@ func After(delay time.Duration, channel any, due func()) (cancel func()) {
 		delete(life.timed, key)
 		stop()
 	}
+}
+
+// AfterReceive calls a function, which must not wait, when a value is next taken from a channel's buffer.
+func AfterReceive(channel any, received func()) (cancel func()) {
+	life, key := Present, reflect.ValueOf(channel).Pointer()
+	life.onReceive[key] = func() {
+		delete(life.onReceive, key)
+		received()
+	}
+	return func() { delete(life.onReceive, key) }
 }

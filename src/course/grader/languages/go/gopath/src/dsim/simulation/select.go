@@ -131,5 +131,8 @@ func (o *operation) try() {
 	} else if received, isOpen := o.channel.TryRecv(); received.IsValid() {
 		o.value.Set(received)
 		o.owner.chosen, o.isOpen = o, isOpen
+		if notify := Present.onReceive[o.channel.Pointer()]; notify != nil {
+			notify()
+		}
 	}
 }

@@ -78,13 +78,8 @@ func (t *Timer) start(delay time.Duration) {
 	})
 }
 
-// send drops the time if the receiver hasn't taken the previous one.
-func (t *Timer) send() {
-	select {
-	case t.channel <- Now():
-	default:
-	}
-}
+// send never blocks, because a timer runs only while its channel is empty.
+func (t *Timer) send() { t.channel <- Now() }
 
 type Ticker struct {
 	C      <-chan time.Time
@@ -97,7 +92,11 @@ func NewTicker(period time.Duration) *Ticker {
 	ticker := &Ticker{C: timer.C, timer: timer}
 	timer.due = func() {
 		timer.send()
-		timer.start(ticker.period)
+		// Ticks are dropped until this one is received, so a ticker that nobody has stopped costs no events.
+		ticked := Now()
+		timer.cancel = simulation.AfterReceive(timer.channel, func() {
+			timer.start(ticker.period - Since(ticked)%ticker.period)
+		})
 	}
 	ticker.Reset(period)
 	return ticker
