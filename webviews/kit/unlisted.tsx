@@ -1,11 +1,13 @@
+import { Button } from './button.tsx';
+
 /** Says that a list doesn't have the question that was pasted, and offers to take it anyway. */
 export function Unlisted({ onPose }: { readonly onPose: () => unknown }) {
   return (
     <p class="banner banner-notice">
-      Nothing here matches that question, although some results may share a few words with it.{' '}
-      <button type="button" class="link" onClick={onPose}>
+      Nothing here clearly matches that question. The results may only share a few words with it.{' '}
+      <Button appearance="secondary" onClick={onPose}>
         Take it as “Any question”
-      </button>
+      </Button>
     </p>
   );
 }

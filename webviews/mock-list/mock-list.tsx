@@ -14,8 +14,21 @@ interface Opening {
 }
 
 export function MockList({ panel }: { readonly panel: Panel<MockListContract> }) {
-  const { next, scenarios, rounds, past, canTalk } = panel.state.value;
+  const { next, scenarios, rounds, past, canTalk, cruxes } = panel.state.value;
   const open = (id: string): void => void panel.attempt('open', { id });
+  if (cruxes)
+    return (
+      <main class="mock-list mock-shelf">
+        <header>
+          <h1>Design Solutions</h1>
+          <p class="muted">
+            Each solution is what a strong candidate would say. Reading one gives its mock interview away, so leave a
+            few unread.
+          </p>
+        </header>
+        <Scenarios rows={scenarios} open={(name) => void panel.attempt('read', { name })} panel={panel} />
+      </main>
+    );
   return (
     <main class="mock-list">
       <header>
@@ -51,6 +64,7 @@ interface ScenariosProps extends Opening {
 
 function Scenarios({ rows, open, panel }: ScenariosProps) {
   const search = (typed: string) => panel.attempt('search', { text: typed });
+  const { cruxes } = panel.state.value;
   const text = useSignal('');
   const latest = useSignal<SearchResult | null>(null);
   const query = text.value.trim();
@@ -94,11 +108,25 @@ function Scenarios({ rows, open, panel }: ScenariosProps) {
                 {title}
               </button>{' '}
               {company && <span class="tag">{company}</span>}
-              <p class="small muted">{runs || 'Deep dives only: nothing runs on your drawing'}</p>
-              {mockResult && <p class="small">Last time: {mockResult}.</p>}
+              <p class={cruxes ? undefined : 'small muted'}>
+                {cruxes ? cruxes[name] : runs || 'Deep dives only: nothing runs on your drawing'}
+              </p>
+              {mockResult && !cruxes && <p class="small">Last time: {mockResult}.</p>}
             </div>
             <span class={`small mock-${result}`}>{mockResult ? '' : RESULTS[result]}</span>
             <span class="small muted mock-difficulty">{difficulty}</span>
+            {!cruxes && (
+              <button
+                type="button"
+                class="mock-title mock-read"
+                name="solution"
+                tabIndex={index === 0 ? 0 : -1}
+                aria-label={`Read the solution: ${title}`}
+                onClick={() => void panel.attempt('read', { name })}
+              >
+                Read the solution
+              </button>
+            )}
           </li>
         ))}
       </ul>

@@ -11,14 +11,47 @@ import type { AnsweringPanel } from './answering.ts';
 /** A run takes seconds, but several may share a slow processor. */
 const RUN_TIMEOUT_MS = 180_000;
 
+/** A shorter text needs no outline. */
+const MIN_HEADINGS = 6;
+
 export function Illustrated({ panel, html }: { readonly panel: AnsweringPanel; readonly html: string }) {
   const content = useRef<HTMLDivElement>(null);
+  const [headings, setHeadings] = useState<HTMLElement[]>([]);
   useLayoutEffect(() => {
+    setHeadings([...content.current!.querySelectorAll<HTMLElement>('h4, h5')]);
     const slots = [...content.current!.querySelectorAll<HTMLElement>('[data-picture]')];
     for (const slot of slots) render(<Picture panel={panel} name={slot.dataset['picture']!} />, slot);
     return () => slots.forEach((slot) => render(null, slot));
   }, [html]);
-  return <Html class="prose" html={html} content={content} />;
+  return (
+    <>
+      {headings.length >= MIN_HEADINGS && <Outline headings={headings} />}
+      <Html class="prose" html={html} content={content} />
+    </>
+  );
+}
+
+function Outline({ headings }: { readonly headings: readonly HTMLElement[] }) {
+  const goTo = (heading: HTMLElement): void => {
+    heading.tabIndex = -1;
+    heading.focus({ preventScroll: true });
+    heading.scrollIntoView({ block: 'start' });
+  };
+  return (
+    <nav class="solution-outline" aria-label="Outline">
+      {headings.map((heading, index) => (
+        <button
+          key={index}
+          type="button"
+          class="review-link"
+          data-level={heading.tagName}
+          onClick={() => goTo(heading)}
+        >
+          {heading.textContent}
+        </button>
+      ))}
+    </nav>
+  );
 }
 
 /** A picture of the solution that is shown. */

@@ -63,7 +63,7 @@ export function Question(props: QuestionProps) {
       )}
       {feedback === null && figure}
       <Html class="prose question-prompt" html={question.prompt} />
-      {question.brief && <BriefView brief={question.brief} />}
+      {question.brief && panel.state.value.answer?.kind !== 'none' && <BriefView brief={question.brief} />}
       {question.moment === '' || figure ? null : (
         <p class="question-moment">
           You predicted something else in “{question.moment}”.{' '}

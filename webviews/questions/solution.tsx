@@ -8,7 +8,6 @@ import { WithCode } from '../kit/with-code.tsx';
 import type { AnsweringPanel } from './answering.ts';
 import { Illustrated, Picture } from './illustrated.tsx';
 import { LEVELS } from './levels.ts';
-import { Sketch } from './sketch.tsx';
 import { FollowUps } from './spoken/follow-ups.tsx';
 
 export function Verdict({ feedback }: { readonly feedback: Feedback }) {
@@ -60,7 +59,7 @@ export function Solution({ feedback, rubric, panel }: SolutionProps) {
       </div>
       {feedback.design === undefined ? null : (
         <>
-          <Sketch source={feedback.design} panel={panel} label="The solution" />
+          <Picture key={feedback.design} panel={panel} name={0} />
           <Button appearance="secondary" onClick={() => void panel.attempt('openDesign', { index: 0 })}>
             Run this design
           </Button>

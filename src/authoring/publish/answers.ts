@@ -109,6 +109,7 @@ function withoutAnswers({ turns, operations, interview, ...question }: Question)
     design: undefined,
     mistakes: undefined,
     levels: undefined,
+    crux: undefined,
     core: undefined,
     sketch: undefined,
     scene: undefined,

@@ -1,11 +1,16 @@
 /** What the page "Before the Interview" says, in plain text. */
 import { groupBy } from '../../shared/util/group-by.ts';
 import { capitalized } from '../../shared/util/text.ts';
+import { STAGE_TITLES, type Format } from '../../shared/contract/stages.ts';
+import { buildProjectBrief } from '../experience/project.ts';
+import { BEHAVIORAL_MINUTES, DESIGN_MINUTES } from '../experience/round.ts';
 import { isComplete, starOf, titleOf, type Principle } from '../experience/stories.ts';
-import type { Story } from '../experience/work.ts';
+import type { Project, Story } from '../experience/work.ts';
 import { describeSkipped } from '../interview/report/headline.ts';
+import { timetableOf } from '../interview/stages/timetable.ts';
 import { isInterviewQuestion } from '../pack/interview-questions.ts';
-import type { DistributedSystemsTopic } from '../pack/model.ts';
+import type { DistributedSystemsTopic, Question } from '../pack/model.ts';
+import { cruxOf, titleOf as titleOfScenario } from '../practice/interview.ts';
 import type { Mistake } from './mistake.ts';
 import { linesUnder, proseIn, ruleFor, type Sources } from './rules.ts';
 
@@ -36,6 +41,11 @@ export interface Material extends Sources {
   /** The open mistakes, the latest first. */
   readonly mistakes: readonly Mistake[];
   readonly stories: readonly Story[];
+  readonly projects: readonly Project[];
+  /** The scenarios whose solutions the learner has read, or which they have had in a mock. */
+  readonly studied: readonly Question[];
+  /** The minutes for the design, if the interview has such a round. */
+  readonly minutes?: Format['minutes'] | undefined;
   readonly principles: readonly Principle[];
   /** The topics that fit the learner's interview, the most useful first. */
   readonly topics: readonly DistributedSystemsTopic[];
@@ -44,13 +54,22 @@ export interface Material extends Sources {
 
 /** Builds the sections that have entries. */
 export function sectionsFor(material: Material): Section[] {
-  const { mistakes, stories, principles, limits } = material;
+  const { mistakes, stories, projects, studied, minutes, principles, limits } = material;
   return [
+    { title: 'The design round', weight: 4, entries: minutes ? [entryOfTiming(minutes)] : [] },
     { title: 'Rules from your mistakes', weight: 3, entries: rulesIn(material) },
     {
       title: 'Your stories',
       weight: 3,
       entries: stories.filter(isComplete).map((story) => entryOfStory(story, principles)),
+    },
+    { title: 'Your project', weight: 3, entries: projects.flatMap(entriesOfProject) },
+    {
+      title: 'The designs that you studied',
+      weight: 4,
+      entries: studied
+        .map((each) => ({ title: titleOfScenario(each), note: cruxOf(each) }))
+        .filter(({ note }) => note !== ''),
     },
     {
       title: 'Common limits',
@@ -114,4 +133,20 @@ function entryOfMistake(mistake: Mistake): Entry | [] {
 function entryOfStory(story: Story, principles: readonly Principle[]): Entry {
   const shown = principles.filter(({ id }) => story.principles.includes(id)).map(({ title }) => title);
   return { title: titleOf(story), note: shown.join(', '), paragraphs: [starOf(story).result] };
+}
+
+function entryOfTiming(minutes: Format['minutes']): Entry {
+  const stages = timetableOf({ mode: 'mock', minutes }).map(
+    ({ stage, planned }) => `${stage === 'deep-dives' ? 'Deep dives' : STAGE_TITLES[stage]} ${planned / 60_000}`,
+  );
+  const opening = minutes === DESIGN_MINUTES && { note: `after ${BEHAVIORAL_MINUTES} minutes of behavioral questions` };
+  return { title: `${minutes} minutes`, ...opening, paragraphs: [stages.join(' · ')] };
+}
+
+function entriesOfProject(project: Project): Entry[] {
+  const { title, sections, spots } = buildProjectBrief(project, false);
+  return [
+    ...sections.map(({ heading, text }, index) => ({ title: index === 0 ? title : heading, note: text })),
+    ...spots.flatMap(({ title: spot, answer }) => (answer === '' ? [] : { title: spot, note: answer })),
+  ];
 }

@@ -27,6 +27,11 @@ export async function loadSyllabus(
   for (const [index, { id, exercise }] of (interview?.topics ?? []).entries())
     if (exercise !== undefined && topicNamed(id)?.exercises.every(({ exerciseId }) => exerciseId !== exercise))
       report(['interview', 'topics', index, 'exercise'], `exercise "${id}/${exercise}"`, `${id}/${exercise}`);
+  for (const [index, name] of (interview?.solutions ?? []).entries()) {
+    const [topicId, id] = name.split('/');
+    if (!topicNamed(topicId)?.questions.some(({ questionId, kind }) => questionId === id && kind === 'design'))
+      report(['interview', 'solutions', index], `design question "${name}"`, name);
+  }
   for (const [index, name] of (interview?.warmUp ?? []).entries()) {
     const [topicId, itemId] = name.split('/');
     const topic = topicNamed(topicId);

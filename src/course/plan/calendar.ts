@@ -18,7 +18,7 @@ const MIN_DAYS_BETWEEN_ROUNDS = 2;
 /** To fill a day, a visit or a quiz comes at most this many days before a more important lesson. */
 const MAX_DAYS_AHEAD = 4;
 /** A day with more tasks of one kind would be monotonous. */
-const MAX_PER_DAY: Partial<Record<Task['kind'], number>> = { say: 6, quiz: 3, revisit: 2 };
+const MAX_PER_DAY: Partial<Record<Task['kind'], number>> = { say: 6, quiz: 3, revisit: 2, solution: 1 };
 
 interface Days {
   /** The number of days from today, which is day 0, through the day before the interview. */

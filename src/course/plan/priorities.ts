@@ -9,6 +9,7 @@ import { buildAssessmentTask } from './assessments.ts';
 import type { Mocks } from './mocks.ts';
 import { buildCheckTask } from './quick-check.ts';
 import { buildOwnWork, listCodingRounds } from './rounds.ts';
+import { listSolutionTasks } from './solutions.ts';
 import { isSkipped, topicOf, type Task } from './task.ts';
 import { TopicTasks } from './topic-tasks.ts';
 
@@ -39,6 +40,7 @@ export function rankTasks(
   const tasks = new TopicTasks(progress, packs);
   const { stories, rounds, project } = buildOwnWork(learner, preparation, packs);
   const coding = goal.rounds.includes('coding') ? listCodingRounds(progress, preparation, packs) : [];
+  const solutions = separately(goal.rounds.includes('design') ? listSolutionTasks(progress, packs, mocks) : []);
   const [syllabus, relevant, all] = [recommended(packs), relevantTopics(packs, goal), topicsOf(packs)];
   const isForOtherCompany = (topic: DistributedSystemsTopic | undefined): boolean =>
     syllabus.some((entry) => entry.topic === topic && entry.company !== undefined && entry.company !== goal.company);
@@ -72,6 +74,7 @@ export function rankTasks(
     // By ten hours, the candidate has had each kind of round.
     buildCheckTask(progress, packs),
     rounds.slice(0, 1),
+    ...solutions.slice(0, 1),
     ...(goal.level === 'mid' ? checked.map(study) : []),
 
     // By twenty hours, they have had three mocks, written their stories, and visited every essential topic.
@@ -84,9 +87,11 @@ export function rankTasks(
   const further = [
     // By thirty hours, they have had the lessons for their mocks, and answered the common questions.
     ...lessonsFor(0),
+    ...solutions.slice(0, 3),
     ...lessonsFor(1),
     ...separately([...essential, ...relevant, ...all].flatMap((topic) => tasks.learnFirst(topic))),
     ...lessonsFor(2),
+    ...solutions,
     ...modules.filter(({ topics }) => topics.every(isCompanyTopic)).map((each) => buildAssessmentTask(progress, each)),
 
     // By sixty hours, they have covered every module, the weakest first, with its main exercises and its assessment.

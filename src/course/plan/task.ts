@@ -67,6 +67,8 @@ export type Task =
             readonly topic: DistributedSystemsTopic;
             readonly questions: readonly TopicQuestion[];
           }
+        /** The learner reads a design's worked solution. */
+        | { readonly kind: 'solution'; readonly scenario: TopicQuestion }
         | { readonly kind: 'assessment'; readonly packId: string; readonly module: CourseModule }
         | { readonly kind: 'coding'; readonly title: string; readonly items: readonly ItemKey[] }
         | { readonly kind: (typeof OWN_WORK_KINDS)[number] | 'brief' }

@@ -145,3 +145,8 @@ export function stepsOf(question: Question): readonly Question[] {
   }));
   return [question, ...next];
 }
+
+/** What decides a scenario's design, in a line. Empty if its pack doesn't say. */
+export function cruxOf(question: Question): string {
+  return ('crux' in question && question.crux) || '';
+}

@@ -16,6 +16,8 @@ export const MINUTES = {
   spoken: 3,
   /** The time to go through the review of a mock interview, which teaches little without that. */
   review: 10,
+  /** The time to read a design's worked solution, and look at its runs. */
+  solution: 15,
   story: 15,
   /** The time to describe a system that the candidate has built. */
   project: 40,

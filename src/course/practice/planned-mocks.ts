@@ -1,6 +1,7 @@
 /** The scenarios that packs recommend as mock interviews, each with the lessons that it needs. */
 import { scenarioOf, type PastInterview } from '../interview/past.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
+import { solutionReadAt } from '../progress/open-answers.ts';
 import { interviewDate, questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
 import { interviewGoal } from '../progress/preparation.ts';
 import { fits, questionsNamed, topicsOf } from './syllabus.ts';
@@ -26,7 +27,7 @@ export function recommendedMocks(progress: Progress, packs: readonly Pack[]): Pl
   );
 }
 
-/** The recommended mocks that the learner hasn't had. */
+/** The recommended mocks that the learner hasn't had. Those whose solutions they have read come last. */
 export function plannedMocks(
   progress: Progress,
   packs: readonly Pack[],
@@ -38,7 +39,11 @@ export function plannedMocks(
     !had.some(
       (ref) => ref?.packId === topic.packId && ref.topicId === topic.topicId && ref.questionId === question.questionId,
     );
-  return recommendedMocks(progress, packs).filter(({ scenario }) => isNew(scenario));
+  const isRead = ({ scenario: { topic, question } }: PlannedMock): boolean =>
+    solutionReadAt(progress, questionKey(topic, question)) !== undefined;
+  return recommendedMocks(progress, packs)
+    .filter(({ scenario }) => isNew(scenario))
+    .toSorted((one, other) => Number(isRead(one)) - Number(isRead(other)));
 }
 
 /** The scenario that the plan names next. Undefined without an interview date. */

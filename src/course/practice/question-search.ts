@@ -12,14 +12,15 @@ const PASTED = { words: 4, coverage: 0.75 };
 
 /** Whether a query is a whole question that names no row, so that its results only share some words with it. */
 export function isUnlisted({ passages }: SearchIndex, rows: readonly QuestionRow[], query: string): boolean {
-  const terms = termsIn(query);
+  // A question names its system first. Later on, "an alert" doesn't make it one about alerting.
+  const opening = termsIn(query.split(/[.?]\s/u)[0]!);
   const isNamed = ({ title, hidden = [] }: Entry): boolean =>
     [title, ...hidden.flatMap(({ kind, text }) => (kind === 'name' ? text : []))]
       .flatMap((names) => names.replace(/^Design /u, '').split(/[.()\n]/u))
       .map(termsIn)
-      .some((name) => name.length > 0 && name.every((term) => terms.includes(term)));
+      .some((name) => name.length > 0 && name.every((term) => opening.includes(term)));
   const fits = ({ item, coverage }: Match<Entry>): boolean => coverage >= PASTED.coverage || isNamed(item);
-  return terms.length >= PASTED.words && !searchAmong(passages, query, rows).some(fits);
+  return termsIn(query).length >= PASTED.words && !searchAmong(passages, query, rows).some(fits);
 }
 
 function searchAmong(passages: PassageIndex<Entry>, text: string, rows: readonly QuestionRow[]): Match<Entry>[] {

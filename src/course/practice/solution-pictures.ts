@@ -27,6 +27,9 @@ export async function makePicture(
   name: PictureName,
   openPool: () => Promise<Pool>,
 ): Promise<SolutionPicture> {
+  if (name === 0 && 'turns' in question && question.design) {
+    return { kind: 'design', title: 'The whole design', drawing: viewOfDrawing(question.design), marks: [] };
+  }
   const subject: PictureSubject =
     typeof name === 'number' ? { kind: 'mistake', index: name } : parsePicture(name, question);
   const designs = buildQuestionDesigns(question);

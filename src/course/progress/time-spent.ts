@@ -11,9 +11,10 @@ import { designDrillsOf } from '../pack/design-drills/offered.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { isPracticed } from '../practice/choose.ts';
 import { daysUntil, firstTries } from '../practice/days.ts';
-import { INTERVIEW_MINUTES } from '../practice/interview.ts';
+import { designScenarios, INTERVIEW_MINUTES } from '../practice/interview.ts';
 import { MINUTES, minutesOfLesson, minutesOfQuestion } from '../practice/minutes.ts';
 import { topicsOf } from '../practice/syllabus.ts';
+import { solutionReadAt } from './open-answers.ts';
 import { drillKey } from './design-drills.ts';
 import { isExperimentItem } from './experiments.ts';
 import { idOf, lessonKey, questionKey } from './progress.ts';
@@ -67,6 +68,10 @@ function listWork({ progress, past, written = {} }: Learner, packs: readonly Pac
     ...past
       .filter((mock) => !isIncomplete(mock))
       .map(({ at }) => ({ at, minutes: INTERVIEW_MINUTES + MINUTES.review })),
+    ...designScenarios(topicsOf(packs)).flatMap(({ topic, question }) => {
+      const at = solutionReadAt(progress, questionKey(topic, question));
+      return at === undefined ? [] : { at, minutes: MINUTES.solution };
+    }),
     ...timed(STORIES.among(written).filter(isComplete), MINUTES.story),
     ...timed(PROJECTS.among(written).filter(isPrepared), MINUTES.project),
     ...timed(finishedRounds(written), BEHAVIORAL_MINUTES + MINUTES.review),

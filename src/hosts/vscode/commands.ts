@@ -59,6 +59,8 @@ export interface CommandArguments {
   choosePractice: [];
   openSummary: [topic?: TopicRef];
   mockInterview: [planned?: (TopicRef & { readonly questionId: string }) | { readonly round: 'design' | 'technical' }];
+  /** Given a scenario as `pack/topic/question`, the command opens its solution. */
+  designSolutions: [planned?: { readonly name?: string }];
   designDrills: [drill?: DrillRef];
   openStoryBank: [];
   behavioralRound: [format?: { readonly withDesign?: true; readonly past?: number }];
@@ -137,6 +139,7 @@ export const commandTable: Readonly<Record<CommandName, { readonly inPalette: bo
   choosePractice: { inPalette: true },
   openSummary: { inPalette: false },
   mockInterview: { inPalette: true },
+  designSolutions: { inPalette: true },
   designDrills: { inPalette: true },
   openStoryBank: { inPalette: true },
   behavioralRound: { inPalette: true },

@@ -275,6 +275,7 @@ export function commandHandlers({
     choosePractice: () => panels.openQuestionList(),
     openSummary: (topic) => topic && panels.summary.open(topic, vscode.ViewColumn.Active),
     mockInterview: (planned) => panels.mockInterview(planned),
+    designSolutions: (planned) => panels.openSolutions(planned?.name),
     designDrills: (ref) => panels.openDesignDrill(ref),
     openStoryBank: () => panels.openStories('bank'),
     behavioralRound: (format) =>

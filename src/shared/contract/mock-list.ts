@@ -11,6 +11,8 @@ export const MockListState = v.object({
   next: v.array(Offer),
   /** The `name` of each is the id that starts it. */
   scenarios: v.array(QuestionRow),
+  /** Each scenario's crux, by its name. With these, the page lists the solutions in place of the mocks. */
+  cruxes: v.exactOptional(v.record(v.string(), v.string())),
   rounds: v.array(Offer),
   /** The finished interviews, the latest first. */
   past: v.array(Offer),
@@ -21,6 +23,10 @@ export type MockListState = v.InferOutput<typeof MockListState>;
 
 export const mockListContract = {
   state: MockListState,
-  methods: { ...searchMethods, open: { params: v.object({ id: v.string() }), result: v.null() } },
+  methods: {
+    ...searchMethods,
+    read: { params: v.object({ name: v.string() }), result: v.null() },
+    open: { params: v.object({ id: v.string() }), result: v.null() },
+  },
 } as const satisfies PanelContract;
 export type MockListContract = typeof mockListContract;

@@ -11,8 +11,8 @@ const text = v.string();
 const Chains = v.array(v.array(text));
 export type Chains = v.InferOutput<typeof Chains>;
 
-/** The text of a `picture` block, or a mistake's index among the question's designs. */
-export const PictureName = v.union([text, v.pipe(v.number(), v.integer(), v.minValue(1))]);
+/** The text of a `picture` block, or an index among the question's designs: 0 for the whole solution, or a mistake's. */
+export const PictureName = v.union([text, v.pipe(v.number(), v.integer(), v.minValue(0))]);
 export type PictureName = v.InferOutput<typeof PictureName>;
 
 /** The drawing as far as the solution has explained it, with one path lit. */

@@ -6,6 +6,8 @@ const NOTHING = {
   mistakes: [],
   explanations: new Map(),
   stories: [],
+  projects: [],
+  studied: [],
   principles: [],
   lessons: new Map(),
   topics: [],
@@ -114,6 +116,23 @@ describe('the page "Before the Interview"', () => {
     const extra = page.match(/<article class="extra">/g).length;
     assert.ok(extra > 0 && extra < 60);
     assert.match(page, new RegExp(`>${extra} more on the screen<.*<article><p><strong>How big`, 's'));
+  });
+
+  it("has the round's timing, the project's brief, and the crux of each studied design", () => {
+    const projects = [{ texts: { name: 'Webhooks', story: 'It sends events.', owned: 'The retries.' } }];
+    const studied = [
+      { kind: 'design', title: 'Design a kiosk', crux: 'Tea gets cold.' },
+      { kind: 'design', title: 'Design a shop' },
+    ];
+    assert.deepEqual(linesOf(pageOf({ minutes: 35, projects, studied })), [
+      'The design round',
+      '35 minutes · after 20 minutes of behavioral questions | Requirements 4 · Estimates 3 · API 2 · Data model 2 · High-level design 8 · Deep dives 15 · Wrap-up 1',
+      'Your project',
+      'Webhooks · It sends events.',
+      'What I owned · The retries.',
+      'The designs that you studied',
+      'Design a kiosk · Tea gets cold.',
+    ]);
   });
 
   it('shows markup as text', () => {

@@ -178,6 +178,15 @@ describe('the plan before an Amazon loop', () => {
     }
   });
 
+  it('assigns solutions to read, but none of a scenario that it has a mock on', () => {
+    const tasks = tasksOf(withGoal(start, { ...goal, company: '' }, 2), [], 60);
+    const scenariosOf = (wanted) =>
+      tasks.flatMap(({ kind, scenario }) => (kind === wanted ? scenario.question.questionId : []));
+    const [read, mocked] = [scenariosOf('solution'), scenariosOf('mock')];
+    assert.ok(read.includes('url-shortener') && mocked.includes('ticket-booking'));
+    assert.deepEqual(missing(read, mocked), read);
+  });
+
   it('leaves no more than a week without a mock after early ones', () => {
     const early = plannedMocks(start, packs, []).map(({ scenario: { topic, question } }) => ({
       at: noon - DAY,

@@ -88,6 +88,7 @@ describe('a pasted question', () => {
     ['Design a device locator that alerts every owner from a server', true],
     ['Explain gossip protocols to a colleague from sales, with examples', false],
     ['How does a rumor reach every server?', false],
+    ['Design a device locator. Owners hear of gossip protocols later.', true],
     ['device locator', false],
   ])
     it(`is ${expected ? '' : 'not '}called unlisted: ${query}`, async () => {

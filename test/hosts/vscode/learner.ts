@@ -13,6 +13,7 @@ import { plannedScenario } from '../../../src/course/practice/planned-mocks.ts';
 import { answeredInRound, questionsIn, roundsOf } from '../../../src/course/progress/assessment.ts';
 import { drillKey } from '../../../src/course/progress/design-drills.ts';
 import { setLessonDone } from '../../../src/course/progress/lessons.ts';
+import { recordSolutionRead } from '../../../src/course/progress/open-answers.ts';
 import { withDone } from '../../../src/course/progress/experiments.ts';
 import {
   recordAnswer,
@@ -155,6 +156,11 @@ export class Learner {
 
   findRace(ref) {
     return this.update((before, now) => recordAnswer(before, { ...ref, kind: 'question' }, true, now));
+  }
+
+  designSolutions({ name }) {
+    const [packId, topicId, itemId] = name.split('/');
+    return this.update((before, now) => recordSolutionRead(before, { kind: 'question', packId, topicId, itemId }, now));
   }
 
   designDrills(ref) {

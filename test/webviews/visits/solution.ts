@@ -6,6 +6,7 @@ import { feedback, question, questions } from './questions.ts';
 import { PLAYBACK } from './whiteboard.ts';
 
 const PICTURES = {
+  0: { kind: 'design', title: 'The whole design', drawing: DRAWING, marks: [] },
   path: { kind: 'path', drawing: DRAWING, lit: [['api']], earlier: [['users', 'api']] },
   safe: { kind: 'flow', title: 'The fix', report: report('safe', { example: STORY }) },
   unsafe: { kind: 'flow', title: 'The race', report: UNSAFE },

@@ -87,6 +87,14 @@ const Interview = v.strictObject({
     ),
   ),
   topics: list(InterviewTopic, 'The topics that matter in interviews, the most useful first.', 0),
+  solutions: v.exactOptional(
+    list(
+      text('A design question, as "topic/question".', 130),
+      'The worked solutions that a plan has the learner read, in order, except those of its mocks.',
+      1,
+      20,
+    ),
+  ),
   warmUp: v.exactOptional(
     list(
       text('A topic, for its lesson, or "topic/item" for a puzzle, a flow question or an exercise.', 130),

@@ -108,6 +108,7 @@ const written = v.pipe(
     kind: questionKind(v.picklist(['short-answer', 'design'])),
     ...questionBase,
     title: v.exactOptional(title),
+    crux: v.exactOptional(text('What decides the design, in a line. It gives the solution away.', 160)),
     company: v.exactOptional(text("The company whose systems or practices it is about. By default, its topic's.", 40)),
     rubric: list(
       text('One thing that a good answer names.', 500),

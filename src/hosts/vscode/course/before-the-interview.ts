@@ -1,8 +1,9 @@
 /** The page "Before the Interview", in a tab and as a file to print. */
 import type * as vscode from 'vscode';
 import { principlesOf } from '../../../course/experience/stories.ts';
-import { STORIES } from '../../../course/experience/work.ts';
-import { pastInterviews } from '../../../course/interview/past.ts';
+import { DESIGN_MINUTES } from '../../../course/experience/round.ts';
+import { PROJECTS, STORIES } from '../../../course/experience/work.ts';
+import { pastInterviews, scenarioOf } from '../../../course/interview/past.ts';
 import { sectionsFor } from '../../../course/mistakes/entries.ts';
 import type { Mistake } from '../../../course/mistakes/mistake.ts';
 import { beforeTheInterview } from '../../../course/mistakes/page.ts';
@@ -10,8 +11,11 @@ import { collectMistakes } from '../../../course/mistakes/record.ts';
 import { readText } from '../../../course/pack/files.ts';
 import type { DistributedSystemsTopic, DistributedSimulation } from '../../../course/pack/model.ts';
 import { interviewAhead } from '../../../course/practice/choose.ts';
+import { designScenarios } from '../../../course/practice/interview.ts';
+import { solutionReadAt } from '../../../course/progress/open-answers.ts';
+import { questionKey } from '../../../course/progress/progress.ts';
 import { interviewGoal, withPageRead } from '../../../course/progress/preparation.ts';
-import { fits, relevantTopics } from '../../../course/practice/syllabus.ts';
+import { fits, opensEveryRound, relevantTopics, topicsOf } from '../../../course/practice/syllabus.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
 import { commandLink } from '../command-link.ts';
@@ -73,16 +77,25 @@ async function buildPage(
   const catalog = await course.catalog();
   const { current, missed } = progress;
   const { all } = written;
-  const mistakes = collectMistakes({ progress: current, past: pastInterviews(all), missed }, catalog.packs);
+  const past = pastInterviews(all);
+  const mistakes = collectMistakes({ progress: current, past, missed }, catalog.packs);
   const puzzles = mistakes.filter((mistake) => mistake.kind === 'puzzle');
   const explanations = await Promise.all(
     puzzles.map(async ({ topic, scene }) => [scene, await loadExplanation(vscode, catalog, topic, scene)] as const),
   );
   const goal = interviewGoal(current);
+  const mocked = past.map((mock) => scenarioOf(mock)?.questionId);
+  const studied = designScenarios(topicsOf(catalog.packs)).filter(
+    ({ topic, question }) =>
+      mocked.includes(question.questionId) || solutionReadAt(current, questionKey(topic, question)) !== undefined,
+  );
   const sections = sectionsFor({
     mistakes,
     explanations: new Map(explanations),
     stories: STORIES.among(all),
+    projects: PROJECTS.among(all),
+    studied: studied.map(({ question }) => question),
+    ...(goal.rounds.includes('design') && { minutes: opensEveryRound(goal, catalog.packs) ? DESIGN_MINUTES : 45 }),
     principles: principlesOf(catalog.packs),
     topics: relevantTopics(catalog.packs, goal),
     limits: catalog.packs.flatMap(({ interview }) => interview?.limits ?? []).filter((limit) => fits(limit, goal)),

@@ -71,7 +71,8 @@ export function groupBySubject<Line extends Pick<PlanLine, 'subject'>>(lines: re
 }
 
 export function describeTask(vscode: VsCode, progress: Progress, task: Task): PlanLine {
-  const canSkip = 'items' in task || task.kind === 'check' || task.kind === 'assessment' || task.id === 'mock/course';
+  const canSkip =
+    'items' in task || ['check', 'assessment', 'solution'].includes(task.kind) || task.id === 'mock/course';
   const skips = canSkip ? listSkipKeys(task) : [];
   return { minutes: task.minutes, ...labelTask(vscode, progress, task), task, isDone: isDone(task), skips };
 }
@@ -138,6 +139,11 @@ function labelTask(vscode: VsCode, progress: Progress, task: Task): TaskLabel {
       });
       return line(module.title, command, l10n.t("Take the module's assessment"));
     }
+    case 'solution':
+      return line(
+        l10n.t('Worked solution'),
+        commandOf('designSolutions', titleOf(task.scenario.question), { name: nameOf(task.scenario) }),
+      );
     case 'stories':
       return line(stories, commandOf('openStoryBank', l10n.t('Write two stories from your work')));
     case 'behavioral':

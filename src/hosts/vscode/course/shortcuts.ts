@@ -9,6 +9,7 @@ export const SHORTCUTS = [
   'showPuzzles',
   'codingExercises',
   'interviewQuestions',
+  'designSolutions',
   'designDrills',
   'mockInterview',
 ] as const;
@@ -38,6 +39,11 @@ export function describeShortcut({ l10n }: VsCode, name: ShortcutName): Shortcut
       label: l10n.t('Interview Questions'),
       detail: l10n.t('What interviewers ask, with answers'),
       icon: 'checklist',
+    },
+    designSolutions: {
+      label: l10n.t('Design Solutions'),
+      detail: l10n.t('Read how a strong candidate designs it'),
+      icon: 'book',
     },
     designDrills: {
       label: l10n.t('Design Drills'),

@@ -59,7 +59,7 @@ import { viewType } from './content.ts';
 import { PanelManager } from './manager.ts';
 import { closeAllTabs } from './placement.ts';
 import { Mentioned, type MentionedServices } from './lesson/mentioned.ts';
-import { mockListPanel } from './mock-list/kind.ts';
+import { mockListPanel, type MockListSubject } from './mock-list/kind.ts';
 import { mockRunPanel } from './mock-run/kind.ts';
 import { questionListPanel } from './question-list/kind.ts';
 import type { Found, SimulationSubject } from './simulation/subject.ts';
@@ -111,7 +111,7 @@ export interface Panels extends Disposable {
   readonly exercise: Exercises['pages'];
   readonly exerciseList: PanelManager<ExerciseListContract, object>;
   readonly design: PanelManager<DesignContract, DesignSubject>;
-  readonly mockList: PanelManager<MockListContract, object>;
+  readonly mockList: PanelManager<MockListContract, MockListSubject>;
   readonly drillList: PanelManager<DrillListContract, object>;
   readonly drill: PanelManager<DrillContract, DrillRef>;
   readonly stories: PanelManager<StoriesContract, object>;
@@ -135,6 +135,8 @@ export interface Panels extends Disposable {
   /** Opens the list of questions. Without a filter, the page keeps the one that it has. */
   openQuestionList(filter?: QuestionFilter): Promise<void>;
   mockInterview(...planned: CommandArguments['mockInterview']): Promise<void>;
+  /** Opens the solution of the given scenario, or by default the list of solutions. */
+  openSolutions(name?: string): Promise<void>;
   /** Opens the given drill, or by default the list of drills. */
   openDesignDrill(ref?: DrillRef): Promise<void>;
   takeAssessment(module?: ModuleRef): Promise<void>;
@@ -409,7 +411,8 @@ export function createPanels({
         work,
         onDidChangeInterviews: plan.onDidChange,
         openInterview: (subject) => interview.open(subject, Active),
-        close: () => mockList.close(() => true),
+        readAnswers,
+        close: () => mockList.close(({ solutions }) => !solutions),
         choose: mockInterview,
       }),
     ),
@@ -555,6 +558,8 @@ export function createPanels({
     drillList,
     drill,
     openDesignDrill,
+    openSolutions: (name) =>
+      name === undefined ? mockList.open({ solutions: true }, Active) : readAnswers([name], name),
     summary,
     async mockInterview(planned) {
       // A menu passes its own context, which names no interview.

@@ -129,17 +129,19 @@ describe('the topic tree', () => {
       'Puzzles',
       'Coding Exercises',
       'Interview Questions',
+      'Design Solutions',
       'Design Drills',
       'Mock Interview',
       'basics',
       'later',
     ]);
-    assert.deepEqual(below().slice(0, 7).map(target), [
+    assert.deepEqual(below().slice(0, 8).map(target), [
       'openHome',
       'showSimulators',
       'showPuzzles',
       'codingExercises',
       'interviewQuestions',
+      'designSolutions',
       'designDrills',
       'mockInterview',
     ]);

@@ -117,8 +117,8 @@ class InterviewContent implements PanelContent<InterviewContract> {
         open?.kind === 'trial' ? open.approach : approach,
       );
     },
-    picture: async ({ name }, signal) =>
-      shortenNames(await servePicture(this.services.runService, this.interview.scenario.question, name, signal)),
+    picture: ({ name }, signal) =>
+      servePicture(this.services.runService, this.interview.scenario.question, name, signal),
     // Only challenges run a design in an interview.
     runDesign: () => this.state(),
     openRun: (result) => this.session.tryouts.open(this.session.triedDesigns, result),

@@ -1,7 +1,9 @@
-/** Serves the Mock Interview page. */
+/** Serves the pages Mock Interview and Design Solutions. */
 import { pastInterviews } from '../../../../course/interview/past.ts';
+import { cruxOf, designScenarios } from '../../../../course/practice/interview.ts';
 import { questionList } from '../../../../course/practice/question-list.ts';
 import { isUnlisted, searchRows } from '../../../../course/practice/question-search.ts';
+import { nameOf } from '../../../../course/practice/topic-question.ts';
 import { BLANK_QUESTION } from '../../../../shared/contract/any-question.ts';
 import type { MockListContract, MockListState } from '../../../../shared/contract/mock-list.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
@@ -13,7 +15,7 @@ import type { PanelContent } from '../content.ts';
 import { nextOffers, otherRounds, pastOffers, type Opener } from './offers.ts';
 import type { MockListServices } from './services.ts';
 
-export function mockListContent(services: MockListServices): PanelContent<MockListContract> {
+export function mockListContent(services: MockListServices, isShelf: boolean): PanelContent<MockListContract> {
   const { vscode, course, progress, models, onDidChangeInterviews, openInterview } = services;
   const { l10n } = vscode;
   const disposables = new Disposables();
@@ -41,6 +43,7 @@ export function mockListContent(services: MockListServices): PanelContent<MockLi
     return {
       next: nextOffers(services, catalog).map(offered),
       scenarios,
+      ...(isShelf && { cruxes: listCruxes(catalog) }),
       rounds: otherRounds(services, catalog).map(offered),
       past: pastOffers(services).map(offered),
       canTalk: readSetting(vscode, 'useLanguageModel') ? Boolean(models.names?.length) : null,
@@ -52,7 +55,7 @@ export function mockListContent(services: MockListServices): PanelContent<MockLi
     services.close();
   };
   return {
-    title: l10n.t('Mock Interview'),
+    title: isShelf ? l10n.t('Design Solutions') : l10n.t('Mock Interview'),
     onDidChange: changed.event,
     state,
     methods: {
@@ -62,6 +65,12 @@ export function mockListContent(services: MockListServices): PanelContent<MockLi
       },
       async pose({ text }) {
         await openInterview({ interview: 'design', posed: { ...BLANK_QUESTION, prompt: text } });
+        return null;
+      },
+      async read({ name }) {
+        // Paging on from a mock's list would give away a scenario that the learner hasn't asked for.
+        const names = isShelf ? scenariosIn(await course.catalog()).map((row) => row.name) : [name];
+        await services.readAnswers(names, name);
         return null;
       },
       async open({ id }) {
@@ -76,4 +85,10 @@ export function mockListContent(services: MockListServices): PanelContent<MockLi
     restoreData: () => undefined,
     dispose: () => disposables.dispose(),
   };
+}
+
+function listCruxes({ topics }: Catalog): Record<string, string> {
+  return Object.fromEntries(
+    designScenarios(topics.map(({ topic }) => topic)).map((each) => [nameOf(each), cruxOf(each.question)]),
+  );
 }

@@ -1,16 +1,19 @@
-/** The Mock Interview page. Its content is loaded when it first opens. */
+/** The list of scenarios, as the page Mock Interview or Design Solutions. Its content is loaded when it first opens. */
 import * as v from 'valibot';
 import type { MockListContract } from '../../../../shared/contract/mock-list.ts';
 import type { PanelKind } from '../content.ts';
 import type { MockListServices } from './services.ts';
 
-export function mockListPanel(services: MockListServices): PanelKind<MockListContract, object> {
+const MockListSubject = v.object({ solutions: v.exactOptional(v.literal(true)) });
+export type MockListSubject = v.InferOutput<typeof MockListSubject>;
+
+export function mockListPanel(services: MockListServices): PanelKind<MockListContract, MockListSubject> {
   return {
     name: 'mock-list',
     contract: async () => (await import('../../../../shared/contract/mock-list.ts')).mockListContract,
     drawsDiagrams: false,
-    subject: v.object({}),
+    subject: MockListSubject,
     choose: services.choose,
-    open: async () => (await import('./content.ts')).mockListContent(services),
+    open: async ({ solutions }) => (await import('./content.ts')).mockListContent(services, solutions === true),
   };
 }

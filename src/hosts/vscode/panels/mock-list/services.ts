@@ -20,6 +20,7 @@ export interface MockListServices {
   /** Fires when the stored interviews have changed, which may be later than in their panels. */
   readonly onDidChangeInterviews: vscode.Event<void>;
   openInterview(subject: InterviewSubject): Promise<void>;
+  readAnswers(names: string[], from: string): Promise<void>;
   /** Closes the page. */
   close(): void;
   choose(): Promise<void>;

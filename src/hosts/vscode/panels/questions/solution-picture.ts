@@ -1,5 +1,6 @@
 /** Answers a page's request for a picture of a worked solution. */
 import type { PictureName, SolutionPicture } from '../../../../shared/contract/solution-picture.ts';
+import { shortenNames } from '../../../../course/interview/report/short-names.ts';
 import type { Question } from '../../../../course/pack/model.ts';
 import { makePicture } from '../../../../course/practice/solution-pictures.ts';
 import type { WorkerPool } from '../../../../simulation/workers/worker-pool.ts';
@@ -12,7 +13,7 @@ export function servePicture(
   name: PictureName,
   signal: AbortSignal,
 ): Promise<SolutionPicture> {
-  return withPool(runService, signal, (open) => makePicture(question, name, open));
+  return withPool(runService, signal, (open) => makePicture(question, name, open)).then(shortenNames);
 }
 
 /** Lets the work open a thread, which ends with the work or with the request. */

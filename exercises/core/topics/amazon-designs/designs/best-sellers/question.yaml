@@ -1,5 +1,6 @@
 id: best-sellers
 title: Design best-seller lists
+crux: There are only 40,000 lists, so precompute them all from a stream, and count each sale once, even for a product with 20% of them.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: parcel-lockers
 title: Design parcel lockers
+crux: The state is split between the cloud and 30,000 sites that can be offline for hours, so pickup has to work without the cloud.
 kind: design
 difficulty: intermediate
 prompt: |

@@ -1,5 +1,6 @@
 id: product-catalog
 title: Design a product catalog
+crux: Keep one source of truth, and derive the cache and the search index from its changes.
 kind: design
 difficulty: intermediate
 prompt: |

@@ -1,5 +1,6 @@
 id: recommendations
 title: Design product recommendations
+crux: There is time to score only a few hundred products, so generate candidates first, and rank only those.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: shopping-cart
 title: Design a shopping cart
+crux: Two devices write to one cart at once, and no add may be lost or repeated.
 kind: design
 difficulty: intermediate
 prompt: |

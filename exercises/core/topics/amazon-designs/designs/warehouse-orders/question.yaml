@@ -1,5 +1,6 @@
 id: warehouse-orders
 title: Design orders and inventory
+crux: Availability checks may be stale, but a reservation may not, even when an order spans several shards.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: distributed-cache
 title: Design a distributed cache
+crux: Losing one entry is harmless, but losing many at once takes the database down.
 kind: design
 difficulty: intermediate
 prompt: |

@@ -1,5 +1,6 @@
 id: food-delivery
 title: Design food delivery (DoorDash)
+crux: An order is a 40-minute workflow across three parties, and any of them can go silent.
 kind: design
 difficulty: intermediate
 prompt: |

@@ -1,5 +1,6 @@
 id: hotel-booking
 title: Design hotel booking (Booking.com)
+crux: Search is frequent and may be stale, whereas booking is rare and has to be exact, so they get separate paths.
 kind: design
 difficulty: intermediate
 prompt: |

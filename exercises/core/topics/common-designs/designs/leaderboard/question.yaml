@@ -1,5 +1,6 @@
 id: leaderboard
 title: Design a leaderboard
+crux: The top 100 is easy. The hard part is the rank of one player among 50 million.
 kind: design
 difficulty: intermediate
 prompt: |

@@ -1,5 +1,6 @@
 id: live-comments
 title: Design live comments
+crux: Deliveries grow with comments times viewers, but nobody can read them all, so a busy stream delivers a sample.
 kind: design
 difficulty: advanced
 prompt: |

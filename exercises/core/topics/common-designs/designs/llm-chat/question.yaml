@@ -1,5 +1,6 @@
 id: llm-chat
 title: Design an LLM chat service (ChatGPT)
+crux: A request holds a scarce GPU for seconds, and new capacity takes minutes, so admission control decides who is served.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: log-search
 title: Design log search
+crux: Most lines are never read, so index little, keep writes cheap, and do the work at query time.
 kind: design
 difficulty: intermediate
 prompt: |

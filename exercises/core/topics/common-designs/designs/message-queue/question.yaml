@@ -1,5 +1,6 @@
 id: message-queue
 title: Design a message queue (SQS)
+crux: Confirm a message only once it's replicated, and deliver it again unless its consumer deletes it in time.
 company: Amazon
 kind: design
 difficulty: advanced

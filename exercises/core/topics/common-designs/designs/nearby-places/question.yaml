@@ -1,5 +1,6 @@
 id: nearby-places
 title: Design nearby search (Yelp)
+crux: Places rarely change, so a replicated geospatial index that lags a little can serve every search.
 kind: design
 difficulty: intermediate
 prompt: |

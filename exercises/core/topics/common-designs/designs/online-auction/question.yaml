@@ -1,5 +1,6 @@
 id: online-auction
 title: Design an online auction (eBay)
+crux: Auctions are independent, but the bids on one have to be serialized, so the hard part is contention on a single row.
 kind: design
 difficulty: intermediate
 prompt: |

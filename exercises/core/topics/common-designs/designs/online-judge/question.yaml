@@ -1,5 +1,6 @@
 id: online-judge
 title: Design an online judge (LeetCode)
+crux: Run untrusted code in sandboxes, behind a queue that absorbs the start of a contest.
 kind: design
 difficulty: intermediate
 prompt: |

@@ -1,5 +1,6 @@
 id: post-search
 title: Design post search
+crux: Likes outnumber searches, and most searches need only the newest posts, which decides how to shard and update the index.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: stock-exchange
 title: Design a stock exchange
+crux: Each order book is a deterministic state machine with a single writer, so a standby can replay its log.
 kind: design
 difficulty: advanced
 prompt: |

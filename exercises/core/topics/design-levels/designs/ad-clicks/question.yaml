@@ -1,5 +1,6 @@
 id: ad-clicks
 title: Design an ad click aggregator
+crux: Charts need fresh counts and invoices need exact ones, so a stream and a batch job both count from the same log.
 kind: design
 difficulty: advanced
 prompt: |

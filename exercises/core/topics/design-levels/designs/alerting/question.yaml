@@ -1,5 +1,6 @@
 id: alerting
 title: Design an alerting system
+crux: A missed page is worse than a duplicate, so deliver at least once, and monitor the monitor.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: collaborative-editor
 title: Design a collaborative editor (Google Docs)
+crux: Each document is small, so one server can put all of its concurrent edits in order.
 kind: design
 difficulty: expert
 prompt: |

@@ -1,5 +1,6 @@
 id: feature-flags
 title: Design a feature flag service
+crux: Flags are read constantly and rarely change, so evaluate them inside each server, from a copy of the rules.
 kind: design
 difficulty: intermediate
 prompt: |

@@ -1,5 +1,6 @@
 id: file-sync
 title: Design file sync (Dropbox)
+crux: Store contents as immutable chunks, commit the metadata last, and keep both sides of a conflict.
 kind: design
 difficulty: advanced
 prompt: |

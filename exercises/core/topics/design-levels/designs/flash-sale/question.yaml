@@ -1,5 +1,6 @@
 id: flash-sale
 title: Design a flash sale
+crux: Everyone wants the same inventory row, so reserve atomically, and turn the other buyers away cheaply.
 company: Amazon
 kind: design
 difficulty: advanced

@@ -1,5 +1,6 @@
 id: login-across-borders
 title: Design a bank's login across borders
+crux: A code may work only once in any region, so the customer's home region makes every decision about an account.
 kind: design
 difficulty: expert
 prompt: |

@@ -1,5 +1,6 @@
 id: ride-matching
 title: Design ride matching (Uber)
+crux: Locations change constantly and may be stale, so they live in memory. A driver is reserved with a conditional update.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: slow-payments
 title: Design checkout with a payment provider
+crux: A charge can succeed, be declined, or have an unknown outcome, and most of the design handles the third case.
 company: Amazon
 kind: design
 difficulty: advanced

@@ -1,5 +1,6 @@
 id: typeahead
 title: Design typeahead
+crux: Everyone gets the same suggestions, so precompute the top ten for every prefix, and keep them all on every server.
 kind: design
 difficulty: intermediate
 prompt: |

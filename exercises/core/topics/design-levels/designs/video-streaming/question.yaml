@@ -1,5 +1,6 @@
 id: video-streaming
 title: Design video streaming (YouTube)
+crux: "Video bypasses the API: it's uploaded to object storage, transcoded in parallel chunks, and served by a CDN."
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: web-crawler
 title: Design a web crawler
+crux: One request a second per host limits the crawl more than hardware does, so each host has one owner and its own queue.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: chat
 title: Design a messenger
+crux: A sequence number orders each conversation. Pushes are best effort, and a cursor finds whatever they missed.
 kind: design
 difficulty: intermediate
 prompt: |

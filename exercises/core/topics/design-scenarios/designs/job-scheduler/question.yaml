@@ -1,5 +1,6 @@
 id: job-scheduler
 title: Design a job scheduler
+crux: A fifth of the jobs are due on the hour, and workers die in the middle of one, so jobs need leases and may run twice.
 kind: design
 difficulty: advanced
 prompt: |

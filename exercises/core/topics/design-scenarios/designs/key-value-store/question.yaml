@@ -1,5 +1,6 @@
 id: key-value-store
 title: Design a key-value store
+crux: Servers die routinely, so a write has to be replicated before it's confirmed, and failover has to be automatic.
 company: Amazon
 kind: design
 difficulty: advanced

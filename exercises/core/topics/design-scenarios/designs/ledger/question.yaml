@@ -1,5 +1,6 @@
 id: ledger
 title: Design a payment ledger
+crux: Each transfer is one idempotent database transaction, so that no race or retry creates or loses money.
 kind: design
 difficulty: advanced
 prompt: |

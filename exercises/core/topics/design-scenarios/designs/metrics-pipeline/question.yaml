@@ -1,5 +1,6 @@
 id: metrics-pipeline
 title: Design a metrics pipeline
+crux: Writes dominate, one bad label can multiply the series, and alerts have to work when everything else is broken.
 kind: design
 difficulty: intermediate
 prompt: |

@@ -1,5 +1,6 @@
 id: news-feed
 title: Design a news feed
+crux: Fan out on write so that a read is one lookup, except for celebrities, whose posts are merged in on read.
 kind: design
 difficulty: advanced
 prompt: |

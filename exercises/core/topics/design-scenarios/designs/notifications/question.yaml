@@ -1,5 +1,6 @@
 id: notifications
 title: Design a notification service
+crux: Sign-in codes share a provider with campaigns of millions, so they need their own queue, workers and quota.
 kind: design
 difficulty: intermediate
 prompt: |

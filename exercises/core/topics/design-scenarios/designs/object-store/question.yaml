@@ -1,5 +1,6 @@
 id: object-store
 title: Design an object store (S3)
+crux: Keep the small, changing metadata apart from the huge, immutable contents, whose redundancy drives the cost.
 company: Amazon
 kind: design
 difficulty: expert

@@ -1,5 +1,6 @@
 id: rate-limiter
 title: Design a rate limiter
+crux: Fifty servers share one token bucket per customer, and the API has to stay up when that store is down.
 kind: design
 difficulty: intermediate
 prompt: |

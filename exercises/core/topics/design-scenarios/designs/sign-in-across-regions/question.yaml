@@ -1,5 +1,6 @@
 id: sign-in-across-regions
 title: Design multi-region sign-in
+crux: Each request has to be checked in its own region, but a sign-out has to reach all of them.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: ticket-booking
 title: Design ticket booking
+crux: Hold a seat with one conditional update, keep the slow payment outside it, and put the crowd in a waiting room.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: url-shortener
 title: Design a URL shortener
+crux: Links never change, so cache and replicate them freely. A random code and a conditional insert keep them unique.
 kind: design
 difficulty: beginner
 prompt: |

@@ -1,5 +1,6 @@
 id: order-numbers-run-out
 title: Design a migration to 64-bit IDs
+crux: Widening the column is the small part. Every system that reads an order number has to be found, and handle 64 bits.
 kind: design
 difficulty: advanced
 prompt: |

@@ -1,5 +1,6 @@
 id: orders-to-new-databases
 title: Design a migration to a sharded database
+crux: Orders change while they move, so keep both sides in sync, and switch over without losing a write.
 kind: design
 difficulty: advanced
 prompt: |
