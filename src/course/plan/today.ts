@@ -32,8 +32,10 @@ export function planAroundToday(
     if (!plan.days[0]!.some((task) => wasDoneBeforeToday(task, now)))
       return { plan, scope: compareWithBaseline(plan, earlier.baseline, lessons) };
   }
-  const plan = buildPlan(learner, packs, now);
-  const ids = plan.days[0]!.flatMap((task) => (plan.doneAhead.includes(task) ? [] : task.id));
+  const draft = buildPlan(learner, packs, now);
+  const ids = draft.days[0]!.flatMap((task) => (draft.doneAhead.includes(task) ? [] : task.id));
+  // The later days can come out differently around a fixed list, and they must not change with the next reload.
+  const plan = buildPlan(learner, packs, now, ids);
   const baseline = extendBaseline(earlier?.baseline, plan);
   return { plan, scope: compareWithBaseline(plan, baseline, lessons), list: { basis, day, ids, baseline } };
 }
