@@ -21,6 +21,6 @@ export default {
   ignore: ['**/generated/**', 'src/engine/protocols/aws-facts.ts'],
   // Scripts and configurations name these packages by their paths.
   ignoreDependencies: ['@host-types/node', 'axe-core', 'cspell', 'langium-cli', 'pathe'],
-  ignoreBinaries: ['java'],
+  ignoreBinaries: ['go', 'java'],
   ignoreExportsUsedInFile: true,
 } satisfies KnipConfig;
