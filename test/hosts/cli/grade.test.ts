@@ -109,6 +109,18 @@ describe('dsim grade', () => {
     return { exitCode, output: said.join(''), written };
   }
 
+  it('names a call that hangs long before the time limit', async () => {
+    write('hangs/Anna/counter.ts', counter('while (true);'));
+    let interrupt;
+    const said: string[] = [];
+    const { exitCode } = await grade(COUNTER, 'hangs', '--time-limit-factor 100', {
+      onInterrupt: (listener) => ((interrupt = listener), () => undefined),
+      complain: (text) => (said.push(text), interrupt()),
+    });
+    assert.match(said[0]!, /^Anna: Counter\.add\(\) hasn't returned for several seconds/);
+    assert.equal(exitCode, 130);
+  });
+
   it('makes no folders to upload to Moodle without a worksheet, since any name may be a team', async () => {
     const pages = async (owners: readonly string[], options = ''): Promise<readonly string[]> => {
       const place = owners.join();
