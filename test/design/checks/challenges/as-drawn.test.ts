@@ -16,9 +16,9 @@ describe('a cache that is drawn as a box beside a service', () => {
 
 describe('the path that we propose for a write to two stores', () => {
   function pathWith(arrows: string): string {
-    const input = loadWith({}, { box: 'db' }, { reaches: ['store', 'copy'] });
+    const input = loadWith({}, { proposed: 'db' }, { reaches: ['store', 'copy'] });
     const [store] = input.challenge.boxes;
-    const challenge = { ...input.challenge, boxes: [store, { ...store, id: 'copy', box: 'new' }] };
+    const challenge = { ...input.challenge, boxes: [store, { ...store, id: 'copy', proposed: 'new' }] };
     const text = `${input.text}\n  api --> new[(DynamoDB)]\n  ${arrows}`;
     return setUpChallenge({ ...input, challenge, text }).paths[0]!.path.join(' ');
   }
@@ -34,9 +34,9 @@ describe('the path that we propose for a write to two stores', () => {
 
 describe('a second store behind a load balancer', () => {
   function pathWith(label: string) {
-    const input = loadWith({}, { box: 'db' }, { reaches: ['store', 'copy'] });
+    const input = loadWith({}, { proposed: 'db' }, { reaches: ['store', 'copy'] });
     const [[store], [order]] = [input.challenge.boxes, input.challenge.traffic];
-    const boxes = [store, { ...store, id: 'copy', box: 'new' }];
+    const boxes = [store, { ...store, id: 'copy', proposed: 'new' }];
     const challenge = { ...input.challenge, boxes, traffic: [order, { ...order, name: 'refund', reaches: ['copy'] }] };
     const text = `flowchart LR
       u[Users] --> lb[Load balancer] --> api[API] --> db[(MySQL)]

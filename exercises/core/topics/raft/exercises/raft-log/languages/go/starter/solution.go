@@ -174,8 +174,9 @@ func (s *RaftServer) count(voter int) {
 	}
 }
 
-// catchUp enters a later term as a follower that hasn't voted yet. A running election timer goes on, or a candidate
-// that gets no vote could keep delaying the others.
+// catchUp enters a later term as a follower that hasn't voted yet. A running
+// election timer goes on, or a candidate that gets no vote could keep delaying
+// the others.
 func (s *RaftServer) catchUp(term int) {
 	if term > s.term {
 		s.term = term
