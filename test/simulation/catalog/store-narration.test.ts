@@ -10,8 +10,10 @@ async function play(text) {
   const played = carryOut(scene, 1);
   const { trace, steps } = played.run;
   const session = restoreSession(buildSavedSession(scene, 1, played));
+  const { main, telling } = await session.seek({ step: steps });
   return {
-    picture: (await session.seek({ step: steps })).main,
+    picture: main,
+    caption: `${telling.latest?.title} ${telling.latest?.rule}`,
     /** The sentence of the last step with this note. */
     async tell(name) {
       const { event } = trace.notesUntil(steps).findLast(({ note }) => note.note === name);
@@ -43,6 +45,47 @@ describe('a side of a partition', () => {
       '1 of 3 replicas · R = 1, W = 2',
     ]);
   });
+});
+
+describe('the answers beside a request', () => {
+  const readLastRequest = async (steps) => {
+    const { history } = (await playStore('majority', `at 100ms { ${steps} }`)).picture;
+    const { result, answers } = history.findLast(({ kind }) => kind === 'request');
+    return [result.text.replace(/ \(.*/, ''), ...answers.map(({ text }) => text)];
+  };
+  const WRITE = 'c1 does "write x 1" wait until sent store >= 1';
+
+  it('blame no other replica for a timeout', async () =>
+    assert.deepEqual(await readLastRequest(`${WRITE} crash s1`), ['timeout']));
+
+  it('say that a confirmation is missing, and not that none was sent', async () =>
+    assert.deepEqual(await readLastRequest(`${WRITE} cut s2 to s1 cut s3 to s1`), [
+      'error: no majority',
+      'no confirmation',
+      'no answer',
+    ]));
+
+  it('show where a read found its value, and its write-back', async () =>
+    assert.deepEqual(await readLastRequest(`${WRITE} partition s1, c1 from the rest wait 2s heal c1 does "read x"`), [
+      'gets 1 from s1',
+      'had nothing, stored 1',
+      'had nothing',
+    ]));
+});
+
+describe('the sentence after replicas have converged', () => {
+  const converge = async (writes) =>
+    (await playStore('last-writer-wins', `at 100ms { partition s2, c2 from the rest ${writes} wait 2500ms heal }`))
+      .caption;
+
+  it('tells the merge that changed a replica, and not a later duplicate', async () =>
+    assert.match(await converge('c1 does "write x 1"'), /^s2 compares its data.* s2 had missed an update/));
+
+  it('doesn’t promise that clients will see an update that has lost', async () =>
+    assert.doesNotMatch(
+      await converge('c2 does "write x 1" wait 300ms c1 does "write x 2"'),
+      /couldn’t see|nothing changes/,
+    ));
 });
 
 describe('the words of a replicated store', () => {

@@ -295,6 +295,8 @@ export interface SimulationDefinition<Message> {
   isRoutineMessage?(message: Message, request: Message | undefined): boolean;
   /** Whether an earlier note of a message's receiver makes the message too late to matter. *Step* skips such arrivals. */
   isSettledBy?(note: unknown, message: Message): boolean;
+  /** Whether a message carries state that its receiver may already have. Its arrival is news if it changes the disk. */
+  isGossip?(message: Message): boolean;
   /** A note's name on the timeline; undefined for most. */
   milestone?(note: TraceEvent, nameOf: NameOf): Remark | undefined;
   /** Says what the system is doing, in a run that has had only routine traffic so far. */

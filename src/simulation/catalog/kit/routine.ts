@@ -5,7 +5,7 @@ import { findCrash } from './notes.ts';
 
 export type RoutineRules<Message = unknown> = Pick<
   SimulationDefinition<Message>,
-  'isRoutine' | 'isRoutineMessage' | 'isSettledBy' | 'narrateStep'
+  'isRoutine' | 'isRoutineMessage' | 'isSettledBy' | 'isGossip' | 'narrateStep'
 >;
 
 /** How many notes back to look for one that settles a message. A late message is seldom that late. */
@@ -32,11 +32,13 @@ export function isNotableStep(rules: RoutineRules, trace: TraceView, step: numbe
   // Where the trace lacks what a step has changed, one that looks like the last may hold a learner's bug.
   if (rules.narrateStep) return trace.at(trace.firstEvent(step)).kind !== 'start';
   if (isJoiningIn(trace, step) || isRepeatedAnswer(rules, trace, step)) return false;
-  return trace.eventsOf(step).some((event, index) => {
+  const events = trace.eventsOf(step);
+  return events.some((event, index) => {
     switch (event.kind) {
       case 'note':
         return !rules.isRoutine?.(event);
       case 'deliver':
+        if (rules.isGossip?.((event.payload as Envelope).message)) return events.some(({ kind }) => kind === 'sync');
         return isRoutineMessage(rules, trace, event.payload as Envelope)
           ? isLastOfCrashed(trace, event.payload as Envelope, step)
           : !isLate(rules, trace, event.payload as Envelope, step) &&

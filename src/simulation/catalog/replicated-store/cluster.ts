@@ -22,7 +22,7 @@ import {
 } from '../../../engine/protocols/replicated-store/stores.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
-import type { PicturedMoment } from '../kit/definition.ts';
+import type { NameOf, PicturedMoment } from '../kit/definition.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import {
   clusterView,
@@ -219,22 +219,38 @@ function resultOf(round: Round, detail: string | undefined, moment: Moment): Rem
   if (!outcome) return describeWait(round, moment);
   if (outcome.kind === 'failed')
     return { text: ERRORS[outcome.why], tone: outcome.why === 'no-answer' ? 'warning' : 'bad' };
-  const told = command.op === 'read' ? `gets ${sayValue(command.key, outcome.value, nameOf.word)}` : 'OK';
+  const source = isFromOwnCopy(round, outcome.value)
+    ? ` from ${nameOf(round.client - moment.simulator.nodes.length / 2)}`
+    : '';
+  const told = command.op === 'read' ? `gets ${sayValue(command.key, outcome.value, nameOf.word)}${source}` : 'OK';
   return { text: `${told} (${detail ?? `${Math.ceil((outcome.at - invoked) / MILLISECOND)} ms`})`, tone: 'good' };
 }
 
-function answersTo({ command, outcome, asked, heard, answered }: Round, { nameOf }: Moment): Answer[] {
-  const confirmation = command.op === 'read' ? 'cache is current' : 'stored it';
-  const counted = Array.from(answered, ([node, value]) => ({
-    node,
-    text: value === undefined ? confirmation : `has ${sayValue(command.key, value, nameOf.word)}`,
-    counts: true,
-  }));
-  if (outcome?.kind !== 'failed' || outcome.why === 'conflict') return counted;
+/** Whether other replicas have answered a read, but none with the value that it returned. */
+function isFromOwnCopy({ answered }: Round, value: Value): boolean {
+  return answered.size > 0 && [...answered.values()].every((each) => each !== undefined && each !== value);
+}
+
+/**
+ * What the client's replica has heard from the others. After a timeout, that replica may have been down or may still be
+ * working, so a missing answer says nothing about the others.
+ */
+function answersTo(round: Round, { nameOf }: Moment): Answer[] {
+  const { outcome, asked, heard, answered } = round;
+  const counted = Array.from(answered.keys(), (node) => ({ node, text: sayAnswer(round, node, nameOf), counts: true }));
+  if (outcome?.kind !== 'failed' || outcome.why === 'conflict' || outcome.why === 'no-answer') return counted;
   const missing = [...asked]
     .filter((node) => !answered.has(node))
-    .map((node) => ({ node, text: heard.has(node) ? 'didn’t confirm' : 'no answer', counts: false }));
+    .map((node) => ({ node, text: heard.has(node) ? 'no confirmation' : 'no answer', counts: false }));
   return [...counted, ...missing];
+}
+
+function sayAnswer({ command, answered, writtenBack, repaired }: Round, node: number, { word }: NameOf): string {
+  const value = answered.get(node);
+  if (value === undefined) return command.op === 'read' ? 'cache is current' : 'stored it';
+  const found = sayValue(command.key, value, word);
+  if (writtenBack === undefined || writtenBack === value) return `has ${found}`;
+  return repaired.has(node) ? `had ${found}, stored ${sayValue(command.key, writtenBack, word)}` : `had ${found}`;
 }
 
 function eventsOf({ event, node, note }: Noted<StoreNote>, { nameOf }: Moment): ClusterEvent[] {

@@ -37,6 +37,7 @@ const HORIZON = 60 * SECOND;
 export const replicatedStoreSimulation = defineSimulation<StoreMessage>({
   ...STORE_WORDS,
   choiceWords: STORE_CHOICE_WORDS,
+  isGossip: ({ type }) => type === 'merge',
   type: 'replicated-store',
   title: 'Multi-region replication and quorums',
   parameters: STORE_PARAMETERS,

@@ -316,10 +316,12 @@ export const STORE_MESSAGES: Entries<StoreMessage, StoreNote, StoreStep>['messag
         ? ['Each side takes what is new to it. That is how replicas converge after a partition.', sources.ANTI_ENTROPY]
         : ['A replica’s clients only see an update once it has arrived there.', sources.LEADERS],
     observed({ message, receiver }, step) {
-      if (message.isComparison) return undefined;
-      return step.hasSynced
-        ? `${receiver} merges the update with what it has. Until now, its clients couldn’t see that update.`
-        : `${receiver} already has all of it, so nothing changes.`;
+      if (!step.hasSynced)
+        return message.isComparison ? undefined : `${receiver} already has all of it, so nothing changes.`;
+      // A merge may discard what has arrived, so the sentence doesn't promise that clients will see it.
+      return message.isComparison
+        ? `${receiver} had missed an update, and merges it with what it has. That is how replicas converge.`
+        : `${receiver} merges the update with what it has, and answers reads with the result.`;
     },
   },
 };

@@ -23,6 +23,10 @@ interface Progress {
   readonly heard: Set<NodeId>;
   /** The replicas that stored the write or answered the read, with their values if they sent any. */
   readonly answered: Map<NodeId, Value | undefined>;
+  /** The value that a read has written back to outdated replicas. */
+  writtenBack?: Value;
+  /** The replicas that have confirmed a read's write-back. */
+  readonly repaired: Set<NodeId>;
   /** A write's position in the leader's log. */
   position?: number;
   /** The version that a write created, if the register has several leaders. */
@@ -68,6 +72,7 @@ const scan = scanner(
         asked: new Set(),
         heard: new Set(),
         answered: new Map(),
+        repaired: new Set(),
       };
       all.push(progress);
       open.set(keyOf({ client: row.node, serial: note.serial }), progress);
@@ -117,7 +122,9 @@ function recordSending(open: Map<string, Progress>, message: StoreMessage, to: N
     case 'pass-on': {
       const progress = open.get(keyOf(message));
       progress?.asked.add(to);
-      if (progress && message.type === 'store') progress.version = message.version;
+      if (!progress || message.type !== 'store') return;
+      progress.version = message.version;
+      if (progress.command.op === 'read') progress.writtenBack = message.value;
       return;
     }
     default:
@@ -142,5 +149,6 @@ function recordArrival(open: ReadonlyMap<string, Progress>, message: StoreMessag
   if (progress.command.op === 'read') {
     if (message.type === 'checked' && message.isLatest) progress.answered.set(from, undefined);
     if (message.type === 'found' || message.type === 'carried-out') progress.answered.set(from, message.value);
+    if (message.type === 'stored') progress.repaired.add(from);
   } else if (['stored', 'accepted', 'carried-out'].includes(message.type)) progress.answered.set(from, undefined);
 }

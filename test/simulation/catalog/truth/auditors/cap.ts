@@ -182,17 +182,23 @@ function* checkHistory({ history, servers }, ledger) {
         (each) => each.from === node && (each.type === 'confirm' || (each.client === client && each.serial === serial)),
       );
       const has = (...types) => heard.some(({ type }) => types.includes(type));
+      const written = ledger.listSent('store').find((sent) => sent.client === client && sent.serial === serial);
+      const sayFound = ({ value }) => [
+        `has ${value ?? 'nothing'}`,
+        written && `had ${value ?? 'nothing'}`,
+        written && has('stored') && `had ${value ?? 'nothing'}, stored ${written.value}`,
+      ];
       const isTrue =
         {
           'stored it': op === 'write' && has('stored', 'accepted', 'carried-out', 'confirm'),
           'cache is current': heard.some(({ isLatest }) => isLatest),
-          'didn’t confirm': heard.length > 0,
+          'no confirmation': heard.length > 0 && failed?.why !== 'no-answer',
           'no answer': !heard.some(
             (each) =>
               each.type !== 'confirm' &&
               each.id < ledger.listSent('failure').find((sent) => sent.to === client && sent.serial === serial)?.id,
           ),
-        }[answer.text] ?? heard.some(({ value }) => answer.text === `has ${value ?? 'nothing'}`);
+        }[answer.text] ?? heard.flatMap(sayFound).includes(answer.text);
       if (!isTrue) yield `For “${text}”, ${name} is shown with “${answer.text}”.`;
     }
   }
