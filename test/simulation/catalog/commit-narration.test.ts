@@ -124,8 +124,27 @@ const CASES = {
   ],
   'lost votes of Paxos Commit aren’t stored': [
     [paxosCommit(), 2000, 'at 1ms { s1 does "T1" } at 70ms { crash s1 drop all phase-2a }'],
-    /✗ No majority stores the votes of r1 and r2/,
+    /✗ No majority accepted votes from r1 and r2/,
     /✓ A majority stores|✓ Votes/,
+  ],
+  'a later ballot of Paxos Commit isn’t credited with the no that it has only found': [
+    [
+      paxosCommit(),
+      2000,
+      'at 1ms { crash r2 s1 does "T1" wait until ballot happens wait 130ms drop all phase-2b wait 300ms heal }',
+    ],
+    /No majority accepted a vote from r2.*A leader filled in no for r2/,
+    /Ballot \d+ fills in|No majority stores/,
+  ],
+  'an acknowledgement names its transaction beside the records of another': [
+    [twoPhase(), 2000, 'at 1ms { c does "T1" } at 350ms { c does "T2" } at 450ms { crash c } at 1200ms { restart c }'],
+    /ack T1 from Hotels/,
+    /ack T2/,
+  ],
+  'a restart says why a deleted commit record is back': [
+    [twoPhase(), 1000, 'at 1ms { c does "T1" } at 400ms { crash c } at 500ms { restart c }'],
+    /Coordinator had deleted the commit of T1, but a deletion isn't forced to disk/,
+    /but not that everyone knows/,
   ],
   'a leader of Paxos Commit doesn’t take over from itself': [
     [paxosCommit(), 1000, 'at 1ms { crash r2 s1 does "T1" }'],

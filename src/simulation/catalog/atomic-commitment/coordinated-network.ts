@@ -83,7 +83,7 @@ export function drawCoordinatedNetwork<Message extends CommitMessage>(
       if (from === successor && simulator.network.isBlocked(from, to)) return true;
       return to < coordinators && nodes[to]!.status === 'crashed';
     },
-    labelOf: (message) => labelMessage(message, coordinators > 1),
+    labelOf: (message) => labelMessage(message, coordinators > 1, message.transaction !== subject?.transaction),
     hueOf: ({ type }) => (type === 'precommit' || type === 'state' ? 2 : undefined),
     isRefusal: (message) => message.type === 'vote' && !message.yes,
     describeNode(node) {
@@ -140,22 +140,25 @@ function describeCoordinator(
   return { ...look, tally: { ...tallyVotes(yes, agrees.size - yes, participants.length), answers } };
 }
 
-/** @param isShared whether several coordinators run transactions, whose votes then have to be told apart */
-function labelMessage(message: CommitMessage, isShared: boolean): string {
+/**
+ * @param isShared whether several coordinators run transactions, whose votes then have to be told apart
+ * @param isOther whether the message belongs to another transaction than the one in the table
+ */
+function labelMessage(message: CommitMessage, isShared: boolean, isOther: boolean): string {
   switch (message.type) {
     case 'prepare':
     case 'precommit':
       return `${message.type} ${message.transaction}`;
     case 'vote':
-      return `vote ${message.yes ? 'yes' : 'no'}${isShared ? ` on ${message.transaction}` : ''}`;
+      return `vote ${message.yes ? 'yes' : 'no'}${isShared || isOther ? ` on ${message.transaction}` : ''}`;
     case 'decision':
       return `${message.decision} ${message.transaction}`;
     case 'acknowledgement':
-      return 'ack';
+      return isOther ? `ack ${message.transaction}` : 'ack';
     case 'state-request':
       return 'your state?';
     case 'inquiry':
-      return 'commit or abort?';
+      return isOther ? `commit or abort ${message.transaction}?` : 'commit or abort?';
     case 'state':
       return message.state === 'uncertain' ? 'no precommit' : message.state;
   }

@@ -75,7 +75,7 @@ function explainVoting(subject: Subject, votes: Votes, nameOf: NameOf): Line {
   return check(
     unstored.length === 0,
     'A majority stores every vote',
-    `No majority stores the ${unstored.length === 1 ? 'vote' : 'votes'} of ${formatNodes(unstored, nameOf)}`,
+    `No majority accepted ${unstored.length === 1 ? 'a vote' : 'votes'} from ${formatNodes(unstored, nameOf)}`,
   );
 }
 
@@ -88,11 +88,7 @@ function explainWait(leader: Leader | undefined, nameOf: NameOf): Line {
   );
 }
 
-function explainOutcome(
-  { transaction, decision, ballot, instances }: NoteNamed<'chosen'>,
-  votes: Votes,
-  nameOf: NameOf,
-): Line {
+function explainOutcome({ transaction, decision, instances }: NoteNamed<'chosen'>, votes: Votes, nameOf: NameOf): Line {
   if (decision === 'commit') {
     const silent = instances.filter((manager) => !votes.hasCast(manager, 'prepared'));
     return silent.length === 0
@@ -100,9 +96,10 @@ function explainOutcome(
       : say(`${transaction} commits without a yes from ${formatNodes(silent, nameOf)}`, 'warning');
   }
   const refuser = instances.find((manager) => votes.hasCast(manager, 'aborted'));
+  // The deciding ballot may only have found the no that an earlier one filled in, so no ballot is named.
   const cause =
     refuser === undefined
-      ? `Ballot ${ballot} fills in no for ${formatNodes(instances, nameOf)}`
+      ? `A leader filled in no for ${formatNodes(instances, nameOf)}`
       : `${nameOf(refuser)} voted no`;
   return say(`${cause}, so ${transaction} aborts`, 'active');
 }

@@ -226,6 +226,15 @@ export const TWO_PHASE_WORDS = wordsFrom<TwoPhaseMessage, TwoPhaseNote>({
               mohan('2'),
             ];
       },
+      observed({ transactions }, node, step) {
+        const revived = step
+          .listEarlier('forgotten', step.event.node!)
+          .map(({ note }) => note.transaction)
+          .filter((transaction) => transactions.includes(transaction));
+        return revived.length > 0
+          ? `${node} had deleted the commit of ${inWords([...new Set(revived)], 'and')}, but a deletion isn't forced to disk, so the record is back. Sending a commit again does no harm.`
+          : undefined;
+      },
     },
   },
   milestones: {

@@ -111,7 +111,7 @@ function listRules({ view, events, nodes, subject, majority, led }) {
     ],
     [/^verdict: ✗ .+: both/, ({ node }) => isChosen(node, 'yes') && isChosen(node, 'no')],
     [/^(?:frame|line): ✓ (?:A majority stores every vote|Votes go to the acceptors)$/, () => unstored.length === 0],
-    [/^line: ✗ No majority stores the votes? of (.+)$/, (_, names) => namesExactly(view, names, unstored)],
+    [/^line: ✗ No majority accepted (?:a vote|votes) from (.+)$/, (_, names) => namesExactly(view, names, unstored)],
     [/^line: ✓ .+ (?:hears|reads) (?:them )?from a majority$/, () => isSettled(subject)],
     [
       /^line: ✗ (.+) hears from only (\d+) of/,
