@@ -105,7 +105,7 @@ describe('what is told of Raft', () => {
     );
     assertNeverShown(
       screens.filter((screen) => screen.includes('n1: crashed')),
-      'not final',
+      'not known to be final',
     );
     assertShown(screens, '2 copies, old term', 'An earlier leader committed it, but n2 doesn’t know that');
   });

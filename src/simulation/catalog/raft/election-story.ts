@@ -32,21 +32,17 @@ export function tellElection(candidate: NodeId, notes: Notes, moment: Moment): S
   // A run may begin with a leader.
   if (!start) return undefined;
   const campaign = readCampaign(start, notes, moment);
-  const { term, grants, voters } = campaign;
+  const { term, voters } = campaign;
   const isPreVote = start.note.note === 'pre-election';
   const noun = isPreVote ? 'pre-vote' : 'vote';
   const name = nameOf(candidate);
   return {
     title: `The ${isPreVote ? 'pre-vote' : 'election'} for term ${term}`,
     steps: [
-      ...tellRefusedRival(start, notes, moment),
+      ...tellRival(start, term, notes, moment),
       tellRequests(start, campaign, moment),
       tellRefusals(start, campaign, notes, moment),
-      {
-        text: `${nameSenders(grants, nameOf)} ${isPreVote ? 'granted a pre-vote to' : 'voted for'} ${name}`,
-        tone: 'good',
-        messages: grants,
-      },
+      tellGrants(start, campaign, moment),
     ],
     majority: countMajority(voters, `${noun}s for ${name} counted`, notes, moment),
   };
@@ -72,16 +68,23 @@ export function tellDeposal(
   };
 }
 
-/** Another server's refused attempt, since the last victory, explains why that server isn't the leader. */
-function tellRefusedRival(start: Start, notes: Notes, moment: Moment): StoryStep[] {
+/**
+ * Another server's attempt since the last victory. Its refusals explain why that server isn't the leader. In the same
+ * term its votes count too, because it may yet win.
+ */
+function tellRival(start: Start, term: number, notes: Notes, moment: Moment): StoryStep[] {
   const before = listNotes(notes, 'election', 'leader').findLast(({ event }) => event < start.event);
   if (before?.note.note !== 'election' || before.node === start.node) return [];
   const rival = { ...before, note: before.note };
   const campaign = readCampaign(rival, notes, moment);
-  if (campaign.hasWon || campaign.refusals.length === 0) return [];
+  if (campaign.hasWon) return [];
   // Only the requests that were refused are drawn, because two whole elections would crowd the picture.
   const requests = campaign.requests.filter(({ to }) => campaign.refusals.some(({ from }) => from === to));
-  return [tellRequests(rival, { ...campaign, requests }, moment), tellRefusals(rival, campaign, notes, moment)];
+  return [
+    tellRequests(rival, { ...campaign, requests }, moment),
+    tellRefusals(rival, campaign, notes, moment),
+    ...(campaign.term === term ? [tellGrants(rival, campaign, moment)] : []),
+  ];
 }
 
 function readCampaign({ node: candidate, event, note }: Start, notes: Notes, moment: Moment): Campaign {
@@ -118,6 +121,11 @@ function tellRequests({ node, note }: Start, { term, requests }: Campaign, { nam
     text: `${name} ${hasTimedOut ? 'timed out and ' : ''}asked for ${noun} in term ${term}`,
     messages: requests,
   };
+}
+
+function tellGrants({ node, note }: Start, { grants }: Campaign, { nameOf }: Moment): StoryStep {
+  const deed = note.note === 'pre-election' ? 'granted a pre-vote to' : 'voted for';
+  return { text: `${nameSenders(grants, nameOf)} ${deed} ${nameOf(node)}`, tone: 'good', messages: grants };
 }
 
 function tellRefusals({ node }: Start, { refusals }: Campaign, notes: Notes, { nameOf }: Moment): StoryStep {

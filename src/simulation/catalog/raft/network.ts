@@ -34,7 +34,7 @@ const MAX_EVENTS_OF_ELECTION = 2000;
 
 const LOG_LEGEND: readonly LegendEntry[] = [
   { sign: 'tag', tag: 'T1', text: 'term' },
-  { sign: 'open', text: 'not committed' },
+  { sign: 'open', text: 'not known to be committed' },
   { sign: 'bar', text: 'commit index' },
 ];
 const RING_LEGEND: readonly LegendEntry[] = [

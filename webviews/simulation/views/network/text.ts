@@ -91,7 +91,7 @@ function describeCell({ tag, text, replaces, footnote, isOpen, isLock, isVoid }:
   const remarks = [
     replaces && `instead of ${replaces}`,
     footnote,
-    isVoid ? 'struck out' : tag && isOpen && 'not final',
+    isVoid ? 'struck out' : tag && isOpen && 'not known to be final',
   ].filter(Boolean);
   return `${isLock ? 'locked by ' : ''}${tag ? `${tag} ` : ''}${text}${remarks.length > 0 ? ` (${remarks.join(', ')})` : ''}`;
 }
