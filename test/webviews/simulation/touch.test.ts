@@ -37,7 +37,7 @@ describe('a simulator’s picture', () => {
     await pane(/^CP/).getByText('Not available').waitFor();
     await page
       .locator('.sentence')
-      .getByText(/^[AC]P: /)
+      .getByText(/^ [AC]P: /)
       .waitFor();
     await audit();
   });
