@@ -69,6 +69,20 @@ describe('a package-level variable in Go', () => {
     it(`may be ${what}`, async () =>
       assert.equal(await grade(writeGo(declarations, `if ${condition} { return 1 }\nreturn 0`)), 'passed'));
 
+  // Version 0.9.0 accepted the first, and refused the second, because a crash couldn't reset its random number.
+  for (const name of ['logger', 'boot-id'])
+    it(`passes in a solution for version 0.9.0: ${name}`, async () => {
+      const code = readFileSync(inProject(`test/fixtures/lab/released/${name}.go`), 'utf8');
+      const cases = `berths: (t) => {
+        for (const berth of [1, 2]) {
+          const book = t.learner.create('Book', t.learner.store, t.callback(function tell() {}));
+          t.expect.equal(book.call('assign', 'Ada').berth, berth, 'Two ships lie in one berth.');
+          t.crash();
+        }
+      },`;
+      assert.equal(await grade(code, {}, cases), 'passed');
+    });
+
   it('is set by main, whose deferred calls wait for the end', async () => {
     const main = 'func main() { n++; defer func() { n++ }(); Go(func() { m++ }); Run(Count) }';
     assert.equal(await grade(`package main\nvar n, m int\nfunc Count() int { return n * m }\n${main}`), 'passed');
