@@ -11,8 +11,8 @@ export function WeakSpots({ panel, state }: StepProps) {
   return (
     <>
       <p>
-        Your drawing runs at this load, and then each part fails in turn. It’s judged against these goals and no others,
-        so change them to the ones that your system really had.
+        Your drawing runs at this load, and then some of its parts fail, one at a time. It’s judged against these goals
+        and no others, so change them to the ones that your system really had.
       </p>
       <div class="targets">
         <Entry panel={panel} field={load} />

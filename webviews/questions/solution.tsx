@@ -32,16 +32,17 @@ export function Solution({ feedback, rubric, panel }: SolutionProps) {
         <>
           <h3>Your numbers</h3>
           <dl class="mistakes">
-            {estimates.map(({ ask, given, right, isAssumed, because }) => (
+            {estimates.map(({ ask, given, right, isAssumed, buildsOnSlip, because }) => (
               <div key={ask}>
                 <dt>
-                  {right === null || (right && isAssumed) ? null : (
+                  {right === null || buildsOnSlip || (right && isAssumed) ? null : (
                     <span aria-hidden="true">{right ? '✓ ' : '✗ '}</span>
                   )}
                   {ask}: {given ?? 'left empty'}
                   {right && isAssumed
                     ? ' (your assumption)'
-                    : right !== null && <span class="visually-hidden">{right ? ', right' : ', not right'}</span>}
+                    : right !== null &&
+                      !buildsOnSlip && <span class="visually-hidden">{right ? ', right' : ', not right'}</span>}
                 </dt>
                 <dd>{because}</dd>
               </div>

@@ -26,7 +26,7 @@ export function ruleFor(mistake: Mistake, { explanations }: Sources): Rule | und
     subject && text ? { subject, question, text } : undefined;
   switch (mistake.kind) {
     case 'challenge':
-      return rule(mistake.subject, `${mistake.mock}: ${mistake.title}`, mistake.fix);
+      return rule(mistake.subject, [...new Set([mistake.mock, mistake.title])].join(': '), mistake.fix);
     case 'estimate':
       return rule('Estimates', mistake.ask, mistake.because);
     case 'question': {

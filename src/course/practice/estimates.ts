@@ -1,4 +1,4 @@
-/** Checks a candidate's numbers against each other: the result must follow from their own earlier numbers. */
+/** Checks a candidate's numbers. Each has to follow from their earlier ones, as they gave them or as corrected. */
 import type { CheckedEstimate } from '../../shared/contract/questions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Estimate } from '../pack/model.ts';
@@ -14,38 +14,27 @@ export function checkEstimates(
   given: readonly string[],
   known: Map<string, Quantity>,
 ): CheckedEstimate[] {
-  return estimates.map(({ id, ask, unit, times, over, within: [least, most], note }, index) => {
+  return estimates.map((estimate, index) => {
+    const { id, ask, unit, note } = estimate;
     const typed = given[index]?.trim() ?? '';
-    const [product, divisor] = [times, over].map((factors) =>
-      factors.map((factor) =>
-        typeof factor === 'number'
-          ? { value: factor, unit: '' }
-          : (known.get(factor) ?? { value: Number.NaN, unit: '' }),
-      ),
-    );
-    const expected = multiplied(product) / multiplied(divisor);
     const said = typed === '' ? null : readEstimate(ask, typed, unit);
-    const isChoice = times.length === 1 && over.length === 0 && most > 2 * least;
-    const [below, above] = leewayOf(product, divisor);
-    const leeway = isChoice ? ([below * least, above * most] as const) : ([below, above] as const);
-    const right = said === null ? null : said >= expected * below * least && said <= expected * above * most;
-    const buildsOnSlip = [...times, ...over].some((factor) => typeof factor === 'string' && known.get(factor)?.isOff);
+    const own = calculate(estimate, (factor) => known.get(factor));
+    const sound = calculate(estimate, (factor) => known.get(factor)?.corrected ?? known.get(factor));
+    const isSound = said !== null && sound.allows(said);
+    const buildsOnSlip = said !== null && !isSound && own.allows(said);
     known.set(id, {
-      ...(said === null ? { value: expected, unit, leeway } : { value: said, unit }),
-      ...((right === false || buildsOnSlip) && { isOff: true }),
+      ...(said === null ? own.result : { value: said, unit }),
+      ...(!isSound && { corrected: sound.result }),
     });
-    const way = [(product ?? []).map(inWords).join(' × '), ...(divisor ?? []).map(inWords)].join(' ÷ ');
-    const result = isChoice
-      ? `Between ${inWords({ value: expected * least, unit: '' })} and ${inWords({ value: expected * most, unit })} is reasonable`
-      : inWords({ value: expected, unit });
     return {
       ask,
       given: said === null ? null : inWords({ value: said, unit }),
-      right,
-      ...((isChoice || buildsOnSlip) && { isAssumed: true }),
+      right: said === null ? null : isSound || buildsOnSlip,
+      ...(isChoice(estimate) && { isAssumed: true }),
+      ...(buildsOnSlip && { buildsOnSlip }),
       because: [
-        isChoice || times.length + over.length === 1 ? `${result}.` : `${way} = ${result}.`,
-        ...(below === above ? [] : ['It depends on a number that you left empty, so other results are right, too.']),
+        (buildsOnSlip ? own : sound).working,
+        ...(own.hasLeeway ? ['It depends on a number that you left empty, so other results are right, too.'] : []),
         ...(buildsOnSlip ? ['That builds on an earlier number of yours, which was off.'] : []),
         ...(note === undefined ? [] : [note]),
       ].join(' '),
@@ -53,22 +42,53 @@ export function checkEstimates(
   });
 }
 
+function isChoice({ times, over, within: [least, most] }: Estimate): boolean {
+  return times.length === 1 && over.length === 0 && most > 2 * least;
+}
+
+interface Calculation {
+  readonly result: Quantity;
+  /** The calculation as a sentence. */
+  readonly working: string;
+  readonly hasLeeway: boolean;
+  allows(said: number): boolean;
+}
+
+function calculate(estimate: Estimate, earlier: (id: string) => Quantity | undefined): Calculation {
+  const { unit, times, over } = estimate;
+  const [least, most] = estimate.within;
+  const quantityOf = (factor: number | string): Quantity =>
+    typeof factor === 'number' ? { value: factor, unit: '' } : (earlier(factor) ?? { value: Number.NaN, unit: '' });
+  const [product, divisor] = [times.map(quantityOf), over.map(quantityOf)];
+  const value = multiplied(product) / multiplied(divisor);
+  const [below, above] = leewayOf(product, divisor);
+  const way = [product.map(inWords).join(' × '), ...divisor.map(inWords)].join(' ÷ ');
+  return {
+    result: { value, unit, leeway: isChoice(estimate) ? [below * least, above * most] : [below, above] },
+    working: isChoice(estimate)
+      ? `Between ${inWords({ value: value * least, unit: '' })} and ${inWords({ value: value * most, unit })} is reasonable.`
+      : `${times.length + over.length === 1 ? '' : `${way} = `}${inWords({ value, unit })}.`,
+    hasLeeway: below !== above,
+    allows: (said) => said >= value * below * least && said <= value * above * most,
+  };
+}
+
 export interface Quantity {
   readonly value: number;
   readonly unit: string;
-  /** Whether the number is wrong, or follows from a number that is. */
-  readonly isOff?: boolean;
+  /** What the number comes to without the candidate's mistakes. It's missing if they gave a sound one. */
+  readonly corrected?: Quantity;
   /** For an empty box, the least and the most that the candidate may have had in mind, as multiples of `value`. */
   readonly leeway?: readonly [least: number, most: number];
 }
 
-function leewayOf(product: readonly Quantity[] = [], divisor: readonly Quantity[] = []): [number, number] {
+function leewayOf(product: readonly Quantity[], divisor: readonly Quantity[]): [number, number] {
   const bound = (factors: readonly Quantity[], side: 0 | 1): number =>
     factors.reduce((all, { leeway }) => all * (leeway?.[side] ?? 1), 1);
   return [bound(product, 0) / bound(divisor, 1), bound(product, 1) / bound(divisor, 0)];
 }
 
-function multiplied(factors: readonly Quantity[] = []): number {
+function multiplied(factors: readonly Quantity[]): number {
   return factors.reduce((product, { value }) => product * value, 1);
 }
 

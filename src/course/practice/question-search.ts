@@ -12,15 +12,30 @@ const PASTED = { words: 4, coverage: 0.75 };
 
 /** Whether a query is a whole question that names no row, so that its results only share some words with it. */
 export function isUnlisted({ passages }: SearchIndex, rows: readonly QuestionRow[], query: string): boolean {
+  const terms = termsIn(query);
+  // "Design an elevator" is short, but every scenario shares its first word.
+  const isWhole = terms.length >= PASTED.words || (terms.length > 1 && terms.includes('design'));
+  const fits = ({ item, coverage }: Match<Entry>): boolean => coverage >= PASTED.coverage || isNamedIn(query, item);
+  return isWhole && !searchAmong(passages, query, rows).some(fits);
+}
+
+/** The best row that a question names. Shared words aren't enough, because a long text has nearly any three. */
+export function findClearMatch(
+  { passages }: SearchIndex,
+  rows: readonly QuestionRow[],
+  query: string,
+): QuestionRow | undefined {
+  const best = searchAmong(passages, query, rows).find(({ item }) => isNamedIn(query, item));
+  return best && rows.find(({ name }) => name === nameOfEntry(best.item));
+}
+
+function isNamedIn(query: string, { title, hidden = [] }: Entry): boolean {
   // A question names its system first. Later on, "an alert" doesn't make it one about alerting.
   const opening = termsIn(query.split(/[.?]\s/u)[0]!);
-  const isNamed = ({ title, hidden = [] }: Entry): boolean =>
-    [title, ...hidden.flatMap(({ kind, text }) => (kind === 'name' ? text : []))]
-      .flatMap((names) => names.replace(/^Design /u, '').split(/[.()\n]/u))
-      .map(termsIn)
-      .some((name) => name.length > 0 && name.every((term) => opening.includes(term)));
-  const fits = ({ item, coverage }: Match<Entry>): boolean => coverage >= PASTED.coverage || isNamed(item);
-  return termsIn(query).length >= PASTED.words && !searchAmong(passages, query, rows).some(fits);
+  return [title, ...hidden.flatMap(({ kind, text }) => (kind === 'name' ? text : []))]
+    .flatMap((names) => names.replace(/^Design /u, '').split(/[.()\n]/u))
+    .map(termsIn)
+    .some((name) => name.length > 0 && name.every((term) => opening.includes(term)));
 }
 
 function searchAmong(passages: PassageIndex<Entry>, text: string, rows: readonly QuestionRow[]): Match<Entry>[] {

@@ -51,7 +51,7 @@ export function countingInWords(
   const reasons = {
     guided: l10n.t('it was guided'),
     'not defended': l10n.t('it ended before you had presented and defended a design'),
-    'mostly skipped': l10n.t('you skipped most of its challenges or tests'),
+    'mostly skipped': l10n.t('you left most of its challenges or tests unanswered'),
     'solution just read': l10n.t('you had seen its solution that day or the day before'),
   };
   return why && l10n.t("This mock doesn't count toward your plan, because {0}", reasons[why]);

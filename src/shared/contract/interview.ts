@@ -43,7 +43,7 @@ export const InterviewState = v.object({
   whyNotCounted: v.exactOptional(v.string()),
   /** The title of a harder scenario, after a mock that has left nothing open. */
   harder: v.exactOptional(v.string()),
-  /** After a question of the candidate's own: the title of the worked solution that is closest to it. */
+  /** After a question of the candidate's own: the title of the worked solution that clearly matches it, if any. */
   unlisted: v.exactOptional(v.object({ nearest: v.nullable(v.string()) })),
   ...afterTask,
   /** The outcomes of the deep dives, for the review. */
@@ -111,6 +111,7 @@ export const interviewContract = {
     startHarder: { params: v.null(), result: v.null() },
     /** Opens a copy of the candidate's drawing on the whiteboard, which can run it. */
     runOnWhiteboard: { params: v.null(), result: v.null() },
+    /** Opens the solution that matches the candidate's own question, or else the list of solutions. */
     readNearest: { params: v.null(), result: v.null() },
     /** Offers the list of interviews. */
     chooseAnother: { params: v.null(), result: v.null() },

@@ -97,9 +97,11 @@ export const CheckedEstimate = v.object({
   given: v.nullable(v.string()),
   /** Whether the number is right. Null if nothing was entered: an empty box isn't a wrong answer. */
   right: v.nullable(v.boolean()),
-  /** Whether it is the learner's own assumption or builds on a wrong number, so that `right` earns no tick. */
+  /** Whether it is the learner's own assumption, so that `right` earns no tick. */
   isAssumed: v.exactOptional(v.literal(true)),
-  /** How it follows from the learner's other numbers. */
+  /** Whether it is `right` only because it follows from a wrong number, which earns no tick either. */
+  buildsOnSlip: v.exactOptional(v.literal(true)),
+  /** How it follows from the other numbers. Unless it `buildsOnSlip`, the wrong ones among them are corrected. */
   because: v.string(),
 });
 export type CheckedEstimate = v.InferOutput<typeof CheckedEstimate>;

@@ -36,6 +36,10 @@ const lessons = new Map([[topic, '## Summary\n- Reads and writes overlap.\n- A m
 const missed = (question) => ({ kind: 'question', topic, practice: { topic, question } });
 
 describe('the page "Before the Interview"', () => {
+  it('names a mock once if a mistake has no title of its own', () => {
+    assert.equal(linesOf(pageOf({ mistakes: [{ ...race, title: 'Hotel' }] }))[1], 'Races | Hotel → Lock it.');
+  });
+
   it("has each mistake's own explanation, calculation or fix under its question, and never a line of the lesson", () => {
     const scene = { title: 'Lose a write', description: 'Make a write vanish.' };
     const mistakes = [

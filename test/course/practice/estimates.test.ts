@@ -30,8 +30,35 @@ describe('the numbers of a candidate', () => {
   it('earn no tick if they only follow from a number that was off', () => {
     const lastOf = (given) => checkEstimates(LOAD, given, new Map()).at(-1);
     const [sound, slipped] = [lastOf(['5000', '200', '1000']), lastOf(['5M', '200', '1M'])];
-    assert.deepEqual([sound.isAssumed, slipped.right, slipped.isAssumed], [undefined, true, true]);
+    assert.deepEqual([sound.buildsOnSlip, slipped.right, slipped.buildsOnSlip], [undefined, true, true]);
+    assert.equal(slipped.isAssumed, undefined, 'They calculated it.');
     assert.match(slipped.because, /builds on an earlier number of yours, which was off/);
+  });
+
+  describe('after a wrong one', () => {
+    const links = [
+      estimate('writes', '/s', [100_000_000], { over: [2_592_000] }),
+      estimate('peak', '/s', ['writes', 100], { within: [1, 10] }),
+      estimate('in flight', '', ['peak', 20], { over: [1000] }),
+    ];
+    const after = (...given) => checkEstimates(links, ['400', ...given], new Map()).slice(1);
+
+    it('earn a tick if they are right by the true figures, and so do those that follow', () => {
+      assert.deepEqual(after('12,000', '240'), [
+        { ask: 'peak', given: '12,000 /s', right: true, because: '38.6 /s × 100 = 3,860 /s.' },
+        { ask: 'in flight', given: '240', right: true, because: '12,000 /s × 20 ÷ 1,000 = 240.' },
+      ]);
+    });
+
+    it('are explained with the true figures if they are wrong either way, or empty', () => {
+      assert.deepEqual(
+        after('5', '').map(({ right, because }) => [right, because]),
+        [
+          [false, '38.6 /s × 100 = 3,860 /s.'],
+          [null, '3,860 /s × 20 ÷ 1,000 = 77.2.'],
+        ],
+      );
+    });
   });
 
   it('may be chosen freely if there is a choice, and omitted', () => {
@@ -41,7 +68,7 @@ describe('the numbers of a candidate', () => {
       [
         '1,200',
         true,
-        "70,000 /s × 200 ms ÷ 1,000 = 14,000. It depends on a number that you left empty, so other results are right, too. That builds on an earlier number of yours, which was off. Little's law.",
+        "5,000 /s × 200 ms ÷ 1,000 = 1,000. It depends on a number that you left empty, so other results are right, too. Little's law.",
       ],
     ]);
   });

@@ -90,6 +90,10 @@ describe('a pasted question', () => {
     ['How does a rumor reach every server?', false],
     ['Design a device locator. Owners hear of gossip protocols later.', true],
     ['device locator', false],
+    ['How would you design a parking garage?', true],
+    ['Design an elevator', true],
+    ['Design gossip protocols', false],
+    ['design', false],
   ])
     it(`is ${expected ? '' : 'not '}called unlisted: ${query}`, async () => {
       const index = await indexOf({

@@ -86,7 +86,7 @@ describe('interviews that released versions stored', () => {
     const learner = await withStored();
     const listed = pastOffers(learner.services).map(({ detail }) => detail.split(' · ')[0]);
     assert.deepEqual(listed, [
-      'You skipped the deep dive “Buyers who never pay”',
+      'You left the deep dive “Buyers who never pay” unanswered',
       'Your design survived one load test and one race',
       'Passed, by earlier rules',
       '10.5 of 15 points, judged by a language model',
@@ -102,7 +102,7 @@ describe('interviews that released versions stored', () => {
     const challenges = latest.panel.challenges.map((each) => ({ ...each, isSkipped: true }));
     for (const [reason, mocks] of Object.entries({
       'it was guided': [{ ...latest, isGuided: true }],
-      'you skipped most of its challenges or tests': [{ ...latest, panel: { ...latest.panel, challenges } }],
+      'you left most of its challenges or tests unanswered': [{ ...latest, panel: { ...latest.panel, challenges } }],
       'you had seen its solution that day or the day before': [{ ...earlier, at: latest.at - 1 }, latest],
     })) {
       const learner = await withStored(mocks.map((mock) => [`interview/${mock.at}`, JSON.stringify(mock)]));

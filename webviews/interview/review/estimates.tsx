@@ -17,8 +17,10 @@ export function Estimates({ estimates, miscalculations }: Pick<Report, 'estimate
   );
 }
 
-function describeEstimate({ ask, given, right, isAssumed, because }: CheckedEstimate): Observation {
+function describeEstimate({ ask, given, right, isAssumed, buildsOnSlip, because }: CheckedEstimate): Observation {
   if (right === null) return { text: `${ask}: no number to check. ${because}`, outcome: 'unchecked' };
+  if (buildsOnSlip)
+    return { text: `${ask}: ${given} follows from an earlier number that was off`, outcome: 'unchecked' };
   if (right && isAssumed) return { text: `${ask}: you assumed ${given}`, outcome: 'unchecked' };
   return right
     ? { text: `${ask}: ${given}`, outcome: 'met' }

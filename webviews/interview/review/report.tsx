@@ -76,11 +76,9 @@ function Unlisted({ panel, hasDrawing }: PanelProps & { readonly hasDrawing: boo
           Run it on the whiteboard
         </Button>
       )}
-      {unlisted.nearest !== null && (
-        <Button appearance="secondary" onClick={() => void panel.attempt('readNearest', null)}>
-          Read the nearest solution: {unlisted.nearest}
-        </Button>
-      )}
+      <Button appearance="secondary" onClick={() => void panel.attempt('readNearest', null)}>
+        {unlisted.nearest === null ? 'Browse the solutions' : `Read the nearest solution: ${unlisted.nearest}`}
+      </Button>
     </div>
   );
 }

@@ -9,7 +9,7 @@ const FAULTS: Readonly<Record<FlowFault, string>> = {
   'crash with retry': 'A crash and a retry',
   'crash without retry': 'A crash without a retry',
   timeout: 'A timeout',
-  'lock expiry': 'A lock or hold that expires',
+  'lock expiry': 'A lock or lease that expires',
   failover: 'A failover',
   redelivery: 'A redelivered message',
   decline: 'A declined call',
@@ -43,5 +43,11 @@ export function tabulateGoals(goals: readonly Goal[], results: readonly TrialRes
 }
 
 function measuredIn({ measured = [], report }: TrialResult): readonly Measured[] {
-  return report?.faults?.map(({ fault, result }) => ({ id: fault, ...RESULTS[result] })) ?? measured;
+  return report?.faults?.map(measureFault) ?? measured;
+}
+
+function measureFault({ fault, result }: FaultResult): Measured {
+  // An operation of the race may still end a reservation, which is no fault.
+  const hasNoLease = fault === 'lock expiry' && result === 'never applied';
+  return { id: fault, ...RESULTS[result], ...(hasNoLease && { value: 'none of yours can expire' }) };
 }

@@ -42,7 +42,7 @@ export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe |
   return due.find(({ kind }) => kind !== 'number') ?? open[0];
 }
 
-/** Asks the next follow-up. After the last one, the dive ends with a strong answer to its open question. */
+/** Asks the next follow-up. After the last one, the dive ends with a summary of the approach. */
 export function askNext(dive: Dive, state: DiveState, claims: Claims): DiveState {
   const next = nextProbe(dive, state, claims);
   if (next && state.answers.length < LEVELS) {
@@ -50,8 +50,8 @@ export function askNext(dive: Dive, state: DiveState, claims: Claims): DiveState
     return appendLine(atNext, 'interviewer', next.ask);
   }
   const { name, says, when = '' } = approachOf(dive, state)!;
-  const back = appendLine({ ...state, phase: 'done' as const }, 'interviewer', 'Back to my first question, to sum up.');
-  return appendLine(back, 'strong answer', `${name}\n${says} ${when}`.trim());
+  const back = appendLine({ ...state, phase: 'done' as const }, 'interviewer', "Let's sum up this approach.");
+  return appendLine(back, 'strong answer', `${name}. ${says} ${when}`.trim());
 }
 
 /** Lets the candidate compare what they have said. */

@@ -31,7 +31,8 @@ export function stateGap(gap: Gap): string {
     case 'skipped tests':
       return `You skipped ${nameOrCount(gap, 'test')}.`;
     case 'skipped dives':
-      return `You skipped ${nameOrCount(gap, 'deep dive')}.`;
+      // The record doesn't say whether the candidate moved on, or said "I don't know" throughout.
+      return `You left ${nameOrCount(gap, 'deep dive')} unanswered.`;
     case 'unsolved dive':
       return `You left the deep dive “${gap.challenge.title}” unsolved.`;
     case 'weak approach':

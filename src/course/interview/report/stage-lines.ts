@@ -40,13 +40,13 @@ export function describeDuration({ stages }: Interview): string | undefined {
 
 function describeQuestions({ keyFacts: { given, of } }: Stages): Line {
   if (of === 0) return UNCHECKED;
-  return { tone: 2 * given >= of ? 'good' : 'unchecked', fact: `we gave ${given} of ${counted(of, 'key fact')}` };
+  return { tone: 2 * given >= of ? 'good' : 'unchecked', fact: `you were told ${given} of ${counted(of, 'key fact')}` };
 }
 
-/** An assumption is neither right nor wrong, so it isn't counted. */
+/** An assumption, or a number that only follows from a wrong one, is neither right nor wrong, so it isn't counted. */
 function describeEstimates({ answers, state: { review } }: Interview): Line {
   const { estimates, miscalculations } = answers.numbers(review?.estimates);
-  const judged = estimates.filter(({ right, isAssumed }) => !(right && isAssumed));
+  const judged = estimates.filter(({ right, isAssumed, buildsOnSlip }) => !(right && isAssumed) && !buildsOnSlip);
   const count = (result: boolean | null): number => judged.filter(({ right }) => right === result).length;
   const hasNumbers = count(null) < judged.length;
   const facts = [
@@ -80,7 +80,7 @@ function describeTests({ challenges }: Interview): Line | undefined {
 function describeDives({ challenges }: Interview): Line | undefined {
   const dives = challenges.filter((each) => !isTest(each));
   if (dives.length === 0) return undefined;
-  if (dives.every((dive) => dive.isSkipped)) return SKIPPED;
+  if (dives.every((dive) => dive.isSkipped)) return { tone: 'failed', fact: 'unanswered' };
   const count = (...standings: string[]): number => dives.filter(({ standing }) => standings.includes(standing)).length;
   const [helped, unchecked] = [count('fixed when asked', 'fixed with a hint'), count('not checked')];
   const solved = count('held') + helped;

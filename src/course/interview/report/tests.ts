@@ -40,7 +40,7 @@ export function isRetired({ run, shownRun }: ChallengeRecord, { set }: Interview
 
 export function labelOutcome(record: ChallengeRecord): string {
   const outcome = outcomeOf(record);
-  if (record.isSkipped) return 'Skipped';
+  if (record.isSkipped) return record.dive ? 'Unanswered' : 'Skipped';
   if (outcome !== 'still breaks') return LABELS[outcome];
   if (record.isFixUntested) return 'Broke, fix not tested';
   return record.sizing?.verdict === 'oversized' ? 'Far too large' : LABELS[outcome];

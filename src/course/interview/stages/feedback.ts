@@ -69,9 +69,11 @@ function reviewEstimates(stages: Stages): Observation[] {
   ];
 }
 
-function reviewEstimate({ ask, given, right, isAssumed, because }: CheckedEstimate): Observation {
+function reviewEstimate({ ask, given, right, isAssumed, buildsOnSlip, because }: CheckedEstimate): Observation {
   if (!right)
     return { text: `${ask}: you ${given ? `said ${given}` : 'left it empty'}. ${because}`, outcome: 'missed' };
+  if (buildsOnSlip)
+    return { text: `${ask}: ${given} follows from an earlier number that was off`, outcome: 'unchecked' };
   if (isAssumed) return { text: `${ask}: you assumed ${given}`, outcome: 'unchecked' };
   return { text: `${ask}: ${given}`, outcome: 'met' };
 }

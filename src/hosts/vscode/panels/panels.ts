@@ -249,6 +249,8 @@ export function createPanels({
   const openQuestionList = (filter?: QuestionFilter): Promise<void> =>
     questionList.open({}, Active, filter && JSON.stringify(filter));
   const mockInterview = (): Promise<void> => mockList.open({}, Active);
+  const openSolutions: Panels['openSolutions'] = (name) =>
+    name === undefined ? mockList.open({ solutions: true }, Active) : readAnswers([name], name);
   const openMoment = ({ question, simulation: title, session }: MissedPrediction): Promise<void> =>
     simulation.open(
       { found: { title, headline: question, details: [vscode.l10n.t('Play on to see what happens.')], session } },
@@ -352,7 +354,7 @@ export function createPanels({
   const interviewServices: InterviewServices = {
     ...questionsServices,
     index,
-    readAnswers,
+    openSolutions,
     openDrawing: async (content) => {
       const document = await vscode.workspace.openTextDocument({
         language: 'markdown',
@@ -558,8 +560,7 @@ export function createPanels({
     drillList,
     drill,
     openDesignDrill,
-    openSolutions: (name) =>
-      name === undefined ? mockList.open({ solutions: true }, Active) : readAnswers([name], name),
+    openSolutions,
     summary,
     async mockInterview(planned) {
       // A menu passes its own context, which names no interview.

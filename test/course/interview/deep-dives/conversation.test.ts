@@ -228,10 +228,10 @@ describe('a move in a deep dive', () => {
     assert.deepEqual([said, result, markedBy], [['A queue.'], 'missed', 'self']);
   });
 
-  it('ends with a strong answer to the open question', () =>
+  it('ends with a summary of the approach, whose name is a sentence of its own', () =>
     assert.deepEqual(play([...BUFFER, ...ALL_RIGHT]).lines.at(-1), {
       by: 'strong answer',
-      text: 'Buffer\nI queue. Bursts.',
+      text: 'Buffer. I queue. Bursts.',
     }));
 
   describe('after an approach that we read from a run', () => {

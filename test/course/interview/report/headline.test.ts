@@ -39,7 +39,7 @@ const TAKEAWAYS = [
   ['You skipped the estimates.', { stages: empty('estimates', 'api') }],
   ['You skipped the test “Noon”.', { challenges: [SKIPPED] }],
   ['You left the deep dive “Caches” unsolved.', { challenges: [DIVE] }],
-  ['You skipped the deep dive “Caches”.', { challenges: [{ ...DIVE, isSkipped: true }] }],
+  ['You left the deep dive “Caches” unanswered.', { challenges: [{ ...DIVE, isSkipped: true }] }],
   ["You didn't say which box keeps the files.", { jobs: [{ ...JOB, standing: 'open' }] }],
   ['Two of your estimates were wrong.', { wrongEstimates: 2 }],
   ['“MySQL” is an unusual choice for the box that keeps the files.', { jobs: [{ ...JOB, standing: 'unusual' }] }],
@@ -68,8 +68,8 @@ describe('the headline of a mock', () => {
   const PASSED = { ...DIVE, isSkipped: true };
   for (const [headline, state] of [
     ['You skipped 2 of 3 tests', { challenges: [HELD, SKIPPED, SKIPPED] }],
-    ['You skipped both deep dives', { challenges: [HELD, PASSED, PASSED] }],
-    ['You skipped all 3 deep dives', { challenges: [PASSED, PASSED, PASSED] }],
+    ['You left both deep dives unanswered', { challenges: [HELD, PASSED, PASSED] }],
+    ['You left all 3 deep dives unanswered', { challenges: [PASSED, PASSED, PASSED] }],
     ['You skipped the requirements and the estimates', { stages: empty('requirements', 'estimates', 'api') }],
     ['You skipped the estimates', { stages: empty('estimates', 'api') }],
     ['No test ran on your design', { stages: empty('estimates', 'data-model'), conversation: {} }],

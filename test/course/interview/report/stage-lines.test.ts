@@ -70,7 +70,7 @@ describe("the lines for a mock's stages", () => {
     const stages = Object.create(interview.stages, { facts: { value }, unasked: { value } });
     assert.equal(
       told(Object.create(interview, { stages: { value: stages } })).Requirements,
-      'unchecked: we gave 0 of 1 key fact',
+      'unchecked: you were told 0 of 1 key fact',
     );
   });
 

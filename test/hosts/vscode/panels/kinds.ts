@@ -96,6 +96,7 @@ export async function learnerWith(files: Files = {}) {
     index: { get: () => indexOf({ ...SAMPLE, ...files }) },
     readGuide,
     readAnswers: (_, from) => opens(from),
+    openSolutions: (name = 'the list of solutions') => opens(name),
     openDrawing: opens,
     openScenario: opens,
     openDesign: (_: unknown, index: number) => opens(`design ${index}`),

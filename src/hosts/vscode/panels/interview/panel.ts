@@ -20,7 +20,7 @@ import { designDrillsIn } from '../../../../course/pack/design-drills/offered.ts
 import { buildDives } from '../../../../course/pack/deep-dives/dive.ts';
 import { titleOf } from '../../../../course/practice/interview.ts';
 import { questionList } from '../../../../course/practice/question-list.ts';
-import { searchRows } from '../../../../course/practice/question-search.ts';
+import { findClearMatch } from '../../../../course/practice/question-search.ts';
 import type { TopicQuestion } from '../../../../course/practice/topic-question.ts';
 import { buildAnswerDrawing } from '../../designs/beside-answers.ts';
 import { inBackground } from '../../errors.ts';
@@ -139,8 +139,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
       return null;
     },
     readNearest: async () => {
-      const nearest = await this.findNearest();
-      if (nearest) await this.services.readAnswers([nearest.name], nearest.name);
+      await this.services.openSolutions((await this.findNearest())?.name);
       return null;
     },
     chooseAnother: async () => {
@@ -261,14 +260,13 @@ class InterviewContent implements PanelContent<InterviewContract> {
     return findHarderScenario(scenario.question, set.packQuestions, pastInterviews(this.services.written.all));
   }
 
-  /** The scenario that a search for the candidate's own question finds first. */
+  /** The scenario that clearly matches the candidate's own question, if one does. */
   private async findNearest(): Promise<QuestionRow | undefined> {
     const { course, index, progress } = this.services;
     const rows = questionList((await course.catalog()).packs, progress.current, []).rows.filter(
       ({ kind }) => kind === 'scenario',
     );
-    const [best] = searchRows(await index.get(), rows, this.interview.set.posed?.prompt ?? '');
-    return rows.find(({ name }) => name === best?.name);
+    return findClearMatch(await index.get(), rows, this.interview.set.posed?.prompt ?? '');
   }
 
   /** Whether a mock counts depends on the learner's earlier mocks and reading, which the interview doesn't know. */

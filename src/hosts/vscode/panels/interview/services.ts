@@ -11,7 +11,8 @@ export interface InterviewServices extends Omit<QuestionsPanelServices, 'next' |
   /** Reads the interviewer's guide. */
   readonly readGuide: () => Promise<string>;
   readonly index: CourseIndex;
-  readAnswers(names: string[], from: string): Promise<void>;
+  /** Opens the solution of the given scenario, or by default the list of solutions. */
+  openSolutions(name?: string): Promise<void>;
   /** Opens a copy of a drawing on the whiteboard. */
   openDrawing(text: string): Promise<void>;
   openLesson(topic: TopicRef): Promise<void>;

@@ -42,6 +42,14 @@ describe('an interview about any question', () => {
     assert.equal((await panel.methods.again(null)).posing.prompt, 'Design a mail sender.');
   });
 
+  it('offers the list of solutions if a scenario only shares a word with the question', async () => {
+    await panel.methods.pose({ ...POSED, prompt: 'Design an elevator for a tall tower. Its janitor gets a mail.' });
+    for (const stage of ['requirements', 'estimates', 'design', 'wrap-up'])
+      await panel.methods.endStage({ stage, text: 'So.', numbers: [], design: DESIGN });
+    await panel.methods.readNearest(null);
+    assert.deepEqual([(await panel.state()).unlisted, learner.opened], [{ nearest: null }, ['the list of solutions']]);
+  });
+
   it('keeps the incidents that 0.9.0 has stored, without their replays', async () => {
     const approach = { answers: {}, paths: {}, mechanisms: [] };
     const result = { outcome: 'held', fact: 'Fast.', notes: [], costs: [] };
