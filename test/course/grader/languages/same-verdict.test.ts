@@ -2,6 +2,7 @@
 import { STARTUP_VALUES } from './holders.ts';
 import { compareWithout, SHORTCUTS, testHolders } from './without-shortcuts.ts';
 
-for (const [language, values, write] of STARTUP_VALUES)
+// The row without a language is TypeScript's, which runs without a driver, and so without the drivers' shortcuts.
+for (const [language, values, write] of STARTUP_VALUES.filter(([each]) => each !== undefined))
   describe(`without any shortcut, ${language.title} gets the same verdict for`, () =>
     testHolders(compareWithout(language, [SHORTCUTS]), language, values, write));
