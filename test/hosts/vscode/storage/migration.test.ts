@@ -9,7 +9,7 @@ import { openStorage } from '../../../../src/hosts/vscode/storage/storage.ts';
 import { mergeAll } from '../../../../src/hosts/vscode/storage/transfer.ts';
 import { createFake, createMemento } from '../fake.ts';
 
-const FOLDER = 'file:///work/exercises/pace';
+const FOLDER = 'file:///course/exercises/pace';
 const PARTS = [
   { spent: 433_000, passed: 1, wasSolved: true },
   { spent: 611_000, passed: 0, wasSolved: false },
