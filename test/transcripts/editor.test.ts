@@ -384,7 +384,13 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* say('I check the stock, and then take one off.');
     yield* editor.reloads();
     yield* say('Both read it before either writes.');
-    yield* waitsFor(editor, 'endConversation', { text: '', design: SHOP });
+    // The feedback's topic is stored after the page shows it.
+    const isOver = ({ conversation }) =>
+      conversation.feedback && Object.keys(editor.parts.progress.current.items).length > 1;
+    const told = await Array.fromAsync(editor.asks('endConversation', { text: '', design: SHOP }, { isOver }));
+    // The mock is recorded while the model is asked, so either may come first.
+    const isCommand = (line: string): boolean => line.startsWith('  VS Code runs:');
+    yield* [...told.filter((line) => !isCommand(line)), ...told.filter(isCommand)];
   },
 
   async *'progress-files'(editor) {
