@@ -8,8 +8,8 @@ const text = v.string();
 export const Usage = v.object({ requests: v.number(), tokens: v.number() });
 export type Usage = v.InferOutput<typeof Usage>;
 
-/** After this many requests, a mock asks whether to go on. An hour with 35 messages and 15 runs takes about 75. */
-export const DEFAULT_REQUESTS = 100;
+/** After this many requests, a mock asks whether to go on. Fifteen messages and six runs take about that many. */
+export const DEFAULT_REQUESTS = 30;
 
 export const ConversationState = v.object({
   said: v.array(Said),
