@@ -18,7 +18,7 @@ export default {
     'test/**/*.{test,bench}.ts',
   ],
   project: ['{src,webviews,scripts,test}/**/*.{ts,tsx}', '!test/fixtures/**'],
-  ignore: ['**/generated/**', 'src/engine/protocols/aws-facts.ts'],
+  ignore: ['**/generated/**', 'src/engine/building-blocks/aws-facts.ts'],
   // Scripts and configurations name these packages by their paths.
   ignoreDependencies: ['@host-types/node', 'axe-core', 'cspell', 'langium-cli', 'pathe'],
   ignoreBinaries: ['go', 'java'],

@@ -22,7 +22,7 @@ export default defineConfig({
     // Written by programs that lay them out themselves.
     '/package-lock.json',
     '/src/simulation/scenario/language/generated/',
-    '/src/engine/protocols/aws-facts.ts',
+    '/src/engine/building-blocks/aws-facts.ts',
     '**/dsim.tmLanguage.json',
     '/src/simulation/measurement/published/results.json',
     // Inputs of tests, some of them malformed on purpose.

@@ -16,7 +16,7 @@ export default defineConfig({
     '**/*.js',
     '**/*.cjs',
     '/src/simulation/scenario/language/generated/',
-    '/src/engine/protocols/aws-facts.ts',
+    '/src/engine/building-blocks/aws-facts.ts',
   ],
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   plugins: ['typescript', 'import'],

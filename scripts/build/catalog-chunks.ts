@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Plugin } from 'esbuild';
 import { CATALOG_CHUNKS, type CatalogChunks } from '../../src/simulation/html-export/modules.ts';
 
-const OF_CATALOG = /^src\/simulation\/catalog\/(?:registry|([\w-]+)\/definition)\.ts$/;
+const OF_CATALOG = /^src\/simulation\/catalog\/(?:registry|[\w-]+\/([\w-]+)\/definition)\.ts$/;
 
 export const catalogChunks: Plugin = {
   name: 'catalog-chunks',

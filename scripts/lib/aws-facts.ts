@@ -1,7 +1,7 @@
 /** The figures of the course's facts about AWS as a module, because the engine reads no files. */
 import { parse } from 'yaml';
 
-export const AWS_FACTS = { source: 'exercises/core/facts/aws.yaml', module: 'src/engine/protocols/aws-facts.ts' };
+export const AWS_FACTS = { source: 'exercises/core/facts/aws.yaml', module: 'src/engine/building-blocks/aws-facts.ts' };
 
 interface Fact {
   readonly values?: object;

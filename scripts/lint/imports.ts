@@ -5,7 +5,8 @@ import { LAYERS, restrictions, type Restriction } from './layers.ts';
 import type { ImportingNode, Node, Rule } from './rule.ts';
 
 function isBelow(file: string, folder: string): boolean {
-  return file === folder || file.startsWith(`${folder}/`);
+  const [top, inner] = folder.split('/**/');
+  return `${file}/`.startsWith(`${top}/`) && (inner === undefined || file.includes(`/${inner}/`));
 }
 
 function restrictionOf(file: string): Restriction | undefined {

@@ -5,6 +5,7 @@ export const LAYERS = ['shared', 'engine', 'design', 'simulation', 'course', 'pr
 
 /** A stricter rule for a folder or a file. The one with the longest matching path applies. */
 export interface Restriction {
+  /** `**` stands for any folders in between. */
   readonly path: string;
   /** Folders and files in the checkout that it may import, besides itself. By default, whatever its layer may. */
   readonly imports?: readonly string[];
@@ -16,7 +17,7 @@ const util = 'src/shared/util';
 const contract = 'src/shared/contract';
 
 /** Each part of the engine builds on those before it. */
-const ENGINE = ['sim', 'queueing', 'check', 'scene', 'protocols', 'models'];
+const ENGINE = ['sim', 'queueing', 'check', 'scene', 'building-blocks'];
 
 function ofEngine(part: string): Restriction {
   const before = ENGINE.slice(0, ENGINE.indexOf(part) + 1).map((each) => `src/engine/${each}`);
@@ -54,10 +55,13 @@ export const restrictions: readonly Restriction[] = [
   { ...ofEngine('check'), path: 'src/engine/check/import/json.ts', packages: ['jsonc-parser'] },
 
   // A design's run and the search of a flow keep to the engine's rules. The rest runs in browsers too.
-  { ...ofEngine('models'), path: 'src/design/run' },
+  { ...ofEngine('building-blocks'), path: 'src/design/run' },
   { ...ofEngine('check'), path: 'src/design/flow/engine' },
   { path: 'src/design', packages: ['valibot'] },
   { path: 'src/design/drawing/import', packages: ['valibot', 'fflate', 'htmlparser2'] },
+
+  // A simulation's model keeps to the engine's rules too. It may build on other models, but never on words or views.
+  { ...ofEngine('building-blocks'), path: 'src/simulation/**/model' },
 
   // Simulations also run in a browser and inside a saved page, where there is no Node.
   { path: 'src/simulation', packages: ['valibot', 'langium'] },

@@ -9,7 +9,7 @@ import { buildOverview } from '../../src/design/report/overview.ts';
 import { checkLinearizability } from '../../src/engine/check/linearizability/check.ts';
 import type { KeyValueInput } from '../../src/engine/check/linearizability/model-types.ts';
 import { keyValue } from '../../src/engine/check/linearizability/models.ts';
-import { DEFAULT_RAFT, raftSystem } from '../../src/engine/protocols/raft/system.ts';
+import { DEFAULT_RAFT, raftSystem } from '../../src/simulation/catalog/consensus/raft/model/system.ts';
 import { Random } from '../../src/engine/sim/random.ts';
 import { Run } from '../../src/engine/sim/run.ts';
 import { SECOND } from '../../src/engine/sim/time.ts';

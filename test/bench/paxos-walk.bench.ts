@@ -8,12 +8,16 @@
 import { minimize } from '../../src/engine/check/search/minimize.ts';
 import type { Bounds, SearchModel } from '../../src/engine/check/search/model.ts';
 import { Walk } from '../../src/engine/check/search/walk.ts';
-import { separateRoles } from '../../src/engine/protocols/paxos/ensemble.ts';
-import type { PaxosMessage } from '../../src/engine/protocols/paxos/messages.ts';
-import { CONSENSUS, paxosInvariants, type SafetyKey } from '../../src/engine/protocols/paxos/properties.ts';
-import { Proposer } from '../../src/engine/protocols/paxos/proposer.ts';
-import { paxosSystem } from '../../src/engine/protocols/paxos/system.ts';
-import { TOGETHER, paxosParameters } from '../../src/simulation/catalog/paxos/parameters.ts';
+import { separateRoles } from '../../src/simulation/catalog/consensus/paxos/model/ensemble.ts';
+import type { PaxosMessage } from '../../src/simulation/catalog/consensus/paxos/model/messages.ts';
+import {
+  CONSENSUS,
+  paxosInvariants,
+  type SafetyKey,
+} from '../../src/simulation/catalog/consensus/paxos/model/properties.ts';
+import { Proposer } from '../../src/simulation/catalog/consensus/paxos/model/proposer.ts';
+import { paxosSystem } from '../../src/simulation/catalog/consensus/paxos/model/system.ts';
+import { TOGETHER, paxosParameters } from '../../src/simulation/catalog/consensus/paxos/parameters.ts';
 import { costRow, stopwatch, type Row } from './lib/rows.ts';
 
 const SEEDS = 20;

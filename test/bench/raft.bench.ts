@@ -4,15 +4,15 @@
  * deliveries, timers and faults.
  */
 import { checkLinearizability } from '../../src/engine/check/linearizability/check.ts';
-import { collectHistory, keyValueStore } from '../../src/engine/protocols/key-value/history.ts';
-import { RaftSafety } from '../../src/engine/protocols/raft/safety.ts';
-import { DEFAULT_RAFT, raftSystem } from '../../src/engine/protocols/raft/system.ts';
+import { collectHistory, keyValueStore } from '../../src/simulation/catalog/consensus/key-value/model/history.ts';
+import { RaftSafety } from '../../src/simulation/catalog/consensus/raft/model/safety.ts';
+import { DEFAULT_RAFT, raftSystem } from '../../src/simulation/catalog/consensus/raft/model/system.ts';
 import { Random } from '../../src/engine/sim/random.ts';
 import { Run } from '../../src/engine/sim/run.ts';
 import type { Schedule, ScheduledAction } from '../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../src/engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../src/engine/sim/time.ts';
-import { ClientNotes } from '../engine/protocols/key-value/client-notes.ts';
+import { ClientNotes } from '../simulation/catalog/consensus/key-value/model/client-notes.ts';
 import { rateRow, runFloor, stopwatch, type Row } from './lib/rows.ts';
 
 const SEEDS = 60;

@@ -5,7 +5,10 @@
  */
 import { BreadthFirst } from '../../src/engine/check/search/breadth-first.ts';
 import type { Invariant } from '../../src/engine/check/search/model.ts';
-import { abstractTwoPhaseCommit, type CommitMessage } from '../engine/protocols/two-phase-commit/abstract.ts';
+import {
+  abstractTwoPhaseCommit,
+  type CommitMessage,
+} from '../simulation/catalog/consensus/two-phase-commit/model/abstract.ts';
 import { median, rateRow, runFloor, stopwatch, type Row } from './lib/rows.ts';
 
 const RESOURCE_MANAGERS = 7;

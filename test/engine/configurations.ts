@@ -5,8 +5,8 @@ import type { LinkQuality } from '../../src/engine/sim/network.ts';
 import { Random } from '../../src/engine/sim/random.ts';
 import type { RunOptions } from '../../src/engine/sim/run.ts';
 import { MILLISECOND, SECOND } from '../../src/engine/sim/time.ts';
-import type { RaftMessage } from '../../src/engine/protocols/raft/messages.ts';
-import { DEFAULT_RAFT, raftSystem } from '../../src/engine/protocols/raft/system.ts';
+import type { RaftMessage } from '../../src/simulation/catalog/consensus/raft/model/messages.ts';
+import { DEFAULT_RAFT, raftSystem } from '../../src/simulation/catalog/consensus/raft/model/system.ts';
 
 /** Every distribution that the engine draws from: the ones that need a logarithm are where runtimes could differ. */
 function drawDistribution(random: Random, nested = false): Latency {

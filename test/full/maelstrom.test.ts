@@ -4,7 +4,7 @@ import { createLauncher } from '../../src/programs/runtime/launch.ts';
 import { realClock } from '../../src/programs/runtime/real-clock.ts';
 import { runProgram } from '../../src/programs/maelstrom/run.ts';
 import { WORKLOADS } from '../../src/programs/maelstrom/workloads/workloads.ts';
-import type { WorkloadName } from '../../src/simulation/catalog/maelstrom/choices.ts';
+import type { WorkloadName } from '../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
 import { inProject } from '../../scripts/lib/project.ts';
 import { scheduleOf } from '../engine/sim/script.ts';
 import { ORDER } from '../programs/maelstrom/virtual.ts';

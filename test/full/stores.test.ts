@@ -3,8 +3,12 @@
  * violates a stronger one.
  */
 import assert from 'node:assert/strict';
-import { STORES } from '../../src/engine/protocols/replicated-store/stores.ts';
-import { isInconsistent, hunt, partitionedStore } from '../engine/protocols/replicated-store/campaign.ts';
+import { STORES } from '../../src/simulation/catalog/fundamentals/replicated-store/model/stores.ts';
+import {
+  isInconsistent,
+  hunt,
+  partitionedStore,
+} from '../simulation/catalog/fundamentals/replicated-store/model/campaign.ts';
 import { campaignSeed, recordCampaign } from '../harness/campaign.ts';
 
 const RUNS = 1000;

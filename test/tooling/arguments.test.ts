@@ -13,7 +13,7 @@ describe('a source file on the command line of npm test', () => {
     ));
 
   it('needs neither a test of the second half, nor a browser unless it is part of a panel', () => {
-    for (const file of ['src/course/grader/account/text.ts', 'src/simulation/catalog/raft/election-story.ts'])
+    for (const file of ['src/course/grader/account/text.ts', 'src/simulation/catalog/consensus/raft/election-story.ts'])
       assert.deepEqual(
         jobsOf(file).filter((job) => findHalf(job) === 'second-half' || /build|Chromium/.test(job)),
         [],
@@ -28,9 +28,9 @@ describe('a source file on the command line of npm test', () => {
   });
 
   it('runs the closest tests that import it, if it has no mirror test', () => {
-    const jobs = jobsOf('src/engine/protocols/raft/elections.ts');
+    const jobs = jobsOf('src/simulation/catalog/consensus/raft/model/elections.ts');
     assert.ok(
-      jobs.some((name) => name.startsWith('test/engine/protocols/raft/')),
+      jobs.some((name) => name.startsWith('test/simulation/catalog/consensus/raft/model/')),
       jobs.join(),
     );
     assert.ok(!jobs.some((name) => name.includes('paxos')), jobs.join());
@@ -38,7 +38,7 @@ describe('a source file on the command line of npm test', () => {
 
   it('plays the transcripts that have the name of its folder', () =>
     assert.match(
-      chooseSuites(['src/simulation/catalog/raft/decisions.ts']).notes[0],
+      chooseSuites(['src/simulation/catalog/consensus/raft/decisions.ts']).notes[0],
       /transcripts\/topics\/raft\.txt/,
     ));
 

@@ -14,12 +14,20 @@ describe('what a change can break', () => {
     ['test/hosts/vscode/manifest.test.ts', 'package.json', true],
     ['test/course/grader/exercises.test.ts', 'exercises/core/topics/raft/topic.json', true],
     // These dependencies go through the registry, which a test asks for all simulations or for one.
-    ['test/simulation/catalog/contract.test.ts', 'src/simulation/catalog/saga/definition.ts', true],
-    ['test/simulation/catalog/paxos.test.ts', 'src/simulation/catalog/paxos/definition.ts', true],
-    ['test/simulation/catalog/paxos.test.ts', 'src/simulation/catalog/saga/definition.ts', false],
+    ['test/simulation/catalog/contract.test.ts', 'src/simulation/catalog/patterns/saga/definition.ts', true],
+    [
+      'test/simulation/catalog/consensus/paxos/paxos.test.ts',
+      'src/simulation/catalog/consensus/paxos/definition.ts',
+      true,
+    ],
+    [
+      'test/simulation/catalog/consensus/paxos/paxos.test.ts',
+      'src/simulation/catalog/patterns/saga/definition.ts',
+      false,
+    ],
     // Adding a simulation to the registry can break only the tests that ask for all of them.
     ['test/simulation/catalog/contract.test.ts', 'src/simulation/catalog/registry.ts', true],
-    ['test/simulation/catalog/paxos.test.ts', 'src/simulation/catalog/registry.ts', false],
+    ['test/simulation/catalog/consensus/paxos/paxos.test.ts', 'src/simulation/catalog/registry.ts', false],
   ];
   for (const [test, changed, canBreak] of cases) {
     it(`${changed} ${canBreak ? 'can' : "can't"} break ${test}`, () =>
@@ -53,7 +61,7 @@ describe('the browser tests of a change', () => {
       ...['gestures', 'painting', 'sweep', 'viewport'].map((name) => `test/webviews/space-time/${name}.test.ts`),
     ],
     // CI's sample of this campaign leaves the lease out.
-    'src/simulation/catalog/lease/definition.ts': ['test/webviews/simulation/picture.test.ts'],
+    'src/simulation/catalog/patterns/lease/definition.ts': ['test/webviews/simulation/picture.test.ts'],
   };
   for (const [changed, expected] of Object.entries(cases)) {
     it(`of ${changed}`, () => assert.deepEqual([...selectPanelTests([changed], tests)].sort(), expected));

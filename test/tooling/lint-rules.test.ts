@@ -63,12 +63,14 @@ describe('lint rules', () => {
     src/shared/util/x.ts node:fs ../contract/simulation.ts
     src/shared/contract/x.ts ../../course/pack/model.ts ../../engine/sim/time.ts preact
     src/shared/os/x.ts ../../course/pack/files.ts
-    src/engine/sim/x.ts node:fs valibot @stdlib/math-base-special-ln ../check/monitor.ts ../protocols/raft/server.ts
+    src/engine/sim/x.ts node:fs valibot @stdlib/math-base-special-ln ../check/monitor.ts ../building-blocks/ring.ts
     src/engine/sim/x.ts ../../shared/contract/simulation.ts ../../shared/os/thread.ts
-    src/engine/queueing/x.ts ../models/numbers.ts ../../design/run/plan.ts
-    src/engine/check/x.ts ../protocols/raft/server.ts
+    src/engine/queueing/x.ts ../building-blocks/ring.ts ../../design/run/plan.ts
+    src/engine/check/x.ts ../building-blocks/ring.ts
     src/engine/check/import/x.ts jsonc-parser
-    src/engine/protocols/raft/x.ts ../../../simulation/catalog/registry.ts ../../models/numbers.ts
+    src/engine/building-blocks/x.ts ../../simulation/catalog/kit/model/numbers.ts
+    src/simulation/catalog/consensus/raft/model/x.ts ../decisions.ts ../../../kit/format.ts valibot node:fs
+    src/simulation/measurement/model/elections/x.ts ../../../catalog/registry.ts
     src/engine/x.ts ../shared/contract/simulation.ts
     src/design/run/x.ts ../drawing/reading/reading.ts valibot
     src/design/checks/x.ts ../../simulation/catalog/registry.ts ../flow/legacy/compile.ts node:fs
@@ -90,8 +92,8 @@ describe('lint rules', () => {
     src/shared/contract/x.ts valibot ../util/text.ts
     src/engine/sim/math.ts @stdlib/math-base-special-ln
     src/engine/check/import/json.ts jsonc-parser
-    src/engine/protocols/raft/x.ts ../../sim/time.ts ../../../shared/util/group-by.ts
-    src/engine/models/x.ts ../protocols/raft/server.ts ../queueing/breaker.ts
+    src/simulation/catalog/consensus/raft/model/x.ts ../../../../../engine/sim/time.ts ../../../kit/model/flaw.ts
+    src/simulation/measurement/model/elections/x.ts ../../../catalog/consensus/raft/model/server.ts
     src/simulation/scenario/x.ts ../catalog/registry.ts ../../engine/sim/time.ts langium
     src/course/practice/x.ts ts-fsrs ../../design/report/answers.ts
     src/course/pack/x.ts ./legacy/conditions/index.ts
@@ -121,7 +123,7 @@ describe('lint rules', () => {
   for (const file of [
     'src/engine/sim/x.ts',
     'src/design/checks/x.ts',
-    'src/simulation/catalog/x.ts',
+    'src/simulation/catalog/consensus/raft/model/x.ts',
     'src/simulation/scenario/x.ts',
     'src/course/grader/grading/x.ts',
   ]) {

@@ -6,8 +6,8 @@ describe('the changes that can reach the transcript of a topic', () => {
   for (const [changed, expected] of Object.entries({
     'exercises/core/topics/saga/topic.json': true,
     'exercises/core/topics/raft/topic.json': false,
-    'src/simulation/catalog/saga/definition.ts': true,
-    'src/simulation/catalog/gossip/definition.ts': false,
+    'src/simulation/catalog/patterns/saga/definition.ts': true,
+    'src/simulation/catalog/fundamentals/gossip/definition.ts': false,
     'src/engine/sim/simulator.ts': true,
     'src/hosts/cli/dsim.ts': false,
     'test/transcripts/topics/saga.txt': true,

@@ -5,7 +5,7 @@ import { inProject } from '../../scripts/lib/project.ts';
 import { tools } from '../../src/hosts/assistant-tools/tools.ts';
 import { dsim } from '../../src/hosts/cli/dsim.ts';
 import { runMaelstrom } from '../../src/hosts/cli/maelstrom/maelstrom.ts';
-import { namesOf, WORKLOAD_NAMES } from '../../src/simulation/catalog/maelstrom/choices.ts';
+import { namesOf, WORKLOAD_NAMES } from '../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
 import { programFor, State } from '../programs/maelstrom/programs.ts';
 import { launchIn, replyTo, VirtualClock, type Instance } from '../programs/maelstrom/virtual.ts';
 import { linesOf } from '../harness/expected.ts';

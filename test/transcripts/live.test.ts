@@ -12,7 +12,7 @@ import { WORKLOADS } from '../../src/programs/maelstrom/workloads/workloads.ts';
 import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { performScene as performService } from '../../src/programs/services/perform.ts';
 import { replayRun } from '../../src/simulation/sessions/opening.ts';
-import { namesOf, TOPOLOGIES } from '../../src/simulation/catalog/maelstrom/choices.ts';
+import { namesOf, TOPOLOGIES } from '../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
 import { gossip, programFor, State } from '../programs/maelstrom/programs.ts';
 import { launchIn, play, replyTo, VirtualClock, type Instance } from '../programs/maelstrom/virtual.ts';
 import { storeIn } from '../programs/services/virtual.ts';

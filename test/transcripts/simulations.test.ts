@@ -13,8 +13,8 @@ import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts
 import { buildSavedSession } from '../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../src/simulation/scenario/trial.ts';
 import type { Session } from '../../src/simulation/sessions/session.ts';
-import { designSimulation } from '../../src/simulation/catalog/design/definition.ts';
-import { savedDesign } from '../../src/simulation/catalog/design/saved.ts';
+import { designSimulation } from '../../src/simulation/catalog/user-systems/design/definition.ts';
+import { savedDesign } from '../../src/simulation/catalog/user-systems/design/saved.ts';
 import type { SimulationDefinition } from '../../src/simulation/catalog/kit/definition.ts';
 import { simulationOfType, simulations } from '../../src/simulation/catalog/registry.ts';
 import { formatMoment } from '../../webviews/simulation/time.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Browser, Page } from 'playwright-core';
 import { launchChromium } from '../../scripts/lib/chromium.ts';
 import { toMermaid } from '../../src/simulation/sessions/export/mermaid.ts';
-import { raftSimulation } from '../../src/simulation/catalog/raft/definition.ts';
+import { raftSimulation } from '../../src/simulation/catalog/consensus/raft/definition.ts';
 import { excerptOf, renamed } from '../simulation/sessions/export/excerpts.ts';
 import { draw, openFrame } from './diagram-frame.ts';
 

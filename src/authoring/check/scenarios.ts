@@ -13,7 +13,7 @@ import { findPlaces } from '../../simulation/scenario/places.ts';
 import { unshownIn } from '../../simulation/scenario/program-words.ts';
 import { positionOf } from '../../simulation/scenario/problem.ts';
 import { expandSweeps } from '../../simulation/scenario/sweep.ts';
-import { SERVICE } from '../../simulation/catalog/service/real-time.ts';
+import { SERVICE } from '../../simulation/catalog/user-systems/service/real-time.ts';
 import type { Report } from './report.ts';
 
 /** A scenario somewhere in a pack. */

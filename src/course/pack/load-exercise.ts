@@ -1,5 +1,5 @@
 /** Loads an exercise of a pack: exercise.json and the files that it refers to. */
-import { rangeOfNodes } from '../../simulation/catalog/program/words.ts';
+import { rangeOfNodes } from '../../simulation/catalog/user-systems/program/words.ts';
 import { ALTERNATIVE, DEBRIEF_FILE, LANGUAGES } from './exercise-folders.ts';
 import { wordsOf } from './exercise-words.ts';
 import { parseJson } from './json-document.ts';

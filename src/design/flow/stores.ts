@@ -1,7 +1,7 @@
 /** How the product behind a box behaves, going by its kind and its label. The sources are in docs/reference/flows.md. */
 import type { Level, Store } from './engine/program.ts';
 import type { Box } from '../run/design.ts';
-import { LEVELS } from '../../engine/protocols/isolation/levels.ts';
+import { LEVELS } from '../../engine/building-blocks/isolation-levels.ts';
 import { isLabeled, traitsOf } from './capabilities.ts';
 
 export type Isolation = 'read committed' | 'repeatable read' | 'serializable';

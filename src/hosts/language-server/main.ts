@@ -10,7 +10,7 @@ import {
   OWN_SIMULATIONS,
   type OwnSimulationsParams,
 } from '../../simulation/catalog/own-simulations.ts';
-import { SHOWN_BY_PROGRAMS, type ShownByPrograms } from '../../simulation/catalog/program/shown.ts';
+import { SHOWN_BY_PROGRAMS, type ShownByPrograms } from '../../simulation/catalog/user-systems/program/shown.ts';
 import { connection } from './connection.ts';
 import { forgetSettings } from './cursor.ts';
 import type { Updates } from './documents.ts';

@@ -15,7 +15,11 @@ import { judge, findUsedWords } from '../../simulation/scenario/program-words.ts
 import { writeText } from '../../simulation/scenario/quantities.ts';
 import type { Setting } from '../../simulation/scenario/setting.ts';
 import { writeField } from '../../simulation/scenario/spelling.ts';
-import { withShown, type ShownByPrograms, type ShownWord } from '../../simulation/catalog/program/shown.ts';
+import {
+  withShown,
+  type ShownByPrograms,
+  type ShownWord,
+} from '../../simulation/catalog/user-systems/program/shown.ts';
 
 let shownBy: ShownByPrograms = {};
 

@@ -8,7 +8,7 @@ import type { RunRecord, Turn } from '../../engine/sim/recorded-process.ts';
 import type { Simulator } from '../../engine/sim/simulator.ts';
 import { SECOND, type Micros } from '../../engine/sim/time.ts';
 import { emptyRow, EVENT_CODES } from '../../engine/sim/trace.ts';
-import { WORKLOAD } from '../../simulation/catalog/maelstrom/choices.ts';
+import { WORKLOAD } from '../../simulation/catalog/user-systems/maelstrom/choices.ts';
 import { Layout } from './layout.ts';
 import { driveBySchedule, type StartDriver } from './driver.ts';
 import { Instances, type Printed } from './instances.ts';

@@ -3,7 +3,7 @@ import type { Latency } from '../../engine/sim/latency.ts';
 import type { LinkQuality, NetworkSpec } from '../../engine/sim/network.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
-import type { Distribution, Topology } from '../../simulation/catalog/maelstrom/choices.ts';
+import type { Distribution, Topology } from '../../simulation/catalog/user-systems/maelstrom/choices.ts';
 import type { Layout } from './layout.ts';
 import type { Workload } from './workloads/workload.ts';
 

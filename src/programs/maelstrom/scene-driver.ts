@@ -4,8 +4,13 @@ import { SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { LEVEL_NAMES } from '../../engine/check/transactions/levels.ts';
 import { driverOf } from '../runtime/pacer.ts';
-import { DISTRIBUTIONS, namesOf, TOPOLOGIES, WORKLOAD_NAMES } from '../../simulation/catalog/maelstrom/choices.ts';
-import { clientsOf, maelstromSimulation } from '../../simulation/catalog/maelstrom/definition.ts';
+import {
+  DISTRIBUTIONS,
+  namesOf,
+  TOPOLOGIES,
+  WORKLOAD_NAMES,
+} from '../../simulation/catalog/user-systems/maelstrom/choices.ts';
+import { clientsOf, maelstromSimulation } from '../../simulation/catalog/user-systems/maelstrom/definition.ts';
 import { resolveValues } from '../../simulation/catalog/parameters.ts';
 import type { StartDriver } from './driver.ts';
 import { LAST_QUESTIONS } from './live-run.ts';

@@ -3,7 +3,7 @@ import { reasonFor } from '../../engine/scene/describe.ts';
 import type { SceneFailure } from '../../engine/scene/failure.ts';
 import type { SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import { WORKLOAD } from '../../simulation/catalog/maelstrom/choices.ts';
+import { WORKLOAD } from '../../simulation/catalog/user-systems/maelstrom/choices.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';
 import { parseCommand, createLauncher } from '../runtime/launch.ts';
 import type { Clock, Launch } from '../runtime/program.ts';

@@ -8,7 +8,11 @@ import { plainOf } from '../../course/grader/grading/plain.ts';
 import { LearnerError } from '../../course/grader/realm/learner-error.ts';
 import type { Realm } from '../../course/grader/realm/realm.ts';
 import { decode } from '../../course/grader/realm/wire.ts';
-import type { EncodedMessage, ThrownError, Settings } from '../../simulation/catalog/program/definition.ts';
+import type {
+  EncodedMessage,
+  ThrownError,
+  Settings,
+} from '../../simulation/catalog/user-systems/program/definition.ts';
 
 /** The state in which a life begins. */
 export interface InitialState {

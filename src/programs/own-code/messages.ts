@@ -6,8 +6,8 @@ import type { PatternName } from '../../course/pack/patterns.ts';
 import type { SavedPlay } from '../../simulation/playground/saved-play.ts';
 import type { Script } from '../../simulation/playground/variants.ts';
 import type { Reply, Task } from '../../simulation/workers/tasks.ts';
-import type { OwnSimulation } from '../../simulation/catalog/program/described.ts';
-import type { ProgramWords } from '../../simulation/catalog/program/words.ts';
+import type { OwnSimulation } from '../../simulation/catalog/user-systems/program/described.ts';
+import type { ProgramWords } from '../../simulation/catalog/user-systems/program/words.ts';
 import type { SavedSession } from '../../simulation/catalog/saved.ts';
 
 /** The code, compiled or built, with everything needed to run it. */

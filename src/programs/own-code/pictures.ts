@@ -2,10 +2,10 @@
 import { Run } from '../../engine/sim/run.ts';
 import type { SimulationDefinition } from '../../simulation/catalog/kit/definition.ts';
 import { resolveValues } from '../../simulation/catalog/parameters.ts';
-import { contentOf, PROGRAM } from '../../simulation/catalog/program/definition.ts';
-import { drawLearnersNetwork } from '../../simulation/catalog/program/raft/network.ts';
-import { readNodeRaftState } from '../../simulation/catalog/program/raft/state.ts';
-import { tellProgram } from '../../simulation/catalog/program/story.ts';
+import { contentOf, PROGRAM } from '../../simulation/catalog/user-systems/program/definition.ts';
+import { drawLearnersNetwork } from '../../simulation/catalog/user-systems/program/raft/network.ts';
+import { readNodeRaftState } from '../../simulation/catalog/user-systems/program/raft/state.ts';
+import { tellProgram } from '../../simulation/catalog/user-systems/program/story.ts';
 
 /** Starts a first node to see what it shows. A pack's simulation chooses its own picture. */
 export function withPicture(definition: SimulationDefinition<unknown>): SimulationDefinition<unknown> {

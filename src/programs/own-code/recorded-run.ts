@@ -7,7 +7,7 @@ import type { System } from '../../engine/sim/system.ts';
 import type { Counterexample } from '../../simulation/scenario/failing/counterexample.ts';
 import { storedLearnerRun } from '../../simulation/sessions/learner/stored.ts';
 import type { SimulationDefinition } from '../../simulation/catalog/kit/definition.ts';
-import type { EncodedMessage } from '../../simulation/catalog/program/definition.ts';
+import type { EncodedMessage } from '../../simulation/catalog/user-systems/program/definition.ts';
 import type { RecordedRun } from '../../simulation/catalog/saved.ts';
 import type { Session } from '../../simulation/sessions/session.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';

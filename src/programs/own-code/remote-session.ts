@@ -1,6 +1,6 @@
 /** A session that runs in the process of its program. Callers use it like any other session. */
 import type { Session } from '../../simulation/sessions/session.ts';
-import type { ProgramWords } from '../../simulation/catalog/program/words.ts';
+import type { ProgramWords } from '../../simulation/catalog/user-systems/program/words.ts';
 import type { SavedSession } from '../../simulation/catalog/saved.ts';
 import type { SimulationView } from '../../shared/contract/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';

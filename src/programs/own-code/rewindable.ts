@@ -13,9 +13,9 @@ import type {
   ProgramProcess,
   Settings,
   ThrownError,
-} from '../../simulation/catalog/program/definition.ts';
-import { ShownWords } from '../../simulation/catalog/program/shown.ts';
-import { wordsIn } from '../../simulation/catalog/program/appearance.ts';
+} from '../../simulation/catalog/user-systems/program/definition.ts';
+import { ShownWords } from '../../simulation/catalog/user-systems/program/shown.ts';
+import { wordsIn } from '../../simulation/catalog/user-systems/program/appearance.ts';
 import {
   LiveProgram,
   type CodeProcess,

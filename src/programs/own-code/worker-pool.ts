@@ -12,7 +12,7 @@ import {
 import type { Batch } from '../../simulation/scenario/batch.ts';
 import { performWithService } from '../services/perform.ts';
 import { programNamedBy } from '../../simulation/catalog/own-simulations.ts';
-import { runsInRealTime, SERVICE } from '../../simulation/catalog/service/real-time.ts';
+import { runsInRealTime, SERVICE } from '../../simulation/catalog/user-systems/service/real-time.ts';
 import type { Programs } from './programs.ts';
 
 const REAL_TIME = 'real time';

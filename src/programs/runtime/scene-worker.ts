@@ -12,8 +12,8 @@ import { batchResult, seedsIn } from '../../simulation/scenario/batch.ts';
 import type { Counterexample, FailureRef } from '../../simulation/scenario/failing/counterexample.ts';
 import { sceneView } from '../../simulation/scenario/moments.ts';
 import type { CoveredTrial } from '../../simulation/scenario/trial.ts';
-import { ShownWords } from '../../simulation/catalog/program/shown.ts';
-import { wordsIn } from '../../simulation/catalog/program/appearance.ts';
+import { ShownWords } from '../../simulation/catalog/user-systems/program/shown.ts';
+import { wordsIn } from '../../simulation/catalog/user-systems/program/appearance.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';
 
 /** A finished run of a scene. */

@@ -10,7 +10,7 @@ import { FROM_OUTSIDE } from '../../simulation/scenario/failing/story.ts';
 import type { ClientRequest } from '../../simulation/sessions/learner/record.ts';
 import { describeEvent } from '../../simulation/sessions/view.ts';
 import { formatCount, formatTime, inWords } from '../../simulation/catalog/kit/format.ts';
-import { serviceSimulation, type Settings } from '../../simulation/catalog/service/definition.ts';
+import { serviceSimulation, type Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
 import {
   describeAnswer,
   isOfOperation,
@@ -18,13 +18,13 @@ import {
   pairOperations,
   writes,
   type Operation,
-} from '../../simulation/catalog/service/operations.ts';
+} from '../../simulation/catalog/user-systems/service/operations.ts';
 import {
   judgeIsolation,
   judgeRegisters,
   type Breach,
   type ServiceVerdict,
-} from '../../simulation/catalog/service/verdict.ts';
+} from '../../simulation/catalog/user-systems/service/verdict.ts';
 import { measureCoverage, type Coverage, type Read } from './coverage.ts';
 import type { AuditFindings } from './fault-audit.ts';
 

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net';
 import type { NodeId } from '../../engine/sim/process.ts';
 import { ProgramError } from '../runtime/program.ts';
-import type { Settings } from '../../simulation/catalog/service/definition.ts';
+import type { Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
 import type { Links } from './links.ts';
 import { choosePorts, HOST } from './ports.ts';
 import { Proxy } from './proxy.ts';

@@ -1,4 +1,4 @@
-import type { Answer, Content, Request } from '../../simulation/catalog/service/operations.ts';
+import type { Answer, Content, Request } from '../../simulation/catalog/user-systems/service/operations.ts';
 import { quoted } from './command.ts';
 
 /** Makes the real calls of one client. */

@@ -2,8 +2,8 @@
 import type { Context, NodeId, Process } from '../../engine/sim/process.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { Body } from '../runtime/packet.ts';
-import type { Settings } from '../../simulation/catalog/service/definition.ts';
-import type { Access, Request } from '../../simulation/catalog/service/operations.ts';
+import type { Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
+import type { Access, Request } from '../../simulation/catalog/user-systems/service/operations.ts';
 
 export function serverOf(client: NodeId, { nodes }: Settings): NodeId {
   return client % nodes;

@@ -12,9 +12,14 @@ import {
   placeholdersIn,
   type CLIENT_PLACEHOLDERS,
   type SERVER_PLACEHOLDERS,
-} from '../../simulation/catalog/service/placeholders.ts';
-import type { Settings } from '../../simulation/catalog/service/definition.ts';
-import { describeAnswer, lineOf, type Answer, type Request } from '../../simulation/catalog/service/operations.ts';
+} from '../../simulation/catalog/user-systems/service/placeholders.ts';
+import type { Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
+import {
+  describeAnswer,
+  lineOf,
+  type Answer,
+  type Request,
+} from '../../simulation/catalog/user-systems/service/operations.ts';
 import { Addresses } from './addresses.ts';
 import type { Caller } from './caller.ts';
 import { serverOf } from './client-process.ts';

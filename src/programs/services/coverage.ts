@@ -1,5 +1,10 @@
 /** What the history of a service has put to the test. One that has tested nothing satisfies every model. */
-import { accessesOf, writes, type Content, type Operation } from '../../simulation/catalog/service/operations.ts';
+import {
+  accessesOf,
+  writes,
+  type Content,
+  type Operation,
+} from '../../simulation/catalog/user-systems/service/operations.ts';
 
 /** A read that was answered, by itself or in a transaction. */
 export interface Read {

@@ -3,8 +3,8 @@ import type { NodeId } from '../../engine/sim/process.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { formatTime, inWords } from '../../simulation/catalog/kit/format.ts';
-import type { Settings } from '../../simulation/catalog/service/definition.ts';
-import { accessesOf, type Answer, type Request } from '../../simulation/catalog/service/operations.ts';
+import type { Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
+import { accessesOf, type Answer, type Request } from '../../simulation/catalog/user-systems/service/operations.ts';
 import { serverOf } from './client-process.ts';
 import type { Links } from './links.ts';
 

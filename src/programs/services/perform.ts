@@ -11,7 +11,7 @@ import { realClock } from '../runtime/real-clock.ts';
 import type { Perform, Performance } from '../runtime/scene-worker.ts';
 import { storedLearnerRun } from '../../simulation/sessions/learner/stored.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';
-import type { Breach } from '../../simulation/catalog/service/verdict.ts';
+import type { Breach } from '../../simulation/catalog/user-systems/service/verdict.ts';
 import { Account, sentenceOf } from './account.ts';
 import { Cluster } from './cluster.ts';
 import { ServiceRun, type CreateService } from './service-run.ts';

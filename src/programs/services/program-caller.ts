@@ -1,6 +1,11 @@
 /** A client that is a program of the user's: it gets an operation on a line, and answers on a line. */
 import { ProgramError } from '../runtime/program.ts';
-import { accessesOf, lineOf, type Answer, type Request } from '../../simulation/catalog/service/operations.ts';
+import {
+  accessesOf,
+  lineOf,
+  type Answer,
+  type Request,
+} from '../../simulation/catalog/user-systems/service/operations.ts';
 import { parseContent, type Caller } from './caller.ts';
 import { quoted, start, type Command, type Started } from './command.ts';
 

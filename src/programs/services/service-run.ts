@@ -16,8 +16,8 @@ import {
   settingsOf,
   SIMULATED_FAULTS,
   type Settings,
-} from '../../simulation/catalog/service/definition.ts';
-import type { Request } from '../../simulation/catalog/service/operations.ts';
+} from '../../simulation/catalog/user-systems/service/definition.ts';
+import type { Request } from '../../simulation/catalog/user-systems/service/operations.ts';
 import { ClientProcess } from './client-process.ts';
 import type { Service } from './cluster.ts';
 import { Links } from './links.ts';

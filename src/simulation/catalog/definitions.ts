@@ -3,6 +3,8 @@ import type { SimulationDefinition } from './kit/definition.ts';
 import { ownSimulation } from './own-simulations.ts';
 import type { SimulationName } from './saved.ts';
 
+/** The folders that hold simulations: one for each module of the course, and one for systems that users bring. */
+const SUBJECTS = ['fundamentals', 'consensus', 'patterns', 'amazon', 'user-systems'];
 const FOLDER_NAME = /^[a-z0-9-]+$/;
 
 /**
@@ -11,7 +13,7 @@ const FOLDER_NAME = /^[a-z0-9-]+$/;
  */
 export async function loadDefinition({ type, design }: SimulationName): Promise<SimulationDefinition<unknown>> {
   if (design === undefined) return loadDefinitionOfType(type);
-  return (await import('./design/definition.ts')).designSimulation(design);
+  return (await import('./user-systems/design/definition.ts')).designSimulation(design);
 }
 
 /**
@@ -28,13 +30,18 @@ export async function loadDefinitionOfType(type: string): Promise<SimulationDefi
 
 async function exportsFor(type: string): Promise<readonly SimulationDefinition<unknown>[]> {
   if (!FOLDER_NAME.test(type)) return [];
-  try {
-    return Object.values((await import(`./${type}/definition.ts`)) as Record<string, SimulationDefinition<unknown>>);
-  } catch (error) {
-    if (isMissing(`/${type}/definition.ts`, error)) return [];
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new Error(`The simulation "${type}" can't be loaded: ${reason}`, { cause: error });
+  for (const subject of SUBJECTS) {
+    try {
+      return Object.values(
+        (await import(`./${subject}/${type}/definition.ts`)) as Record<string, SimulationDefinition<unknown>>,
+      );
+    } catch (error) {
+      if (isMissing(`/${subject}/${type}/definition.ts`, error)) continue;
+      const reason = error instanceof Error ? error.message : String(error);
+      throw new Error(`The simulation "${type}" can't be loaded: ${reason}`, { cause: error });
+    }
   }
+  return [];
 }
 
 /** Whether the file itself doesn't exist, as opposed to something that it imports. */

@@ -5,7 +5,7 @@
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { SimulationDefinition } from './kit/definition.ts';
-import { describedSimulation, type OwnSimulation } from './program/described.ts';
+import { describedSimulation, type OwnSimulation } from './user-systems/program/described.ts';
 
 export interface KnownSimulation extends OwnSimulation {
   readonly definition: SimulationDefinition<unknown>;

@@ -4,7 +4,7 @@
  */
 import type { Coverage } from '../../engine/scene/coverage.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import { ShownWords, type ShownWord } from '../catalog/program/shown.ts';
+import { ShownWords, type ShownWord } from '../catalog/user-systems/program/shown.ts';
 import { totalOf } from './coverage.ts';
 import { runCoveredTrial, type CoveredTrial, type Trial } from './trial.ts';
 

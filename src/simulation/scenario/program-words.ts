@@ -4,8 +4,8 @@
  */
 import { AstUtils, GrammarUtils } from 'langium';
 import { listed } from '../../shared/util/text.ts';
-import { ShownWords, type ShownKind, type ShownWord } from '../catalog/program/shown.ts';
-import { isSameField } from '../catalog/program/appearance.ts';
+import { ShownWords, type ShownKind, type ShownWord } from '../catalog/user-systems/program/shown.ts';
+import { isSameField } from '../catalog/user-systems/program/appearance.ts';
 import type { Tally } from './batch.ts';
 import { analyse } from './compile/compile.ts';
 import { isClaim, isHappening } from './language/generated/ast.ts';

@@ -7,7 +7,7 @@ import type { NodeSpec, System } from '../../engine/sim/system.ts';
 import { EVENT_KINDS, type EventKind } from '../../engine/sim/trace.ts';
 import type { ParameterDefinition, SimulationDefinition, Values } from '../catalog/kit/definition.ts';
 import { resolveValues } from '../catalog/parameters.ts';
-import { PROGRAM } from '../catalog/program/definition.ts';
+import { PROGRAM } from '../catalog/user-systems/program/definition.ts';
 import { simulationOf } from '../catalog/registry.ts';
 import { buildSystem } from '../catalog/system.ts';
 import { number } from '../catalog/kit/vocabulary.ts';

@@ -17,7 +17,7 @@ import { carryOut } from '../scenario/trial.ts';
 import { withCounts } from '../../design/report/capacity/sizing.ts';
 import { recordPlayback, injectFault } from '../../design/report/live/playback.ts';
 import { assess } from '../../design/checks/assess.ts';
-import { savedDesign } from '../catalog/design/saved.ts';
+import { savedDesign } from '../catalog/user-systems/design/saved.ts';
 import type { OnProgress, Reply, Task } from './tasks.ts';
 
 export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnProgress): Reply {

@@ -16,7 +16,7 @@ import type { Judged, JudgeOptions } from '../histories/judge.ts';
 import type { Account } from '../scenario/account.ts';
 import type { Batch, BatchResult } from '../scenario/batch.ts';
 import type { Counterexample, FailureRef } from '../scenario/failing/counterexample.ts';
-import type { ShownWord } from '../catalog/program/shown.ts';
+import type { ShownWord } from '../catalog/user-systems/program/shown.ts';
 import type { SavedSession } from '../catalog/saved.ts';
 import type { StoredRun } from '../sessions/stored-run.ts';
 

@@ -4,7 +4,11 @@ import { clientHistory } from '../../../src/engine/scene/client-history.ts';
 import { SceneRun } from '../../../src/engine/scene/scene-run.ts';
 import type { Claim, Condition, HistoryModel, Scene } from '../../../src/engine/scene/scene.ts';
 import { conjunction, disjunction, negation, type Truth } from '../../../src/engine/scene/truth.ts';
-import { collectHistory, isOfCommands, keyValueStore } from '../../../src/engine/protocols/key-value/history.ts';
+import {
+  collectHistory,
+  isOfCommands,
+  keyValueStore,
+} from '../../../src/simulation/catalog/consensus/key-value/model/history.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import { stageFor } from '../../../src/simulation/catalog/stage.ts';
 import { examples } from '../../harness/expected.ts';

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import type { History } from '../../../src/engine/check/history.ts';
-import { collectHistory, isOfCommands, keyValueStore } from '../../../src/engine/protocols/key-value/history.ts';
+import {
+  collectHistory,
+  isOfCommands,
+  keyValueStore,
+} from '../../../src/simulation/catalog/consensus/key-value/model/history.ts';
 import { clientHistory, type ClientHistory } from '../../../src/engine/scene/client-history.ts';
 import { medianOf, RunningClients } from '../../../src/engine/scene/clients.ts';
 import type { Truth } from '../../../src/engine/scene/truth.ts';

@@ -10,7 +10,7 @@ import type { Schedule, ScheduledAction } from '../../../src/engine/sim/schedule
 import type { System } from '../../../src/engine/sim/system.ts';
 import { MILLISECOND } from '../../../src/engine/sim/time.ts';
 import { ENGINE_VERSION } from '../../../src/engine/sim/version.ts';
-import { DEFAULT_RAFT, raftSystem } from '../../../src/engine/protocols/raft/system.ts';
+import { DEFAULT_RAFT, raftSystem } from '../../../src/simulation/catalog/consensus/raft/model/system.ts';
 import { echoSystem } from './echo.ts';
 import { scheduleOf } from './script.ts';
 import { traceHash } from './trace-text.ts';

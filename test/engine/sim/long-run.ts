@@ -3,8 +3,8 @@ import { drawRandomSchedule } from '../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { Run, type RunOptions } from '../../../src/engine/sim/run.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
-import type { RaftMessage } from '../../../src/engine/protocols/raft/messages.ts';
-import { DEFAULT_RAFT, raftSystem } from '../../../src/engine/protocols/raft/system.ts';
+import type { RaftMessage } from '../../../src/simulation/catalog/consensus/raft/model/messages.ts';
+import { DEFAULT_RAFT, raftSystem } from '../../../src/simulation/catalog/consensus/raft/model/system.ts';
 
 const CLUSTER = {
   ...DEFAULT_RAFT,

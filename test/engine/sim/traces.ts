@@ -1,8 +1,8 @@
 /** Traces to read: of faulted Raft clusters, and made-up ones. */
 import { Run } from '../../../src/engine/sim/run.ts';
 import { Trace, type TraceView } from '../../../src/engine/sim/trace.ts';
-import type { RaftMessage } from '../../../src/engine/protocols/raft/messages.ts';
-import { faultedCluster } from '../protocols/raft/campaign.ts';
+import type { RaftMessage } from '../../../src/simulation/catalog/consensus/raft/model/messages.ts';
+import { faultedCluster } from '../../simulation/catalog/consensus/raft/model/campaign.ts';
 
 export function faultedRun(seed: number, steps = 0): Run<RaftMessage> {
   const { system, schedule } = faultedCluster(seed);

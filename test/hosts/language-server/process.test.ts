@@ -6,7 +6,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { loadOwnSimulations } from '../../../src/course/pack/load-pack.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
 import { OWN_SIMULATIONS, type OwnSimulationsParams } from '../../../src/simulation/catalog/own-simulations.ts';
-import { SHOWN_BY_PROGRAMS, type ShownByPrograms } from '../../../src/simulation/catalog/program/shown.ts';
+import { SHOWN_BY_PROGRAMS, type ShownByPrograms } from '../../../src/simulation/catalog/user-systems/program/shown.ts';
 import { until } from '../../harness/until.ts';
 import { Disk } from '../../transcripts/kit/disk.ts';
 import { longScenario, ServerProcess } from './process.ts';

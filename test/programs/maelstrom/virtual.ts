@@ -4,7 +4,7 @@ import type { Order } from '../../../src/programs/maelstrom/order.ts';
 import type { Clock, Launch, ProgramEvents } from '../../../src/programs/runtime/program.ts';
 import type { Body, Packet } from '../../../src/programs/maelstrom/protocol.ts';
 import { runProgram, type MaelstromResult, type RunOptions } from '../../../src/programs/maelstrom/run.ts';
-import type { WorkloadName } from '../../../src/simulation/catalog/maelstrom/choices.ts';
+import type { WorkloadName } from '../../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
 
 /** The functions that a program can call while it handles a message. */

@@ -7,7 +7,7 @@ import { Instances, RewindableProgram } from '../../../src/programs/own-code/rew
 import type { Counterexample } from '../../../src/simulation/scenario/failing/counterexample.ts';
 import { openSession } from '../../../src/simulation/sessions/session.ts';
 import type { StoredRun } from '../../../src/simulation/sessions/stored-run.ts';
-import { programSimulation, provideProgram } from '../../../src/simulation/catalog/program/definition.ts';
+import { programSimulation, provideProgram } from '../../../src/simulation/catalog/user-systems/program/definition.ts';
 import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { replayRun } from '../../harness/sessions.ts';
 import { programOf } from '../../course/grader/realm-support.ts';

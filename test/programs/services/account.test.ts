@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Account } from '../../../src/programs/services/account.ts';
 import { performScene } from '../../../src/programs/services/perform.ts';
 import { formatTime } from '../../../src/simulation/catalog/kit/format.ts';
-import { settingsOf } from '../../../src/simulation/catalog/service/definition.ts';
+import { settingsOf } from '../../../src/simulation/catalog/user-systems/service/definition.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { VirtualClock } from '../maelstrom/virtual.ts';
 import { eventsOf, operationsOf, read, write } from './histories.ts';

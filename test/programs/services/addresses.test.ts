@@ -3,7 +3,7 @@ import { Network } from '../../../src/engine/sim/network.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { Addresses } from '../../../src/programs/services/addresses.ts';
 import { Links } from '../../../src/programs/services/links.ts';
-import { NO_DELAY, settingsOf } from '../../../src/simulation/catalog/service/definition.ts';
+import { NO_DELAY, settingsOf } from '../../../src/simulation/catalog/user-systems/service/definition.ts';
 import { fakeMachines } from './fake-machine.ts';
 
 describe('the addresses of a run', () => {

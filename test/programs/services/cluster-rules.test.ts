@@ -9,7 +9,7 @@ import { Random } from '../../../src/engine/sim/random.ts';
 import { Cluster } from '../../../src/programs/services/cluster.ts';
 import { Links } from '../../../src/programs/services/links.ts';
 import { Owners } from '../../../src/programs/services/owner.ts';
-import { NO_DELAY, settingsOf } from '../../../src/simulation/catalog/service/definition.ts';
+import { NO_DELAY, settingsOf } from '../../../src/simulation/catalog/user-systems/service/definition.ts';
 import { fakeMachines, settled } from './fake-machine.ts';
 
 const HTTP = { read: { method: 'GET', path: '/{key}' }, write: { method: 'PUT', path: '/{key}' } };

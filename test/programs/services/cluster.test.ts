@@ -9,8 +9,8 @@ import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile
 import { Cluster } from '../../../src/programs/services/cluster.ts';
 import { Links } from '../../../src/programs/services/links.ts';
 import { isListening, listen } from '../../../src/programs/services/ports.ts';
-import { NO_DELAY, settingsOf } from '../../../src/simulation/catalog/service/definition.ts';
-import { describeAnswer } from '../../../src/simulation/catalog/service/operations.ts';
+import { NO_DELAY, settingsOf } from '../../../src/simulation/catalog/user-systems/service/definition.ts';
+import { describeAnswer } from '../../../src/simulation/catalog/user-systems/service/operations.ts';
 import { until } from '../../harness/until.ts';
 import { untilDescendants, untilGone } from '../../shared/os/processes.ts';
 import { standIns } from '../../shared/os/stand-ins.ts';

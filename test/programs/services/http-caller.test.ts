@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import type { HttpClient } from '../../../src/engine/scene/scene.ts';
 import { HttpCaller, type HttpPlan } from '../../../src/programs/services/http-caller.ts';
 import { listen } from '../../../src/programs/services/ports.ts';
-import { describeAnswer, type Access } from '../../../src/simulation/catalog/service/operations.ts';
+import { describeAnswer, type Access } from '../../../src/simulation/catalog/user-systems/service/operations.ts';
 import { fakeMachines } from './fake-machine.ts';
 
 const PLAIN: HttpClient = { read: { method: 'GET', path: '/{key}' }, write: { method: 'PUT', path: '/{key}/{value}' } };

@@ -3,7 +3,7 @@ import { mock } from 'node:test';
 import { Network } from '../../../src/engine/sim/network.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { Links } from '../../../src/programs/services/links.ts';
-import { NO_DELAY } from '../../../src/simulation/catalog/service/definition.ts';
+import { NO_DELAY } from '../../../src/simulation/catalog/user-systems/service/definition.ts';
 
 /** Creates a network and its links. Node 3 is a client. */
 function linksOf(servers = 3) {

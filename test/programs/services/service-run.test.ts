@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { ServiceRun } from '../../../src/programs/services/service-run.ts';
-import { SIMULATED_FAULTS } from '../../../src/simulation/catalog/service/definition.ts';
+import { SIMULATED_FAULTS } from '../../../src/simulation/catalog/user-systems/service/definition.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { VirtualClock } from '../maelstrom/virtual.ts';
 import { storeIn } from './virtual.ts';

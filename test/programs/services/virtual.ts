@@ -4,7 +4,12 @@ import { ProgramError } from '../../../src/programs/runtime/program.ts';
 import { serverOf } from '../../../src/programs/services/client-process.ts';
 import type { Service } from '../../../src/programs/services/cluster.ts';
 import type { CreateService } from '../../../src/programs/services/service-run.ts';
-import { accessesOf, lineOf, type Answer, type Request } from '../../../src/simulation/catalog/service/operations.ts';
+import {
+  accessesOf,
+  lineOf,
+  type Answer,
+  type Request,
+} from '../../../src/simulation/catalog/user-systems/service/operations.ts';
 import type { VirtualClock } from '../maelstrom/virtual.ts';
 
 /** A request reads when it arrives, and writes this much later. So transactions overlap. */

@@ -1,7 +1,7 @@
 /** Views mark damage where there is some, and nowhere else. */
 import assert from 'node:assert/strict';
 import { namesOf } from '../../../src/engine/sim/names.ts';
-import { describeCall } from '../../../src/simulation/catalog/multi-paxos/requests.ts';
+import { describeCall } from '../../../src/simulation/catalog/consensus/multi-paxos/requests.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';

@@ -6,7 +6,7 @@ import { loadDefinitionOfType } from '../../../src/simulation/catalog/definition
 
 /** Loads a simulation whose definition.ts has this text. */
 async function loadWritten(type: string, source: string): Promise<unknown> {
-  const file = `/${type}/definition.ts`;
+  const file = `/patterns/${type}/definition.ts`;
   const hooks = registerHooks({
     resolve: (specifier, context, next) =>
       specifier === `.${file}`

@@ -5,16 +5,16 @@ import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
 import type { Envelope } from '../../../src/engine/sim/trace.ts';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
-import * as groups from '../../engine/protocols/commit-over-groups/campaign.ts';
-import { faultedBank } from '../../engine/protocols/event-sourcing/campaign.ts';
-import { faultedClients } from '../../engine/protocols/lease/campaign.ts';
-import * as multiPaxos from '../../engine/protocols/multi-paxos/campaign.ts';
-import * as paxosCommit from '../../engine/protocols/paxos-commit/campaign.ts';
-import { faultedProposals } from '../../engine/protocols/paxos/campaign.ts';
-import * as raft from '../../engine/protocols/raft/campaign.ts';
-import { faultedOrders } from '../../engine/protocols/saga/campaign.ts';
-import * as threePhase from '../../engine/protocols/three-phase-commit/campaign.ts';
-import * as twoPhase from '../../engine/protocols/two-phase-commit/campaign.ts';
+import * as groups from './consensus/commit-over-groups/model/campaign.ts';
+import { faultedBank } from './patterns/event-sourcing/model/campaign.ts';
+import { faultedClients } from './patterns/lease/model/campaign.ts';
+import * as multiPaxos from './consensus/multi-paxos/model/campaign.ts';
+import * as paxosCommit from './consensus/paxos-commit/model/campaign.ts';
+import { faultedProposals } from './consensus/paxos/model/campaign.ts';
+import * as raft from './consensus/raft/model/campaign.ts';
+import { faultedOrders } from './patterns/saga/model/campaign.ts';
+import * as threePhase from './consensus/three-phase-commit/model/campaign.ts';
+import * as twoPhase from './consensus/two-phase-commit/model/campaign.ts';
 
 type Trial = (seed: number) => { readonly system: System<unknown>; readonly schedule: Schedule };
 

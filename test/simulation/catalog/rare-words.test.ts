@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { namesOf } from '../../../src/engine/sim/names.ts';
 import type { TraceEvent } from '../../../src/engine/sim/trace.ts';
-import { designSimulation } from '../../../src/simulation/catalog/design/definition.ts';
+import { designSimulation } from '../../../src/simulation/catalog/user-systems/design/definition.ts';
 import { simulationOfType } from '../../../src/simulation/catalog/registry.ts';
 
 const design = designSimulation('flowchart LR\n  users[Users] --> api[API]');

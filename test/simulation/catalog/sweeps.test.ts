@@ -8,7 +8,7 @@ import { UserError } from '../../../src/shared/util/user-error.ts';
 import { namesOf } from '../../../src/engine/sim/names.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { TraceEvent } from '../../../src/engine/sim/trace.ts';
-import { designSimulation } from '../../../src/simulation/catalog/design/definition.ts';
+import { designSimulation } from '../../../src/simulation/catalog/user-systems/design/definition.ts';
 import type {
   ParameterDefinition,
   SimulationDefinition,

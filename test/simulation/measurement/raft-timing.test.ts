@@ -1,6 +1,6 @@
 /** Measures Raft's elections in the settings of the papers, with a small sample of each. */
 import assert from 'node:assert/strict';
-import { holdElection } from '../../../src/engine/models/elections/election.ts';
+import { holdElection } from '../../../src/simulation/measurement/model/elections/election.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { presetOf } from '../../../src/simulation/measurement/exploration/exploration.ts';
 import { openTrialRun } from '../../../src/simulation/measurement/exploration/run.ts';
@@ -17,7 +17,7 @@ import {
   wanWithLogs,
 } from '../../../src/simulation/measurement/published/measurements/raft.ts';
 import { tables } from '../../../src/simulation/measurement/published/tables/all.ts';
-import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
+import { raftSimulation } from '../../../src/simulation/catalog/consensus/raft/definition.ts';
 import { RAFT_TIMING } from '../../../src/simulation/measurement/exploration/raft-timing/exploration.ts';
 import {
   electionSetting,

@@ -22,7 +22,7 @@ import { FAULT_LEVELS } from '../../../src/engine/sim/chaos.ts';
 import type { Latency } from '../../../src/engine/sim/latency.ts';
 import type { LinkQuality } from '../../../src/engine/sim/network.ts';
 import type { Action, Schedule } from '../../../src/engine/sim/schedule.ts';
-import { RAFT_PARAMETERS } from '../../../src/simulation/catalog/raft/parameters.ts';
+import { RAFT_PARAMETERS } from '../../../src/simulation/catalog/consensus/raft/parameters.ts';
 import { writeClaim } from '../../../src/simulation/scenario/print/claims.ts';
 import { writeTerm } from '../../../src/simulation/scenario/print/expressions.ts';
 import { eventsOf, buildSetting } from '../../../src/simulation/scenario/setting.ts';

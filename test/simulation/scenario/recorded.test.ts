@@ -8,7 +8,7 @@ import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile
 import { scenarioOfRun } from '../../../src/simulation/scenario/recorded.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
-import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
+import { raftSimulation } from '../../../src/simulation/catalog/consensus/raft/definition.ts';
 import { simulationOfType, simulations } from '../../../src/simulation/catalog/registry.ts';
 import { buildSystem } from '../../../src/simulation/catalog/system.ts';
 import { stageFor } from '../../../src/simulation/catalog/stage.ts';

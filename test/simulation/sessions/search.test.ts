@@ -4,7 +4,7 @@ import { buildSearchReport } from '../../../src/simulation/sessions/search/repor
 import { createSearchTask, type SearchEnd } from '../../../src/simulation/sessions/search/task.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
-import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
+import { raftSimulation } from '../../../src/simulation/catalog/consensus/raft/definition.ts';
 import { asRestored, replayRun, restoreSession } from '../../harness/sessions.ts';
 import { searchForViolation, searchIn } from '../catalog/searches.ts';
 

@@ -3,7 +3,7 @@ import type { SimulationView } from '../../../src/shared/contract/simulation.ts'
 import { namesOf } from '../../../src/engine/sim/names.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
-import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
+import { raftSimulation } from '../../../src/simulation/catalog/consensus/raft/definition.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { createSession } from '../../harness/sessions.ts';
 import { fitting } from '../catalog/fitting.ts';

@@ -3,7 +3,7 @@ import { mock } from 'node:test';
 import threads from 'node:worker_threads';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { createPool } from '../../../src/simulation/workers/worker-pool.ts';
-import { savedDesign } from '../../../src/simulation/catalog/design/saved.ts';
+import { savedDesign } from '../../../src/simulation/catalog/user-systems/design/saved.ts';
 import { GOALS, TRYOUT } from '../../../src/design/checks/check.ts';
 import { chart, designOf } from '../../design/drawings.ts';
 import { noting, standIns } from '../../shared/os/stand-ins.ts';

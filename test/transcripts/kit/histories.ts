@@ -7,7 +7,7 @@ import type { Order } from '../../../src/programs/maelstrom/order.ts';
 import { isDefinite, type Body } from '../../../src/programs/maelstrom/protocol.ts';
 import { computeStatistics } from '../../../src/programs/maelstrom/statistics.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
-import type { WorkloadName } from '../../../src/simulation/catalog/maelstrom/choices.ts';
+import type { WorkloadName } from '../../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
 import { ORDER } from '../../programs/maelstrom/virtual.ts';
 
 /**

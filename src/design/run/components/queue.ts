@@ -3,8 +3,8 @@
  * at most once if consumers acknowledge early. Consumers take no more than they can work on, so the backlog stays here.
  * One that isn't durable passes each message on at once, and never learns what became of it.
  */
-import { leastLoaded } from '../../../engine/models/balancing/policies.ts';
-import { isFreeAt, nextHold, type Hold } from '../../../engine/protocols/messaging/hold.ts';
+import { leastLoaded } from '../../../engine/building-blocks/balancing-policies.ts';
+import { isFreeAt, nextHold, type Hold } from '../../../engine/queueing/hold.ts';
 import type { DurableStore, NodeId } from '../../../engine/sim/process.ts';
 import type { Parts } from '../../../engine/sim/stateful.ts';
 import type { Micros } from '../../../engine/sim/time.ts';

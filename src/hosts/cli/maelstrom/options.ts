@@ -5,8 +5,13 @@ import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import { drawFaults, FAULTS } from '../../../programs/maelstrom/faults.ts';
 import type { Order } from '../../../programs/maelstrom/order.ts';
 import { WORKLOADS } from '../../../programs/maelstrom/workloads/workloads.ts';
-import { DISTRIBUTIONS, namesOf, TOPOLOGIES, WORKLOAD_NAMES } from '../../../simulation/catalog/maelstrom/choices.ts';
-import { clientsOf, MAX_CLIENTS } from '../../../simulation/catalog/maelstrom/definition.ts';
+import {
+  DISTRIBUTIONS,
+  namesOf,
+  TOPOLOGIES,
+  WORKLOAD_NAMES,
+} from '../../../simulation/catalog/user-systems/maelstrom/choices.ts';
+import { clientsOf, MAX_CLIENTS } from '../../../simulation/catalog/user-systems/maelstrom/definition.ts';
 import { parseArguments } from '../arguments.ts';
 import { UsageError } from '../usage-error.ts';
 import { translateFlags } from './their-flags.ts';

@@ -279,7 +279,7 @@ class DesignContent implements PanelContent<DesignContract> {
     const { l10n } = this.services.vscode;
     const { name, text } = this.followed.drawing;
     if (ref === null) {
-      const { savedDesign } = await import('../../../simulation/catalog/design/saved.ts');
+      const { savedDesign } = await import('../../../simulation/catalog/user-systems/design/saved.ts');
       await this.services.openRun({
         title: l10n.t('Run: {0}', name),
         headline: l10n.t('Your design at its own load'),

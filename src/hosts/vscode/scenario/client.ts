@@ -6,7 +6,7 @@ import {
   ownSimulations,
   type OwnSimulationsParams,
 } from '../../../simulation/catalog/own-simulations.ts';
-import { SHOWN_BY_PROGRAMS } from '../../../simulation/catalog/program/shown.ts';
+import { SHOWN_BY_PROGRAMS } from '../../../simulation/catalog/user-systems/program/shown.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';

@@ -7,7 +7,7 @@ import { isOnDisk, yieldToEventLoop } from '../../../shared/os/platform.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Compiled } from '../../../simulation/scenario/compile/compile.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
-import { runsInRealTime } from '../../../simulation/catalog/service/real-time.ts';
+import { runsInRealTime } from '../../../simulation/catalog/user-systems/service/real-time.ts';
 import { requirePrograms } from '../computer.ts';
 import type { VsCode } from '../host.ts';
 import type { PlayedScenario } from '../panels/simulation/subject.ts';

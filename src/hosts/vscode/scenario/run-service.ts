@@ -13,7 +13,7 @@ import type { RemoteSimulator } from '../../../programs/own-code/remote-simulato
 import type { RunningProgram } from '../../../programs/own-code/running-program.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { WrittenValues } from '../../../simulation/catalog/parameters.ts';
-import type { ProgramWords as ExerciseWords } from '../../../simulation/catalog/program/words.ts';
+import type { ProgramWords as ExerciseWords } from '../../../simulation/catalog/user-systems/program/words.ts';
 import type { SavedSession } from '../../../simulation/catalog/saved.ts';
 import type { Session } from '../../../simulation/sessions/session.ts';
 import type { StoredRun } from '../../../simulation/sessions/stored-run.ts';
@@ -92,7 +92,7 @@ export class RunService implements Disposable {
     batches: Parameters<WorkerPool['carryOut']>[0],
     onResult: Parameters<WorkerPool['carryOut']>[1],
   ): Promise<void> {
-    const { ShownWords } = await import('../../../simulation/catalog/program/shown.ts');
+    const { ShownWords } = await import('../../../simulation/catalog/user-systems/program/shown.ts');
     const shownBy = new Map<string, InstanceType<typeof ShownWords>>();
     await pool.carryOut(batches, (result) => {
       const { program } = scenes[result.scene]!.system;

@@ -8,7 +8,7 @@ import { inPack } from '../computer.ts';
 import type { CourseService } from '../course/course-service.ts';
 import { Debounce } from '../debounce.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
-import { runsInRealTime } from '../../../simulation/catalog/service/real-time.ts';
+import { runsInRealTime } from '../../../simulation/catalog/user-systems/service/real-time.ts';
 import type { VsCode } from '../host.ts';
 import type { SimulationSubject } from '../panels/simulation/subject.ts';
 import type { RunService } from './run-service.ts';

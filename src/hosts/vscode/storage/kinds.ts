@@ -8,7 +8,7 @@ import { TodaysList } from '../../../course/plan/todays-list.ts';
 import { CodingRound } from '../../../course/progress/coding-round.ts';
 import type { Progress } from '../../../course/progress/progress.ts';
 import { Results, ofUnknownCode } from '../../../course/progress/results.ts';
-import type { ShownByPrograms } from '../../../simulation/catalog/program/shown.ts';
+import type { ShownByPrograms } from '../../../simulation/catalog/user-systems/program/shown.ts';
 import { MAX_KEPT, MissedPrediction, predictionKey } from '../course/missed-predictions.ts';
 import { LastFailures, PendingStart, RevealedHints, Revision, withoutSources } from '../exercises/records.ts';
 import { ClosedStates, mergeClosedStates } from '../panels/closed-panels.ts';

@@ -7,17 +7,17 @@ import {
   upcast,
   type AccountName,
   type Recorded,
-} from '../../../engine/protocols/event-sourcing/account.ts';
-import { eventsIn } from '../../../engine/protocols/event-sourcing/event-store.ts';
-import type { BankMessage, BankNote } from '../../../engine/protocols/event-sourcing/messages.ts';
-import { bankSystem, HISTORY, STORE } from '../../../engine/protocols/event-sourcing/system.ts';
+} from '../../../simulation/catalog/patterns/event-sourcing/model/account.ts';
+import { eventsIn } from '../../../simulation/catalog/patterns/event-sourcing/model/event-store.ts';
+import type { BankMessage, BankNote } from '../../../simulation/catalog/patterns/event-sourcing/model/messages.ts';
+import { bankSystem, HISTORY, STORE } from '../../../simulation/catalog/patterns/event-sourcing/model/system.ts';
 import { Actor } from '../../../engine/sim/actor.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Parts } from '../../../engine/sim/stateful.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import { eventSourcingSimulation } from '../../../simulation/catalog/event-sourcing/definition.ts';
-import { bankParameters } from '../../../simulation/catalog/event-sourcing/parameters.ts';
-import { drawWriteSide } from '../../../simulation/catalog/event-sourcing/write-side.ts';
+import { eventSourcingSimulation } from '../../../simulation/catalog/patterns/event-sourcing/definition.ts';
+import { bankParameters } from '../../../simulation/catalog/patterns/event-sourcing/parameters.ts';
+import { drawWriteSide } from '../../../simulation/catalog/patterns/event-sourcing/write-side.ts';
 import type { Drive } from './driver.ts';
 import { mistake, type Embedded, type Mistake } from './embedded.ts';
 import type { Pattern } from './pattern.ts';

@@ -7,28 +7,28 @@ import {
   upcast,
   type AccountName,
   type Recorded,
-} from '../../../engine/protocols/event-sourcing/account.ts';
-import { eventsIn, EventStore } from '../../../engine/protocols/event-sourcing/event-store.ts';
-import type { BankMessage } from '../../../engine/protocols/event-sourcing/messages.ts';
-import { accountAt, BANK_PROPERTIES } from '../../../engine/protocols/event-sourcing/properties.ts';
-import { REBUILD } from '../../../engine/protocols/event-sourcing/read-model.ts';
-import { bankSystem, READ_MODEL, STORE } from '../../../engine/protocols/event-sourcing/system.ts';
+} from '../../../simulation/catalog/patterns/event-sourcing/model/account.ts';
+import { eventsIn, EventStore } from '../../../simulation/catalog/patterns/event-sourcing/model/event-store.ts';
+import type { BankMessage } from '../../../simulation/catalog/patterns/event-sourcing/model/messages.ts';
+import { accountAt, BANK_PROPERTIES } from '../../../simulation/catalog/patterns/event-sourcing/model/properties.ts';
+import { REBUILD } from '../../../simulation/catalog/patterns/event-sourcing/model/read-model.ts';
+import { bankSystem, READ_MODEL, STORE } from '../../../simulation/catalog/patterns/event-sourcing/model/system.ts';
 import { Actor } from '../../../engine/sim/actor.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Parts } from '../../../engine/sim/stateful.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { LogLabel, LogRow } from '../../../shared/contract/views/log.ts';
 import { counted } from '../../../shared/util/numbers.ts';
-import { eventSourcingSimulation as bank } from '../../../simulation/catalog/event-sourcing/definition.ts';
+import { eventSourcingSimulation as bank } from '../../../simulation/catalog/patterns/event-sourcing/definition.ts';
 import {
   amountOf,
   FOREIGN,
   followedAccount,
   storedEvents,
   type BankMoment,
-} from '../../../simulation/catalog/event-sourcing/log-parts.ts';
-import { bankParameters } from '../../../simulation/catalog/event-sourcing/parameters.ts';
-import { drawBankBoard } from '../../../simulation/catalog/event-sourcing/board.ts';
+} from '../../../simulation/catalog/patterns/event-sourcing/log-parts.ts';
+import { bankParameters } from '../../../simulation/catalog/patterns/event-sourcing/parameters.ts';
+import { drawBankBoard } from '../../../simulation/catalog/patterns/event-sourcing/board.ts';
 import { bracket, inOrder, logLabel, nodeRow } from '../../../simulation/catalog/kit/views/log.ts';
 import type { Deferred, Drive } from './driver.ts';
 import { mistake, type Embedded, type Mistake } from './embedded.ts';

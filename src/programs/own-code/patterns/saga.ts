@@ -1,6 +1,6 @@
 /** The learner's orchestrator takes a shop's orders through payment, stock and shipping. */
 import * as v from 'valibot';
-import { readable } from '../../../engine/protocols/saga/ledger.ts';
+import { readable } from '../../../simulation/catalog/patterns/saga/model/ledger.ts';
 import type {
   Action,
   Command,
@@ -10,15 +10,15 @@ import type {
   SagaNote,
   SagaOutcome,
   SagaRecord,
-} from '../../../engine/protocols/saga/messages.ts';
-import { Payment, Shipping, Stock } from '../../../engine/protocols/saga/services.ts';
-import { ORCHESTRATOR, sagaSystem, SERVICES } from '../../../engine/protocols/saga/system.ts';
+} from '../../../simulation/catalog/patterns/saga/model/messages.ts';
+import { Payment, Shipping, Stock } from '../../../simulation/catalog/patterns/saga/model/services.ts';
+import { ORCHESTRATOR, sagaSystem, SERVICES } from '../../../simulation/catalog/patterns/saga/model/system.ts';
 import { Actor } from '../../../engine/sim/actor.ts';
 import type { Context, DurableStore, NodeId } from '../../../engine/sim/process.ts';
 import type { Parts } from '../../../engine/sim/stateful.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
-import { sagaSimulation } from '../../../simulation/catalog/saga/definition.ts';
-import { sagaParameters } from '../../../simulation/catalog/saga/parameters.ts';
+import { sagaSimulation } from '../../../simulation/catalog/patterns/saga/definition.ts';
+import { sagaParameters } from '../../../simulation/catalog/patterns/saga/parameters.ts';
 import type { Deferred, Drive } from './driver.ts';
 import type { Embedded } from './embedded.ts';
 import { told, type Pattern } from './pattern.ts';

@@ -1,6 +1,6 @@
 /** Builds the lines of charts. */
 import type { SeriesView } from '../../../shared/contract/elements.ts';
-import type { Past } from '../../../engine/protocols/past.ts';
+import type { Past } from '../../../engine/sim/past.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 
 export type Points = SeriesView['points'];

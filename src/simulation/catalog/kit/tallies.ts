@@ -1,9 +1,9 @@
 /** Turns the counts of callers into numbers for fields, nodes and charts. */
 import { quantile } from '../../../shared/util/numbers.ts';
 import type { SeriesView } from '../../../shared/contract/elements.ts';
-import type { Second, Tally } from '../../../engine/models/calls-under-load/tally.ts';
-import { sortAscending, mean } from '../../../engine/models/numbers.ts';
-import { itemsOf, type Past } from '../../../engine/protocols/past.ts';
+import type { Second, Tally } from '../patterns/calls-under-load/model/tally.ts';
+import { sortAscending, mean } from './model/numbers.ts';
+import { itemsOf, type Past } from '../../../engine/sim/past.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { TracedMoment } from './definition.ts';
 import { seriesOver } from './series.ts';

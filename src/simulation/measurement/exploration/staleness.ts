@@ -1,5 +1,5 @@
 /** Measures how soon reads see a write in a store with small quorums (Bailis et al., VLDB 2012). */
-import { binomial } from '../../../engine/models/numbers.ts';
+import { binomial } from '../../catalog/kit/model/numbers.ts';
 import {
   exponentialLatencies,
   LINKEDIN_DISK,
@@ -7,8 +7,8 @@ import {
   LINKEDIN_WAN,
   YAMMER,
   type QuorumLatencies,
-} from '../../../engine/models/staleness/latencies.ts';
-import { readAfterWrite } from '../../../engine/models/staleness/staleness.ts';
+} from '../model/staleness/latencies.ts';
+import { readAfterWrite } from '../model/staleness/staleness.ts';
 import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import { sampleParameters, type Exploration, type Preset } from './exploration.ts';
 import { choice, count, duration } from '../../catalog/kit/common-parameters.ts';

@@ -1,6 +1,6 @@
 /** Statistics on durations. The input is in microseconds, the resulting quantities are in milliseconds. */
 import { quantile } from '../../../shared/util/numbers.ts';
-import { sortAscending, mean, standardError } from '../../../engine/models/numbers.ts';
+import { sortAscending, mean, standardError } from '../../catalog/kit/model/numbers.ts';
 import { MILLISECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { Measurement, Quantities } from './reproduction.ts';
 

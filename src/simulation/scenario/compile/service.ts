@@ -16,9 +16,9 @@ import {
   READ_PLACEHOLDERS,
   SERVER_PLACEHOLDERS,
   WRITE_PLACEHOLDERS,
-} from '../../catalog/service/placeholders.ts';
-import { settingsOf, SIMULATED_FAULTS } from '../../catalog/service/definition.ts';
-import { SERVICE } from '../../catalog/service/real-time.ts';
+} from '../../catalog/user-systems/service/placeholders.ts';
+import { settingsOf, SIMULATED_FAULTS } from '../../catalog/user-systems/service/definition.ts';
+import { SERVICE } from '../../catalog/user-systems/service/real-time.ts';
 import * as ast from '../language/generated/ast.ts';
 import type { Problems } from './problems.ts';
 

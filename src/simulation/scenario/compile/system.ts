@@ -1,16 +1,16 @@
 /** Compiles the system of a scenario. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
-import { designSimulation } from '../../catalog/design/definition.ts';
+import { designSimulation } from '../../catalog/user-systems/design/definition.ts';
 import type { ChoiceDefinition, NumberDefinition } from '../../catalog/kit/common-parameters.ts';
 import type { ParameterDefinition, SimulationDefinition, Values } from '../../catalog/kit/definition.ts';
-import { maelstromSimulation } from '../../catalog/maelstrom/definition.ts';
+import { maelstromSimulation } from '../../catalog/user-systems/maelstrom/definition.ts';
 import { ownSimulation, findOwnSimulation, ownSimulations, shortName } from '../../catalog/own-simulations.ts';
 import { choiceName, resolveValues } from '../../catalog/parameters.ts';
-import { programSimulation } from '../../catalog/program/definition.ts';
+import { programSimulation } from '../../catalog/user-systems/program/definition.ts';
 import { simulations } from '../../catalog/registry.ts';
 import { DESIGN, simulationName } from '../../catalog/saved.ts';
-import { serviceSimulation } from '../../catalog/service/definition.ts';
+import { serviceSimulation } from '../../catalog/user-systems/service/definition.ts';
 import type * as ast from '../language/generated/ast.ts';
 import type { Origin } from '../origin.ts';
 import { readAmount, type Amount, type Unit } from '../quantities.ts';

@@ -2,7 +2,7 @@
 import type { HttpCall, Plot, RandomFaults, Scene, ServiceClient } from '../../../engine/scene/scene.ts';
 import type { ParameterDefinition, Values } from '../../catalog/kit/definition.ts';
 import { nameOfSimulation } from '../../catalog/own-simulations.ts';
-import { PROGRAM } from '../../catalog/program/definition.ts';
+import { PROGRAM } from '../../catalog/user-systems/program/definition.ts';
 import { writeDuration, writeText } from '../quantities.ts';
 import { SEED, buildSetting, type Setting } from '../setting.ts';
 import { writeName, writeWord } from '../spelling.ts';

@@ -9,10 +9,10 @@ import { ReplayedProcess, type RunRecord } from '../../../engine/sim/recorded-pr
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { SEED_PARAMETER } from '../../catalog/kit/common-parameters.ts';
 import { defineSimulation, type RunMoment, type SimulationDefinition } from '../../catalog/kit/definition.ts';
-import { describeMessage, describeNode, narrateTimer } from '../../catalog/program/appearance.ts';
-import { narrateProgramStep } from '../../catalog/program/narration.ts';
-import { drawPlainStory, tellRecord } from '../../catalog/program/story.ts';
-import { describeWordedMessage, describeWordedNode } from '../../catalog/program/worded.ts';
+import { describeMessage, describeNode, narrateTimer } from '../../catalog/user-systems/program/appearance.ts';
+import { narrateProgramStep } from '../../catalog/user-systems/program/narration.ts';
+import { drawPlainStory, tellRecord } from '../../catalog/user-systems/program/story.ts';
+import { describeWordedMessage, describeWordedNode } from '../../catalog/user-systems/program/worded.ts';
 import type { RecordedSystem } from './in-file.ts';
 import { drawFailingRaft, showsRaft } from './raft.ts';
 import { LEARNER } from './record.ts';

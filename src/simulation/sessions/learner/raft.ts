@@ -2,9 +2,9 @@
 import type { RunRecord, Turn } from '../../../engine/sim/recorded-process.ts';
 import type { NetworkView } from '../../../shared/contract/views/network.ts';
 import type { PicturedMoment } from '../../catalog/kit/definition.ts';
-import { drawLearnersNetwork } from '../../catalog/program/raft/network.ts';
-import { readRaftState } from '../../catalog/program/raft/state.ts';
-import { tellRecord } from '../../catalog/program/story.ts';
+import { drawLearnersNetwork } from '../../catalog/user-systems/program/raft/network.ts';
+import { readRaftState } from '../../catalog/user-systems/program/raft/state.ts';
+import { tellRecord } from '../../catalog/user-systems/program/story.ts';
 
 export function showsRaft({ nodes }: RunRecord): boolean {
   return nodes.some(([firstLife = []]) => readRaftState(firstLife.find(({ shown }) => shown !== undefined)?.shown));

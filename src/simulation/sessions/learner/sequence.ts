@@ -4,8 +4,8 @@ import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
 import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
 import type { PicturedMoment } from '../../catalog/kit/definition.ts';
 import { buildSequenceView, type Occasion, type Wording } from '../../catalog/kit/views/sequence.ts';
-import { labelNode } from '../../catalog/program/worded.ts';
-import { labelMessage } from '../../catalog/program/words.ts';
+import { labelNode } from '../../catalog/user-systems/program/worded.ts';
+import { labelMessage } from '../../catalog/user-systems/program/words.ts';
 import type { Task } from './task.ts';
 
 /** The most lanes that fit beside the code. */

@@ -1,4 +1,4 @@
-import type { ProgramWords } from '../../catalog/program/words.ts';
+import type { ProgramWords } from '../../catalog/user-systems/program/words.ts';
 import type { ClientRequest } from './record.ts';
 
 /** The task that the learner's processes were written for. */

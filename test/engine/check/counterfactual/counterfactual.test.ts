@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { replayChanged } from '../../../../src/engine/check/counterfactual/replay-changed.ts';
 import { collectPastActions, type PastActions } from '../../../../src/engine/check/counterfactual/actions.ts';
-import type { RaftMessage } from '../../../../src/engine/protocols/raft/messages.ts';
-import { flawedServer, RAFT_FLAWS } from '../../../../src/engine/protocols/raft/flaws.ts';
-import { RaftSafety } from '../../../../src/engine/protocols/raft/safety.ts';
-import { DEFAULT_RAFT, raftSystem } from '../../../../src/engine/protocols/raft/system.ts';
+import type { RaftMessage } from '../../../../src/simulation/catalog/consensus/raft/model/messages.ts';
+import { flawedServer, RAFT_FLAWS } from '../../../../src/simulation/catalog/consensus/raft/model/flaws.ts';
+import { RaftSafety } from '../../../../src/simulation/catalog/consensus/raft/model/safety.ts';
+import { DEFAULT_RAFT, raftSystem } from '../../../../src/simulation/catalog/consensus/raft/model/system.ts';
 import { chaosOf, drawRandomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';

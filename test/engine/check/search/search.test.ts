@@ -5,7 +5,7 @@ import { Unrepeatable } from '../../../../src/engine/check/search/locals.ts';
 import { minimize } from '../../../../src/engine/check/search/minimize.ts';
 import type { Bounds, SearchModel, WorldView } from '../../../../src/engine/check/search/model.ts';
 import { Walk } from '../../../../src/engine/check/search/walk.ts';
-import * as abstract from '../../protocols/two-phase-commit/abstract.ts';
+import * as abstract from '../../../simulation/catalog/consensus/two-phase-commit/model/abstract.ts';
 import { many, nodeOf, type Behavior } from '../kit.ts';
 import { countIn, never } from './goals.ts';
 

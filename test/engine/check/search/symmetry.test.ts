@@ -9,7 +9,7 @@ import {
   RESOURCE_MANAGERS_ALIKE,
   type CommitMessage,
   type TransactionManagerState,
-} from '../../protocols/two-phase-commit/abstract.ts';
+} from '../../../simulation/catalog/consensus/two-phase-commit/model/abstract.ts';
 import { permutations } from '../kit.ts';
 import { countIn, never } from './goals.ts';
 

@@ -4,15 +4,15 @@ import { buildReplaySchedule } from '../../../../src/engine/check/search/replay.
 import { Walk } from '../../../../src/engine/check/search/walk.ts';
 import { RunShrinker } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
 import { MessageNames, scheduleFor, scriptOf, toPlainSchedule } from '../../../../src/engine/check/shrinking/script.ts';
-import { CommitmentSafety } from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
+import { CommitmentSafety } from '../../../../src/simulation/catalog/consensus/atomic-commitment/model/properties.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import type { System } from '../../../../src/engine/sim/system.ts';
 import { echoSystem } from '../../sim/echo.ts';
 import { scheduleOf as scripted } from '../../sim/script.ts';
-import { twoPhaseMutants } from '../../protocols/two-phase-commit/mutants.ts';
-import type { Mutant } from '../../protocols/hunts.ts';
+import { twoPhaseMutants } from '../../../simulation/catalog/consensus/two-phase-commit/model/mutants.ts';
+import type { Mutant } from '../../../simulation/catalog/models/hunts.ts';
 import { assertFails } from './minimality.ts';
 
 /** Repeats a long random walk to the bug as a run, message by message and timer by timer. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { registerHooks } from 'node:module';
 import { READ_BESIDE } from '../../../../src/simulation/scenario/fetched-files.ts';
 import { OWN_SIMULATIONS } from '../../../../src/simulation/catalog/own-simulations.ts';
-import { SHOWN_BY_PROGRAMS } from '../../../../src/simulation/catalog/program/shown.ts';
+import { SHOWN_BY_PROGRAMS } from '../../../../src/simulation/catalog/user-systems/program/shown.ts';
 import { createFake } from '../fake.ts';
 
 /**

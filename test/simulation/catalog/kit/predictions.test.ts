@@ -1,16 +1,19 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import type { PredictionView } from '../../../../src/shared/contract/simulation.ts';
-import { buildLedger, readRecords } from '../../../../src/engine/protocols/atomic-commitment/ledger.ts';
-import { MultiPaxosServer } from '../../../../src/engine/protocols/multi-paxos/server.ts';
-import { ResourceManager } from '../../../../src/engine/protocols/paxos-commit/resource-manager.ts';
-import { CommitServer } from '../../../../src/engine/protocols/paxos-commit/server.ts';
+import {
+  buildLedger,
+  readRecords,
+} from '../../../../src/simulation/catalog/consensus/atomic-commitment/model/ledger.ts';
+import { MultiPaxosServer } from '../../../../src/simulation/catalog/consensus/multi-paxos/model/server.ts';
+import { ResourceManager } from '../../../../src/simulation/catalog/consensus/paxos-commit/model/resource-manager.ts';
+import { CommitServer } from '../../../../src/simulation/catalog/consensus/paxos-commit/model/server.ts';
 import { namesOf } from '../../../../src/engine/sim/names.ts';
 import type { Node } from '../../../../src/engine/sim/node.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import { compileOrThrow } from '../../../../src/simulation/scenario/compile/compile.ts';
 import { carryOut } from '../../../../src/simulation/scenario/trial.ts';
-import { formatValue } from '../../../../src/simulation/catalog/multi-paxos/format.ts';
+import { formatValue } from '../../../../src/simulation/catalog/consensus/multi-paxos/format.ts';
 import { resolveValues } from '../../../../src/simulation/catalog/parameters.ts';
 import { findNextPrediction } from '../../../../src/simulation/catalog/kit/predictions.ts';
 import { simulationOfType, simulations } from '../../../../src/simulation/catalog/registry.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Action } from '../../../../src/shared/contract/simulation.ts';
-import type { ThreePhaseMessage } from '../../../../src/engine/protocols/three-phase-commit/messages.ts';
-import { Participant } from '../../../../src/engine/protocols/two-phase-commit/participant.ts';
-import type { TwoPhaseMessage } from '../../../../src/engine/protocols/two-phase-commit/messages.ts';
+import type { ThreePhaseMessage } from '../../../../src/simulation/catalog/consensus/three-phase-commit/model/messages.ts';
+import { Participant } from '../../../../src/simulation/catalog/consensus/two-phase-commit/model/participant.ts';
+import type { TwoPhaseMessage } from '../../../../src/simulation/catalog/consensus/two-phase-commit/model/messages.ts';
 import { namesOf } from '../../../../src/engine/sim/names.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
@@ -16,13 +16,13 @@ import { nodeConditions } from '../../../../src/simulation/catalog/kit/stuck.ts'
 import {
   collectDoubts as threePhaseDoubts,
   collectParts as partsOfThreePhase,
-} from '../../../../src/simulation/catalog/three-phase-commit/doubt.ts';
+} from '../../../../src/simulation/catalog/consensus/three-phase-commit/doubt.ts';
 import {
   waysOut as waysOutOfThreePhase,
   whoIsBlocked,
-} from '../../../../src/simulation/catalog/three-phase-commit/standing.ts';
-import { findDoubts, leftInDoubt } from '../../../../src/simulation/catalog/two-phase-commit/doubt.ts';
-import { waysOut } from '../../../../src/simulation/catalog/two-phase-commit/standing.ts';
+} from '../../../../src/simulation/catalog/consensus/three-phase-commit/standing.ts';
+import { findDoubts, leftInDoubt } from '../../../../src/simulation/catalog/consensus/two-phase-commit/doubt.ts';
+import { waysOut } from '../../../../src/simulation/catalog/consensus/two-phase-commit/standing.ts';
 import { repair } from '../repairs.ts';
 import { viewAfter } from '../sessions.ts';
 import type { Values } from '../../../../src/simulation/catalog/kit/definition.ts';

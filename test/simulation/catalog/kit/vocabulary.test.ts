@@ -7,7 +7,7 @@ import { findTimer } from '../../../../src/simulation/scenario/setting.ts';
 import type { Values } from '../../../../src/simulation/catalog/kit/definition.ts';
 import { resolveValues } from '../../../../src/simulation/catalog/parameters.ts';
 import { simulations } from '../../../../src/simulation/catalog/registry.ts';
-import { faultedCluster } from '../../../engine/protocols/raft/campaign.ts';
+import { faultedCluster } from '../consensus/raft/model/campaign.ts';
 import { fitting } from '../fitting.ts';
 import { randomRun, randomValues } from '../random-runs.ts';
 

@@ -3,7 +3,7 @@ import type { Context } from '../../../../engine/sim/process.ts';
 import { RecordedProcess, type Effect, type RunRecord, type Turn } from '../../../../engine/sim/recorded-process.ts';
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
-import type { ProgramWords } from '../../../../simulation/catalog/program/words.ts';
+import type { ProgramWords } from '../../../../simulation/catalog/user-systems/program/words.ts';
 import type { Account } from '../../account/account.ts';
 import { LearnerError } from '../../realm/learner-error.ts';
 import type { Realm } from '../../realm/realm.ts';

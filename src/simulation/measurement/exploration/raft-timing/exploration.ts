@@ -1,13 +1,13 @@
 /** Measures how long Raft's elections take (Ongaro's thesis, chapter 9; extended paper, section 9.3). */
 import type { UserError } from '../../../../shared/util/user-error.ts';
-import { electionCrashes, heartbeatIntervalOf, holdElection } from '../../../../engine/models/elections/election.ts';
-import { expectedTerms, splitVoteProbability } from '../../../../engine/models/elections/split-vote.ts';
-import { START_MODES } from '../../../../engine/protocols/raft/options.ts';
+import { electionCrashes, heartbeatIntervalOf, holdElection } from '../../model/elections/election.ts';
+import { expectedTerms, splitVoteProbability } from '../../model/elections/split-vote.ts';
+import { START_MODES } from '../../../catalog/consensus/raft/model/options.ts';
 import type { Values } from '../../../catalog/kit/definition.ts';
 import type { Exploration, Trial, TrialRun } from '../exploration.ts';
 import { formatDuration } from '../../../catalog/kit/format.ts';
 import { resolveValues } from '../../../catalog/parameters.ts';
-import { RAFT_PARAMETERS } from '../../../catalog/raft/parameters.ts';
+import { RAFT_PARAMETERS } from '../../../catalog/consensus/raft/parameters.ts';
 import { aliveIn, electionSetting, TIMING_PARAMETERS, timingComplaints, timingValues } from './parameters.ts';
 import { TIMING_PRESETS } from './presets.ts';
 

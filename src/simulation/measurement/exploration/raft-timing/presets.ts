@@ -1,5 +1,5 @@
 /** Settings for which measurements of Raft's elections were published. */
-import type { ElectionSetting } from '../../../../engine/models/elections/election.ts';
+import type { ElectionSetting } from '../../model/elections/election.ts';
 import type { Preset } from '../exploration.ts';
 import {
   LAN_RANGES,

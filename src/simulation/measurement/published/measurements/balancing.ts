@@ -1,8 +1,8 @@
 /** Repeats the supermarket model with the balancer and the servers that the panel shows. */
-import { Balancer } from '../../../../engine/models/balancing/balancer.ts';
-import { balancingSystem, type BalancingParameters } from '../../../../engine/models/balancing/system.ts';
-import { mean } from '../../../../engine/models/numbers.ts';
-import { itemsOf } from '../../../../engine/protocols/past.ts';
+import { Balancer } from '../../../catalog/patterns/balancing/model/balancer.ts';
+import { balancingSystem, type BalancingParameters } from '../../../catalog/patterns/balancing/model/system.ts';
+import { mean } from '../../../catalog/kit/model/numbers.ts';
+import { itemsOf } from '../../../../engine/sim/past.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../../../engine/sim/time.ts';
 import { plain, type Reproduction } from '../reproduction.ts';

@@ -1,16 +1,16 @@
 /** Measures how much of a steady load a DynamoDB table serves. */
-import { mean } from '../../../../engine/models/numbers.ts';
-import type { TransactionNote } from '../../../../engine/protocols/dynamodb-transactions/messages.ts';
-import { transactionSystem } from '../../../../engine/protocols/dynamodb-transactions/system.ts';
-import { DynamoClient, type Second } from '../../../../engine/protocols/dynamodb/client.ts';
-import { itemsOf } from '../../../../engine/protocols/past.ts';
-import { dynamoSystem, type DynamoParameters } from '../../../../engine/protocols/dynamodb/system.ts';
+import { mean } from '../../../catalog/kit/model/numbers.ts';
+import type { TransactionNote } from '../../../catalog/amazon/dynamodb-transactions/model/messages.ts';
+import { transactionSystem } from '../../../catalog/amazon/dynamodb-transactions/model/system.ts';
+import { DynamoClient, type Second } from '../../../catalog/amazon/dynamodb/model/client.ts';
+import { itemsOf } from '../../../../engine/sim/past.ts';
+import { dynamoSystem, type DynamoParameters } from '../../../catalog/amazon/dynamodb/model/system.ts';
 import type { ScheduledAction } from '../../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MINUTE, SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import { plain, type Reproduction } from '../reproduction.ts';
-import { transactionParameters } from '../../../catalog/dynamodb-transactions/parameters.ts';
-import { dynamoParameters } from '../../../catalog/dynamodb/parameters.ts';
+import { transactionParameters } from '../../../catalog/amazon/dynamodb-transactions/parameters.ts';
+import { dynamoParameters } from '../../../catalog/amazon/dynamodb/parameters.ts';
 
 export const table = {
   hotKey: 'dynamodb, one hot key',

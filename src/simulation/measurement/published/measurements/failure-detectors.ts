@@ -1,16 +1,16 @@
 /** Measures how soon a crashed member is probed, and how suspicious a silence is. */
-import { countPeriodsUntilProbed } from '../../../../engine/models/detection/first-probe.ts';
-import { mean } from '../../../../engine/models/numbers.ts';
+import { countPeriodsUntilProbed } from '../../model/detection/first-probe.ts';
+import { mean } from '../../../catalog/kit/model/numbers.ts';
 import {
   findDeviations,
   firstGuess,
   logisticTail,
   phi,
   rhythmOf,
-} from '../../../../engine/protocols/failure-detectors/phi.ts';
+} from '../../../catalog/fundamentals/failure-detectors/model/phi.ts';
 import { MILLISECOND, SECOND } from '../../../../engine/sim/time.ts';
 import type { Reproduction } from '../reproduction.ts';
-import { clusterParameters } from '../../../catalog/failure-detectors/parameters.ts';
+import { clusterParameters } from '../../../catalog/fundamentals/failure-detectors/parameters.ts';
 
 export const MEMBERS = [8, 100] as const;
 export const probeId = (members: number): string => `failure-detectors, ${members} members`;

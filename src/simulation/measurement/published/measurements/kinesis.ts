@@ -1,16 +1,16 @@
 /** Measures how much a shard accepts and delivers, and how a split affects the order of records. */
-import { mean } from '../../../../engine/models/numbers.ts';
-import type { KinesisNote } from '../../../../engine/protocols/kinesis/messages.ts';
-import { Results } from '../../../../engine/protocols/kinesis/results.ts';
-import { Stream } from '../../../../engine/protocols/kinesis/stream.ts';
-import { kinesisSystem, type KinesisParameters } from '../../../../engine/protocols/kinesis/system.ts';
-import { Worker } from '../../../../engine/protocols/kinesis/worker.ts';
-import { itemsOf } from '../../../../engine/protocols/past.ts';
+import { mean } from '../../../catalog/kit/model/numbers.ts';
+import type { KinesisNote } from '../../../catalog/amazon/kinesis/model/messages.ts';
+import { Results } from '../../../catalog/amazon/kinesis/model/results.ts';
+import { Stream } from '../../../catalog/amazon/kinesis/model/stream.ts';
+import { kinesisSystem, type KinesisParameters } from '../../../catalog/amazon/kinesis/model/system.ts';
+import { Worker } from '../../../catalog/amazon/kinesis/model/worker.ts';
+import { itemsOf } from '../../../../engine/sim/past.ts';
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import { plain, type Reproduction, type Quantities } from '../reproduction.ts';
-import { kinesisParameters } from '../../../catalog/kinesis/parameters.ts';
+import { kinesisParameters } from '../../../catalog/amazon/kinesis/parameters.ts';
 
 export const table = {
   limits: 'kinesis, two limits of a shard',

@@ -2,17 +2,17 @@
  * Measures how many invocations Lambda accepts, how fast it scales, and how it retries events on which the function
  * fails.
  */
-import { EventQueue } from '../../../../engine/protocols/lambda/event-queue.ts';
-import type { Second } from '../../../../engine/protocols/lambda/function.ts';
-import { LambdaService } from '../../../../engine/protocols/lambda/service.ts';
-import { Stream } from '../../../../engine/protocols/lambda/stream.ts';
-import { lambdaSystem, type LambdaParameters } from '../../../../engine/protocols/lambda/system.ts';
-import { itemsOf } from '../../../../engine/protocols/past.ts';
+import { EventQueue } from '../../../catalog/amazon/lambda/model/event-queue.ts';
+import type { Second } from '../../../catalog/amazon/lambda/model/function.ts';
+import { LambdaService } from '../../../catalog/amazon/lambda/model/service.ts';
+import { Stream } from '../../../catalog/amazon/lambda/model/stream.ts';
+import { lambdaSystem, type LambdaParameters } from '../../../catalog/amazon/lambda/model/system.ts';
+import { itemsOf } from '../../../../engine/sim/past.ts';
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import { plain, type Reproduction, type Quantities } from '../reproduction.ts';
-import { lambdaParameters } from '../../../catalog/lambda/parameters.ts';
+import { lambdaParameters } from '../../../catalog/amazon/lambda/parameters.ts';
 
 export const table = {
   short: 'lambda, short requests',

@@ -3,7 +3,7 @@ import type { Box, Design } from '../../../../design/run/design.ts';
 import { experienceOf, secondsOf, usersSeconds, type Second } from '../../../../design/run/measurements.ts';
 import { latencyBetween } from '../../../../design/run/latency.ts';
 import { designSystem } from '../../../../design/run/system.ts';
-import { mean } from '../../../../engine/models/numbers.ts';
+import { mean } from '../../../catalog/kit/model/numbers.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../../engine/sim/time.ts';
 import { plain, type Reproduction, type Quantities } from '../reproduction.ts';

@@ -1,5 +1,5 @@
 /** Measures a retry storm, and the changes that end it. */
-import { goodput, PUBLISHED_STORM, runStorm, type StormSetting } from '../../../../engine/models/retry-storm/storm.ts';
+import { goodput, PUBLISHED_STORM, runStorm, type StormSetting } from '../../model/retry-storm/storm.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
 import { plain, type Reproduction } from '../reproduction.ts';
 

@@ -2,17 +2,17 @@
  * Measures how much S3 serves while a prefix splits, how fresh its reads are, and which of several conditional writes
  * succeeds.
  */
-import { mean } from '../../../../engine/models/numbers.ts';
-import { DynamoClient } from '../../../../engine/protocols/dynamodb/client.ts';
-import { itemsOf } from '../../../../engine/protocols/past.ts';
-import type { S3Message, S3Note } from '../../../../engine/protocols/s3/messages.ts';
-import { S3Safety } from '../../../../engine/protocols/s3/properties.ts';
-import { s3System, type S3Parameters } from '../../../../engine/protocols/s3/system.ts';
+import { mean } from '../../../catalog/kit/model/numbers.ts';
+import { DynamoClient } from '../../../catalog/amazon/dynamodb/model/client.ts';
+import { itemsOf } from '../../../../engine/sim/past.ts';
+import type { S3Message, S3Note } from '../../../catalog/amazon/s3/model/messages.ts';
+import { S3Safety } from '../../../catalog/amazon/s3/model/properties.ts';
+import { s3System, type S3Parameters } from '../../../catalog/amazon/s3/model/system.ts';
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import { plain, type Reproduction, type Quantities } from '../reproduction.ts';
-import { s3Parameters } from '../../../catalog/s3/parameters.ts';
+import { s3Parameters } from '../../../catalog/amazon/s3/parameters.ts';
 
 export const table = {
   split: 's3, one prefix under load',

@@ -8,7 +8,7 @@ import {
   type Levels,
   type Run,
   type Shape,
-} from '../../../../engine/models/storage-engines/lsm-tree.ts';
+} from '../../../catalog/fundamentals/storage-engines/model/lsm-tree.ts';
 import { Random } from '../../../../engine/sim/random.ts';
 import { plain, type Reproduction } from '../reproduction.ts';
 

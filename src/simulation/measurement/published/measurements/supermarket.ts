@@ -1,6 +1,6 @@
 /** The supermarket model in simulation. */
-import { mean } from '../../../../engine/models/numbers.ts';
-import { timeInSystem, type SupermarketSetting } from '../../../../engine/models/supermarket/supermarket.ts';
+import { mean } from '../../../catalog/kit/model/numbers.ts';
+import { timeInSystem, type SupermarketSetting } from '../../model/supermarket/supermarket.ts';
 import type { Reproduction } from '../reproduction.ts';
 
 /** The number of queues in the published simulation, and one that is large enough to be near the fluid limit. */

@@ -1,5 +1,5 @@
 /** Failure detectors: when SWIM first probes a crashed member, and the values of phi. */
-import { power } from '../../../../engine/models/numbers.ts';
+import { power } from '../../../catalog/kit/model/numbers.ts';
 import { MEMBERS, PHI, probeId } from '../measurements/failure-detectors.ts';
 import type { Row, Table } from '../table.ts';
 

@@ -1,6 +1,6 @@
 /** The power of two choices. */
-import { fluidTimeInSystem } from '../../../../engine/models/supermarket/fluid.ts';
-import type { SupermarketSetting } from '../../../../engine/models/supermarket/supermarket.ts';
+import { fluidTimeInSystem } from '../../model/supermarket/fluid.ts';
+import type { SupermarketSetting } from '../../model/supermarket/supermarket.ts';
 import { balancerId } from '../measurements/balancing.ts';
 import { FLUID_MARKETS, PUBLISHED_MARKETS, supermarketId } from '../measurements/supermarket.ts';
 import type { Row, Table } from '../table.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Rendered } from '../../../../../src/course/pack/markdown.ts';
 import { registerSimulations } from '../../../../../src/simulation/catalog/own-simulations.ts';
-import type { OwnSimulation } from '../../../../../src/simulation/catalog/program/described.ts';
+import type { OwnSimulation } from '../../../../../src/simulation/catalog/user-systems/program/described.ts';
 import type { CourseService } from '../../../../../src/hosts/vscode/course/course-service.ts';
 import type { FoundTopic } from '../../../../../src/hosts/vscode/course/catalog.ts';
 import { missingSimulations } from '../../../../../src/hosts/vscode/panels/lesson/missing-simulations.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Timeline } from '../../../../../src/simulation/catalog/kinesis/batches.ts';
+import { Timeline } from '../../../../../src/simulation/catalog/amazon/kinesis/batches.ts';
 import { bracket, cursor, inOrder, logLabel, logView } from '../../../../../src/simulation/catalog/kit/views/log.ts';
 import { placeMarkers } from '../../../../../webviews/kit/pictures/marker-labels.ts';
 import { thinHeadings, widthsOf } from '../../../../../webviews/simulation/views/log/layout.ts';

@@ -1,0 +1,29 @@
+/** The arrows of a follower that hears no leader, and starts no election because a peer still hears one. */
+import type { Service } from '../../../../shared/contract/views/architecture.ts';
+import type { BoardArrow } from '../../../../shared/contract/views/board.ts';
+import type { InsideMessage, InsideNote } from './model/messages.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+import { noteScanner } from '../../kit/scan.ts';
+import { arrow, boldArrow, idOf } from '../../kit/views/board.ts';
+import { findBox } from '../../kit/views/sketch.ts';
+import { findLeadership } from './phases.ts';
+
+/** For each follower, the peer whose answer ended its latest check. */
+const scanAnswers = noteScanner<InsideMessage, InsideNote, Map<NodeId, NodeId>>(
+  () => new Map(),
+  (answers, { note }, node, received) => {
+    if (note === 'drops-election') answers.set(node, received!.from);
+    else if (note === 'campaign' || note === 'elected') answers.clear();
+  },
+);
+
+export function drawLeaderChecks(moment: PicturedMoment<InsideMessage>, view: Service): BoardArrow[] {
+  if (findLeadership(moment).standing !== 'leads') return [];
+  return [...scanAnswers(moment)].flatMap(([follower, peer]) => {
+    const { status, remark } = findBox(view, follower)!;
+    if (status !== 'up' || remark?.tone !== 'warning' || findBox(view, peer)!.status !== 'up') return [];
+    const [from, to] = [idOf(follower), idOf(peer)];
+    return [boldArrow(from, to, 'warning', 'leader up?'), arrow(to, from, 'good', 'yes: no election')];
+  });
+}

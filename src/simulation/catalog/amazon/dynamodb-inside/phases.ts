@@ -1,0 +1,133 @@
+/** Divides a run into the phases of the partition's leadership, each with its attempts. */
+import type { Phase } from '../../../../shared/contract/views/subjects/dynamodb.ts';
+import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import { FIRST_ROUTE, zoneOf } from './model/layout.ts';
+import type { InsideMessage, InsideNote } from './model/messages.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import type { Micros } from '../../../../engine/sim/time.ts';
+import { EVENT_CODES } from '../../../../engine/sim/trace.ts';
+import type { NameOf, TracedMoment } from '../../kit/definition.ts';
+import { notesUntil } from '../../kit/notes.ts';
+import { scanner } from '../../kit/scan.ts';
+
+/** A whole failover, with the phase before it. */
+const MAX_PHASES = 4;
+const MAX_OUTCOMES = 2;
+
+interface Stretch {
+  readonly from: Micros;
+  readonly standing: 'leads' | 'waits' | 'paused' | 'none';
+  readonly leader: NodeId | undefined;
+  readonly outcomes: Remark[];
+}
+
+interface Leadership {
+  /** The replicas that hold a lease or wait for one, in the order of their elections. The last one is the leader. */
+  readonly claims: Map<NodeId, 'leads' | 'waits' | 'expired'>;
+  readonly paused: Set<NodeId>;
+  /** The nodes whose latest crash struck them as the leader. */
+  readonly crashedLeaders: Set<NodeId>;
+  readonly stretches: Stretch[];
+  /** Each application's open attempt, with the stretch in which it began. */
+  readonly attempts: Map<NodeId, { readonly attempt: number; readonly stretch: Stretch }>;
+}
+
+const scanLeadership = scanner(
+  (): Leadership => ({
+    claims: new Map([[FIRST_ROUTE.leader, 'leads']]),
+    paused: new Set(),
+    crashedLeaders: new Set(),
+    stretches: [{ from: 0, standing: 'leads', leader: FIRST_ROUTE.leader, outcomes: [] }],
+    attempts: new Map(),
+  }),
+  (leadership, { code, node, time, detail }) => {
+    const { claims, paused, crashedLeaders, stretches } = leadership;
+    const latest = stretches.at(-1)!;
+    if (code === EVENT_CODES.note) recordNote(leadership, detail as InsideNote, node);
+    else if (code === EVENT_CODES.pause) paused.add(node);
+    else if (code === EVENT_CODES.resume) paused.delete(node);
+    else if (code === EVENT_CODES.crash) {
+      if (node === [...claims.keys()].at(-1)) crashedLeaders.add(node);
+      else crashedLeaders.delete(node);
+      claims.delete(node);
+      paused.delete(node);
+    } else return;
+    const [leader, claim] = [...claims].findLast(([, each]) => each !== 'expired') ?? [];
+    const standing = leader === undefined ? 'none' : paused.has(leader) ? 'paused' : (claim as 'leads' | 'waits');
+    if (standing === latest.standing && leader === latest.leader) return;
+    // A leader whose lease ran out during a pause learns that as soon as it resumes.
+    if (latest.from === time && latest.outcomes.length === 0 && stretches.length > 1) stretches.pop();
+    if (stretches.at(-1)!.standing !== standing || stretches.at(-1)!.leader !== leader)
+      stretches.push({ from: time, standing, leader, outcomes: [] });
+  },
+);
+
+function recordNote({ claims, stretches, attempts }: Leadership, note: InsideNote, node: NodeId): void {
+  switch (note.note) {
+    case 'elected':
+      claims.delete(node);
+      claims.set(node, 'waits');
+      return;
+    case 'takes-over':
+    case 'lease-regained':
+      claims.set(node, 'leads');
+      return;
+    case 'lease-expired':
+      claims.set(node, 'expired');
+      return;
+    case 'preempted':
+    case 'steps-down':
+      claims.delete(node);
+      return;
+    case 'called':
+      attempts.set(node, { attempt: note.attempt, stretch: stretches.at(-1)! });
+      return;
+    case 'failed': {
+      // An attempt may time out long after its cause is gone, so a failure is listed where it began.
+      const { attempt, stretch } = attempts.get(node)!;
+      stretch.outcomes.push({ text: `attempt ${attempt}`, tone: 'bad' });
+      return;
+    }
+    case 'answered': {
+      // Only a leader serves the other requests, although its answer may arrive after its time.
+      const { outcomes } = stretches.findLast(({ standing }) => note.isEventual || standing === 'leads')!;
+      const operation = note.command.op === 'get' ? 'read' : 'write';
+      outcomes.push({ text: note.attempt > 1 ? `attempt ${note.attempt}` : operation, tone: 'good' });
+      return;
+    }
+    default:
+  }
+}
+
+export function findLeadership(moment: TracedMoment<InsideMessage>): Pick<Stretch, 'standing' | 'leader'> {
+  return scanLeadership(moment).stretches.at(-1)!;
+}
+
+/** The group's members, as of the latest replacement in each zone. */
+export function listMembers(moment: TracedMoment<InsideMessage>): NodeId[] {
+  const successors = notesUntil<InsideNote>(moment).flatMap(({ note }) => (note.note === 'replaced' ? note.by : []));
+  return FIRST_ROUTE.members.map((first) => successors.findLast((node) => zoneOf(node) === first) ?? first);
+}
+
+/** The nodes that are down, and led when they crashed. */
+export function listCrashedLeaders(moment: TracedMoment<InsideMessage>): NodeId[] {
+  const { nodes } = moment.simulator;
+  return [...scanLeadership(moment).crashedLeaders].filter((node) => nodes[node]!.status === 'crashed');
+}
+
+export function listPhases(moment: TracedMoment<InsideMessage>): Phase[] {
+  const shown = scanLeadership(moment).stretches.slice(-MAX_PHASES);
+  return shown.map((stretch, index) => ({
+    ...nameStretch(stretch, moment.nameOf),
+    duration: (shown[index + 1]?.from ?? moment.simulator.now) - stretch.from,
+    outcomes: stretch.outcomes.slice(-MAX_OUTCOMES),
+  }));
+}
+
+function nameStretch({ standing, leader }: Stretch, nameOf: NameOf): Remark {
+  if (leader === undefined) return { text: 'No leader', tone: 'bad' };
+  if (standing === 'paused') return { text: 'Leader is paused', tone: 'bad' };
+  return standing === 'waits'
+    ? { text: 'Waiting out the old lease', tone: 'warning' }
+    : { text: `${nameOf(leader)} leads`, tone: 'good' };
+}

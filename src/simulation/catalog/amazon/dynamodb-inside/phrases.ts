@@ -1,0 +1,67 @@
+/** Words for requests, log records and failures, as short as the picture needs them. */
+import { changesMembers } from './model/membership.ts';
+import type { Call, Failure, InsideNote } from './model/messages.ts';
+import { isKeyValue } from '../../consensus/key-value/model/commands.ts';
+import type { Value } from '../../consensus/multi-paxos/model/messages.ts';
+import type { NameOf } from '../../kit/definition.ts';
+
+export const FAILURES: Readonly<Record<Failure, string>> = {
+  'not-leader': 'no leader found',
+  'old-lease': 'the new leader waits for the old lease',
+  'no-lease': 'the leader’s lease has expired',
+  'no-items': 'the leader is a log replica, without items',
+  'no-membership': 'the storage node couldn’t renew its membership',
+  timeout: 'no answer came from the storage node',
+  'no-route': 'the partition lookup failed',
+  'no-router': 'no answer came from the router',
+};
+
+const signed = (amount: number): string => (amount < 0 ? String(amount) : `+${amount}`);
+
+export function sayCall({ command, isEventual }: Pick<Call, 'command' | 'isEventual'>, { word }: NameOf): string {
+  const key = word(command.key);
+  if (command.op === 'get') return `GetItem ${key} (${isEventual ? 'eventual' : 'strong'})`;
+  return command.op === 'set' ? `PutItem ${key} = ${command.value}` : `UpdateItem ${key} ${signed(command.value)}`;
+}
+
+/** A call as a sentence names it, with its article. */
+export function describeCall({ command, isEventual }: Pick<Call, 'command' | 'isEventual'>, { word }: NameOf): string {
+  const key = word(command.key);
+  if (command.op === 'get') return `${isEventual ? 'an eventually' : 'a strongly'} consistent GetItem of ${key}`;
+  return command.op === 'set'
+    ? `a PutItem of ${key} = ${command.value}`
+    : `an UpdateItem that adds ${command.value} to ${key}`;
+}
+
+/** Abbreviates a log record: `12` for a put, `+1` for an update, and `add C2` for a new member of the group. */
+export function sayRecord(record: Value, nameOf: NameOf): string {
+  const command = record.kind === 'command' ? record.request.command : undefined;
+  if (!command || !isKeyValue(command) || command.op === 'get') return 'no-op';
+  if (changesMembers(record)) return `add ${nameOf(command.value).split(' ').at(-1)}`;
+  return command.op === 'set' ? String(command.value) : signed(command.value);
+}
+
+type Answered = Extract<InsideNote, { readonly note: 'answered' }>;
+
+/** The latest write that had been acknowledged before a read's attempt began, if the read has missed it. */
+export function findMissedWrite(
+  read: Answered,
+  earlier: readonly { readonly note: InsideNote }[],
+): Answered | undefined {
+  const began = earlier.findLastIndex(({ note }) => note.note === 'called' && note.client === read.client);
+  return earlier
+    .slice(0, began)
+    .flatMap(({ note }) => (note.note === 'answered' && note.command.op !== 'get' ? note : []))
+    .findLast(
+      ({ command, slot, value }) => command.key === read.command.key && slot > read.slot && value !== read.value,
+    );
+}
+
+/** How a storage node has served a request. */
+export const ANSWERS = {
+  quorum: { text: 'acknowledges the write', word: 'committed' },
+  lease: { text: 'holds a lease, so it answers without asking its peers', word: 'has lease' },
+  copy: { text: 'answers from its own copy, without checking that it’s current', word: 'own copy' },
+};
+
+export const sayRefusal = (why: Failure): string => (why === 'not-leader' ? 'it isn’t the leader' : FAILURES[why]);

@@ -1,0 +1,202 @@
+/** DynamoDB as a teacher would draw it: a lane for each zone down to its replica, and a timeline of who leads. */
+import type { Box, Service, Sketch, SupportingPart } from '../../../../shared/contract/views/architecture.ts';
+import type { Phase } from '../../../../shared/contract/views/subjects/dynamodb.ts';
+import type { Card, Grid } from '../../../../shared/contract/views/board.ts';
+import { APPLICATIONS, AUTOADMIN, FIRST_ROUTE, FLEET, METADATA, neighborOf, ROUTERS } from './model/layout.ts';
+import { LEASE_WAIT } from './model/lease.ts';
+import type { InsideMessage, InsideNote } from './model/messages.ts';
+import { StorageNode } from './model/storage-node.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import { SECOND } from '../../../../engine/sim/time.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+import { notesUntil } from '../../kit/notes.ts';
+import { boldArrow, filledGrid, idOf, nodeCard, onShelves, shelfOf, spanning } from '../../kit/views/board.ts';
+import { remark } from '../../kit/views/network.ts';
+import { findBox, chipOf, rowCard, buildSketch, supportingPart, ZONE_IDS, zoneCards } from '../../kit/views/sketch.ts';
+import { drawLeaderChecks } from './leader-checks.ts';
+import { insideParameters } from './parameters.ts';
+import { drawAttemptPath } from './paths.ts';
+import { INSIDE_WORDS } from './words.ts';
+
+type Moment = PicturedMoment<InsideMessage>;
+
+export const SHOWN_RECORDS = 3;
+
+const SPARES = FIRST_ROUTE.members.map(neighborOf);
+
+const LABELS: Partial<Record<InsideMessage['type'], string>> = {
+  request: 'request',
+  lookup: 'lookup',
+  forward: 'forward',
+  Accept: 'replicate',
+  result: 'result',
+  refusal: 'refusal',
+  response: '200 OK',
+  error: 'error',
+};
+
+const lanes = ([a, b, c]: readonly string[]): string[] => [a!, '.', b!, b!, '.', c!];
+const wideLanes = (nodes: readonly NodeId[]): string[] => nodes.flatMap((node) => [idOf(node), idOf(node), '.']);
+const [ANA, BEN] = APPLICATIONS.map(idOf) as [string, string];
+const [ROUTER_ROW, REPLICA_ROW, SPARE_ROW] = [ROUTERS, FIRST_ROUTE.members, SPARES].map((nodes) =>
+  lanes(nodes.map(idOf)),
+);
+
+/** The parts outside the lanes stand beside the applications. A spare that is a scene's subject shows its log. */
+const wideGrid = (hasSpareLog: boolean): Grid =>
+  filledGrid(
+    [1.6, 0.6, 0.9, 1.6, 0.6, 0.9, 1.6, 0.6],
+    [
+      [3, ...spanning(ANA, 5), ...spanning('others', 3)],
+      [4.2],
+      [2.6, ...wideLanes(ROUTERS)],
+      [4.2],
+      [7, ...wideLanes(FIRST_ROUTE.members)],
+      [hasSpareLog ? 3.4 : 2.2],
+      [hasSpareLog ? 6 : 1.6, ...SPARES.flatMap((node, zone) => [idOf(node), ZONE_IDS[zone]!, '.'])],
+      [1],
+      [8.6, ...spanning('phases', 8)],
+    ],
+  );
+
+/** When the routers' metadata is the subject, its parts get a column of their own. */
+const METADATA_GRID = filledGrid(
+  [1.35, 2, 0.95, 1, 1, 0.95, 2],
+  [
+    [2.6, '.', ...spanning(ANA, 3), ...spanning(BEN, 3)],
+    [4],
+    [3, idOf(METADATA), ...ROUTER_ROW!],
+    [4.6],
+    [7.5, idOf(FLEET), ...REPLICA_ROW!],
+    [3.2],
+    [2, idOf(AUTOADMIN), ...SPARE_ROW!],
+    [1.5, '.', ...lanes(ZONE_IDS)],
+    [0.8],
+    [9.8, ...spanning('phases', 7)],
+  ],
+);
+
+/** The lanes need the whole width, so the parts beside them move to the top. */
+const narrowGrid = (isAboutMetadata: boolean, hasSpareLog: boolean): Grid =>
+  filledGrid(
+    [2, 0.3, 1, 1, 0.3, 2],
+    [
+      isAboutMetadata ? [3, ...spanning('top', 6)] : [2, ...spanning(ANA, 4), '.', BEN],
+      [3],
+      [2.2, ...ROUTER_ROW!],
+      [3],
+      [6.2, ...REPLICA_ROW!],
+      [2.4],
+      [hasSpareLog ? 6.2 : 2, ...SPARE_ROW!],
+      [1.5, ...lanes(ZONE_IDS)],
+      [9, ...spanning('phases', 6)],
+      isAboutMetadata ? [0] : [1.4, ...spanning(idOf(METADATA), 3), ...spanning(idOf(AUTOADMIN), 3)],
+    ],
+  );
+
+export function drawDynamoSketch(moment: Moment, view: Service): Sketch {
+  const stated = (node: NodeId): Partial<Card> => {
+    const { status, remark: state } = findBox(view, node)!;
+    if (status !== 'up') return {};
+    return { lines: [state!], ...((state!.tone === 'bad' || state!.tone === 'warning') && { tone: state!.tone }) };
+  };
+  const showsLog = (spare: NodeId): boolean => moment.shown?.includes(spare) ?? false;
+  const aside = [METADATA, FLEET].filter((node) => findBox(view, node));
+  const { hasMemDs } = insideParameters(moment.values);
+  const coldRouters = ROUTERS.filter((node) => stated(node).tone === 'warning');
+  const isAboutMetadata = aside.length > 1 || coldRouters.length > 0;
+  const arrows = [
+    ...coldRouters.map((node) => boldArrow(idOf(node), idOf(METADATA), 'warning', 'cache misses')),
+    ...drawLeaderChecks(moment, view),
+  ];
+  // A request that is older than the fault behind these arrows has nothing to do with them, and would cross them.
+  const drawnFrom = arrows.length > 0 ? (moment.trace.inputsUntil(moment.step).at(-1)?.id ?? 0) : 0;
+  return buildSketch(
+    moment,
+    view,
+    {
+      cards: [
+        ...zoneCards(view, (zone) => [idOf(ROUTERS[zone]!), ZONE_IDS[zone]!]),
+        ...APPLICATIONS.map((node) => nodeCard(moment, node, stated(node))),
+        // With MemDS, a router's cache is only news while it's cold.
+        ...ROUTERS.map((node) => nodeCard(moment, node, hasMemDs && !coldRouters.includes(node) ? {} : stated(node))),
+        ...FIRST_ROUTE.members.map((node) => replicaCard(moment, findBox(view, node)!)),
+        ...SPARES.map((node) => (showsLog(node) ? replicaCard : spareCard)(moment, findBox(view, node)!)),
+        ...aside.map((node) =>
+          chipOf(moment, node, isAboutMetadata ? stated(node) : { lines: [remark('routing map')] }),
+        ),
+        rowCard('others', [BEN, idOf(METADATA), idOf(AUTOADMIN)], [1, 1, 1.15]),
+        chipOf(moment, AUTOADMIN, isAboutMetadata ? {} : { lines: [remark('repairs')] }),
+        rowCard('top', [...APPLICATIONS, ...aside, AUTOADMIN].map(idOf), [1.1, 1, ...aside.map(() => 1.35), 0.85]),
+        phasesCard(view.phases!),
+      ],
+      supporting: isAboutMetadata
+        ? []
+        : [supportingPart([METADATA]), ...repairParts(view), ...(moment.shown ? idleParts(view) : [])],
+      leastHeight: 390,
+      grid: isAboutMetadata ? METADATA_GRID : wideGrid(SPARES.some(showsLog)),
+      narrowGrid: narrowGrid(isAboutMetadata, SPARES.some(showsLog)),
+      arrows,
+      messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
+    },
+    (request) =>
+      request.result && request.id < drawnFrom
+        ? []
+        : drawAttemptPath(request, view.requests, notesUntil<InsideNote>(moment)),
+  );
+}
+
+/** What a scene can do without, whereas a learner needs it to act: Ben, and the timeline until it has an outage. */
+function idleParts({ phases = [] }: Service): SupportingPart[] {
+  const timeline = phases.every(({ tone }) => tone === 'good') ? [{ nodes: [], cards: ['phases'] }] : [];
+  return [supportingPart(APPLICATIONS.slice(1)), ...timeline];
+}
+
+/** The spares matter once one of them has a log, and so does the count of the group's logs. */
+function repairParts(view: Service): SupportingPart[] {
+  if (SPARES.some((node) => findBox(view, node)!.items)) return [];
+  const gauges = view.gauges.filter(({ tone }) => tone === 'bad');
+  return [{ ...supportingPart([...SPARES, AUTOADMIN]), without: { gauges } }];
+}
+
+function replicaCard(moment: Moment, { node, status, isLeader, wasLeader, remark: role, items = [] }: Box): Card {
+  const records = items.map(({ text, tone }, column) => ({ text, tone, column }));
+  const content = onShelves(shelfOf(SHOWN_RECORDS, { name: 'Log', records }));
+  if (status !== 'up') return nodeCard(moment, node, { lines: wasLeader ? [remark('was leader')] : [], content });
+  return nodeCard(moment, node, {
+    ...(isLeader ? { value: { ...role!, text: `★ ${role!.text}` } } : { lines: [role!] }),
+    ...(role!.tone !== 'plain' && { tone: role!.tone }),
+    ...waitOf(moment, node),
+    content,
+  });
+}
+
+/** A successor counts down its wait for the old lease. */
+function waitOf({ simulator: { nodes, now } }: Moment, node: NodeId): Pick<Card, 'timer'> {
+  const { life } = nodes[node]!;
+  if (!(life instanceof StorageNode) || life.member.lease.state.phase !== 'waiting') return {};
+  const until = now + life.member.lease.state.until - life.member.paxos.context.now();
+  return { timer: { from: until - LEASE_WAIT, until } };
+}
+
+function spareCard(moment: Moment, { node, isLeader, remark: role, items }: Box): Card {
+  return chipOf(moment, node, {
+    lines: [isLeader ? { ...role!, text: `★ ${role!.text}` } : role!],
+    ...(items && { tone: 'active' }),
+  });
+}
+
+function phasesCard(phases: Phase[]): Card {
+  const card = { id: 'phases', lines: [] };
+  const last = phases.findLastIndex(({ tone }) => tone !== 'good');
+  if (last < 0) return { ...card, title: 'Leadership over time', content: { kind: 'phases', phases } };
+  const first = phases.findLastIndex(({ tone }, index) => index < last && tone === 'good') + 1;
+  const duration = phases.slice(first, last + 1).reduce((sum, phase) => sum + phase.duration, 0);
+  // Writes can fail before a lease runs out, and the phases only know who leads. The earliest may have scrolled away.
+  const outage = {
+    first,
+    last,
+    text: `No active leader for ${first === 0 ? 'over ' : ''}${(duration / SECOND).toFixed(1)} s`,
+  };
+  return { ...card, title: '', content: { kind: 'phases', phases, outage } };
+}

@@ -1,0 +1,87 @@
+/** Follows each order through the stages of its invocation, for the bars of latencies and the sentence under them. */
+import { CALLER, WORKERS } from './model/fleet.ts';
+import { orderOf, type Call, type InvokeMessage, type InvokeNote, type Outcome } from './model/messages.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import type { Micros } from '../../../../engine/sim/time.ts';
+import { EVENT_CODES, type Envelope, type EventId } from '../../../../engine/sim/trace.ts';
+import { scanner } from '../../kit/scan.ts';
+import { StepRecord } from '../../kit/step-record.ts';
+
+export interface Stage {
+  /** `failed` stands for all attempts before the latest. */
+  readonly kind: 'failed' | 'routing' | 'starting' | 'running' | 'replying';
+  readonly from: Micros;
+  readonly worker?: NodeId;
+}
+
+export interface Order {
+  readonly number: number;
+  /** The order's latest attempt. */
+  readonly call: Call;
+  readonly stages: Stage[];
+  charges: number;
+  /** The latest timeout of this attempt: who waited in vain, and for whom. */
+  timeout?: { readonly node: NodeId; readonly peer: NodeId };
+  /** The payment service's latest note on it, since this attempt began. */
+  payment?: EventId;
+  /** An order is abandoned when the shop crashes. */
+  end?: { readonly outcome: Outcome | 'abandoned'; readonly at: Micros };
+}
+
+type Orders = Map<number, Order>;
+
+/** The orders by their numbers, oldest first. */
+export const scanOrders = scanner(
+  (): Orders => new Map(),
+  (orders, { code, node, time, detail }, event, trace) => {
+    if (code === EVENT_CODES.send) recordSend(orders, detail as InvokeMessage, node, time);
+    else if (code === EVENT_CODES.note) recordNote(orders, detail as InvokeNote, node, time, event);
+    else if (code === EVENT_CODES.crash && node === CALLER)
+      for (const order of orders.values()) order.end ??= { outcome: 'abandoned', at: time };
+    else if (code === EVENT_CODES.deliver) {
+      const { message } = trace.at(event).payload as Envelope<InvokeMessage>;
+      if (message.type === 'create') enter(orders, message.call, { kind: 'starting', from: time, worker: node });
+      if (
+        message.type === 'run' &&
+        !new StepRecord<InvokeMessage, InvokeNote>(trace, trace.at(event)).findSent('unusable')
+      )
+        enter(orders, message.call, { kind: 'running', from: time, worker: node });
+    }
+  },
+);
+
+function recordSend(orders: Orders, message: InvokeMessage, node: NodeId, from: Micros): void {
+  if (message.type === 'result' && WORKERS.includes(node))
+    enter(orders, message.call, { kind: 'replying', from, worker: node });
+  if (message.type !== 'invoke') return;
+  const { call } = message;
+  const number = orderOf(call);
+  const earlier = orders.get(number);
+  const failed: Stage[] = earlier ? [{ kind: 'failed', from: earlier.stages[0]!.from }] : [];
+  const charges = earlier?.charges ?? 0;
+  orders.set(number, {
+    number,
+    call,
+    stages: [...failed, { kind: 'routing', from }],
+    charges,
+  });
+}
+
+function recordNote(orders: Orders, note: InvokeNote, node: NodeId, at: Micros, event: EventId): void {
+  if (note.note === 'charged' || note.note === 'deduplicated') orders.get(note.order)!.payment = event;
+  if (note.note === 'charged') orders.get(note.order)!.charges = note.times;
+  if (note.note === 'timed-out') orders.get(note.order)!.timeout = { node, peer: note.peer };
+  if (note.note === 'answered') orders.get(note.order)!.end = { outcome: note.outcome, at };
+}
+
+/** Lambda may go on with an attempt that the shop has given up, which adds nothing to the order's latency. */
+function enter(orders: Orders, call: Call, stage: Stage): void {
+  const order = orders.get(orderOf(call))!;
+  if (order.call === call && !order.end) order.stages.push(stage);
+}
+
+export const hasStage = ({ stages }: Order, kind: Stage['kind']): boolean =>
+  stages.some((stage) => stage.kind === kind);
+
+/** How long an order has taken so far. */
+export const measureOrder = ({ stages, end }: Order, now: Micros): Micros => (end?.at ?? now) - stages[0]!.from;

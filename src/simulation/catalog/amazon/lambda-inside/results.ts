@@ -1,0 +1,44 @@
+/** Words for how an order has ended, and why it took as long as it did. */
+import { counted } from '../../../../shared/util/numbers.ts';
+import type { Outcome } from './model/messages.ts';
+import type { NameOf, TracedMoment } from '../../kit/definition.ts';
+import { formatLatency } from './latencies.ts';
+import { hasStage, measureOrder, scanOrders } from './orders.ts';
+
+export const ENDINGS: Readonly<Record<Outcome | 'abandoned', string>> = {
+  warm: 'returns after a warm start',
+  cold: 'returns after a cold start',
+  throttled: 'is throttled',
+  'function-error': 'ends with a function error',
+  error: 'ends with an error',
+  abandoned: 'has lost its caller',
+};
+
+export function explainResult(
+  number: number,
+  moment: Pick<TracedMoment<unknown>, 'trace' | 'step'>,
+  nameOf: NameOf,
+): string {
+  const orders = scanOrders(moment);
+  const order = orders.get(number)!;
+  const { outcome, at } = order.end!;
+  const took = `It took ${formatLatency(measureOrder(order, at))}`;
+  if (order.charges > 1)
+    return `${took}, and has ${counted(order.charges, 'charge')}, because the handler isn’t idempotent.`;
+  if (outcome === 'throttled') {
+    const hasCrashed = moment.trace.inputsUntil(moment.step).some(({ kind }) => kind === 'crash');
+    const leftover = hasCrashed ? ' A call on a crashed server counts until Lambda notices its silence.' : '';
+    return `${took} to find that the concurrency quota was used up.${leftover}`;
+  }
+  if (outcome === 'function-error') return 'The handler got no confirmation of its charge in time.';
+  if (outcome === 'error' && order.timeout)
+    return `In its last attempt, ${nameOf(order.timeout.node)} timed out waiting for ${nameOf(order.timeout.peer)}.`;
+  if (hasStage(order, 'failed')) return `${took}, including retries.`;
+  if (order.timeout) return `${took}, including a timeout on the way.`;
+  if (outcome === 'cold') return `${took}, including the wait for a new microVM.`;
+  const cold = [...orders.values()].findLast(({ end }) => end?.outcome === 'cold');
+  const saved = cold && outcome === 'warm' ? measureOrder(cold, at) - measureOrder(order, at) : 0;
+  return cold && saved > 0
+    ? `${took}, which is ${formatLatency(saved)} less than order ${cold.number} with its cold start.`
+    : `${took}.`;
+}

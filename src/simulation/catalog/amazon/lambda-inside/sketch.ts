@@ -1,0 +1,160 @@
+/** Lambda as a teacher would draw it: a lane for each zone from the shop to its charges, and the helpers aside. */
+import type { Service, Sketch } from '../../../../shared/contract/views/architecture.ts';
+import type { Card, Grid } from '../../../../shared/contract/views/board.ts';
+import { chargesIn } from './model/customer.ts';
+import { CALLER, FRONT_ENDS, ORIGIN, PAYMENTS, WORKERS } from './model/fleet.ts';
+import { orderOf, type InvokeMessage, type InvokeNote } from './model/messages.ts';
+import { Worker } from './model/worker.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+import { notesUntil } from '../../kit/notes.ts';
+import { filledGrid, idOf, nodeCard, onShelves, shelfOf, spanning } from '../../kit/views/board.ts';
+import { remark } from '../../kit/views/network.ts';
+import { cellsOf, hopsOf, buildSketch, ZONE_IDS, zoneCards } from '../../kit/views/sketch.ts';
+import { HELPER_COLUMN, HELPER_PARTS, HELPER_ROW, helperCards } from './helpers.ts';
+import { LATENCIES, latencyCard } from './latencies.ts';
+import { scanOrders } from './orders.ts';
+import { CHARGE_CELLS, drawOrderPath } from './paths.ts';
+import { stateOf } from './view.ts';
+import { INVOKE_WORDS } from './words.ts';
+import type { Remark } from '../../../../shared/contract/views/tone.ts';
+
+type Moment = PicturedMoment<InvokeMessage>;
+
+const LABELS: Partial<Record<InvokeMessage['type'], string>> = {
+  invoke: 'invoke',
+  count: 'within quota?',
+  assign: 'warm microVM?',
+  place: 'none is idle',
+  create: 'new microVM',
+  download: 'download',
+  run: 'payload',
+  charge: 'charge',
+  result: 'result',
+  response: 'response',
+};
+
+const [SHOP, LEDGER] = [idOf(CALLER), idOf(PAYMENTS)];
+
+/** Each attempt reads from left to right, in its zone's row. */
+const WIDE_GRID: Grid = {
+  ...filledGrid(
+    [1.05, 1.15, 1.6, 1.35, 1.7, 1.6, 1.6],
+    [
+      [8.2, ...spanning(HELPER_ROW, 4), idOf(ORIGIN), 'caches', 'caches'],
+      [2, SHOP, '.', 'service', 'service', '.', '.', LEDGER],
+      ...ZONE_IDS.flatMap((id, zone) => {
+        const [frontEnd, worker] = [idOf(FRONT_ENDS[zone]!), idOf(WORKERS[zone]!)];
+        return [
+          [1.5, SHOP, '.', frontEnd, id, worker, '.', zone === 0 ? LEDGER : '.'] as const,
+          [5.4, SHOP, '.', frontEnd, '.', worker, '.', CHARGE_CELLS[zone]!] as const,
+          [0.5, zone < ZONE_IDS.length - 1 ? SHOP : '.'] as const,
+        ];
+      }),
+      [10, ...spanning(LATENCIES, 7)],
+    ],
+  ),
+  isSideways: true,
+};
+
+const NARROW_GRID = filledGrid(
+  [1.2, 1, 1, 1],
+  [
+    [4, HELPER_COLUMN, ...spanning(SHOP, 3)],
+    [4.5, HELPER_COLUMN],
+    [3.5, HELPER_COLUMN, ...FRONT_ENDS.map(idOf)],
+    [1, HELPER_COLUMN, ...ZONE_IDS],
+    [6, HELPER_COLUMN],
+    [7.5, HELPER_COLUMN, ...WORKERS.map(idOf)],
+    [6, HELPER_COLUMN],
+    [6.5, LEDGER, ...CHARGE_CELLS],
+    [0.3],
+    [7, ...spanning(LATENCIES, 4)],
+  ],
+);
+
+export function drawLambdaSketch(moment: Moment, view: Service): Sketch {
+  const charges = chargesIn(moment.simulator.nodes[PAYMENTS]!.disk);
+  const notes = notesUntil<InvokeNote>(moment);
+  const hops = view.requests.slice(-1).flatMap(hopsOf);
+  const hasCharged = (worker: NodeId): boolean =>
+    hops.some(({ sender, receiver, isLost }) => sender === worker && receiver === PAYMENTS && !isLost);
+  const sketch = buildSketch(
+    moment,
+    view,
+    {
+      cards: [
+        ...zoneCards(view, (zone) => [idOf(FRONT_ENDS[zone]!), idOf(WORKERS[zone]!)]),
+        { id: 'service', title: 'Lambda', shape: 'label', lines: [remark('runs the shop’s function')] },
+        nodeCard(moment, CALLER, { lines: describeOrder(moment) }),
+        ...FRONT_ENDS.map((node) => nodeCard(moment, node)),
+        ...WORKERS.map((node) => workerCard(moment, node, hasCharged(node))),
+        ...paymentCards(moment, charges),
+        ...helperCards(moment),
+        latencyCard(moment),
+      ],
+      leastHeight: 400,
+      isNumbered: true,
+      grid: WIDE_GRID,
+      narrowGrid: NARROW_GRID,
+      supporting: HELPER_PARTS,
+      messages: { words: INVOKE_WORDS, labelOf: ({ type }) => LABELS[type] },
+    },
+    (request) => drawOrderPath(request, notes, charges),
+  );
+  // The times are what the shop measures, so they are drawn where the shop is the subject.
+  return { ...sketch, supporting: [...sketch.supporting, { nodes: [CALLER], cards: [LATENCIES], staysAway: true }] };
+}
+
+function describeOrder(moment: Moment): Remark[] {
+  const order = [...scanOrders(moment).values()].findLast(({ end }) => !end);
+  return order ? [remark(`waits for order ${order.number}`, 'active')] : [];
+}
+
+function workerCard(moment: Moment, node: NodeId, hasCharged: boolean): Card {
+  const { life } = moment.simulator.nodes[node]!;
+  if (!(life instanceof Worker))
+    return nodeCard(moment, node, { lines: hasCharged ? [remark('after the charge', 'bad')] : [] });
+  const { vms, starts, executions } = life.state;
+  const ready = Array.from(vms, (vm) => {
+    const [call] = [...executions].find(([, execution]) => execution.vm === vm) ?? [];
+    return call === undefined
+      ? { text: vm, detail: 'warm', tone: 'good' as const }
+      : { text: vm, detail: `runs order ${orderOf(call)}`, tone: 'active' as const };
+  });
+  const starting = Array.from(starts.values(), ({ vm }) => ({
+    text: vm,
+    detail: 'cold start',
+    tone: 'warning' as const,
+    state: 'open' as const,
+  }));
+  const microVms = [...ready, ...starting];
+  if (microVms.length === 0) return nodeCard(moment, node, { lines: [remark('no microVM')] });
+  const records = microVms.map((each, column) => ({
+    ...each,
+    column,
+    text: microVms.length > 1 ? each.text : `microVM ${each.text}`,
+  }));
+  return nodeCard(moment, node, { content: onShelves(shelfOf(records.length, { records })) });
+}
+
+function paymentCards(moment: Moment, charges: readonly number[]): Card[] {
+  const older = Math.max(0, charges.length - CHARGE_CELLS.length);
+  const entries = charges.slice(older).map((order, index): Omit<Card, 'id'> => {
+    const isRepeat = charges.indexOf(order) < older + index;
+    return {
+      title: `Order ${order}`,
+      tone: isRepeat ? 'bad' : 'good',
+      lines: [remark(isRepeat ? 'charged again' : 'charged')],
+    };
+  });
+  const total = stateOf(moment.simulator.nodes[PAYMENTS]!).remark!;
+  return [
+    nodeCard(moment, PAYMENTS, {
+      covers: [idOf(PAYMENTS), CHARGE_CELLS.at(-1)!],
+      value: total,
+      outlastsCrash: true,
+    }),
+    ...cellsOf(CHARGE_CELLS, entries),
+  ];
+}

@@ -1,0 +1,53 @@
+/** The arrows of a request. Each fleet behind the front ends takes one arrow, however many of its nodes are asked. */
+import type { TracedRequest } from '../../../../shared/contract/views/architecture.ts';
+import type { BoardArrow } from '../../../../shared/contract/views/board.ts';
+import { APPLICATIONS, DISKS, INDEX, JOURNAL, WITNESSES } from './model/layout.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import { arrow, boldArrow, idOf } from '../../kit/views/board.ts';
+import { toneOfAttempt } from '../../kit/views/sketch.ts';
+import { GAVE_UP } from './steps.ts';
+
+const FLEETS = Object.entries({ disks: DISKS, index: INDEX, journal: JOURNAL, witnesses: WITNESSES });
+
+const cardOf = (node: NodeId): string => FLEETS.find(([, nodes]) => nodes.includes(node))?.[0] ?? idOf(node);
+
+/** A GET that finds its cache stale is drawn after the PUT that made it so. */
+export function drawRequest(request: TracedRequest, all: readonly TracedRequest[]): BoardArrow[] {
+  const own = drawSteps(request);
+  if (!own.some(({ from, tone }) => from === 'witnesses' && tone === 'warning')) return own;
+  const write = all.findLast(({ id, steps }) => id < request.id && steps.some(({ isCommit }) => isCommit));
+  const earlier = (write ? drawSteps(write) : [])
+    .filter(({ to }) => to !== 'disks' && !APPLICATIONS.map(idOf).includes(to))
+    .map(({ from, to, text, tone, isDashed }) => arrow(from, to, tone === 'bad' ? tone : 'good', text, isDashed));
+  return [...earlier, ...own];
+}
+
+function drawSteps({ steps, result }: TracedRequest): BoardArrow[] {
+  const last = steps.at(-1)?.attempt ?? 0;
+  const commit = steps.findLast(({ isCommit }) => isCommit);
+  // An application only listens to the front end of its latest attempt, and only until it gives up.
+  const frontEnd = steps
+    .flatMap(({ arrows }) => arrows)
+    .findLast(({ sender }) => APPLICATIONS.includes(sender))?.receiver;
+  const hasGivenUp = steps.some(({ word }) => word === GAVE_UP);
+  return steps.flatMap(({ arrows, attempt, tone, word = '' }): BoardArrow | [] => {
+    const landed = arrows.filter(({ fate }) => fate !== 'in flight');
+    const [first] = landed;
+    if (!first || attempt < last - 1) return [];
+    const [from, to] = [cardOf(first.sender), cardOf(first.receiver)];
+    if (from === to) return [];
+    const lost = landed.filter(({ fate }) => fate === 'lost').length;
+    if (lost === arrows.length) return boldArrow(from, to, 'bad', '✗ lost', true);
+    if (from === 'witnesses') return arrow(from, to, tone, word);
+    if (APPLICATIONS.includes(first.receiver)) {
+      if (tone === 'warning') return arrow(from, to, 'bad', `${word} ✗`);
+      const isHeard = result !== null && result.tone !== 'bad' && !hasGivenUp && first.sender === frontEnd;
+      return isHeard ? arrow(from, to, 'good', `${word} ✓`) : arrow(from, to, 'plain', 'too late');
+    }
+    if (to === 'index' && attempt === commit?.attempt) return boldArrow(from, to, 'good', '✓ commit');
+    if (lost > 0) return boldArrow(from, to, 'warning', `${word}: ${landed.length - lost} of ${arrows.length}`);
+    return from === 'journal'
+      ? arrow(from, to, 'plain', word)
+      : boldArrow(from, to, toneOfAttempt(attempt - steps[0]!.attempt), word);
+  });
+}

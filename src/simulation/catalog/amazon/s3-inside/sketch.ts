@@ -1,0 +1,228 @@
+/** S3 as a teacher would draw it: requests run from the applications through the front ends' caches to the services. */
+import type { Service, Sketch } from '../../../../shared/contract/views/architecture.ts';
+import type { Card, Shelf } from '../../../../shared/contract/views/board.ts';
+import {
+  APPLICATIONS,
+  CODE,
+  CONFIGURATION,
+  DISKS,
+  FRONT_ENDS,
+  INDEX,
+  JOURNAL,
+  WITNESSES,
+  zoneOf,
+} from './model/layout.ts';
+import type { InsideMessage, InsideNote } from './model/messages.ts';
+import { chainOn } from './model/configuration.ts';
+import { QuorumWitness } from './model/witness.ts';
+import { shardOn } from '../s3/model/shard-store.ts';
+import { ZONE_LETTERS } from '../../kit/model/zones.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+import { notesUntil } from '../../kit/notes.ts';
+import { filledGrid, idOf, inGrid, nodeCard, onShelves, shelfOf, spanning } from '../../kit/views/board.ts';
+import { remark } from '../../kit/views/network.ts';
+import { findBox, chipOf, rowCard, buildSketch, ZONE_IDS, zoneCards } from '../../kit/views/sketch.ts';
+import { insideParameters } from './parameters.ts';
+import { narrowGrid, wideGrid } from './grids.ts';
+import { listSupportingParts } from './supporting.ts';
+import { drawRequest } from './paths.ts';
+import { cachedBy, findShownObject, findStaleVersion, isOvertaken, type Shown } from './shown.ts';
+import { findContent, findContentOfWrite } from './steps.ts';
+import { findHolders, listUploads } from './uploads.ts';
+import { isSubsystem, summaryOf } from './view.ts';
+import { INSIDE_WORDS } from './words.ts';
+
+type Moment = PicturedMoment<InsideMessage>;
+
+const LABELS: Partial<Record<InsideMessage['type'], string>> = {
+  put: 'PUT',
+  get: 'GET',
+  append: 'new entry',
+  check: 'still current?',
+  response: 'response',
+};
+
+export function drawS3Sketch(moment: Moment, view: Service): Sketch {
+  const shown = findShownObject(moment);
+  const { hasWitness } = insideParameters(moment.values);
+  const minor = moment.simulator.nodes.filter(isSubsystem);
+  const latest = shown.current && findContent(shown.current.data, notesUntil<InsideNote>(moment));
+  const isReplaced = isOvertaken(shown, moment);
+  return buildSketch(
+    moment,
+    view,
+    {
+      cards: [
+        rowCard('clients', APPLICATIONS.map(idOf)),
+        ...APPLICATIONS.map((node) => nodeCard(moment, node, { lines: [findBox(view, node)!.remark!] })),
+        rowCard('fronts', FRONT_ENDS.map(idOf)),
+        ...FRONT_ENDS.map((node) => frontEndCard(moment, node, shown)),
+        ...fleetCards(moment, 'index', 'Index', INDEX, {
+          value: remark(latest ? `${moment.nameOf.word(shown.key)} → ${latest}` : 'empty'),
+          ...(isReplaced && { lines: [remark('The GET overlapped this PUT', 'active')] }),
+        }),
+        ...(hasWitness ? [...journalCards(moment), ...witnessCards(moment, shown)] : []),
+        ...(minor.length > 0
+          ? [
+              rowCard(
+                'minor',
+                minor.map(({ id }) => idOf(id)),
+              ),
+            ]
+          : []),
+        ...minor.map((node) => chipOf(moment, node.id, { lines: [remark(summaryOf(node))] })),
+        ...diskCards(moment, view, shown),
+      ],
+      supporting: minor.length > 0 ? [] : listSupportingParts(moment, shown),
+      leastHeight: 360,
+      isNumbered: true,
+      grid: wideGrid(hasWitness, minor.length > 0),
+      narrowGrid: narrowGrid(hasWitness),
+      messages: { words: INSIDE_WORDS, labelOf: ({ type }) => LABELS[type] },
+    },
+    (request) => {
+      const arrows = drawRequest(request, view.requests);
+      const isPast = isReplaced && request === view.requests.at(-1);
+      return isPast ? arrows.map((each) => ({ ...each, isFaded: true })) : arrows;
+    },
+  );
+}
+
+function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
+  const notes = notesUntil<InsideNote>(moment);
+  const entry = cachedBy(moment, node, shown.key);
+  const replaced = findStaleVersion(moment, node);
+  const isStale = entry !== undefined && entry.data !== shown.current?.data;
+  const records: Omit<Shelf['records'][number], 'column'>[] = [];
+  if (replaced)
+    records.push({ text: findContentOfWrite(replaced, notes), tone: 'bad', state: 'void', detail: 'stale' });
+  if (entry && entry.version !== replaced)
+    records.push({
+      text: findContent(entry.data, notes),
+      tone: isStale ? 'bad' : 'good',
+      ...(replaced && { detail: 'fresh' }),
+    });
+  const isUp = moment.simulator.nodes[node]!.status === 'up';
+  if (isUp && records.length === 0) return chipOf(moment, node, { lines: [remark('empty cache')] });
+  return nodeCard(moment, node, {
+    lines: isUp ? [remark('cache')] : [],
+    ...((isStale || replaced) && {
+      tone: 'warning',
+      lines: [remark(isStale ? 'stale cache' : 'cache was stale', 'warning')],
+    }),
+    content: onShelves(
+      shelfOf(Math.max(1, records.length), { records: records.map((each, column) => ({ ...each, column })) }),
+    ),
+  });
+}
+
+/** A service with a replica in each zone. */
+function fleetCards(moment: Moment, id: string, title: string, nodes: readonly NodeId[], parts: Partial<Card>): Card[] {
+  return [
+    { ...rowCard(id, nodes.map(idOf)), title, shape: 'group', ...parts },
+    ...nodes.map((node) => chipOf(moment, node, { title: ZONE_LETTERS[zoneOf(node)]!, icon: 'service' })),
+  ];
+}
+
+function journalCards(moment: Moment): Card[] {
+  const chain = chainOn(moment.simulator.nodes[CONFIGURATION]!.disk).nodes;
+  const lettersOf = (nodes: readonly NodeId[]): string[] => nodes.map((node) => ZONE_LETTERS[zoneOf(node)]!);
+  const removed = lettersOf(JOURNAL.filter((node) => !chain.includes(node)));
+  const journal = fleetCards(moment, 'journal', 'Journal', JOURNAL, {
+    lines:
+      removed.length > 0
+        ? [
+            remark(`chain ${lettersOf(chain).join('→')}`, 'warning'),
+            remark(`node ${removed.join(', ')} removed`, 'bad'),
+          ]
+        : [remark('orders writes')],
+    content: inGrid(
+      filledGrid(
+        [1, 1, 1],
+        [
+          [1, ...spanning(idOf(CONFIGURATION), 3)],
+          [1, ...JOURNAL.map(idOf)],
+        ],
+      ),
+    ),
+  });
+  return [...journal, chipOf(moment, CONFIGURATION, { title: 'Chain config' })];
+}
+
+function witnessCards(moment: Moment, shown: Shown): Card[] {
+  const versions = WITNESSES.map((node) => {
+    const { life } = moment.simulator.nodes[node]!;
+    return life instanceof QuorumWitness ? (life.state.versions[shown.key] ?? 0) : 0;
+  });
+  const version = Math.max(...versions);
+  const value = remark(
+    version > 0 ? `latest: ${findContentOfWrite(version, notesUntil<InsideNote>(moment))}` : 'no entry',
+  );
+  const [stale] = FRONT_ENDS.flatMap((node) => findStaleVersion(moment, node) ?? []);
+  const cards = fleetCards(moment, 'witnesses', 'Witnesses', WITNESSES, {
+    purpose: 'track each write',
+    value,
+    ...(stale && { tone: 'active' }),
+  });
+  if (!stale) return cards;
+  const old = findContentOfWrite(stale, notesUntil<InsideNote>(moment));
+  return [
+    ...cards,
+    {
+      id: 'finding',
+      title: '',
+      shape: 'label',
+      value: remark('✓ Stale cache detected', 'good'),
+      lines: [remark(`The cache alone would have served ${old}.`)],
+    },
+  ];
+}
+
+/** Each disk shows its shard of each upload, in the order and the colors of the legend. Old ones need no number. */
+function diskCards(moment: Moment, view: Service, { key, current }: Shown): Card[] {
+  const uploads = listUploads(key, current, moment);
+  const inZone = (zone: number): NodeId[] => DISKS.filter((node) => zoneOf(node) === zone);
+  const up = current ? findHolders(current, moment).filter(({ status }) => status === 'up').length : 0;
+  const shortage =
+    current && up < CODE.shards && remark(`${up} of ${CODE.shards} left`, up < CODE.needed ? 'bad' : 'warning');
+  const disk = (node: NodeId): Card => {
+    const { disk: store } = moment.simulator.nodes[node]!;
+    const records = uploads.flatMap(({ data, standing: { tone } }, column) => {
+      const shard = shardOn(store, data);
+      return shard
+        ? {
+            column,
+            text: tone === 'plain' ? '' : String(shard.place + 1),
+            tone,
+            ...(tone === 'warning' && ({ state: 'open' } as const)),
+          }
+        : [];
+    });
+    return chipOf(moment, node, {
+      title: '',
+      content: onShelves(shelfOf(Math.max(1, uploads.length), { records })),
+    });
+  };
+  return [
+    {
+      id: 'disks',
+      title: 'Shards on disks',
+      ...(shortage && { value: shortage }),
+      ...(uploads.some(({ standing }) => standing.tone === 'warning') && { tone: 'warning' }),
+      shape: 'group',
+      lines: [
+        ...(shortage ? [remark(`${CODE.needed} needed`, shortage.tone)] : []),
+        ...uploads.map(({ content, standing }) => ({ ...standing, text: `${content}: ${standing.text}` })),
+      ],
+      content: inGrid(
+        filledGrid(
+          [1.5, 1, 1, 1],
+          ZONE_IDS.map((id, zone) => [1, id, ...inZone(zone).map(idOf)]),
+        ),
+      ),
+    },
+    ...zoneCards(view, (zone) => [ZONE_IDS[zone]!, idOf(inZone(zone).at(-1)!)]),
+    ...DISKS.map(disk),
+  ];
+}

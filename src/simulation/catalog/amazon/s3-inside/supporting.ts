@@ -1,0 +1,36 @@
+/** What S3's sketch can leave out: each service's replicas, and whatever only a failed disk or front end brings in. */
+import type { SupportingPart } from '../../../../shared/contract/views/architecture.ts';
+import type { Card } from '../../../../shared/contract/views/board.ts';
+import { APPLICATIONS, CONFIGURATION, DISKS, FRONT_ENDS, INDEX, JOURNAL, WITNESSES } from './model/layout.ts';
+import type { InsideMessage } from './model/messages.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+import { onShelves, shelfOf } from '../../kit/views/board.ts';
+import { supportingPart, ZONE_IDS } from '../../kit/views/sketch.ts';
+import type { Shown } from './shown.ts';
+import { listUploads } from './uploads.ts';
+
+type Moment = PicturedMoment<InsideMessage>;
+
+export function listSupportingParts(moment: Moment, shown: Shown): SupportingPart[] {
+  const replicas = [INDEX, WITNESSES, [...JOURNAL, CONFIGURATION]].map((nodes) => supportingPart(nodes));
+  const disks = { ...supportingPart(DISKS, ...ZONE_IDS), without: { cards: [disksCard(moment, shown)], gauges: [] } };
+  // Each application has a front end of its own, and the third one only takes retries.
+  return [...replicas, disks, supportingPart(FRONT_ENDS.slice(APPLICATIONS.length))];
+}
+
+/** Draws one box with the uploads, in place of a card for each disk. */
+function disksCard(moment: Moment, { key, current }: Shown): Card {
+  const records = listUploads(key, current, moment).map(({ content, standing }, column) => ({
+    column,
+    text: content,
+    detail: standing.text,
+    tone: standing.tone,
+  }));
+  return {
+    id: 'disks',
+    title: 'Disks',
+    standsFor: [...DISKS],
+    lines: [],
+    content: onShelves(shelfOf(Math.max(1, records.length), { records })),
+  };
+}

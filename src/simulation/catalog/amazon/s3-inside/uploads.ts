@@ -1,0 +1,70 @@
+/** What S3's disks hold of one object: the shards of its current version, of older ones, and of PUTs without a commit. */
+import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import { DISKS } from './model/layout.ts';
+import type { InsideMessage, InsideNote } from './model/messages.ts';
+import { FrontEnd } from '../s3/model/front-end.ts';
+import type { Entry } from '../s3/model/messages.ts';
+import { journalOn } from './model/journal-node.ts';
+import { shardOn } from '../s3/model/shard-store.ts';
+import type { Node } from '../../../../engine/sim/node.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+import { notesUntil } from '../../kit/notes.ts';
+import { requestOf } from './steps.ts';
+import { uploadsOn } from './view.ts';
+
+/** A disk's box has room for this many. */
+const MAX_UPLOADS = 3;
+
+const STANDINGS = {
+  current: { text: 'current', tone: 'good' },
+  old: { text: 'old version', tone: 'plain' },
+  pending: { text: 'not committed', tone: 'active' },
+  orphaned: { text: 'orphans', tone: 'warning' },
+} as const satisfies Record<string, Remark>;
+
+/** One attempt at a PUT. */
+export interface Upload {
+  /** The name of its shards. */
+  readonly data: string;
+  readonly content: string;
+  readonly standing: Remark;
+}
+
+/** The latest uploads of a key, oldest first. The current one is always among them. */
+export function listUploads(key: string, current: Entry | null, moment: PicturedMoment<InsideMessage>): Upload[] {
+  const { nodes } = moment.simulator;
+  const contents = new Map<string, string>();
+  const committed = new Set<string>();
+  for (const { node, note } of notesUntil<InsideNote>(moment)) {
+    if (note.note === 'written') committed.add(note.data);
+    if (note.note === 'called' && note.key === key && note.value !== null)
+      contents.set(`${node}.${note.serial}`, note.value);
+  }
+  // The fullest disk has seen most of them arrive, so its order counts.
+  const disks = DISKS.map((node) => uploadsOn(nodes[node]!.disk)).sort((one, other) => other.length - one.length);
+  const stored = [...new Set(disks.flat())].filter((data) => contents.has(requestOf(data)));
+  const others = stored.filter((data) => data !== current?.data).slice(Number(current !== null) - MAX_UPLOADS);
+  const mayCommit = (data: string): boolean =>
+    nodes.some(
+      ({ life, disk }) =>
+        (life instanceof FrontEnd && data in life.state.tasks) ||
+        journalOn(disk).records.some(({ entry }) => entry.data === data),
+    );
+  const standingOf = (data: string): Remark => {
+    if (data === current?.data) return STANDINGS.current;
+    if (committed.has(data)) return STANDINGS.old;
+    return mayCommit(data) || isEntryUnderWay(data, moment) ? STANDINGS.pending : STANDINGS.orphaned;
+  };
+  return stored
+    .filter((data) => data === current?.data || others.includes(data))
+    .map((data) => ({ data, content: contents.get(requestOf(data))!, standing: standingOf(data) }));
+}
+
+/** The disks that have a shard of an entry, whether they are up or not. */
+export function findHolders({ data }: Entry, { simulator }: PicturedMoment<InsideMessage>): Node<InsideMessage>[] {
+  return DISKS.map((node) => simulator.nodes[node]!).filter(({ disk }) => shardOn(disk, data));
+}
+
+function isEntryUnderWay(data: string, { simulator }: PicturedMoment<InsideMessage>): boolean {
+  return simulator.messagesInFlight().some(({ message }) => 'entry' in message && message.entry.data === data);
+}

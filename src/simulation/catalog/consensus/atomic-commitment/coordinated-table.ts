@@ -1,0 +1,66 @@
+/** The table of two- and three-phase commit: each node's vote and decision, and whether its log still has them. */
+import type { Cell, NetworkTable, TableRow } from '../../../../shared/contract/views/network.ts';
+import { isInDoubt } from './model/ledger.ts';
+import type { VotingNote } from './model/voting.ts';
+import type { Node } from '../../../../engine/sim/node.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+import { findCrash } from '../../kit/notes.ts';
+import { remark } from '../../kit/views/network.ts';
+import { drawDecision, drawRecordTable, findLock, NO, readDecision, readStanding, YES } from './records.ts';
+import { findDecision, listNotes, type History, type Subject } from './subject.ts';
+
+/** @param drawPrecommit set if a precommit follows the vote. It takes the vote's column, because it implies a yes. */
+export function drawCoordinatedTable<Message>(
+  moment: PicturedMoment<Message>,
+  subject: Subject | undefined,
+  coordinators: number,
+  drawPrecommit?: (node: Node<Message>, subject: Subject) => Cell | null,
+): NetworkTable {
+  const { nodes } = moment.simulator;
+  const columns = [drawPrecommit ? 'Precommit' : 'Vote', 'Decision'];
+  const drawRow = (node: Node<Message>): TableRow => {
+    const row = { name: moment.nameOf(node.id), node: node.id };
+    if (!subject) return { ...row, cells: columns.map(() => null) };
+    if (node.id !== subject.coordinator)
+      return { ...row, cells: [(drawPrecommit ?? drawVote)(node, subject), drawParticipantDecision(node, subject)] };
+    const isAwaited = node.status === 'crashed' && nodes.some((each) => findLock(each) === subject.transaction);
+    return {
+      ...row,
+      cells: [
+        drawPrecommit?.(node, subject) ?? null,
+        drawCoordinatorDecision(node, subject, moment) ?? { ...remark('none'), isOpen: true },
+      ],
+      ...(isAwaited && { verdict: remark('It can’t answer while it’s down', 'bad') }),
+    };
+  };
+  const rows = nodes.filter(({ id }) => id >= coordinators || id === (subject?.coordinator ?? id)).map(drawRow);
+  return drawRecordTable(drawPrecommit ? 'Progress' : 'Log records', subject, columns, rows);
+}
+
+export function drawVote(participant: Node<unknown>, subject: Subject): Cell | null {
+  if (readStanding(participant, subject.transaction).hasPrepared) return YES;
+  const vote = listNotes<VotingNote & { readonly note: 'voted' }>(subject, 'voted', participant.id).at(-1);
+  if (!vote) return null;
+  return vote.note.yes ? { ...YES, isVoid: true, footnote: 'lost in a crash' } : NO;
+}
+
+function drawParticipantDecision(participant: Node<unknown>, { transaction }: Subject): Cell | null {
+  const standing = readStanding(participant, transaction);
+  const decision = readDecision(standing);
+  if (decision) return drawDecision(decision);
+  return isInDoubt(standing) ? { ...remark('in doubt', 'warning'), isOpen: true } : null;
+}
+
+/**
+ * A coordinator with presumed abort keeps no record of an abort, and discards that of a commit once it's acknowledged.
+ * @returns null while it has yet to decide
+ */
+export function drawCoordinatorDecision(coordinator: Node<unknown>, subject: Subject, history: History): Cell | null {
+  const logged = readDecision(readStanding(coordinator, subject.transaction));
+  if (logged) return drawDecision(logged);
+  const decision = findDecision(subject, coordinator.id);
+  if (decision && listNotes(subject, 'forgotten').length > 0)
+    return { ...drawDecision(decision), footnote: decision === 'commit' ? 'then discarded' : 'no record kept' };
+  if (findCrash(history, coordinator.id, subject.began) === undefined) return null;
+  return { ...remark('no record'), isOpen: true, ...(decision && { footnote: `${decision} was lost` }) };
+}

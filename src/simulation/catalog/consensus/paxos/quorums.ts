@@ -1,0 +1,36 @@
+/** The two majorities whose overlap makes Paxos safe: one that accepted a value, and one that promised a later ballot. */
+import type { Quorum } from '../../../../shared/contract/views/network.ts';
+import type { PaxosMessage, PaxosNote } from './model/messages.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+import { notesUntil } from '../../kit/notes.ts';
+import { hueOfValue, listNotesNamed } from './ballots.ts';
+import type { Choice } from './choices.ts';
+
+export function findQuorums(
+  choice: Choice | undefined,
+  needs: number,
+  moment: PicturedMoment<PaxosMessage>,
+): (Quorum | null)[] {
+  const those = (answer: 'promised' | 'accepted', ballot: number): NodeId[] => [
+    ...new Set(
+      notesUntil<PaxosNote>(moment).flatMap(({ node, note }) =>
+        note.note === answer && note.ballot === ballot ? node : [],
+      ),
+    ),
+  ];
+  if (!choice) return [null, null];
+  const { value } = choice;
+  const chose = {
+    nodes: those('accepted', choice.ballot),
+    text: `✓ A majority chose ${value}`,
+    hue: hueOfValue(value, moment),
+  };
+  const { ballot } = listNotesNamed('prepares', moment).at(-1)!.note;
+  const answer =
+    ballot > choice.ballot && (['accepted', 'promised'] as const).find((each) => those(each, ballot).length >= needs);
+  return [
+    chose,
+    answer ? { nodes: those(answer, ballot), text: `A majority ${answer} #${ballot}`, hue: ballot } : null,
+  ];
+}

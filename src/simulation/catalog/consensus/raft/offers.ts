@@ -1,0 +1,19 @@
+/** What a click on a client of Raft offers. */
+import type { Offers } from '../../../../shared/contract/offers.ts';
+import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { Node } from '../../../../engine/sim/node.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+
+export function listRaftOffers(
+  _: Node<unknown>,
+  { nameOf }: PicturedMoment<unknown>,
+  commands: readonly Command[],
+): Offers {
+  const value = commands.length + 1;
+  return {
+    requests: [
+      { label: `Set ${nameOf.word('x')} to ${value}`, command: `set x ${value}` },
+      { label: `Read ${nameOf.word('x')}`, command: 'get x' },
+    ],
+  };
+}

@@ -1,0 +1,36 @@
+/** The termination protocol: which participant has taken over, and how that can split the decision. */
+import type { ThreePhaseMessage } from './model/messages.ts';
+import { explainSplit } from '../atomic-commitment/split.ts';
+import { findDecision, listNotes, type CommitNote, type Subject } from '../atomic-commitment/subject.ts';
+import { formatNodes, PAST } from '../atomic-commitment/words.ts';
+import type { PicturedMoment } from '../../kit/definition.ts';
+import type { Noted } from '../../kit/notes.ts';
+import { check, type Reasoning } from '../../kit/views/network.ts';
+import { listMissed, type ThreePhaseDecision } from './precommits.ts';
+
+type Moment = PicturedMoment<ThreePhaseMessage>;
+
+/** The note of the participant that has taken over last. */
+export function findTakeover(subject: Subject): Noted<CommitNote> | undefined {
+  return listNotes(subject, 'terminating').at(-1);
+}
+
+/** A participant that has the precommit never aborts by itself, so a split begins with one that has missed it. */
+export function explainThreePhaseSplit(subject: Subject, { nameOf }: Moment): Reasoning | undefined {
+  const missed = listMissed(subject).filter((node) => findDecision(subject, node) === 'abort');
+  const cause = check(
+    missed.length === 0,
+    'Every participant got the precommit',
+    `${formatNodes(missed, nameOf)} missed the precommit`,
+  );
+  return explainSplit(subject, nameOf, {
+    causes: missed.length > 0 ? [cause] : [],
+    explainCause({ node, note }) {
+      const { why, found, decision } = note as ThreePhaseDecision;
+      const [name, decided] = [nameOf(node), PAST[decision]];
+      if (why === 'all-acknowledged') return `${name} counted every yes, and ${decided}`;
+      if (why !== 'termination' || !found) return undefined;
+      return `${name} found ${found === 'uncertain' ? 'no' : 'a'} ${found === 'uncertain' || found === 'precommitted' ? 'precommit' : 'decision'}, and ${decided}`;
+    },
+  });
+}

@@ -1,6 +1,0 @@
-import { say, type Statement } from '../kit/views/network.ts';
-
-/** The line of a card that names the rule which would have stopped a server. A lost disk breaks no rule, and has none. */
-export function citeBrokenRule(flaw: { readonly rule: string } | undefined): Statement[] {
-  return flaw ? [say(`Switched off: ${flaw.rule}`)] : [];
-}

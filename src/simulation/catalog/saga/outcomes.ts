@@ -1,4 +1,0 @@
-import type { SagaOutcome } from '../../../engine/protocols/saga/messages.ts';
-
-/** Outcomes as learners read them. Traces and scenarios have to keep the British spelling. */
-export const OUTCOMES: Readonly<Record<SagaOutcome, string>> = { completed: 'completed', cancelled: 'canceled' };

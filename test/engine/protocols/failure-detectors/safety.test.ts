@@ -1,7 +1,0 @@
-import { seeds } from '../../../harness/seeds.ts';
-import { assertSafe } from '../hunts.ts';
-import { hunt } from './campaign.ts';
-
-describe('failure detectors, under faults', () => {
-  it('finally trust everybody again', () => assertSafe(hunt, seeds(300)));
-});

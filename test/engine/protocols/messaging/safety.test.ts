@@ -1,7 +1,0 @@
-import { seeds } from '../../../harness/seeds.ts';
-import { assertSafe } from '../hunts.ts';
-import { hunt } from './campaign.ts';
-
-describe('messaging, under faults', () => {
-  it('handles every order, once and in order', () => assertSafe(hunt, seeds(200)));
-});

@@ -1,0 +1,7 @@
+import { seeds } from '../../../../../harness/seeds.ts';
+import { assertSafe } from '../../../models/hunts.ts';
+import { hunt } from './campaign.ts';
+
+describe('a table in DynamoDB, under faults', () => {
+  it('keeps its promises', () => assertSafe(hunt, seeds(100)));
+});

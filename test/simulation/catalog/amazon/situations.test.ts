@@ -1,0 +1,129 @@
+import assert from 'node:assert/strict';
+import { liveScriptOf } from '../../../harness/simulators.ts';
+import { openPreset } from '../../simulators/learner.ts';
+import { play } from '../inside.ts';
+
+async function readAt(milliseconds: number, system: string, steps: string) {
+  const [moment] = await play(`system ${system} until ${milliseconds}ms at 100ms { ${steps} }`).read(
+    1000 * milliseconds,
+  );
+  return moment;
+}
+
+describe('a playing run of Lambda', () => {
+  const LAMBDA = 'lambda-inside { invocations 0, duration 150ms }';
+  const listBars = ({ main }) =>
+    main.sketch.board.cards
+      .find(({ id }) => id === 'latencies')
+      .content.bars.map(
+        ({ caption, text, stages }) =>
+          `${caption}: ${text}, ${stages.map(({ duration }) => duration / 1000).join('+')}`,
+      );
+
+  it('has one sentence for each stage of a call, and repeats none', async () => {
+    const times = Array.from({ length: 36 }, (_, index) => 105_000 + 10_000 * index);
+    const moments = await play(`system ${LAMBDA} until 500ms at 100ms { app does "invoke" }`).read(...times);
+    const changes = times.filter((_, index) => moments[index].sentence !== moments[index - 1]?.sentence);
+    assert.deepEqual(changes, [105_000, 165_000, 275_000, 425_000]);
+  });
+
+  it('keeps the cold start beside the latest warm one', async () =>
+    assert.deepEqual(listBars(await readAt(1300, LAMBDA, 'app does "invoke" wait 400ms '.repeat(3))), [
+      'Order 1: Cold start, 60+90+150+20',
+      'Order 3: Warm start, 60+150+20',
+    ]));
+
+  it('ends an order whose caller crashes', async () => {
+    const moment = await readAt(600, LAMBDA, 'app does "invoke" wait 25ms crash app restart app');
+    assert.equal(listBars(moment)[0], 'Order 1: No result, 25');
+    assert.equal(moment.main.requests[0].result.text, 'its client crashed');
+  });
+});
+
+describe('a producer whose Kinesis stream is down', () => {
+  const readRows = async (time, failed, steps) =>
+    (
+      await readAt(time, `kinesis { rate 800, shards 1, failed-records ${failed} } view writes`, `wait 2s ${steps}`)
+    ).main.rows.map(({ result: { text, detail = '' } }) => `${text} ${detail}`.trim());
+
+  it('keeps the records that time out, and sends them after the restart', async () => {
+    assert.deepEqual(await readRows(5500, 'are-sent-again', 'crash stream'), ['0/s', '✗ timeouts 1,600 to retry']);
+    assert.deepEqual(await readRows(5500, 'are-sent-again', 'crash stream wait 2s restart stream'), [
+      '1,000/s, full',
+      'only retries 1,400 to retry',
+    ]);
+  });
+
+  it('loses them without retries', async () =>
+    assert.deepEqual(await readRows(6500, 'are-lost', 'crash stream wait 2s restart stream'), [
+      '800/s',
+      'none 1,600 lost so far',
+    ]));
+
+  it('counts none as lost that a late answer confirms', async () =>
+    assert.deepEqual(await readRows(6500, 'are-lost', 'pause stream wait 2s resume stream'), [
+      '800/s',
+      'none 600 lost so far',
+    ]));
+});
+
+describe('the situation of an Amazon service', () => {
+  for (const [system, steps, time, expected] of [
+    ['dynamodb-inside', 'crash c1 wait 8s restart c1', 16_000, /A1 leads, and all nodes are up/],
+    ['dynamodb-inside', 'crash b1, c1', 4000, /has no quorum/],
+    ['dynamodb-inside', 'crash a1', 2800, /waits for the old lease/],
+    ['dynamodb { rate 2000, write-capacity 4000 }', 'app1 does "keys one-item"', 50_000, /throttles 1,000 of 2,000/],
+    ['s3-inside', "crash 'Zone C' crash a1", 2000, /^Zone C and Disk A1 are down\. That leaves 5 of 9/],
+    ['s3-inside', 'crash journal2, config', 2000, /can’t be replaced, so a PUT would fail/],
+    [
+      's3 { additions 0, work-time 100ms }',
+      'app1 does "add visits" wait 60ms app2 does "add visits"',
+      1000,
+      /lost update/,
+    ],
+    ['kinesis-inside { records 0 }', 'c1 does "stall"', 400, /stalled consumer keeps its lease/],
+    [
+      'kinesis { rate 800, shards 1 }',
+      'pause a1, a2 wait 1s stream does "split all"',
+      30_000,
+      /2 new shards have no reader.*parent/,
+    ],
+    ['dynamodb-inside', "partition 'Zone C' from the rest wait 3s pause b1", 7100, /has no quorum/],
+    ['lambda { rate 500, duration 500ms }', 'app1 does "load 4000"', 15_000, /throttles 2,000 req.s.*quota is 1,000/],
+  ])
+    it(`follows the state of ${system} after: ${steps}`, async () =>
+      assert.match((await readAt(time, system, steps)).sentence, expected));
+});
+
+describe('the sentence about a 412 of S3', () => {
+  const open = () =>
+    openPreset(
+      's3',
+      liveScriptOf('s3').presets.findIndex(({ title }) => title === 'A lost update'),
+      { Writes: 'With If-Match' },
+    );
+
+  it('says so if the client’s own earlier attempt has caused it', async () => {
+    const learner = await open();
+    await learner.tell('Ana', 'add visits');
+    await learner.stepTo(/sends PUT/);
+    while (!learner.view.messages.some(({ label }) => label === '200')) await learner.wait(5);
+    await learner.drop(/200/, 'Ana');
+    await learner.stepTo(/412/);
+    assert.match(learner.view.telling.now.rule, /An earlier attempt at this PUT did succeed/);
+  });
+
+  it('doesn’t if another client’s write has', async () => {
+    const learner = await open();
+    for (const client of ['Ana', 'Ben']) await learner.tell(client, 'add visits');
+    await learner.stepTo(/412/);
+    assert.match(learner.view.telling.now.rule, /the condition doesn’t hold/);
+  });
+});
+
+describe('S3’s picture', () => {
+  it('marks no lost update when a client that has read the object overwrites it on purpose', async () => {
+    const steps = 'app1 does "get visits" wait 200ms app2 does "put visits 1" wait 200ms app1 does "put visits 0"';
+    assert.doesNotMatch(JSON.stringify(await readAt(1000, 's3 { additions 0 } view sequence', steps)), /lost update/i);
+  });
+});
