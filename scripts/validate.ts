@@ -12,7 +12,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import * as v from 'valibot';
-import { nodeFiles } from '../src/course/pack/node-files.ts';
+import { nodeFiles } from '../src/course/pack/files/node-files.ts';
 import {
   formatClaim,
   formatDeviation,

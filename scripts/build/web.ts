@@ -12,7 +12,7 @@ import { packagedFiles } from './shipped.ts';
  */
 const NEED_A_COMPUTER = [
   'src/course/grader/languages/toolchain.ts',
-  'src/course/pack/files-beside.ts',
+  'src/course/pack/files/files-beside.ts',
   'src/programs/own-code/',
   'src/hosts/vscode/assistants/mcp-setup.ts',
   'src/hosts/vscode/assistants/set-up-assistant.ts',

@@ -1,8 +1,8 @@
 /** Counts the content of the course for the pages that state its size. */
 import { readFileSync } from 'node:fs';
 import { isInterviewQuestion } from '../../src/course/pack/interview-questions.ts';
-import { loadPack } from '../../src/course/pack/load-pack.ts';
-import { nodeFiles } from '../../src/course/pack/node-files.ts';
+import { loadPack } from '../../src/course/pack/loading/load-pack.ts';
+import { nodeFiles } from '../../src/course/pack/files/node-files.ts';
 import { designScenarios } from '../../src/course/practice/interview.ts';
 import { checkOwn } from '../../src/simulation/catalog/check-own.ts';
 import { simulations } from '../../src/simulation/catalog/registry.ts';

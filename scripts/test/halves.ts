@@ -22,7 +22,7 @@ const WINDOWS = ['shared window', 'window two-folders', 'window no-folder'];
 /** Long searches and random runs. The gate keeps the golden runs, each protocol's safety and the shorter sweeps. */
 const LONG_RUNS = [
   'course/grader/{account/mutants,exercises,wrong-results}',
-  'course/pack/symptoms',
+  'course/pack/search/symptoms',
   'design/checks/challenges/single-changes',
   'design/flow/engine/reduction',
   'engine/check/{effort,consistency/budget,consistency/definitions,linearizability/exhaustive,transactions/exhaustive}',

@@ -14,7 +14,7 @@ const ALL_CONTENT = [
   'course/drills/own-fix/{controls,fixes}',
   'course/interview/deep-dives/core',
   'course/mistakes/record',
-  'course/pack/{core-pack,first-screen,schema,symptoms,documentation}',
+  'course/pack/{core-pack,first-screen,schema,search/symptoms,documentation}',
   'course/plan/core-plan',
   'course/practice/{cards,learners,question-bank}',
   'course/progress/built-in-path',

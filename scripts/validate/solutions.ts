@@ -6,8 +6,8 @@ import { readDesignSources, type QuestionSource } from '../../src/authoring/chec
 import type { Report } from '../../src/authoring/check/report.ts';
 import { LARGEST_FILE } from '../../src/course/grader/exercise-files.ts';
 import { forEachInParallel } from '../../src/course/grader/parallel.ts';
-import { readText, type PackFiles } from '../../src/course/pack/files.ts';
-import { loadPack } from '../../src/course/pack/load-pack.ts';
+import { readText, type PackFiles } from '../../src/course/pack/files/files.ts';
+import { loadPack } from '../../src/course/pack/loading/load-pack.ts';
 import { createPool, type DesignPool } from '../../src/simulation/workers/worker-pool.ts';
 import { scenarioWorker } from '../lib/scenario-worker.ts';
 

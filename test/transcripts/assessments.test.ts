@@ -1,5 +1,5 @@
 /** The verdict on the drawings of every built-in scenario. test/hosts/one-verdict.test.ts shows that no host changes it. */
-import { checksOf } from '../../src/course/pack/design-checks.ts';
+import { checksOf } from '../../src/course/pack/design-questions/checks.ts';
 import { assess } from '../../src/design/checks/assess.ts';
 import { counts } from '../../src/shared/contract/judgment.ts';
 import { drawingsOf, scenarios } from './kit/scenario-drawings.ts';

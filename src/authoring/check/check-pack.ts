@@ -1,13 +1,13 @@
 /** Checks a pack: first as loading does, then by running its content. */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { FILE_START, type DataDocument } from '../../course/pack/document.ts';
-import { besideFile } from '../../course/pack/files-beside.ts';
-import { folderOf, readText, type PackFiles } from '../../course/pack/files.ts';
-import { takeInventory } from '../../course/pack/inventory.ts';
-import { isPartOfFormat } from '../../course/pack/layout.ts';
-import { byPlace } from '../../course/pack/loading.ts';
-import { renderLesson } from '../../course/pack/markdown.ts';
+import { FILE_START, type DataDocument } from '../../course/pack/documents/document.ts';
+import { besideFile } from '../../course/pack/files/files-beside.ts';
+import { folderOf, readText, type PackFiles } from '../../course/pack/files/files.ts';
+import { takeInventory } from '../../course/pack/files/inventory.ts';
+import { isPartOfFormat } from '../../course/pack/files/layout.ts';
+import { byPlace } from '../../course/pack/loading/loading.ts';
+import { renderLesson } from '../../course/pack/markdown/markdown.ts';
 import type {
   DistributedSystemsTopic,
   Exercise,
@@ -16,9 +16,9 @@ import type {
   PackResult,
   Simulator,
 } from '../../course/pack/model.ts';
-import { stepsOf } from '../../course/pack/exercise-steps.ts';
-import { watchLoading } from '../../course/pack/slow-loading.ts';
-import { parseYaml } from '../../course/pack/yaml-document.ts';
+import { stepsOf } from '../../course/pack/exercises/steps.ts';
+import { watchLoading } from '../../course/pack/loading/slow-loading.ts';
+import { parseYaml } from '../../course/pack/documents/yaml-document.ts';
 import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
 import { createGrader } from '../../course/grader/grader.ts';
 import { languages as allLanguages, type Language } from '../../course/grader/languages/language.ts';

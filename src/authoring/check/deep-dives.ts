@@ -14,9 +14,9 @@ import {
 } from '../../course/pack/deep-dives/dive.ts';
 import { missedGoals } from '../../course/pack/deep-dives/goals.ts';
 import { deepDivePath } from '../../course/pack/deep-dives/load.ts';
-import { readText, type PackFiles } from '../../course/pack/files.ts';
+import { readText, type PackFiles } from '../../course/pack/files/files.ts';
 import type { Pack } from '../../course/pack/model.ts';
-import { parseYaml } from '../../course/pack/yaml-document.ts';
+import { parseYaml } from '../../course/pack/documents/yaml-document.ts';
 import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
 import type { Report } from './report.ts';
 

@@ -2,7 +2,11 @@
 import { counts, type Finding } from '../../shared/contract/judgment.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { conditionsOf, buildQuestionDesigns, type QuestionDesign } from '../../course/pack/design-questions.ts';
+import {
+  conditionsOf,
+  buildQuestionDesigns,
+  type QuestionDesign,
+} from '../../course/pack/design-questions/design-questions.ts';
 import { missesOf, type Miss } from '../../design/report/answers.ts';
 import { requireReadableGoals } from '../../design/checks/tryout.ts';
 import { underConditions } from '../../design/checks/conditions.ts';

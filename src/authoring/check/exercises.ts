@@ -1,9 +1,9 @@
 /** Grades the graders: the solution passes, the starter fails, and each mutant fails the case that it names. */
-import { parseJson } from '../../course/pack/json-document.ts';
-import { FILE_START, type DataPath, type Position } from '../../course/pack/document.ts';
-import { joinPath, readText } from '../../course/pack/files.ts';
-import { ALTERNATIVE, SHARED_TESTS, STEPS } from '../../course/pack/exercise-folders.ts';
-import { stepsOf } from '../../course/pack/exercise-steps.ts';
+import { parseJson } from '../../course/pack/documents/json-document.ts';
+import { FILE_START, type DataPath, type Position } from '../../course/pack/documents/document.ts';
+import { joinPath, readText } from '../../course/pack/files/files.ts';
+import { ALTERNATIVE, SHARED_TESTS, STEPS } from '../../course/pack/exercises/folders.ts';
+import { stepsOf } from '../../course/pack/exercises/steps.ts';
 import type { Exercise, Mutant } from '../../course/pack/model.ts';
 import { readExerciseToGrade, LARGEST_FILE, type ExerciseToGrade } from '../../course/grader/exercise-files.ts';
 import { TESTS_ENTRY } from '../../course/grader/messages.ts';

@@ -1,7 +1,7 @@
 /** Grades an exercise's programs in another language, with the same demands as in TypeScript. */
-import { FILE_START, type Position } from '../../course/pack/document.ts';
-import { ALTERNATIVE } from '../../course/pack/exercise-folders.ts';
-import { joinPath } from '../../course/pack/files.ts';
+import { FILE_START, type Position } from '../../course/pack/documents/document.ts';
+import { ALTERNATIVE } from '../../course/pack/exercises/folders.ts';
+import { joinPath } from '../../course/pack/files/files.ts';
 import type { Exercise, Mutant } from '../../course/pack/model.ts';
 import { readLanguageSources } from '../../course/grader/exercise-files.ts';
 import { findToolchainProblem } from '../../course/grader/languages/toolchain.ts';

@@ -1,6 +1,6 @@
 /** Applies a patch in the unified format, as Git and diff write it, to the solution of an exercise. */
 import { applyPatch, parsePatch, type StructuredPatch } from 'diff';
-import { FILE_START, type Position } from '../../course/pack/document.ts';
+import { FILE_START, type Position } from '../../course/pack/documents/document.ts';
 import type { SourceFile } from '../../course/grader/verdict.ts';
 
 /** The reason why a patch can't be applied, with the position in the patch. */

@@ -1,4 +1,4 @@
-import type { Position } from '../../course/pack/document.ts';
+import type { Position } from '../../course/pack/documents/document.ts';
 
 /**
  * Records a problem that the pack check has found.

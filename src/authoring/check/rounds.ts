@@ -1,11 +1,11 @@
 /** Checks that the parts of a coding round agree with the files in `steps/`, and with the time of the whole round. */
-import { FILE_START } from '../../course/pack/document.ts';
-import { STEPS } from '../../course/pack/exercise-folders.ts';
-import { stepsOf } from '../../course/pack/exercise-steps.ts';
-import { joinPath, readText, type PackFiles } from '../../course/pack/files.ts';
-import type { Inventory } from '../../course/pack/inventory.ts';
-import { parseJson } from '../../course/pack/json-document.ts';
-import { LARGEST_FILE } from '../../course/pack/loading.ts';
+import { FILE_START } from '../../course/pack/documents/document.ts';
+import { STEPS } from '../../course/pack/exercises/folders.ts';
+import { stepsOf } from '../../course/pack/exercises/steps.ts';
+import { joinPath, readText, type PackFiles } from '../../course/pack/files/files.ts';
+import type { Inventory } from '../../course/pack/files/inventory.ts';
+import { parseJson } from '../../course/pack/documents/json-document.ts';
+import { LARGEST_FILE } from '../../course/pack/loading/loading.ts';
 import type { Exercise } from '../../course/pack/model.ts';
 import type { Report } from './report.ts';
 

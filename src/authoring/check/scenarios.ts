@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { nameViolation, reasonFor } from '../../engine/scene/describe.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import type { Position } from '../../course/pack/document.ts';
+import type { Position } from '../../course/pack/documents/document.ts';
 import { withProgramFrom } from '../../programs/own-code/worker-pool.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { findAbsentWords } from '../../simulation/scenario/absent-words.ts';

@@ -1,7 +1,7 @@
 /** Tests run without a type check, so a misspelled option of `t.simulate` would silently leave out its faults. */
 import type { Node } from '@babel/types';
 import type { SimulationOptions } from '../../course/grader/grading/api.ts';
-import type { Position } from '../../course/pack/document.ts';
+import type { Position } from '../../course/pack/documents/document.ts';
 import { memberName, parseSource } from './gaps/syntax.ts';
 
 type Options = SimulationOptions<unknown>;

@@ -1,9 +1,9 @@
 /** Checks a pack's own simulations: that they run, and that their authors' claims hold. */
 import path from 'node:path';
-import { besideFile } from '../../course/pack/files-beside.ts';
-import type { PackFiles } from '../../course/pack/files.ts';
-import { joinPath, readText } from '../../course/pack/files.ts';
-import { parseJson } from '../../course/pack/json-document.ts';
+import { besideFile } from '../../course/pack/files/files-beside.ts';
+import type { PackFiles } from '../../course/pack/files/files.ts';
+import { joinPath, readText } from '../../course/pack/files/files.ts';
+import { parseJson } from '../../course/pack/documents/json-document.ts';
 import type { PackSimulation } from '../../course/pack/model.ts';
 import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
 import { readClaims } from '../../programs/own-code/own-claims.ts';

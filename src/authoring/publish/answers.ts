@@ -2,12 +2,12 @@
 import * as v from 'valibot';
 import { stringify } from 'yaml';
 import { decode } from '../../shared/util/decode.ts';
-import { DESIGN_FILES } from '../../course/pack/design-folders.ts';
-import { folderOf, joinPath } from '../../course/pack/files.ts';
-import { findAccess } from '../../course/pack/layout.ts';
-import { GUIDE_SECTIONS } from '../../course/pack/solution-sections.ts';
-import { validate } from '../../course/pack/validate.ts';
-import { parseYaml } from '../../course/pack/yaml-document.ts';
+import { DESIGN_FILES } from '../../course/pack/design-questions/folders.ts';
+import { folderOf, joinPath } from '../../course/pack/files/files.ts';
+import { findAccess } from '../../course/pack/files/layout.ts';
+import { GUIDE_SECTIONS } from '../../course/pack/design-questions/solution-sections.ts';
+import { validate } from '../../course/pack/documents/validate.ts';
+import { parseYaml } from '../../course/pack/documents/yaml-document.ts';
 import { listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Giveaway } from './giveaways.ts';

@@ -1,5 +1,5 @@
 /** Finds files in the students' edition that give away a solution. */
-import { buildOutline, runsInBoth, type CodeFile, type Outline } from '../../course/pack/outline.ts';
+import { buildOutline, runsInBoth, type CodeFile, type Outline } from '../../course/pack/exercises/outline.ts';
 
 export interface Giveaway {
   /** The file's path in the pack. */

@@ -1,5 +1,5 @@
-import { listedFiles } from '../../course/pack/listed-files.ts';
-import { loadPack } from '../../course/pack/load-pack.ts';
+import { listedFiles } from '../../course/pack/files/listed-files.ts';
+import { loadPack } from '../../course/pack/loading/load-pack.ts';
 import type { PackResult } from '../../course/pack/model.ts';
 import { checkOwn } from '../../simulation/catalog/check-own.ts';
 import type { Edition } from './students-edition.ts';

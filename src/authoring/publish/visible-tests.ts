@@ -1,9 +1,9 @@
 /** Removes cases from an exercise's tests, together with the code that only they use. */
 import type { File } from '@babel/types';
 import { TESTS_ENTRY } from '../../course/grader/messages.ts';
-import { joinPath } from '../../course/pack/files.ts';
-import type { CodeFile } from '../../course/pack/outline.ts';
-import { splitIntoLexemes } from '../../course/pack/tokens.ts';
+import { joinPath } from '../../course/pack/files/files.ts';
+import type { CodeFile } from '../../course/pack/exercises/outline.ts';
+import { splitIntoLexemes } from '../../course/pack/exercises/tokens.ts';
 import { messageOf } from '../../shared/contract/errors.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { findEntanglements } from './hidden/entangled.ts';

@@ -1,6 +1,6 @@
 /** Tells an author what the students' edition of their pack lacks. */
-import { SHARED_TESTS } from '../../course/pack/exercise-folders.ts';
-import { findAccess, isPartOfFormat } from '../../course/pack/layout.ts';
+import { SHARED_TESTS } from '../../course/pack/exercises/folders.ts';
+import { findAccess, isPartOfFormat } from '../../course/pack/files/layout.ts';
 import { listed } from '../../shared/util/text.ts';
 
 export interface CutFromExercise {

@@ -1,7 +1,7 @@
 /** Makes a static website of a pack's simulators. Nothing else of the pack is read, so it can't give a solution away. */
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { compileSimulator, type CompiledSimulator } from '../../course/pack/compiled-simulator.ts';
+import { compileSimulator, type CompiledSimulator } from '../../course/pack/loading/compiled-simulator.ts';
 import { arrangeGallery } from '../../course/pack/gallery.ts';
 import type { Pack, Simulator } from '../../course/pack/model.ts';
 import type { Scene } from '../../engine/scene/scene.ts';

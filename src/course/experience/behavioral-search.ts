@@ -1,8 +1,8 @@
 /** Recognizes a search for a behavioral question, which is answered from the story bank and not from a topic. */
 import { memoized } from '../../shared/util/memoized.ts';
 import type { Pack } from '../pack/model.ts';
-import { PassageIndex } from '../pack/search-ranking.ts';
-import { splitWords } from '../pack/search-words.ts';
+import { PassageIndex } from '../pack/search/ranking.ts';
+import { splitWords } from '../pack/search/words.ts';
 
 /** `question`: the query asks for a story. `words`: it only has words of a behavioral question, as "root cause" does. */
 export type BehavioralMatch = 'question' | 'words' | undefined;

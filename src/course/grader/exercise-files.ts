@@ -1,8 +1,8 @@
 /** Reads an exercise's files from a pack, for the grader. */
 import type { ProgramWords } from '../../simulation/catalog/user-systems/program/words.ts';
-import { wordsOf } from '../pack/exercise-words.ts';
-import { joinPath, readText, type PackFiles } from '../pack/files.ts';
-import { LANGUAGES, SHARED_TESTS } from '../pack/exercise-folders.ts';
+import { wordsOf } from '../pack/exercises/words.ts';
+import { joinPath, readText, type PackFiles } from '../pack/files/files.ts';
+import { LANGUAGES, SHARED_TESTS } from '../pack/exercises/folders.ts';
 import type { Exercise } from '../pack/model.ts';
 import type { Language } from './languages/language.ts';
 import type { GradeRequest, SourceFile } from './verdict.ts';

@@ -3,7 +3,7 @@
  * imports below its own `tests/`, so neither the grader nor the students' edition has to look outside of that folder.
  */
 import { UserError } from '../../shared/util/user-error.ts';
-import { SHARED_TESTS } from '../pack/exercise-folders.ts';
+import { SHARED_TESTS } from '../pack/exercises/folders.ts';
 import { resolveImport } from './realm/program.ts';
 import type { SourceFile } from './verdict.ts';
 

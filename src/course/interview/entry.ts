@@ -1,7 +1,7 @@
 /** Which questions get a drawing beside the answer. */
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { isBlank } from '../../design/drawing/board/board.ts';
-import { conditionsOf } from '../pack/design-questions.ts';
+import { conditionsOf } from '../pack/design-questions/design-questions.ts';
 import type { Question } from '../pack/model.ts';
 
 /** A drawing, and what it is judged against. */

@@ -2,7 +2,7 @@
 import { REVIEW_AREAS } from '../../shared/contract/scorecard.ts';
 import { wholeSolutionOf } from '../pack/interview-questions.ts';
 import type { Question } from '../pack/model.ts';
-import { withoutPictures } from '../pack/solution-pictures.ts';
+import { withoutPictures } from '../pack/design-questions/solution-pictures.ts';
 
 /** A question with the candidate's answer. */
 export interface Answered {

@@ -3,7 +3,7 @@ import type { Answer } from '../../shared/contract/questions.ts';
 import type { Format, StageWork } from '../../shared/contract/stages.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { isBlank } from '../../design/drawing/board/board.ts';
-import { challengesOf } from '../pack/design-checks.ts';
+import { challengesOf } from '../pack/design-questions/checks.ts';
 import { checkEstimates } from '../practice/estimates.ts';
 import { isCovered } from '../practice/questions.ts';
 import type { Marker } from '../progress/open-answers.ts';

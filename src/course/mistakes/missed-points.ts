@@ -3,7 +3,7 @@ import type { WrittenQuestion } from '../interview/material.ts';
 import { topicOfStage } from '../interview/report/gaps.ts';
 import type { MarkedRow } from '../interview/report/marks.ts';
 import type { Question } from '../pack/model.ts';
-import { withoutPictures } from '../pack/solution-pictures.ts';
+import { withoutPictures } from '../pack/design-questions/solution-pictures.ts';
 
 const TASKS = {
   api: 'Write the main endpoints, and say why they have that shape.',

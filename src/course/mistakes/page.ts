@@ -1,6 +1,6 @@
 /** "Before the Interview": a learner's own page. A screen shows all of it, and a printer as much as fits on one sheet. */
 import { escapeXml } from '../../shared/util/xml.ts';
-import { printablePage } from '../pack/printable-page.ts';
+import { printablePage } from '../pack/markdown/printable-page.ts';
 import type { Entry, Section } from './entries.ts';
 
 /** Both columns of a Letter or A4 sheet, with a margin for wide fonts and for entries that move to the next column. */

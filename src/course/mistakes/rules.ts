@@ -1,6 +1,6 @@
 /** What to remember from a mistake. It's always a text that was written for that very question, challenge or test. */
 import { isInterviewQuestion } from '../pack/interview-questions.ts';
-import { parseMarkdownSections } from '../pack/markdown.ts';
+import { parseMarkdownSections } from '../pack/markdown/markdown.ts';
 import type { DistributedSimulation, DistributedSystemsTopic, Question } from '../pack/model.ts';
 import type { Mistake } from './mistake.ts';
 

@@ -4,7 +4,7 @@
  */
 import { applyEdits, findNodeAtLocation, modify, parseTree, type JSONPath } from 'jsonc-parser';
 import { UserError } from '../../shared/util/user-error.ts';
-import { parseJson } from './json-document.ts';
+import { parseJson } from './documents/json-document.ts';
 
 export type PackPart = 'pack' | 'topic' | 'exercise' | 'simulation';
 

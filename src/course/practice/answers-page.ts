@@ -1,12 +1,12 @@
 /** Questions with their solutions as one HTML file, to print or to read on a phone. */
 import { escapeXml } from '../../shared/util/xml.ts';
 import { isWritten } from '../interview/material.ts';
-import { diagramAlternative } from '../pack/diagrams.ts';
+import { diagramAlternative } from '../pack/markdown/diagrams.ts';
 import { followUpsOf, isInterviewQuestion } from '../pack/interview-questions.ts';
-import { renderSnippet, renderSolution } from '../pack/markdown.ts';
+import { renderSnippet, renderSolution } from '../pack/markdown/markdown.ts';
 import type { Question } from '../pack/model.ts';
-import { printablePage } from '../pack/printable-page.ts';
-import { withoutPictures } from '../pack/solution-pictures.ts';
+import { printablePage } from '../pack/markdown/printable-page.ts';
+import { withoutPictures } from '../pack/design-questions/solution-pictures.ts';
 import { titleOf } from './interview.ts';
 import { nameOf, type TopicQuestion } from './topic-question.ts';
 

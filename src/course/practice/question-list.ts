@@ -1,7 +1,7 @@
 /** The rows of the Interview Questions page: interview questions first, then design scenarios. */
 import type { QuestionListState, QuestionRow } from '../../shared/contract/question-list.ts';
 import { gapsOfMock, headlineOfMock, scenarioOf, type PastInterview } from '../interview/past.ts';
-import { conditionsOf } from '../pack/design-questions.ts';
+import { conditionsOf } from '../pack/design-questions/design-questions.ts';
 import { isInterviewQuestion, isOptional } from '../pack/interview-questions.ts';
 import type { DistributedSystemsTopic, Pack, Question } from '../pack/model.ts';
 import { lastResult } from '../progress/open-answers.ts';

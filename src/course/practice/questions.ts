@@ -1,15 +1,15 @@
 /** Prepares questions for the panel, and grades answers. */
 import type { Answer, Feedback, QuestionResult, QuestionView } from '../../shared/contract/questions.ts';
 import { describeOmissions } from '../../shared/contract/selection.ts';
-import { buildQuestionDesigns, tellMiss } from '../pack/design-questions.ts';
+import { buildQuestionDesigns, tellMiss } from '../pack/design-questions/design-questions.ts';
 import { wrongNumbers } from '../interview/arithmetic.ts';
 import { coveredPoints, mostPointsOf, type Marks } from '../interview/coverage.ts';
 import { isWritten } from '../interview/material.ts';
-import { diagramAlternative } from '../pack/diagrams.ts';
+import { diagramAlternative } from '../pack/markdown/diagrams.ts';
 import { followUpsOf, isInterviewQuestion, type InterviewQuestion } from '../pack/interview-questions.ts';
-import { renderSnippet, renderSolution } from '../pack/markdown.ts';
+import { renderSnippet, renderSolution } from '../pack/markdown/markdown.ts';
 import type { InterviewGuide, Question } from '../pack/model.ts';
-import { GUIDE_SECTIONS } from '../pack/solution-sections.ts';
+import { GUIDE_SECTIONS } from '../pack/design-questions/solution-sections.ts';
 import { judgeFlowQuestion, predictionsFor, startOf } from './flow-questions.ts';
 import { correctOrder } from './ordering.ts';
 import { readNumber } from './read-number.ts';

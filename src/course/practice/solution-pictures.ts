@@ -11,9 +11,14 @@ import { runnable } from '../../design/drawing/model/model.ts';
 import { readModel } from '../../design/drawing/model/read-model.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { FLOWS, TRYOUT } from '../../design/checks/check.ts';
-import { conditionsOf, buildQuestionDesigns, tellMiss, type QuestionDesign } from '../pack/design-questions.ts';
+import {
+  conditionsOf,
+  buildQuestionDesigns,
+  tellMiss,
+  type QuestionDesign,
+} from '../pack/design-questions/design-questions.ts';
 import type { Question } from '../pack/model.ts';
-import { chainsBefore, parsePicture, type PictureSubject } from '../pack/solution-pictures.ts';
+import { chainsBefore, parsePicture, type PictureSubject } from '../pack/design-questions/solution-pictures.ts';
 
 type Pool = Pick<WorkerPool, 'assess' | 'playback'>;
 

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { lapOf } from '../../shared/util/lap.ts';
-import { stepsOf } from '../pack/exercise-steps.ts';
+import { stepsOf } from '../pack/exercises/steps.ts';
 import type { ExerciseCase } from '../pack/model.ts';
 
 const Part = v.object({

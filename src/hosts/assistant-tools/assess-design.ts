@@ -1,7 +1,7 @@
 /** Assesses a drawing, by itself or as the answer to a design question of the course. */
 import * as v from 'valibot';
 import { UserError } from '../../shared/util/user-error.ts';
-import { checksOf } from '../../course/pack/design-checks.ts';
+import { checksOf } from '../../course/pack/design-questions/checks.ts';
 import type { DistributedSystemsTopic } from '../../course/pack/model.ts';
 import { approachesFrom, refuseStrayAnswers, type Answers } from '../../design/checks/answers.ts';
 import type { Assessment } from '../../design/checks/assess.ts';

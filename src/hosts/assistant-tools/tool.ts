@@ -3,7 +3,7 @@ import { toJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
 import { UserError } from '../../shared/util/user-error.ts';
 import { userMessageOf } from '../../shared/contract/errors.ts';
-import type { SearchIndex } from '../../course/pack/search.ts';
+import type { SearchIndex } from '../../course/pack/search/search.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Compiled } from '../../simulation/scenario/compile/compile.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';

@@ -5,7 +5,7 @@ import { unzipSync, type Unzipped, type UnzipFileFilter } from 'fflate';
 import { unpackTar, type ParsedTarEntryWithData, type TarHeader } from 'modern-tar';
 import { decode } from '../../shared/util/decode.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { FileTooLarge, type Entry, type PackFiles } from '../../course/pack/files.ts';
+import { FileTooLarge, type Entry, type PackFiles } from '../../course/pack/files/files.ts';
 
 const MEGABYTE = 1024 * 1024;
 /** The most that an archive may unpack to in memory. */

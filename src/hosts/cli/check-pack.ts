@@ -4,9 +4,9 @@ import path from 'node:path';
 import { counted } from '../../shared/util/numbers.ts';
 import { checkPack, type CheckOptions } from '../../authoring/check/check-pack.ts';
 import { findPart, type Part } from '../../authoring/check/part.ts';
-import { takeInventory } from '../../course/pack/inventory.ts';
-import { findPackFolders, nodeFiles } from '../../course/pack/node-files.ts';
-import { loadBuiltIn } from '../../course/pack/pack-index.ts';
+import { takeInventory } from '../../course/pack/files/inventory.ts';
+import { findPackFolders, nodeFiles } from '../../course/pack/files/node-files.ts';
+import { loadBuiltIn } from '../../course/pack/loading/pack-index.ts';
 import {
   GRADING_OPTIONS,
   GRADING_USAGE,

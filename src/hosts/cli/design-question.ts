@@ -10,7 +10,7 @@ import type { Conditions } from '../../shared/contract/conditions.ts';
 import { isRunChallenge, type Challenge } from '../../design/checks/challenges/challenge.ts';
 import { problemOfRun } from '../../course/pack/challenges/load.ts';
 import { ChallengesFile } from '../../course/pack/challenges/schema.ts';
-import { designPaths } from '../../course/pack/design-folders.ts';
+import { designPaths } from '../../course/pack/design-questions/folders.ts';
 import { DesignFile, QuestionsFile } from '../../course/pack/schema/questions.ts';
 import { UsageError } from './usage-error.ts';
 

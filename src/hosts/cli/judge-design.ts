@@ -1,5 +1,5 @@
 /** `dsim design FILE… --question ID`: assesses drawings against a design question. */
-import { checksOf, checksWithTryoutOf } from '../../course/pack/design-checks.ts';
+import { checksOf, checksWithTryoutOf } from '../../course/pack/design-questions/checks.ts';
 import { approachesFrom, refuseStrayAnswers } from '../../design/checks/answers.ts';
 import type { Assessment } from '../../design/checks/assess.ts';
 import type { Result } from '../../design/checks/check.ts';

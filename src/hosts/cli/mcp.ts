@@ -4,12 +4,12 @@ import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Means } from '../assistant-tools/tool.ts';
 import { startSearch } from '../search/search-thread.ts';
-import { besideFile } from '../../course/pack/files-beside.ts';
-import { nodeFiles } from '../../course/pack/node-files.ts';
-import { loadBuiltIn } from '../../course/pack/pack-index.ts';
-import { loadSearchEntries } from '../../course/pack/search-entries.ts';
-import { SearchIndex } from '../../course/pack/search.ts';
-import { watchLoading } from '../../course/pack/slow-loading.ts';
+import { besideFile } from '../../course/pack/files/files-beside.ts';
+import { nodeFiles } from '../../course/pack/files/node-files.ts';
+import { loadBuiltIn } from '../../course/pack/loading/pack-index.ts';
+import { loadSearchEntries } from '../../course/pack/search/entries.ts';
+import { SearchIndex } from '../../course/pack/search/search.ts';
+import { watchLoading } from '../../course/pack/loading/slow-loading.ts';
 import { compile } from '../../simulation/scenario/compile/compile.ts';
 import type { Pack } from '../../course/pack/model.ts';
 import { parseArguments } from './arguments.ts';

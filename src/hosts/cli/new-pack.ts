@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { languages } from '../../course/grader/languages/language.ts';
-import { LANGUAGES } from '../../course/pack/exercise-folders.ts';
-import { takeInventory } from '../../course/pack/inventory.ts';
-import { nodeFiles } from '../../course/pack/node-files.ts';
+import { LANGUAGES } from '../../course/pack/exercises/folders.ts';
+import { takeInventory } from '../../course/pack/files/inventory.ts';
+import { nodeFiles } from '../../course/pack/files/node-files.ts';
 import { FORMAT_VERSION } from '../../course/pack/schema/pack.ts';
 import {
   fillIn,

@@ -1,10 +1,10 @@
 /** `dsim pack FOLDER`: makes the students' edition of a pack. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { nodeFiles } from '../../course/pack/node-files.ts';
-import { watchLoading } from '../../course/pack/slow-loading.ts';
+import { nodeFiles } from '../../course/pack/files/node-files.ts';
+import { watchLoading } from '../../course/pack/loading/slow-loading.ts';
 import { writeWholeFolder } from '../../shared/os/write-whole.ts';
-import { loadBuiltIn } from '../../course/pack/pack-index.ts';
+import { loadBuiltIn } from '../../course/pack/loading/pack-index.ts';
 import { recordExport } from '../../authoring/publish/exported-versions.ts';
 import { findEditionProblems } from '../../authoring/publish/problems.ts';
 import { buildStudentsEdition } from '../../authoring/publish/students-edition.ts';

@@ -1,6 +1,6 @@
 /** Registers the simulations of packs for a command. */
 import path from 'node:path';
-import { watchLoading } from '../../course/pack/slow-loading.ts';
+import { watchLoading } from '../../course/pack/loading/slow-loading.ts';
 import { registerPacksAround } from '../../programs/own-code/packs.ts';
 import type { CommandContext } from './command-context.ts';
 import { complainOfSlow } from './slow-loading.ts';

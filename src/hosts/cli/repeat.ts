@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { capitalized } from '../../shared/util/text.ts';
-import { readText } from '../../course/pack/files.ts';
-import { nodeFiles } from '../../course/pack/node-files.ts';
-import { watchLoading } from '../../course/pack/slow-loading.ts';
+import { readText } from '../../course/pack/files/files.ts';
+import { nodeFiles } from '../../course/pack/files/node-files.ts';
+import { watchLoading } from '../../course/pack/loading/slow-loading.ts';
 import { LARGEST_FILE, readSources } from '../../course/grader/exercise-files.ts';
 import { createGrader } from '../../course/grader/grader.ts';
 import { whyUngraded } from '../../course/grader/limits.ts';

@@ -3,7 +3,7 @@
  */
 import path from 'node:path';
 import { GrammarUtils, type URI } from 'langium';
-import { entriesIn, exists } from '../../course/pack/files-beside.ts';
+import { entriesIn, exists } from '../../course/pack/files/files-beside.ts';
 import { isCode, SKIPPED } from '../../course/grader/learner-files.ts';
 import { isOnDisk } from '../../shared/os/platform.ts';
 import { isDesignFile } from '../../simulation/scenario/compile/design.ts';

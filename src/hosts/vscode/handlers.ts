@@ -6,7 +6,7 @@ import { recordSkips } from '../../course/progress/path.ts';
 import { stepWith } from '../../course/progress/steps.ts';
 import { setLessonDone } from '../../course/progress/lessons.ts';
 import { setItemDone } from '../../course/progress/progress.ts';
-import type { Hit } from '../../course/pack/search.ts';
+import type { Hit } from '../../course/pack/search/search.ts';
 import type { Places } from './assistants/mcp-setup.ts';
 import type { Screen } from './assistants/screen.ts';
 import type { Choices } from './choices.ts';

@@ -2,7 +2,7 @@
 import type { SerializedError } from '../../shared/util/user-error.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Job } from '../../course/grader/messages.ts';
-import type { PatternName } from '../../course/pack/patterns.ts';
+import type { PatternName } from '../../course/pack/exercises/patterns.ts';
 import type { SavedPlay } from '../../simulation/playground/saved-play.ts';
 import type { Script } from '../../simulation/playground/variants.ts';
 import type { Reply, Task } from '../../simulation/workers/tasks.ts';

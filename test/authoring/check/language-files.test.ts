@@ -1,5 +1,5 @@
 import { checkTranslations } from '../../../src/authoring/check/language-files.ts';
-import { takeInventory } from '../../../src/course/pack/inventory.ts';
+import { takeInventory } from '../../../src/course/pack/files/inventory.ts';
 import { memoryFiles } from '../../course/pack/packs.ts';
 import { examples } from '../../harness/expected.ts';
 

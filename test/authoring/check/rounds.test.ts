@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { checkRound } from '../../../src/authoring/check/rounds.ts';
 import { buildStudentsEdition } from '../../../src/authoring/publish/students-edition.ts';
-import { takeInventory } from '../../../src/course/pack/inventory.ts';
+import { takeInventory } from '../../../src/course/pack/files/inventory.ts';
 import { gradeInProcess } from '../../course/grader/in-process.ts';
 import { file, request } from '../../course/grader/support.ts';
 import { packOf } from '../../course/pack/loaded.ts';

@@ -6,7 +6,7 @@ import { programChild } from '../../../scripts/lib/lab-child.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { checkPack } from '../../../src/authoring/check/check-pack.ts';
-import { nodeFiles } from '../../../src/course/pack/node-files.ts';
+import { nodeFiles } from '../../../src/course/pack/files/node-files.ts';
 import { registerPacks } from '../../../src/programs/own-code/packs.ts';
 import { childScript } from '../../course/grader/support.ts';
 

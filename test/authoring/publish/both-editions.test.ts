@@ -4,7 +4,7 @@ import { decode } from '../../../src/shared/util/decode.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { buildStudentsEdition } from '../../../src/authoring/publish/students-edition.ts';
 import { python } from '../../../src/course/grader/languages/language.ts';
-import { renderLesson } from '../../../src/course/pack/markdown.ts';
+import { renderLesson } from '../../../src/course/pack/markdown/markdown.ts';
 import { findExercise } from '../../../src/hosts/cli/grade/exercise.ts';
 import { needs } from '../../course/grader/languages/needs.ts';
 import { file, PATIENT, sourceGrader, timeless } from '../../course/grader/support.ts';

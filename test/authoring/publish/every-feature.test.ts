@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { parse } from 'yaml';
 import { decode } from '../../../src/shared/util/decode.ts';
 import { buildStudentsEdition } from '../../../src/authoring/publish/students-edition.ts';
-import { loadPack } from '../../../src/course/pack/load-pack.ts';
+import { loadPack } from '../../../src/course/pack/loading/load-pack.ts';
 import { asPack, assemblePack, COUNTER, DESIGN, edit, HIDDEN_CASE, LITTER, UNMARKED } from './every-feature.ts';
 
 const FOR_AUTHORS = /^shared-tests\/|\/(solution|alternative|mutants)\/|\/harmless\.yaml$|\.patch$/;

@@ -2,10 +2,10 @@
 import { parse } from 'yaml';
 import { decode } from '../../../src/shared/util/decode.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { joinPath } from '../../../src/course/pack/files.ts';
-import { listedFiles } from '../../../src/course/pack/listed-files.ts';
-import { takeInventory } from '../../../src/course/pack/inventory.ts';
-import { nodeFiles } from '../../../src/course/pack/node-files.ts';
+import { joinPath } from '../../../src/course/pack/files/files.ts';
+import { listedFiles } from '../../../src/course/pack/files/listed-files.ts';
+import { takeInventory } from '../../../src/course/pack/files/inventory.ts';
+import { nodeFiles } from '../../../src/course/pack/files/node-files.ts';
 import { FORMAT_VERSION } from '../../../src/course/pack/schema/pack.ts';
 import { ASSESSMENT } from '../../course/pack/packs.ts';
 

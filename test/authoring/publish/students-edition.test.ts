@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { unzipSync } from 'fflate';
-import { nodeFiles } from '../../../src/course/pack/node-files.ts';
-import { loadPack } from '../../../src/course/pack/load-pack.ts';
+import { nodeFiles } from '../../../src/course/pack/files/node-files.ts';
+import { loadPack } from '../../../src/course/pack/loading/load-pack.ts';
 import { findEditionProblems } from '../../../src/authoring/publish/problems.ts';
 import { buildStudentsEdition } from '../../../src/authoring/publish/students-edition.ts';
 import { buildVsix } from '../../../src/authoring/publish/vsix.ts';

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { resolveTopic } from '../../../src/course/pack/built-in.ts';
 import { buildDives } from '../../../src/course/pack/deep-dives/dive.ts';
-import { lessonLink, parsePackLink } from '../../../src/course/pack/links.ts';
-import { loadCourse } from '../../../src/course/pack/load-course.ts';
+import { lessonLink, parsePackLink } from '../../../src/course/pack/markdown/links.ts';
+import { loadCourse } from '../../../src/course/pack/loading/load-course.ts';
 import { BUILT_IN, memoryFiles, SAMPLE, spoiled } from './packs.ts';
 
 const CORE = {

@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { parse } from 'yaml';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { designPaths } from '../../../src/course/pack/design-folders.ts';
-import { withModelAnswers } from '../../../src/course/pack/load-designs.ts';
+import { designPaths } from '../../../src/course/pack/design-questions/folders.ts';
+import { withModelAnswers } from '../../../src/course/pack/loading/load-designs.ts';
 import { DesignFile, Question } from '../../../src/course/pack/schema/questions.ts';
 import { TopicFile } from '../../../src/course/pack/schema/topic.ts';
 

@@ -3,7 +3,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { packagedFiles } from '../../../scripts/build/shipped.ts';
 import { inProject, root } from '../../../scripts/lib/project.ts';
-import { loadPack } from '../../../src/course/pack/load-pack.ts';
+import { loadPack } from '../../../src/course/pack/loading/load-pack.ts';
 import { AUTHORS_GUIDE, pageFor, pagePath } from '../../../src/hosts/vscode/course/documentation.ts';
 import { gradeInProcess } from '../grader/in-process.ts';
 import { request, sourceGrader } from '../grader/support.ts';

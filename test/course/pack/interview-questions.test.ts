@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { stringify } from 'yaml';
 import { coreOf } from '../../../src/course/pack/core.ts';
 import { followUpsOf, isInterviewQuestion, wholeSolutionOf } from '../../../src/course/pack/interview-questions.ts';
-import { withSpokenAnswers } from '../../../src/course/pack/spoken-answers.ts';
+import { withSpokenAnswers } from '../../../src/course/pack/markdown/spoken-answers.ts';
 import { packOf } from './loaded.ts';
 import { load, SAMPLE } from './packs.ts';
 

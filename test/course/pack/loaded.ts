@@ -5,8 +5,8 @@ import path from 'node:path';
 import { BuildRecords } from '../../../scripts/build/records.ts';
 import { cacheFolder, inProject, root } from '../../../scripts/lib/project.ts';
 import type { Pack, PackResult } from '../../../src/course/pack/model.ts';
-import { nodeFiles } from '../../../src/course/pack/node-files.ts';
-import { indexPack } from '../../../src/course/pack/pack-index.ts';
+import { nodeFiles } from '../../../src/course/pack/files/node-files.ts';
+import { indexPack } from '../../../src/course/pack/loading/pack-index.ts';
 
 export function packOf(result: PackResult): Pack {
   assert.ok(result.kind === 'loaded');

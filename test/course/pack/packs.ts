@@ -1,6 +1,6 @@
 /** Packs for tests: files in memory, and a small valid pack to damage. */
-import { FileTooLarge, type Entry, type PackFiles } from '../../../src/course/pack/files.ts';
-import { loadPack } from '../../../src/course/pack/load-pack.ts';
+import { FileTooLarge, type Entry, type PackFiles } from '../../../src/course/pack/files/files.ts';
+import { loadPack } from '../../../src/course/pack/loading/load-pack.ts';
 import type { PackOrigin, PackProblem, PackResult } from '../../../src/course/pack/model.ts';
 
 export type Files = Readonly<Record<string, string | Uint8Array>>;

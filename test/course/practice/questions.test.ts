@@ -8,7 +8,7 @@ import { coveredBy, feedbackOn, isCovered, questionView as viewFor } from '../..
 import { seeds } from '../../harness/seeds.ts';
 import { stringify } from 'yaml';
 import { expectText } from '../../harness/expected.ts';
-import { changedDesign } from '../../../src/course/pack/design-questions.ts';
+import { changedDesign } from '../../../src/course/pack/design-questions/design-questions.ts';
 
 const questionView = (question: Question, state: ItemState, id = 'me') => viewFor(question, state, { id, written: '' });
 

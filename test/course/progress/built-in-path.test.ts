@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { nodeFiles } from '../../../src/course/pack/node-files.ts';
-import { loadSearchEntries } from '../../../src/course/pack/search-entries.ts';
-import { SearchIndex } from '../../../src/course/pack/search.ts';
+import { nodeFiles } from '../../../src/course/pack/files/node-files.ts';
+import { loadSearchEntries } from '../../../src/course/pack/search/entries.ts';
+import { SearchIndex } from '../../../src/course/pack/search/search.ts';
 import { nextStep } from '../../../src/course/progress/next-step.ts';
 import { recordAnswer, recordGrade, setItemDone, NO_PROGRESS } from '../../../src/course/progress/progress.ts';
 import { stepWith } from '../../../src/course/progress/steps.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { checksOf, checksWithTryoutOf, jobsCheckOf } from '../../../src/course/pack/design-checks.ts';
+import { checksOf, checksWithTryoutOf, jobsCheckOf } from '../../../src/course/pack/design-questions/checks.ts';
 import { approachesFrom, refuseStrayAnswers } from '../../../src/design/checks/answers.ts';
 import { assess } from '../../../src/design/checks/assess.ts';
 import { FLOWS, OWN_CHECKS } from '../../../src/design/checks/check.ts';

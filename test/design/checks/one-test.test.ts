@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { checksOf } from '../../../src/course/pack/design-checks.ts';
+import { checksOf } from '../../../src/course/pack/design-questions/checks.ts';
 import { approachesFrom } from '../../../src/design/checks/answers.ts';
 import { assess } from '../../../src/design/checks/assess.ts';
 import { answersFor, findTest, tellTest } from '../../../src/design/checks/one-test.ts';

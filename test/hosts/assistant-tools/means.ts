@@ -6,7 +6,7 @@ import type { Answer, Means } from '../../../src/hosts/assistant-tools/tool.ts';
 import { startSearch } from '../../../src/hosts/search/search-thread.ts';
 import { compile } from '../../../src/simulation/scenario/compile/compile.ts';
 import { editorTools } from '../../../src/hosts/assistant-tools/tools.ts';
-import { SearchIndex } from '../../../src/course/pack/search.ts';
+import { SearchIndex } from '../../../src/course/pack/search/search.ts';
 import { createPool } from '../../../src/simulation/workers/worker-pool.ts';
 import { corePack } from '../../course/pack/loaded.ts';
 

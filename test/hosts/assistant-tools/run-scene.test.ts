@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { compile } from '../../../src/simulation/scenario/compile/compile.ts';
-import { SearchIndex } from '../../../src/course/pack/search.ts';
+import { SearchIndex } from '../../../src/course/pack/search/search.ts';
 import { localPool } from '../../harness/local-pool.ts';
 import { call } from './means.ts';
 

@@ -3,7 +3,7 @@ import { UserError } from '../../../src/shared/util/user-error.ts';
 import { exampleOf } from '../../../src/hosts/assistant-tools/examples.ts';
 import type { Means } from '../../../src/hosts/assistant-tools/tool.ts';
 import { tools } from '../../../src/hosts/assistant-tools/tools.ts';
-import { SearchIndex } from '../../../src/course/pack/search.ts';
+import { SearchIndex } from '../../../src/course/pack/search/search.ts';
 import { decodeRunLink } from '../../../src/simulation/workers/run-link.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';

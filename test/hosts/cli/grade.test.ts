@@ -6,7 +6,7 @@ import { zipSync } from 'fflate';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { grade as gradeCommand } from '../../../src/hosts/cli/grade/grade.ts';
 import type { CommandContext } from '../../../src/hosts/cli/command-context.ts';
-import { nodeFiles } from '../../../src/course/pack/node-files.ts';
+import { nodeFiles } from '../../../src/course/pack/files/node-files.ts';
 import { buildStudentsEdition } from '../../../src/authoring/publish/students-edition.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { childScript } from '../../course/grader/support.ts';

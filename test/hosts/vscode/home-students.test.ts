@@ -3,8 +3,8 @@ import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { loadPack } from '../../../src/course/pack/load-pack.ts';
-import { nodeFiles } from '../../../src/course/pack/node-files.ts';
+import { loadPack } from '../../../src/course/pack/loading/load-pack.ts';
+import { nodeFiles } from '../../../src/course/pack/files/node-files.ts';
 import { lessonKey, recordGrade, recordStart } from '../../../src/course/progress/progress.ts';
 import { withTests } from '../../../src/course/progress/test-versions.ts';
 import { digestTests } from '../../../src/hosts/vscode/exercises/pack-content.ts';

@@ -3,7 +3,7 @@ import { lessonContract } from '../../../src/shared/contract/lesson.ts';
 import { plotsContract } from '../../../src/shared/contract/plots.ts';
 import type { ScenarioReport } from '../../../src/shared/contract/scenario.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
-import { renderLesson } from '../../../src/course/pack/markdown.ts';
+import { renderLesson } from '../../../src/course/pack/markdown/markdown.ts';
 import type { Script } from './visit.ts';
 
 const broken = (points: number, point: string) => ({

@@ -1,5 +1,5 @@
 /** Completes an exercise's instructions with its steps, and with what code can use under the grader. */
-import type { ExerciseStep } from '../../pack/exercise-steps.ts';
+import type { ExerciseStep } from '../../pack/exercises/steps.ts';
 
 /** The text that tells learners what deterministic code may and may not use, for each language. */
 const EVERYDAY_CODE: Readonly<Record<string, string>> = {

@@ -7,7 +7,7 @@ import type { FieldRef } from '../../../shared/contract/fields.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { followDrawing } from '../../../design/checks/challenges/reconcile.ts';
 import { buildDiveVariant, type Dive } from '../../pack/deep-dives/dive.ts';
-import { extractPlainText } from '../../pack/markdown.ts';
+import { extractPlainText } from '../../pack/markdown/markdown.ts';
 import { answerDive, startDive, startingWith, type DiveContext, type Start } from '../deep-dives/conversation.ts';
 import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
 import { hasOnlyMiscalculated, outcomeOf } from '../deep-dives/outcome.ts';

@@ -2,7 +2,7 @@
 import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
 import { buildWalkthrough, listOperations, setUpWalkthrough } from '../../../design/checks/challenges/walkthrough.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
-import { challengesOf, jobsCheckOf } from '../../pack/design-checks.ts';
+import { challengesOf, jobsCheckOf } from '../../pack/design-questions/checks.ts';
 import { rolesIn } from '../deep-dives/claims.ts';
 import type { Interview } from '../interview.ts';
 import type { Stages } from '../stages/stages.ts';

@@ -10,7 +10,7 @@ import {
 } from '../../../shared/contract/comparison.ts';
 import type { ReviewedPoint } from '../../../shared/contract/questions.ts';
 import type { Stage } from '../../../shared/contract/stages.ts';
-import { renderCodeOf } from '../../pack/markdown.ts';
+import { renderCodeOf } from '../../pack/markdown/markdown.ts';
 import type { Asked } from '../answers.ts';
 import type { Interview } from '../interview.ts';
 import { isWritten, pointsOf, type WrittenQuestion } from '../material.ts';

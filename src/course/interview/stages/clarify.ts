@@ -1,7 +1,7 @@
 /** Finds the fact that answers a clarifying question, without a language model. */
 import { asPrefix, findTermIndexes } from '../../../shared/util/words.ts';
 import type { Fact } from '../../pack/model.ts';
-import { rootsIn } from '../../pack/search-words.ts';
+import { rootsIn } from '../../pack/search/words.ts';
 import { SUBJECTS } from './subjects.ts';
 
 /** What a word or phrase of the question counts, by where the fact has it. */

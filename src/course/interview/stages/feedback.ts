@@ -2,8 +2,8 @@
 import type { CheckedEstimate } from '../../../shared/contract/questions.ts';
 import type { Observation, ReviewArea } from '../../../shared/contract/scorecard.ts';
 import { NOTE_STAGES, STAGE_TITLES, type Stage, type StageFeedback } from '../../../shared/contract/stages.ts';
-import { renderSolution, extractSection } from '../../pack/markdown.ts';
-import { ARCHITECTURE_SECTION, DEEP_DIVES_SECTION } from '../../pack/solution-sections.ts';
+import { renderSolution, extractSection } from '../../pack/markdown/markdown.ts';
+import { ARCHITECTURE_SECTION, DEEP_DIVES_SECTION } from '../../pack/design-questions/solution-sections.ts';
 import { checkEstimates } from '../../practice/estimates.ts';
 import { wrongNumbers } from '../arithmetic.ts';
 import { pointsOf } from '../material.ts';

@@ -5,7 +5,7 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { RaceChallenge, RunChallenge } from '../../../design/checks/challenges/challenge.ts';
-import { challengesOf } from '../../pack/design-checks.ts';
+import { challengesOf } from '../../pack/design-questions/checks.ts';
 import { withoutProposals } from '../challenges/trials.ts';
 import type { WrittenQuestion } from '../material.ts';
 import { listPromises, narrowRace } from './race-parts.ts';

@@ -10,8 +10,8 @@ import {
 } from '../../../design/checks/challenges/challenge.ts';
 import { Numbers } from '../../../design/checks/challenges/numbers.ts';
 import type { DeepDiveUse } from '../deep-dives/schema.ts';
-import type { Loading, ValidFile } from '../loading.ts';
-import { parseYaml } from '../yaml-document.ts';
+import type { Loading, ValidFile } from '../loading/loading.ts';
+import { parseYaml } from '../documents/yaml-document.ts';
 import { ChallengesFile } from './schema.ts';
 import { problemOfSettles } from './settles.ts';
 

@@ -2,7 +2,7 @@
 import { isRunChallenge, type ApproachRule, type Challenge } from '../../../design/checks/challenges/challenge.ts';
 import { formulasIn } from '../deep-dives/blanks.ts';
 import type { DeepDiveUse } from '../deep-dives/schema.ts';
-import type { Loading } from '../loading.ts';
+import type { Loading } from '../loading/loading.ts';
 
 type Problem = readonly [message: string, remedy: string];
 

@@ -2,10 +2,10 @@
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { borrowDives } from '../built-in.ts';
-import type { DataPath } from '../document.ts';
-import type { Loading, ValidFile } from '../loading.ts';
+import type { DataPath } from '../documents/document.ts';
+import type { Loading, ValidFile } from '../loading/loading.ts';
 import type { DeepDiveTemplate } from '../model.ts';
-import { parseYaml } from '../yaml-document.ts';
+import { parseYaml } from '../documents/yaml-document.ts';
 import { formulasIn } from './blanks.ts';
 import { LEVELS } from './dive.ts';
 import { calculate } from './formula.ts';

@@ -1,8 +1,8 @@
 /** Loads the drills of a design question, and checks that each has what it needs. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import { problemOfRun } from '../challenges/load.ts';
-import type { Loading } from '../loading.ts';
-import { parseYaml } from '../yaml-document.ts';
+import type { Loading } from '../loading/loading.ts';
+import { parseYaml } from '../documents/yaml-document.ts';
 import { buildDrill, DrawingError } from './build.ts';
 import type { Scenario } from './defaults.ts';
 import type { DrillContent } from './drill.ts';

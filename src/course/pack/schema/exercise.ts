@@ -1,6 +1,6 @@
 /** The schema of an exercise's files. */
 import * as v from 'valibot';
-import { PATTERN_NAMES } from '../patterns.ts';
+import { PATTERN_NAMES } from '../exercises/patterns.ts';
 import { list, relativePath, slug, text, wholeNumber, difficulty, schemaReference } from './parts.ts';
 import { Fields, Messages, Prints, Roles } from './words.ts';
 

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { MAX_RUNS, MAX_SUMMARY, type LinkedMock } from '../../../course/interview/talk/linked.ts';
 import { MAX_TOPICS, titleOfRun } from '../../../course/interview/talk/conversation.ts';
 import { wholeSolutionOf } from '../../../course/pack/interview-questions.ts';
-import { withoutPictures } from '../../../course/pack/solution-pictures.ts';
+import { withoutPictures } from '../../../course/pack/design-questions/solution-pictures.ts';
 import { encodeLink, LINK_PATHS } from '../../../simulation/workers/run-link.ts';
 import { defineTool } from '../tool.ts';
 import { findMock, inputOf, MockId, runsOf, scenarioOf } from './mock.ts';

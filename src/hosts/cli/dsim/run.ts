@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { messageOf } from '../../../shared/contract/errors.ts';
-import { besideFile } from '../../../course/pack/files-beside.ts';
+import { besideFile } from '../../../course/pack/files/files-beside.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
 import { findAbsentWords } from '../../../simulation/scenario/absent-words.ts';
 import {

@@ -2,10 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { decode } from '../../../shared/util/decode.ts';
-import { DEBRIEF_FILE } from '../../../course/pack/exercise-folders.ts';
+import { DEBRIEF_FILE } from '../../../course/pack/exercises/folders.ts';
 import { DebriefFile } from '../../../course/pack/schema/exercise.ts';
-import { validate } from '../../../course/pack/validate.ts';
-import { parseYaml } from '../../../course/pack/yaml-document.ts';
+import { validate } from '../../../course/pack/documents/validate.ts';
+import { parseYaml } from '../../../course/pack/documents/yaml-document.ts';
 
 export interface Debrief extends Partial<Pick<DebriefFile, 'decisions' | 'questions'>> {
   readonly approach?: string | undefined;

@@ -5,7 +5,7 @@ import { folderOf } from '../../../course/grader/languages/projects/layout.ts';
 import { findEntries } from '../../../course/grader/languages/projects/project.ts';
 import { asideness, findMovedEntries } from '../../../course/grader/languages/projects/ranking.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
-import { withoutLayout } from '../../../course/pack/tokens.ts';
+import { withoutLayout } from '../../../course/pack/exercises/tokens.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { givenInLanguage, type Exercise } from './exercise.ts';
 

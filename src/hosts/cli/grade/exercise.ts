@@ -4,13 +4,13 @@ import path from 'node:path';
 import { decode } from '../../../shared/util/decode.ts';
 import { realPath } from '../../../shared/os/real-path.ts';
 import { isSameFile } from '../../../shared/os/same-file.ts';
-import { joinPath, readText, type PackFiles } from '../../../course/pack/files.ts';
-import { ALTERNATIVE, LANGUAGES, SHARED_TESTS } from '../../../course/pack/exercise-folders.ts';
-import { parseJson } from '../../../course/pack/json-document.ts';
-import { nodeFiles } from '../../../course/pack/node-files.ts';
+import { joinPath, readText, type PackFiles } from '../../../course/pack/files/files.ts';
+import { ALTERNATIVE, LANGUAGES, SHARED_TESTS } from '../../../course/pack/exercises/folders.ts';
+import { parseJson } from '../../../course/pack/documents/json-document.ts';
+import { nodeFiles } from '../../../course/pack/files/node-files.ts';
 import { ExerciseFile } from '../../../course/pack/schema/exercise.ts';
 import { PackFile } from '../../../course/pack/schema/pack.ts';
-import { validate } from '../../../course/pack/validate.ts';
+import { validate } from '../../../course/pack/documents/validate.ts';
 import {
   readExerciseToGrade,
   LARGEST_FILE,

@@ -1,6 +1,6 @@
 /** `dsim grade EXERCISE SUBMISSIONS`: grades a class. */
 import path from 'node:path';
-import { watchLoading } from '../../../course/pack/slow-loading.ts';
+import { watchLoading } from '../../../course/pack/loading/slow-loading.ts';
 import { createGrader } from '../../../course/grader/grader.ts';
 import { instructionWording } from '../../../course/grader/languages/instructions.ts';
 import { whyUngraded } from '../../../course/grader/limits.ts';

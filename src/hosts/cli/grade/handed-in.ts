@@ -5,8 +5,8 @@ import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { decode } from '../../../shared/util/decode.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { joinPath, type Entry, type PackFiles } from '../../../course/pack/files.ts';
-import { nodeFiles } from '../../../course/pack/node-files.ts';
+import { joinPath, type Entry, type PackFiles } from '../../../course/pack/files/files.ts';
+import { nodeFiles } from '../../../course/pack/files/node-files.ts';
 import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
 import { languages } from '../../../course/grader/languages/language.ts';
 import {

@@ -1,7 +1,7 @@
 /** `dsim serve --check`: runs the service checker against the store, and writes a folder that the learner can show. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { besideFile } from '../../../course/pack/files-beside.ts';
+import { besideFile } from '../../../course/pack/files/files-beside.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
 import { ProgramError } from '../../../programs/runtime/program.ts';
 import { performWithService } from '../../../programs/services/perform.ts';

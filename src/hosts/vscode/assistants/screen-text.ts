@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import { ShownCounterexample } from '../../../shared/contract/flow-report.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
-import { stepWith } from '../../../course/pack/exercise-steps.ts';
+import { stepWith } from '../../../course/pack/exercises/steps.ts';
 import type { ScreenPart } from '../../assistant-tools/tool.ts';
 import { tellFlow } from '../../cli/flow-report.ts';
 import { readInstructions, loadWording } from '../exercises/pack-content.ts';

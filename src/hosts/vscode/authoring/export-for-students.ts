@@ -1,6 +1,6 @@
 /** Saves a pack's edition for students as an extension, which they install from the file. */
 import type * as vscode from 'vscode';
-import { nodeFiles } from '../../../course/pack/node-files.ts';
+import { nodeFiles } from '../../../course/pack/files/node-files.ts';
 import { saveFile } from '../files.ts';
 import type { VsCode } from '../host.ts';
 import { choosePack, type AuthoringServices } from './own-packs.ts';
@@ -48,7 +48,7 @@ export async function saveEdition(
       import('../../../authoring/publish/vsix.ts'),
       import('../../../authoring/publish/problems.ts'),
       import('../../../authoring/publish/exported-versions.ts'),
-      import('../../../course/pack/pack-index.ts'),
+      import('../../../course/pack/loading/pack-index.ts'),
     ]);
   const edition = await buildStudentsEdition(nodeFiles(pack.fsPath));
   if (edition.warnings.length > 0) {

@@ -8,7 +8,7 @@ import { sectionsFor } from '../../../course/mistakes/entries.ts';
 import type { Mistake } from '../../../course/mistakes/mistake.ts';
 import { beforeTheInterview } from '../../../course/mistakes/page.ts';
 import { collectMistakes } from '../../../course/mistakes/record.ts';
-import { readText } from '../../../course/pack/files.ts';
+import { readText } from '../../../course/pack/files/files.ts';
 import type { DistributedSystemsTopic, DistributedSimulation } from '../../../course/pack/model.ts';
 import { interviewAhead } from '../../../course/practice/choose.ts';
 import { designScenarios } from '../../../course/practice/interview.ts';

@@ -1,5 +1,5 @@
 /** Finds parts of the loaded course by name. */
-import type { ExplainedTerm } from '../../../course/pack/glossary.ts';
+import type { ExplainedTerm } from '../../../course/pack/markdown/glossary.ts';
 import type {
   Assessment,
   CourseModule,

@@ -1,8 +1,8 @@
 /** The search through the whole course, which shows results while the user types. */
 import type * as vscode from 'vscode';
 import { createBehavioralMatcher } from '../../../course/experience/behavioral-search.ts';
-import type { Entry } from '../../../course/pack/search-entries.ts';
-import type { Hit } from '../../../course/pack/search.ts';
+import type { Entry } from '../../../course/pack/search/entries.ts';
+import type { Hit } from '../../../course/pack/search/search.ts';
 import type { Simulator } from '../../../course/pack/model.ts';
 import { simulatorsNamed, simulatorsOf } from '../../../course/pack/simulators.ts';
 import type { VsCode } from '../host.ts';

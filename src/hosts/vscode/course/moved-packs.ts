@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { isSameFile } from '../../../shared/os/same-file.ts';
 import type { PackResult } from '../../../course/pack/model.ts';
-import { findPackFolders } from '../../../course/pack/node-files.ts';
+import { findPackFolders } from '../../../course/pack/files/node-files.ts';
 import { settingId } from '../settings.ts';
 
 /**

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { PackOrigin, PackResult } from '../../../course/pack/model.ts';
-import { findPackFolders } from '../../../course/pack/node-files.ts';
+import { findPackFolders } from '../../../course/pack/files/node-files.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { isSameFile } from '../../../shared/os/same-file.ts';
 import type { VsCode } from '../host.ts';

@@ -1,7 +1,7 @@
 /** In a browser, the built-in pack is on the server that the extension came from. Other packs need a disk. */
 import { decode } from '../../../shared/util/decode.ts';
-import { type PackFiles } from '../../../course/pack/files.ts';
-import { listedFiles } from '../../../course/pack/listed-files.ts';
+import { type PackFiles } from '../../../course/pack/files/files.ts';
+import { listedFiles } from '../../../course/pack/files/listed-files.ts';
 import type { PackOrigin, PackResult } from '../../../course/pack/model.ts';
 import { notInBrowser } from '../computer.ts';
 import type { VsCode } from '../host.ts';

@@ -1,7 +1,7 @@
 /** Reads packs from disk. Their loader is imported with the first course. */
 import path from 'node:path';
 import type * as vscode from 'vscode';
-import type { PackFiles } from '../../../course/pack/files.ts';
+import type { PackFiles } from '../../../course/pack/files/files.ts';
 import type { Pack } from '../../../course/pack/model.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
 import { yieldToEventLoop } from '../../../shared/os/platform.ts';
@@ -10,7 +10,7 @@ import type { PackReader } from './course-service.ts';
 
 /** The files of a pack that the reader has loaded. */
 export async function packFiles({ root }: Pick<Pack, 'root'>): Promise<PackFiles> {
-  return (await import('../../../course/pack/node-files.ts')).nodeFiles(root);
+  return (await import('../../../course/pack/files/node-files.ts')).nodeFiles(root);
 }
 
 /** The file with the scenes that the build has compiled. It is known once there is a reader. */
@@ -19,7 +19,7 @@ let scenes: string | undefined;
 /** A scenario's scene, if the build has compiled the same text. */
 export async function prebuiltScene(text: string): Promise<Scene | undefined> {
   if (scenes === undefined) return undefined;
-  return (await import('../../../course/pack/compiled-scenes.ts')).readCompiledScene(scenes, text);
+  return (await import('../../../course/pack/loading/compiled-scenes.ts')).readCompiledScene(scenes, text);
 }
 
 /** Creates the function that loads packs from disk. The built-in pack comes from its index. */
@@ -35,10 +35,10 @@ export function packReader(
   let knowsSimulations = false;
   return async ({ places, faulty }) => {
     const [{ loadCourse }, { findPackFolders, nodeFiles }, { withNewPlace }, { readIndexed }] = await Promise.all([
-      import('../../../course/pack/load-course.ts'),
-      import('../../../course/pack/node-files.ts'),
+      import('../../../course/pack/loading/load-course.ts'),
+      import('../../../course/pack/files/node-files.ts'),
       import('./moved-packs.ts'),
-      import('../../../course/pack/pack-index.ts'),
+      import('../../../course/pack/loading/pack-index.ts'),
     ]);
     // Packs in extensions were already checked by their authors, and loading all simulations takes 0.1 s.
     const isAuthor = places.some(({ origin }) => origin.kind === 'folder');

@@ -2,7 +2,7 @@
 import { userMessageOf } from '../../../shared/contract/errors.ts';
 import { assumptionsIn, counts } from '../../../shared/contract/judgment.ts';
 import type { Answer, DrawingFindings } from '../../../shared/contract/questions.ts';
-import { checksOf } from '../../../course/pack/design-checks.ts';
+import { checksOf } from '../../../course/pack/design-questions/checks.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import type { Assessment } from '../../../design/checks/assess.ts';
 import type { Result } from '../../../design/checks/check.ts';

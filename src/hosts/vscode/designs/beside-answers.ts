@@ -1,7 +1,7 @@
 /** What the page shows of a drawing beside an answer. */
 import { AS_DRAWN } from '../../../shared/contract/challenge.ts';
 import type { Edit } from '../../../shared/contract/design.ts';
-import { conditionsOf } from '../../../course/pack/design-questions.ts';
+import { conditionsOf } from '../../../course/pack/design-questions/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { buildPlacement } from '../../../design/checks/challenges/race-placement.ts';
 import { viewAsDrawn, viewForChallenges } from '../../../design/drawing/board/view.ts';

@@ -1,6 +1,6 @@
 /** *Draw a Design*: begins a drawing from a blank whiteboard, or from a solution of the course. */
 import type * as vscode from 'vscode';
-import { conditionsOf, buildQuestionDesigns } from '../../../course/pack/design-questions.ts';
+import { conditionsOf, buildQuestionDesigns } from '../../../course/pack/design-questions/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { scenarioName } from '../../../course/practice/interview.ts';
 import { underConditions } from '../../../design/checks/conditions.ts';

@@ -5,7 +5,7 @@ import {
   buildQuestionDesigns,
   tellMiss,
   type QuestionDesign,
-} from '../../../course/pack/design-questions.ts';
+} from '../../../course/pack/design-questions/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { scenarioName } from '../../../course/practice/interview.ts';
 import { underConditions } from '../../../design/checks/conditions.ts';

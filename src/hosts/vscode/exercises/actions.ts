@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { isSameFile } from '../../../shared/os/same-file.ts';
-import type { PatternName } from '../../../course/pack/patterns.ts';
+import type { PatternName } from '../../../course/pack/exercises/patterns.ts';
 import { itemState, recordStart } from '../../../course/progress/progress.ts';
 import type { CopyVerdict } from '../../../course/progress/results.ts';
 import { requirePrograms } from '../computer.ts';

@@ -1,7 +1,7 @@
 /** Reads an exercise from its pack: the learner's files, and the tests. */
-import { joinPath, readText } from '../../../course/pack/files.ts';
-import { LANGUAGES, STEPS } from '../../../course/pack/exercise-folders.ts';
-import { stepsOf } from '../../../course/pack/exercise-steps.ts';
+import { joinPath, readText } from '../../../course/pack/files/files.ts';
+import { LANGUAGES, STEPS } from '../../../course/pack/exercises/folders.ts';
+import { stepsOf } from '../../../course/pack/exercises/steps.ts';
 import {
   LARGEST_FILE,
   readLanguageSources,
@@ -109,7 +109,7 @@ export async function renderInstructions(
   const { folder, packId, topicId, language } = found.exercise;
   const [task, { renderLesson }, { LIBRARIES, librariesOf }] = await Promise.all([
     readTask(found, parts),
-    import('../../../course/pack/markdown.ts'),
+    import('../../../course/pack/markdown/markdown.ts'),
     import('../../../course/grader/languages/task.ts'),
   ]);
   const render = (text: string): string => renderLesson(text, { packId, topicId, folder, imageUrl }).html;

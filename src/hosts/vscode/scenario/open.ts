@@ -219,7 +219,7 @@ export async function compileAt(
   const near = file?.fsPath;
   if (!file || file.scheme === 'untitled') return compile(text, { near, design });
   if (isOnDisk(file)) {
-    const { besideFile } = await import('../../../course/pack/files-beside.ts');
+    const { besideFile } = await import('../../../course/pack/files/files-beside.ts');
     return compile(text, {
       ...besideFile(file.fsPath, (place) => unsavedText(vscode, vscode.Uri.file(place))),
       design,

@@ -8,7 +8,7 @@ import { yieldToEventLoop } from '../../../shared/os/platform.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Programs } from '../../../programs/own-code/programs.ts';
 import type { ProgramSession } from '../../../programs/own-code/remote-session.ts';
-import type { PatternName } from '../../../course/pack/patterns.ts';
+import type { PatternName } from '../../../course/pack/exercises/patterns.ts';
 import type { RemoteSimulator } from '../../../programs/own-code/remote-simulator.ts';
 import type { RunningProgram } from '../../../programs/own-code/running-program.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';

@@ -2,7 +2,7 @@
 import type * as vscode from 'vscode';
 import { userMessageOf } from '../../../shared/contract/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { currentStep } from '../../../course/pack/exercise-steps.ts';
+import { currentStep } from '../../../course/pack/exercises/steps.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
 import type {
   CaseResult,

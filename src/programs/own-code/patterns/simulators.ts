@@ -1,6 +1,6 @@
 /** The simulators in which an exercise's code can play a part. */
 import type { Realm } from '../../../course/grader/realm/realm.ts';
-import type { PatternName } from '../../../course/pack/patterns.ts';
+import type { PatternName } from '../../../course/pack/exercises/patterns.ts';
 import type { SimulationDefinition } from '../../../simulation/catalog/kit/definition.ts';
 import type { Script } from '../../../simulation/playground/variants.ts';
 import { compileOrThrow } from '../../../simulation/scenario/compile/compile.ts';

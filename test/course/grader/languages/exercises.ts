@@ -4,7 +4,7 @@ import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inProject } from '../../../../scripts/lib/project.ts';
 import { readMutantSources } from '../../../../src/authoring/check/mutants.ts';
-import { nodeFiles } from '../../../../src/course/pack/node-files.ts';
+import { nodeFiles } from '../../../../src/course/pack/files/node-files.ts';
 import { readLanguageSources } from '../../../../src/course/grader/exercise-files.ts';
 import { languages, type Language } from '../../../../src/course/grader/languages/language.ts';
 import type { Grader, SourceFile, Verdict } from '../../../../src/course/grader/verdict.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { counts } from '../../../../src/shared/contract/judgment.ts';
 import { assess } from '../../../../src/design/checks/assess.ts';
-import { checksOf } from '../../../../src/course/pack/design-checks.ts';
+import { checksOf } from '../../../../src/course/pack/design-questions/checks.ts';
 import { examples } from '../../../harness/expected.ts';
 import { scenarios } from '../../../transcripts/kit/scenario-drawings.ts';
 import { questions } from './questions.ts';

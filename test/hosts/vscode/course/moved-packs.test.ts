@@ -3,8 +3,8 @@ import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { inProject } from '../../../../scripts/lib/project.ts';
-import { loadPack } from '../../../../src/course/pack/load-pack.ts';
-import { nodeFiles } from '../../../../src/course/pack/node-files.ts';
+import { loadPack } from '../../../../src/course/pack/loading/load-pack.ts';
+import { nodeFiles } from '../../../../src/course/pack/files/node-files.ts';
 import { withNewPlace } from '../../../../src/hosts/vscode/course/moved-packs.ts';
 
 describe('a pack with a missing folder', () => {

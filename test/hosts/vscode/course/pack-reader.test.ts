@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readText } from '../../../../src/course/pack/files.ts';
+import { readText } from '../../../../src/course/pack/files/files.ts';
 import { packFiles, packReader } from '../../../../src/hosts/vscode/course/pack-reader.browser.ts';
 import { createFake } from '../fake.ts';
 

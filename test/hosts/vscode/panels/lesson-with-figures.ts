@@ -1,5 +1,5 @@
 /** A lesson of a made-up pack, with the extension's own code for its figures. */
-import { renderLesson } from '../../../../src/course/pack/markdown.ts';
+import { renderLesson } from '../../../../src/course/pack/markdown/markdown.ts';
 import { ProgressService } from '../../../../src/hosts/vscode/course/progress-service.ts';
 import { listLessonFigures, lessonFigures } from '../../../../src/hosts/vscode/panels/figures/of-lesson.ts';
 import { FigureRuns } from '../../../../src/hosts/vscode/panels/figures/runs.ts';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import * as v from 'valibot';
 import { programChild } from '../../../../scripts/lib/lab-child.ts';
 import { inProject } from '../../../../scripts/lib/project.ts';
-import type { PatternName } from '../../../../src/course/pack/patterns.ts';
+import type { PatternName } from '../../../../src/course/pack/exercises/patterns.ts';
 import { Programs } from '../../../../src/programs/own-code/programs.ts';
 import { openSimulator } from '../../../../src/programs/own-code/remote-simulator.ts';
 import { SimulationView } from '../../../../src/shared/contract/simulation.ts';

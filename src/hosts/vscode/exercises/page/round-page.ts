@@ -1,7 +1,7 @@
 /** The page beside the code of a coding round. It shows one requirement after another, and then the review. */
 import type * as vscode from 'vscode';
 import type { Wording } from '../../../../course/grader/languages/wording.ts';
-import { stepsOf, type ExerciseStep } from '../../../../course/pack/exercise-steps.ts';
+import { stepsOf, type ExerciseStep } from '../../../../course/pack/exercises/steps.ts';
 import { withRoundEnded } from '../../../../course/progress/preparation.ts';
 import { advance, pauseRound, resumeRound, type CodingRound } from '../../../../course/progress/coding-round.ts';
 import type { ExerciseState } from '../../../../shared/contract/exercise.ts';

@@ -1,6 +1,6 @@
 /** The instructions of an exercise that has no copy in this window. */
 import type * as vscode from 'vscode';
-import { stepsOf } from '../../../../course/pack/exercise-steps.ts';
+import { stepsOf } from '../../../../course/pack/exercises/steps.ts';
 import { exerciseStep, minutesOf } from '../../../../course/progress/steps.ts';
 import type { ExerciseState } from '../../../../shared/contract/exercise.ts';
 import { commandOf } from '../../commands.ts';

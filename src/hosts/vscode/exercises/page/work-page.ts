@@ -7,7 +7,7 @@ import {
   labelOfCase,
   stepsOf,
   type ExerciseStep,
-} from '../../../../course/pack/exercise-steps.ts';
+} from '../../../../course/pack/exercises/steps.ts';
 import type { ExerciseState, TestRow } from '../../../../shared/contract/exercise.ts';
 import type { Failure } from '../../../../shared/contract/failure.ts';
 import { isOnDisk } from '../../../../shared/os/platform.ts';

@@ -1,6 +1,6 @@
 /** Lists all exercises by module, with the learner's standing in each. */
 import { isClass } from '../../../../course/pack/classes.ts';
-import { currentStep, stepsOf } from '../../../../course/pack/exercise-steps.ts';
+import { currentStep, stepsOf } from '../../../../course/pack/exercises/steps.ts';
 import type { Exercise, Pack } from '../../../../course/pack/model.ts';
 import { exerciseKey, nameOfExercise, suggestExercise } from '../../../../course/progress/exercises.ts';
 import { caseStates, itemState, type ItemKey, type Progress } from '../../../../course/progress/progress.ts';

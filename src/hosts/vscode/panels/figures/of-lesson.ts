@@ -2,8 +2,8 @@
 import { decode } from '../../../../shared/util/decode.ts';
 import type { LessonFigure } from '../../../../shared/contract/lesson.ts';
 import { coreOf } from '../../../../course/pack/core.ts';
-import { linkedSimulations } from '../../../../course/pack/linked-simulations.ts';
-import type { Rendered } from '../../../../course/pack/markdown.ts';
+import { linkedSimulations } from '../../../../course/pack/markdown/linked-simulations.ts';
+import type { Rendered } from '../../../../course/pack/markdown/markdown.ts';
 import type { Pack, DistributedSimulation } from '../../../../course/pack/model.ts';
 import type { Scene } from '../../../../engine/scene/scene.ts';
 import { inPack } from '../../computer.ts';

@@ -1,6 +1,6 @@
 /** The gallery of simulators. A card without a motif shows a run, which is made when the page asks for it. */
 import { BUILT_IN_ID } from '../../../../course/pack/built-in.ts';
-import type { CompiledSimulator } from '../../../../course/pack/compiled-simulator.ts';
+import type { CompiledSimulator } from '../../../../course/pack/loading/compiled-simulator.ts';
 import { arrangeGallery } from '../../../../course/pack/gallery.ts';
 import type { Simulator } from '../../../../course/pack/model.ts';
 import { familyOf, simulatorsOf } from '../../../../course/pack/simulators.ts';

@@ -3,8 +3,8 @@ import type * as vscode from 'vscode';
 import type { LessonContract, LessonLink, LessonState } from '../../../../shared/contract/lesson.ts';
 import type { ScenarioReport } from '../../../../shared/contract/scenario.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
-import { folderOf, readText } from '../../../../course/pack/files.ts';
-import type { Glossary } from '../../../../course/pack/glossary.ts';
+import { folderOf, readText } from '../../../../course/pack/files/files.ts';
+import type { Glossary } from '../../../../course/pack/markdown/glossary.ts';
 import { setLessonDone } from '../../../../course/progress/lessons.ts';
 import { idOf, itemState, lessonKey, recordStart } from '../../../../course/progress/progress.ts';
 import { inPack } from '../../computer.ts';
@@ -163,10 +163,10 @@ async function lessonState(
   const { pack, topic, lesson } = requireLesson(services, ref);
   const [files, { renderLesson }, glossary, { listLessonFigures }, { withSpokenAnswers }] = await Promise.all([
     packFiles(pack),
-    import('../../../../course/pack/markdown.ts'),
+    import('../../../../course/pack/markdown/markdown.ts'),
     loadGlossary(course, ref),
     import('../figures/of-lesson.ts'),
-    import('../../../../course/pack/spoken-answers.ts'),
+    import('../../../../course/pack/markdown/spoken-answers.ts'),
   ]);
   const all = course.current.topics.map((found) => found.topic);
   const source = withSpokenAnswers(await readText(files, lesson, LARGEST_LESSON), topic, all);
@@ -195,7 +195,7 @@ async function lessonState(
 }
 
 async function loadGlossary(course: CourseService, topic: TopicRef): Promise<Glossary> {
-  const { Glossary } = await import('../../../../course/pack/glossary.ts');
+  const { Glossary } = await import('../../../../course/pack/markdown/glossary.ts');
   return new Glossary(course.current.glossary(topic));
 }
 

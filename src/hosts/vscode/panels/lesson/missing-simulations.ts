@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { decode } from '../../../../shared/util/decode.ts';
 import type { MissingSimulation } from '../../../../shared/contract/lesson.ts';
-import { lessonLink } from '../../../../course/pack/links.ts';
-import type { Rendered } from '../../../../course/pack/markdown.ts';
+import { lessonLink } from '../../../../course/pack/markdown/links.ts';
+import type { Rendered } from '../../../../course/pack/markdown/markdown.ts';
 import { inPack } from '../../computer.ts';
 import type { CourseService } from '../../course/course-service.ts';
 import type { FoundTopic } from '../../course/catalog.ts';

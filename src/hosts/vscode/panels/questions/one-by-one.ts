@@ -24,7 +24,7 @@ import { briefOf } from '../../../../course/interview/brief.ts';
 import type { Marks } from '../../../../course/interview/coverage.ts';
 import { chatPrompt, isWritten, type Answered } from '../../../../course/interview/material.ts';
 import { metPoints, reviewPrompt, type ReviewRequest } from '../../../../course/interview/review.ts';
-import { conditionsOf } from '../../../../course/pack/design-questions.ts';
+import { conditionsOf } from '../../../../course/pack/design-questions/design-questions.ts';
 import {
   recordAnswer,
   idOf,

@@ -1,5 +1,5 @@
 /** A simulator of a pack: its compiled presets, and what it leaves in the learner's progress. */
-import { compileSimulator, type CompiledSimulator } from '../../../../course/pack/compiled-simulator.ts';
+import { compileSimulator, type CompiledSimulator } from '../../../../course/pack/loading/compiled-simulator.ts';
 import type { Simulator } from '../../../../course/pack/model.ts';
 import { simulatorsOf } from '../../../../course/pack/simulators.ts';
 import { experimentKey, hasDone, withDone } from '../../../../course/progress/experiments.ts';

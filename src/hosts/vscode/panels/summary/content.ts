@@ -1,6 +1,6 @@
 /** A finished topic: what the learner can now explain, what they did and left out, and what comes next. */
-import { readText } from '../../../../course/pack/files.ts';
-import { renderSection } from '../../../../course/pack/markdown.ts';
+import { readText } from '../../../../course/pack/files/files.ts';
+import { renderSection } from '../../../../course/pack/markdown/markdown.ts';
 import { tasksOn, type Standing } from '../../../../course/plan/standing.ts';
 import { isDone, isTopicTask } from '../../../../course/plan/task.ts';
 import type { SummaryContract } from '../../../../shared/contract/summary.ts';

@@ -2,7 +2,7 @@
 import { coreOf, deeperOf } from '../../../../course/pack/core.ts';
 import { flowQuestionTitle, isFlowQuestion } from '../../../../course/pack/flow-questions.ts';
 import { isInterviewQuestion } from '../../../../course/pack/interview-questions.ts';
-import { parseMarkdownSections } from '../../../../course/pack/markdown.ts';
+import { parseMarkdownSections } from '../../../../course/pack/markdown/markdown.ts';
 import type { DistributedSystemsTopic, Question } from '../../../../course/pack/model.ts';
 import { nameOf } from '../../../../course/practice/topic-question.ts';
 import { missedQuestions } from '../../../../course/progress/mastery.ts';

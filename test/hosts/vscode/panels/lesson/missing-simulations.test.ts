@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Rendered } from '../../../../../src/course/pack/markdown.ts';
+import type { Rendered } from '../../../../../src/course/pack/markdown/markdown.ts';
 import { registerSimulations } from '../../../../../src/simulation/catalog/own-simulations.ts';
 import type { OwnSimulation } from '../../../../../src/simulation/catalog/user-systems/program/described.ts';
 import type { CourseService } from '../../../../../src/hosts/vscode/course/course-service.ts';
