@@ -9,7 +9,7 @@
  * or the path of a test or of its expected output. Without a name, everything is rewritten.
  */
 import { existsSync } from 'node:fs';
-import { messageOf } from '../src/shared/contract/errors.ts';
+import { messageOf } from '../src/shared/contract/messaging/errors.ts';
 import { counted } from '../src/shared/util/numbers.ts';
 import { inProject } from './lib/project.ts';
 import { run, runQuietly } from './lib/run.ts';

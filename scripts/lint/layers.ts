@@ -23,7 +23,13 @@ function ofEngine(part: string): Restriction {
   const before = ENGINE.slice(0, ENGINE.indexOf(part) + 1).map((each) => `src/engine/${each}`);
   return {
     path: `src/engine/${part}`,
-    imports: [util, `${contract}/slowdowns.ts`, `${contract}/flow.ts`, `${contract}/presentation.ts`, ...before],
+    imports: [
+      util,
+      `${contract}/simulation/slowdowns.ts`,
+      `${contract}/flow/flow.ts`,
+      `${contract}/simulation/presentation.ts`,
+      ...before,
+    ],
     packages: [],
   };
 }

@@ -1,5 +1,5 @@
 /** The kinds of jobs that suites consist of. */
-import { messageOf } from '../../src/shared/contract/errors.ts';
+import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
 import { isEmpty, maySkip, nothing, type Counts, type Report } from '../../test/harness/counts.ts';
 import { TIMEOUT_MS } from '../../test/harness/mocha.ts';
 import type { Scenario } from '../../test/host/scenarios.ts';

@@ -6,7 +6,7 @@
 import type { Browser, Page } from 'playwright-core';
 import type { LeaveOut } from '../../scripts/bench.ts';
 import { chromiumProblem, launchChromium } from '../../scripts/lib/chromium.ts';
-import { simulationContract } from '../../src/shared/contract/simulation.ts';
+import { simulationContract } from '../../src/shared/contract/simulation/simulation.ts';
 import type { Values } from '../../src/simulation/catalog/kit/definition.ts';
 import { createSession } from '../harness/sessions.ts';
 import type { Look } from '../../webviews/simulation/model/look.ts';

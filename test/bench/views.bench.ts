@@ -5,7 +5,7 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import type { LeaveOut } from '../../scripts/bench.ts';
 import { chromiumProblem, launchChromium } from '../../scripts/lib/chromium.ts';
-import { simulationContract, type SimulationView } from '../../src/shared/contract/simulation.ts';
+import { simulationContract, type SimulationView } from '../../src/shared/contract/simulation/simulation.ts';
 import { Playground } from '../../src/simulation/playground/playground.ts';
 import { liveScriptOf, SIMULATORS } from '../harness/simulators.ts';
 import { createSession } from '../harness/sessions.ts';

@@ -1,7 +1,7 @@
 /** Milliseconds of script for a frame of the whiteboard with 100 boxes, in Chromium. A frame may take 8 ms. */
 import type { LeaveOut } from '../../scripts/bench.ts';
 import { chromiumProblem, launchChromium } from '../../scripts/lib/chromium.ts';
-import { designContract } from '../../src/shared/contract/design.ts';
+import { designContract } from '../../src/shared/contract/design/design.ts';
 import { quantile } from '../../src/shared/util/numbers.ts';
 import { Desk } from '../hosts/vscode/designs/desk.ts';
 import { openPanel } from '../webviews/panel-page.ts';

@@ -1,5 +1,5 @@
 /** Creates sessions synchronously, because all definitions are loaded. */
-import type { SimulationView } from '../../src/shared/contract/simulation.ts';
+import type { SimulationView } from '../../src/shared/contract/simulation/simulation.ts';
 import type { Values } from '../../src/simulation/catalog/kit/definition.ts';
 import { readSavedSession } from '../../src/simulation/sessions/opening.ts';
 import { simulationOf, simulationOfType } from '../../src/simulation/catalog/registry.ts';

@@ -7,7 +7,7 @@ import { setUpWalk } from '../../src/course/interview/challenges/walk.ts';
 import { loadPack } from '../../src/course/pack/loading/load-pack.ts';
 import { nodeFiles } from '../../src/course/pack/files/node-files.ts';
 import { AnswerAssessments } from '../../src/hosts/vscode/designs/answer-assessments.ts';
-import { AS_DRAWN } from '../../src/shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../src/shared/contract/design/challenge.ts';
 import { inProject } from '../../scripts/lib/project.ts';
 import { packOf } from '../course/pack/loaded.ts';
 import { localPool } from '../harness/local-pool.ts';

@@ -1,5 +1,5 @@
 /** What people are told about designs in trouble. dsim/design.txt has a healthy one, with the layout around it. */
-import { FAILURES, type Conditions } from '../../src/shared/contract/conditions.ts';
+import { FAILURES, type Conditions } from '../../src/shared/contract/design/conditions.ts';
 import { compare } from '../../src/design/report/comparison.ts';
 import { buildOverview } from '../../src/design/report/overview.ts';
 import { tryOut } from '../../src/design/checks/tryout.ts';

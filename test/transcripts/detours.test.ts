@@ -1,8 +1,8 @@
 /** What happens when people cancel, dismiss a dialog, move files, edit beside a panel or reload the window. */
 import { cpSync, renameSync, rmSync } from 'node:fs';
-import type { DesignState } from '../../src/shared/contract/design.ts';
-import type { PlotsState } from '../../src/shared/contract/plots.ts';
-import type { SimulationView } from '../../src/shared/contract/simulation.ts';
+import type { DesignState } from '../../src/shared/contract/design/design.ts';
+import type { PlotsState } from '../../src/shared/contract/simulation/plots.ts';
+import type { SimulationView } from '../../src/shared/contract/simulation/simulation.ts';
 import { until } from '../harness/until.ts';
 import { CancellationTokenSource, FakeUri } from '../hosts/vscode/fake.ts';
 import { linesOf as quietly } from '../harness/expected.ts';

@@ -1,11 +1,11 @@
 /** What learners and authors do in the editor, with the tree, Home, dialogs, panels and files that they see. */
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../scripts/lib/project.ts';
-import type { ChallengeMove } from '../../src/shared/contract/challenge-step.ts';
-import type { Edit } from '../../src/shared/contract/design.ts';
-import type { PlotsState } from '../../src/shared/contract/plots.ts';
-import type { QuestionsState } from '../../src/shared/contract/questions.ts';
-import type { Latency } from '../../src/shared/contract/simulation.ts';
+import type { ChallengeMove } from '../../src/shared/contract/interview/challenge-step.ts';
+import type { Edit } from '../../src/shared/contract/design/design.ts';
+import type { PlotsState } from '../../src/shared/contract/simulation/plots.ts';
+import type { QuestionsState } from '../../src/shared/contract/course/questions.ts';
+import type { Latency } from '../../src/shared/contract/simulation/simulation.ts';
 
 import { filesWith } from '../course/drills/sample.ts';
 import { SPOKEN } from '../course/practice/spoken.ts';

@@ -1,7 +1,7 @@
 /** What a learner reads when measuring many trials: the form, and the figures for each preset. */
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { ExplorationView, type MeasurementView } from '../../src/shared/contract/exploration.ts';
+import { ExplorationView, type MeasurementView } from '../../src/shared/contract/simulation/exploration.ts';
 import { loadExploration, requireExploration } from '../../src/simulation/measurement/exploration/registry.ts';
 import { openTrialRun } from '../../src/simulation/measurement/exploration/run.ts';
 import { MeasuringTask } from '../../src/simulation/measurement/exploration/task.ts';

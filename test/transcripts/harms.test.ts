@@ -8,7 +8,7 @@ import { Binding } from '../../src/design/checks/challenges/binding.ts';
 import { isRunChallenge } from '../../src/design/checks/challenges/challenge.ts';
 import { listGoals } from '../../src/design/checks/challenges/verdict/table.ts';
 import { withFlowEdit } from '../../src/design/flow/flow-edit.ts';
-import { AS_DRAWN } from '../../src/shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../src/shared/contract/design/challenge.ts';
 import { toldVerdict } from '../course/interview/interviewee.ts';
 import { corePack } from '../course/pack/loaded.ts';
 import { localPool } from '../harness/local-pool.ts';

@@ -2,8 +2,8 @@
 import { cpSync, rmSync } from 'node:fs';
 
 import { inProject } from '../../scripts/lib/project.ts';
-import type { DesignState, Edit } from '../../src/shared/contract/design.ts';
-import type { SimulationView } from '../../src/shared/contract/simulation.ts';
+import type { DesignState, Edit } from '../../src/shared/contract/design/design.ts';
+import type { SimulationView } from '../../src/shared/contract/simulation/simulation.ts';
 import { hidePrograms } from '../course/grader/languages/machine.ts';
 import { linesOf } from '../harness/expected.ts';
 import { COURSE, DOUBLE, DOUBLING, TICKER, tickerExercise, TINY } from './kit/course.ts';

@@ -7,7 +7,7 @@ import type {
   LinkQuality,
   NodeView,
   SimulationView,
-} from '../../src/shared/contract/simulation.ts';
+} from '../../src/shared/contract/simulation/simulation.ts';
 import { UserError } from '../../src/shared/util/user-error.ts';
 import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { buildSavedSession } from '../../src/simulation/scenario/session.ts';

@@ -1,8 +1,8 @@
 /** Every scene of the course: what its text says, and below that what the player shows at that moment. */
 import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync } from 'node:fs';
-import { inputWith } from '../../src/shared/contract/playground.ts';
-import type { Told } from '../../src/shared/contract/simulation.ts';
+import { inputWith } from '../../src/shared/contract/simulation/playground.ts';
+import type { Told } from '../../src/shared/contract/simulation/simulation.ts';
 import type { Scene } from '../../src/engine/scene/scene.ts';
 import { describeView } from '../../webviews/simulation/views/text.ts';
 import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';

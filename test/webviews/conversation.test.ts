@@ -1,7 +1,7 @@
 /** An interview as a conversation, with the extension's own side of the panel and a model that follows a script. */
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
-import { interviewContract } from '../../src/shared/contract/interview.ts';
+import { interviewContract } from '../../src/shared/contract/interview/interview.ts';
 import { Catalog } from '../../src/hosts/vscode/course/catalog.ts';
 import { ProgressService } from '../../src/hosts/vscode/course/progress-service.ts';
 import { WrittenAnswers } from '../../src/hosts/vscode/course/written-answers.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { homeContract } from '../../src/shared/contract/home.ts';
+import { homeContract } from '../../src/shared/contract/course/home.ts';
 import { greatest } from '../../src/shared/util/greatest.ts';
 import { corePack } from '../course/pack/loaded.ts';
 import { until } from '../harness/until.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
-import { lessonContract, type LessonState } from '../../src/shared/contract/lesson.ts';
-import type { ScenarioReport } from '../../src/shared/contract/scenario.ts';
-import type { Thing } from '../../src/shared/contract/things.ts';
+import { lessonContract, type LessonState } from '../../src/shared/contract/course/lesson.ts';
+import type { ScenarioReport } from '../../src/shared/contract/simulation/scenario.ts';
+import type { Thing } from '../../src/shared/contract/simulation/things.ts';
 import { Glossary } from '../../src/course/pack/markdown/glossary.ts';
 import { renderLesson } from '../../src/course/pack/markdown/markdown.ts';
 import { sweepReport } from './reports.ts';

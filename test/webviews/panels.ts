@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Browser, Page } from 'playwright-core';
 import { launchChromium } from '../../scripts/lib/chromium.ts';
-import type { PanelContract } from '../../src/shared/contract/protocol.ts';
+import type { PanelContract } from '../../src/shared/contract/messaging/protocol.ts';
 import { until } from '../harness/until.ts';
 import { openPanel, type PanelOptions, type PanelPage } from './panel-page.ts';
 

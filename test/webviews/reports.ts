@@ -1,5 +1,5 @@
 /** The report on a scenario with a sweep, as panels receive it. */
-import type { ScenarioReport } from '../../src/shared/contract/scenario.ts';
+import type { ScenarioReport } from '../../src/shared/contract/simulation/scenario.ts';
 import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { collectFindings, sweepResult } from '../../src/simulation/scenario/findings.ts';
 import { expandSweeps } from '../../src/simulation/scenario/sweep.ts';

@@ -11,7 +11,7 @@ import { scenarioWorker } from '../../scripts/lib/scenario-worker.ts';
 import { writePage } from '../../src/hosts/cli/page.ts';
 import { storedProgramRun } from '../../src/programs/maelstrom/stored.ts';
 import { WORKLOADS } from '../../src/programs/maelstrom/workloads/workloads.ts';
-import type { SceneView } from '../../src/shared/contract/simulation.ts';
+import type { SceneView } from '../../src/shared/contract/simulation/simulation.ts';
 import { buildDesignPage } from '../../src/simulation/html-export/design-page.ts';
 import { renderPageHtml } from '../../src/simulation/html-export/html.ts';
 import { collectModules } from '../../src/simulation/html-export/modules.ts';

@@ -1,11 +1,11 @@
 /** The counterpart of a simulation panel in tests: the real session, and the parts of the extension that they use. */
-import type { Notebook, simulationContract, SimulationView } from '../../src/shared/contract/simulation.ts';
-import type { Picture } from '../../src/shared/contract/space-time.ts';
+import type { Notebook, simulationContract, SimulationView } from '../../src/shared/contract/simulation/simulation.ts';
+import type { Picture } from '../../src/shared/contract/simulation/space-time.ts';
 import { listCounterparts } from '../../src/simulation/sessions/counterparts.ts';
 import { loadExploration } from '../../src/simulation/measurement/exploration/registry.ts';
 import type { Playground } from '../../src/simulation/playground/playground.ts';
 import type { Session } from '../../src/simulation/sessions/session.ts';
-import type { PanelModel } from '../../src/shared/contract/channel.ts';
+import type { PanelModel } from '../../src/shared/contract/messaging/channel.ts';
 import { PanelExploration } from '../../src/hosts/vscode/panels/simulation/exploration.ts';
 import { PanelSearch } from '../../src/hosts/vscode/panels/simulation/search.ts';
 import { sessionMethods } from '../../src/hosts/vscode/panels/simulation/session-methods.ts';

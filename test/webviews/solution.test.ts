@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { questionsContract } from '../../src/shared/contract/questions.ts';
+import { questionsContract } from '../../src/shared/contract/course/questions.ts';
 import { feedbackOn, questionView } from '../../src/course/practice/questions.ts';
 import { buildAnswerDrawing } from '../../src/hosts/vscode/designs/beside-answers.ts';
 import { servePicture } from '../../src/hosts/vscode/panels/questions/solution-picture.ts';

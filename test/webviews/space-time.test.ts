@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Picture } from '../../src/shared/contract/space-time.ts';
+import type { Picture } from '../../src/shared/contract/simulation/space-time.ts';
 import { OUTLINES } from '../../webviews/simulation/space-time/shapes.ts';
 import type { Session } from '../harness/sessions.ts';
 import { until } from '../harness/until.ts';

@@ -1,8 +1,8 @@
 /** What the parts of the panel share. */
 import { signal, type Signal } from '@preact/signals';
-import type { DesignContract, RunRef } from '../../src/shared/contract/design.ts';
-import type { Playback } from '../../src/shared/contract/live.ts';
-import type { Params } from '../../src/shared/contract/protocol.ts';
+import type { DesignContract, RunRef } from '../../src/shared/contract/design/design.ts';
+import type { Playback } from '../../src/shared/contract/design/live.ts';
+import type { Params } from '../../src/shared/contract/messaging/protocol.ts';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import type { Panel } from '../kit/panel.tsx';
 

@@ -1,5 +1,5 @@
 /** Lists all drills by problem, below the one whose turn it is. */
-import type { DrillListContract, DrillRow } from '../../src/shared/contract/drill-list.ts';
+import type { DrillListContract, DrillRow } from '../../src/shared/contract/course/drill-list.ts';
 import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';
 

@@ -1,7 +1,7 @@
 /** The Design Drills page. */
 import '../kit/theme.css';
 import './drill-list.css';
-import { drillListContract } from '../../src/shared/contract/drill-list.ts';
+import { drillListContract } from '../../src/shared/contract/course/drill-list.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { DrillList } from './drill-list.tsx';
 

@@ -1,6 +1,11 @@
 /** A design drill on one screen: the task, the picture, its sentence, and what the step asks for. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { DRILL_STEPS, type DrillContract, type DrillState, type DrillStep } from '../../src/shared/contract/drill.ts';
+import {
+  DRILL_STEPS,
+  type DrillContract,
+  type DrillState,
+  type DrillStep,
+} from '../../src/shared/contract/course/drill.ts';
 import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';
 import { WithCode } from '../kit/with-code.tsx';

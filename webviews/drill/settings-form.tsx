@@ -1,7 +1,7 @@
 /** The form beside the learner's own drawing, with what they state about it and the button that runs it. */
 import * as v from 'valibot';
-import type { AppliedMechanism, Approach } from '../../src/shared/contract/challenge.ts';
-import type { Settings } from '../../src/shared/contract/drill.ts';
+import type { AppliedMechanism, Approach } from '../../src/shared/contract/design/challenge.ts';
+import type { Settings } from '../../src/shared/contract/course/drill.ts';
 import { Button } from '../kit/button.tsx';
 import { useUnconfirmed } from '../kit/unconfirmed.ts';
 import type { Controls } from './controls.ts';

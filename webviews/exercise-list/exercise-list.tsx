@@ -1,6 +1,6 @@
 /** Lists all exercises by module, below the one to go on with. */
 import { useState } from 'preact/hooks';
-import type { ExerciseListContract, ExerciseRow } from '../../src/shared/contract/exercise-list.ts';
+import type { ExerciseListContract, ExerciseRow } from '../../src/shared/contract/course/exercise-list.ts';
 import { Button } from '../kit/button.tsx';
 import { createLookSignals } from '../kit/memory.ts';
 import type { Panel } from '../kit/panel.tsx';

@@ -1,6 +1,6 @@
 /** Narrows the list of exercises by words, level and standing. */
 import * as v from 'valibot';
-import type { ExerciseRow } from '../../src/shared/contract/exercise-list.ts';
+import type { ExerciseRow } from '../../src/shared/contract/course/exercise-list.ts';
 import type { LookSignals } from '../kit/memory.ts';
 
 export const Filter = v.object({

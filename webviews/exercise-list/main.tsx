@@ -2,7 +2,7 @@
 import '../kit/theme.css';
 import '../kit/step-bars.css';
 import './exercise-list.css';
-import { exerciseListContract } from '../../src/shared/contract/exercise-list.ts';
+import { exerciseListContract } from '../../src/shared/contract/course/exercise-list.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { ExerciseList } from './exercise-list.tsx';
 

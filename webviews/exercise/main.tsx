@@ -6,7 +6,7 @@ import '../simulation/views/sequence/sequence.css';
 import './exercise.css';
 import './failure.css';
 import './round.css';
-import { exerciseContract } from '../../src/shared/contract/exercise.ts';
+import { exerciseContract } from '../../src/shared/contract/course/exercise.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { Exercise } from './exercise.tsx';
 

@@ -1,5 +1,5 @@
 /** What a coding round adds to an exercise's page: the pace, and the review. */
-import type { Pace, Review } from '../../src/shared/contract/exercise.ts';
+import type { Pace, Review } from '../../src/shared/contract/course/exercise.ts';
 import { lapOf } from '../../src/shared/util/lap.ts';
 import { clockOf } from '../kit/clock.ts';
 import { useNow } from '../interview/time-left.tsx';

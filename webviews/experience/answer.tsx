@@ -1,6 +1,6 @@
 /** The field of an answer. The extension stores each change, and may send a text that was edited beside the panel. */
 import { useId, useRef, useState } from 'preact/hooks';
-import type { AnswerContract, Field } from '../../src/shared/contract/experience.ts';
+import type { AnswerContract, Field } from '../../src/shared/contract/interview/experience.ts';
 import { spokenLength } from '../../src/shared/util/spoken.ts';
 import type { Panel } from '../kit/panel.tsx';
 

@@ -1,6 +1,6 @@
 /** Feedback from a language model. The button that sends is below the text that is sent, and nowhere else. */
 import { useSignal } from '@preact/signals';
-import type { Feedback } from '../../src/shared/contract/experience.ts';
+import type { Feedback } from '../../src/shared/contract/interview/experience.ts';
 import { Button } from '../kit/button.tsx';
 import { Dialog } from '../kit/dialog.tsx';
 import { Markdown } from '../kit/markdown.tsx';

@@ -1,11 +1,11 @@
 /** Stands in for a simulation panel's connection. It passes what the player asks for to that of the figure's panel. */
 import { signal } from '@preact/signals';
 import * as v from 'valibot';
-import { Change, applyChange } from '../../src/shared/contract/changes.ts';
-import { messageOf } from '../../src/shared/contract/errors.ts';
-import { PLAYER_METHODS } from '../../src/shared/contract/figure-methods.ts';
-import { Ruling } from '../../src/shared/contract/playground.ts';
-import { SimulationView, Waypoint, type SimulationContract } from '../../src/shared/contract/simulation.ts';
+import { Change, applyChange } from '../../src/shared/contract/messaging/changes.ts';
+import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
+import { PLAYER_METHODS } from '../../src/shared/contract/simulation/figure-methods.ts';
+import { Ruling } from '../../src/shared/contract/simulation/playground.ts';
+import { SimulationView, Waypoint, type SimulationContract } from '../../src/shared/contract/simulation/simulation.ts';
 import type { Panel } from '../kit/panel.tsx';
 import type { FigureProps } from './api.ts';
 

@@ -1,8 +1,8 @@
 /** A scene may use a term before its lesson introduces it, so a figure explains terms as the lesson's text does. */
 import { useState } from 'preact/hooks';
-import type { TermInText } from '../../src/shared/contract/lesson.ts';
-import { askedIn, narrationOf } from '../../src/shared/contract/scene-questions.ts';
-import type { SimulationView } from '../../src/shared/contract/simulation.ts';
+import type { TermInText } from '../../src/shared/contract/course/lesson.ts';
+import { askedIn, narrationOf } from '../../src/shared/contract/simulation/scene-questions.ts';
+import type { SimulationView } from '../../src/shared/contract/simulation/simulation.ts';
 import { WithCode } from '../kit/with-code.tsx';
 import { listMoments } from '../simulation/scene/moments.ts';
 import type { Tell } from '../simulation/player/question.tsx';

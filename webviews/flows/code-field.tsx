@@ -1,8 +1,8 @@
 /** The text field for a flow, with line numbers, completion and snippets. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { MAX_FLOW_LENGTH, type FlowView } from '../../src/shared/contract/flow-editor.ts';
-import type { FlowProblem } from '../../src/shared/contract/flow-report.ts';
+import { MAX_FLOW_LENGTH, type FlowView } from '../../src/shared/contract/flow/editor.ts';
+import type { FlowProblem } from '../../src/shared/contract/flow/report.ts';
 import type { FlowEditor } from './editor.ts';
 
 interface CodeFieldProps {

@@ -1,6 +1,6 @@
 /** Offers a counterexample to assistants. Only the page knows whether one is on screen. */
 import { useEffect } from 'preact/hooks';
-import type { ShownCounterexample } from '../../src/shared/contract/flow-report.ts';
+import type { ShownCounterexample } from '../../src/shared/contract/flow/report.ts';
 import { tellEditor } from '../kit/bridge.ts';
 import { ExplainInChat } from '../kit/explain.tsx';
 

@@ -1,8 +1,8 @@
 /** A flow's run in the sequence view. */
 import { useMemo } from 'preact/hooks';
-import type { Story, StoryRow } from '../../src/shared/contract/flow-report.ts';
-import type { SequenceRow, SequenceView } from '../../src/shared/contract/views/sequence.ts';
-import type { Remark, Tone } from '../../src/shared/contract/views/tone.ts';
+import type { Story, StoryRow } from '../../src/shared/contract/flow/report.ts';
+import type { SequenceRow, SequenceView } from '../../src/shared/contract/simulation/views/sequence.ts';
+import type { Remark, Tone } from '../../src/shared/contract/simulation/views/tone.ts';
 import { ScrollingSequence } from '../simulation/views/sequence/scrolling.tsx';
 
 interface SequenceProps {

@@ -1,6 +1,6 @@
 /** What a question asks of a flow, in sentences, with the formal text one click away. */
 import type { ComponentChildren } from 'preact';
-import type { FlowView, TaskView } from '../../src/shared/contract/flow-editor.ts';
+import type { FlowView, TaskView } from '../../src/shared/contract/flow/editor.ts';
 import { groupBy } from '../../src/shared/util/group-by.ts';
 import { WithCode } from '../kit/with-code.tsx';
 

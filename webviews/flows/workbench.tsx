@@ -2,9 +2,9 @@
 import { useSignal } from '@preact/signals';
 import { Fragment, type ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
-import type { TaskView } from '../../src/shared/contract/flow-editor.ts';
-import type { FlowReport, StoryRow } from '../../src/shared/contract/flow-report.ts';
+import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import type { TaskView } from '../../src/shared/contract/flow/editor.ts';
+import type { FlowReport, StoryRow } from '../../src/shared/contract/flow/report.ts';
 import { markCulprit, Whiteboard, type Highlight } from '../drawing/whiteboard.tsx';
 import { Tabs } from '../kit/tabs.tsx';
 import { Builder, Purpose } from './builder.tsx';

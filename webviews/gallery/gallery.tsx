@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import * as v from 'valibot';
-import type { CardPicture, GalleryCard, GalleryContract } from '../../src/shared/contract/gallery.ts';
+import type { CardPicture, GalleryCard, GalleryContract } from '../../src/shared/contract/course/gallery.ts';
 import { createLookSignals } from '../kit/memory.ts';
 import type { Panel } from '../kit/panel.tsx';
 import { ReadingPlace, useReadingPlace } from '../kit/reading-place.ts';

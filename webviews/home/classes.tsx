@@ -1,5 +1,5 @@
 /** Draws a student's classes: as the whole page, or as cards above their plan. */
-import type { ClassCard, StudentState } from '../../src/shared/contract/home.ts';
+import type { ClassCard, StudentState } from '../../src/shared/contract/course/home.ts';
 import { Button } from '../kit/button.tsx';
 import { Link, Links, type Act } from './link.tsx';
 

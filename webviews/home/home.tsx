@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import type { HomeContract } from '../../src/shared/contract/home.ts';
+import type { HomeContract } from '../../src/shared/contract/course/home.ts';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import { MenuButton } from '../kit/menu-button.tsx';
 import type { Panel } from '../kit/panel.tsx';

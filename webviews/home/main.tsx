@@ -4,7 +4,7 @@ import '../kit/options.css';
 import '../figure/frame.css';
 import './home.css';
 import './standing.css';
-import { homeContract } from '../../src/shared/contract/home.ts';
+import { homeContract } from '../../src/shared/contract/course/home.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { Home } from './home.tsx';
 

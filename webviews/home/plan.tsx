@@ -1,5 +1,5 @@
 /** Draws the plan on Home: today's tasks with the Continue button, the days ahead, and the tasks that don't fit. */
-import type { HomeLink, PlanState, PlanRow } from '../../src/shared/contract/home.ts';
+import type { HomeLink, PlanState, PlanRow } from '../../src/shared/contract/course/home.ts';
 import { groupBy } from '../../src/shared/util/group-by.ts';
 import { Button } from '../kit/button.tsx';
 import { Link, Sentence, type Act } from './link.tsx';

@@ -1,6 +1,6 @@
 /** Draws the card "Where you stand". */
 import { useState } from 'preact/hooks';
-import type { PlanState, StandingRow } from '../../src/shared/contract/home.ts';
+import type { PlanState, StandingRow } from '../../src/shared/contract/course/home.ts';
 import { Link, Sentence, type Act } from './link.tsx';
 
 interface StandingProps extends NonNullable<PlanState['standing']> {

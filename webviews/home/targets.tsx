@@ -1,5 +1,5 @@
 /** The course targets, with what the learner has built and solved. */
-import type { PlanState } from '../../src/shared/contract/home.ts';
+import type { PlanState } from '../../src/shared/contract/course/home.ts';
 import { Link, Links, Met, type Act } from './link.tsx';
 
 export function Targets({ targets, solved, act }: Pick<PlanState, 'targets' | 'solved'> & { readonly act: Act }) {

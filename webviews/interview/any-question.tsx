@@ -2,10 +2,10 @@
 import './any-question.css';
 import type { Signal } from '@preact/signals';
 import * as v from 'valibot';
-import { MAX_CHOSEN_DIVES, type PosingState } from '../../src/shared/contract/any-question.ts';
-import type { InterviewContract } from '../../src/shared/contract/interview.ts';
-import type { Level } from '../../src/shared/contract/questions.ts';
-import { LENGTHS } from '../../src/shared/contract/stages.ts';
+import { MAX_CHOSEN_DIVES, type PosingState } from '../../src/shared/contract/interview/any-question.ts';
+import type { InterviewContract } from '../../src/shared/contract/interview/interview.ts';
+import type { Level } from '../../src/shared/contract/course/questions.ts';
+import { LENGTHS } from '../../src/shared/contract/interview/stages.ts';
 import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';
 import { useUnconfirmed } from '../kit/unconfirmed.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import type { ChallengeView } from '../../src/shared/contract/challenge-step.ts';
-import type { InterviewContract } from '../../src/shared/contract/interview.ts';
+import type { ChallengeView } from '../../src/shared/contract/interview/challenge-step.ts';
+import type { InterviewContract } from '../../src/shared/contract/interview/interview.ts';
 import { BoardDefaults } from '../drawing/whiteboard.tsx';
 import { Button } from '../kit/button.tsx';
 import { LiveRegion } from '../kit/live-region.tsx';

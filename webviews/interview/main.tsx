@@ -9,7 +9,7 @@ import './stages/stages.css';
 import './challenge/challenge.css';
 import './review/review.css';
 import './talk/talk.css';
-import { interviewContract } from '../../src/shared/contract/interview.ts';
+import { interviewContract } from '../../src/shared/contract/interview/interview.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { Interview } from './interview.tsx';
 

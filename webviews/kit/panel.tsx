@@ -1,8 +1,8 @@
 /** Mounts a panel on the page: waits for the first state, shows errors, and gives the view everything it needs. */
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { render, type ComponentChildren } from 'preact';
-import { messageOf } from '../../src/shared/contract/errors.ts';
-import type { MethodName, PanelContract, Params, Result, State } from '../../src/shared/contract/protocol.ts';
+import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
+import type { MethodName, PanelContract, Params, Result, State } from '../../src/shared/contract/messaging/protocol.ts';
 import { ErrorBanner } from './banner.tsx';
 import { connect, type Bridge, type RequestOptions } from './bridge.ts';
 import { focusOnArrival } from './first-focus.ts';

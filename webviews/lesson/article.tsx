@@ -8,8 +8,8 @@ import {
   type LessonFigure,
   type LessonState,
   type MissingSimulation,
-} from '../../src/shared/contract/lesson.ts';
-import type { Thing } from '../../src/shared/contract/things.ts';
+} from '../../src/shared/contract/course/lesson.ts';
+import type { Thing } from '../../src/shared/contract/simulation/things.ts';
 import { Figure } from '../figure/frame.tsx';
 import type { Bridge } from '../kit/bridge.ts';
 import { Html } from '../kit/html.tsx';

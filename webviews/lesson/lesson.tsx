@@ -1,9 +1,9 @@
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { LessonContract, LessonState } from '../../src/shared/contract/lesson.ts';
-import type { Thing } from '../../src/shared/contract/things.ts';
+import type { LessonContract, LessonState } from '../../src/shared/contract/course/lesson.ts';
+import type { Thing } from '../../src/shared/contract/simulation/things.ts';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
-import { nextLabel } from '../../src/shared/contract/next-step.ts';
+import { nextLabel } from '../../src/shared/contract/course/next-step.ts';
 import { Button } from '../kit/button.tsx';
 import { LiveRegion } from '../kit/live-region.tsx';
 import type { Panel } from '../kit/panel.tsx';

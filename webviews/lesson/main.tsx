@@ -7,7 +7,7 @@ import '../kit/prose.css';
 import '../kit/report.css';
 import '../figure/frame.css';
 import './lesson.css';
-import { lessonContract } from '../../src/shared/contract/lesson.ts';
+import { lessonContract } from '../../src/shared/contract/course/lesson.ts';
 import { pageDrawing } from '../diagram/figure.tsx';
 import { mountPanel } from '../kit/panel.tsx';
 import { Lesson } from './lesson.tsx';

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
-import type { MockListContract, Offer } from '../../src/shared/contract/mock-list.ts';
-import type { QuestionRow, SearchResult } from '../../src/shared/contract/question-list.ts';
+import type { MockListContract, Offer } from '../../src/shared/contract/interview/mock-list.ts';
+import type { QuestionRow, SearchResult } from '../../src/shared/contract/course/question-list.ts';
 import { Button } from '../kit/button.tsx';
 import type { Panel } from '../kit/panel.tsx';
 import { focusByKey } from '../kit/roving.ts';

@@ -2,7 +2,7 @@
 import '../kit/theme.css';
 import '../kit/report.css';
 import './plots.css';
-import { plotsContract } from '../../src/shared/contract/plots.ts';
+import { plotsContract } from '../../src/shared/contract/simulation/plots.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { PlotsView } from './plots.tsx';
 

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { PlotsContract, PlotsState, PlottedRun } from '../../src/shared/contract/plots.ts';
+import type { PlotsContract, PlotsState, PlottedRun } from '../../src/shared/contract/simulation/plots.ts';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import { Button } from '../kit/button.tsx';
 import { LiveRegion } from '../kit/live-region.tsx';

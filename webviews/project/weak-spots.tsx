@@ -1,5 +1,5 @@
 /** Runs the drawing against the candidate's own goals, and asks about what broke. */
-import type { ProjectState } from '../../src/shared/contract/experience.ts';
+import type { ProjectState } from '../../src/shared/contract/interview/experience.ts';
 import { Notice } from '../drawing/notice.tsx';
 import { Answer, Entry } from '../experience/answer.tsx';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';

@@ -6,7 +6,7 @@ import {
   type QuestionFilter,
   type QuestionListState,
   type QuestionRow,
-} from '../../src/shared/contract/question-list.ts';
+} from '../../src/shared/contract/course/question-list.ts';
 import { RESULTS } from './table.tsx';
 
 const KINDS = { question: 'Questions', scenario: 'Design scenarios' };

@@ -2,7 +2,7 @@
 import '../kit/theme.css';
 import '../kit/prose.css';
 import './question-list.css';
-import { questionListContract } from '../../src/shared/contract/question-list.ts';
+import { questionListContract } from '../../src/shared/contract/course/question-list.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { QuestionList } from './question-list.tsx';
 

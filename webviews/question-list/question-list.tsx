@@ -5,7 +5,7 @@ import {
   SearchResult,
   type QuestionListContract,
   type QuestionRow,
-} from '../../src/shared/contract/question-list.ts';
+} from '../../src/shared/contract/course/question-list.ts';
 import { Button } from '../kit/button.tsx';
 import { createLookSignals } from '../kit/memory.ts';
 import type { Panel } from '../kit/panel.tsx';

@@ -1,6 +1,6 @@
 /** Multiple choice: one option, or all that are right. Shows feedback on each option afterwards. */
 import type { Signal } from '@preact/signals';
-import type { Feedback, QuestionView } from '../../src/shared/contract/questions.ts';
+import type { Feedback, QuestionView } from '../../src/shared/contract/course/questions.ts';
 import { Button } from '../kit/button.tsx';
 import { submitOnEnter } from '../kit/enter.ts';
 import { Html } from '../kit/html.tsx';

@@ -1,9 +1,9 @@
 /** The learner's code in a flow question: its drawing, its latest check, and handing it in. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
-import { passes, type FlowReport } from '../../src/shared/contract/flow-report.ts';
-import type { QuestionsContract, QuestionView } from '../../src/shared/contract/questions.ts';
+import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import { passes, type FlowReport } from '../../src/shared/contract/flow/report.ts';
+import type { QuestionsContract, QuestionView } from '../../src/shared/contract/course/questions.ts';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import type { Panel } from '../kit/panel.tsx';
 import type { Draft } from './drafts.ts';

@@ -2,7 +2,7 @@
 import './illustrated.css';
 import { render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { PictureName, SolutionPicture } from '../../src/shared/contract/solution-picture.ts';
+import type { PictureName, SolutionPicture } from '../../src/shared/contract/design/solution-picture.ts';
 import { fetchBundle } from '../kit/bundles.ts';
 import { Html } from '../kit/html.tsx';
 import type { MountPicture } from '../solution/api.ts';

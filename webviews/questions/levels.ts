@@ -1,4 +1,4 @@
-import type { Level } from '../../src/shared/contract/questions.ts';
+import type { Level } from '../../src/shared/contract/course/questions.ts';
 
 export const LEVELS: readonly (readonly [level: Level, name: string])[] = [
   ['mid', 'Mid-level'],

@@ -1,7 +1,7 @@
 /** Chooses the language model and the position, and shows what is sent before anything is. */
 import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import type { Level, ReaderState } from '../../src/shared/contract/questions.ts';
+import type { Level, ReaderState } from '../../src/shared/contract/course/questions.ts';
 import { Button } from '../kit/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
 import { LEVELS } from './levels.ts';

@@ -1,6 +1,6 @@
 /** The current question: its prompt, the form for the answer, and the feedback. */
 import type { ComponentChildren } from 'preact';
-import type { QuestionView } from '../../src/shared/contract/questions.ts';
+import type { QuestionView } from '../../src/shared/contract/course/questions.ts';
 import { Button } from '../kit/button.tsx';
 import { Html } from '../kit/html.tsx';
 import { isInterviewQuestion, type AnsweringPanel } from './answering.ts';

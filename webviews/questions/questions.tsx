@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Ease, QuestionsContract } from '../../src/shared/contract/questions.ts';
+import type { Ease, QuestionsContract } from '../../src/shared/contract/course/questions.ts';
 import { Figure } from '../figure/frame.tsx';
 import { Button } from '../kit/button.tsx';
 import { LiveRegion } from '../kit/live-region.tsx';

@@ -1,5 +1,5 @@
 /** Offers to have a language model read the written answers. */
-import type { ReaderState } from '../../src/shared/contract/questions.ts';
+import type { ReaderState } from '../../src/shared/contract/course/questions.ts';
 import { Button } from '../kit/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
 import { CopyForAssistant } from './copy-for-assistant.tsx';

@@ -1,5 +1,5 @@
 /** The result of a finished mixed set: how many answers were right, and what to repeat. */
-import type { QuestionView } from '../../src/shared/contract/questions.ts';
+import type { QuestionView } from '../../src/shared/contract/course/questions.ts';
 
 interface Props {
   readonly questions: readonly QuestionView[];

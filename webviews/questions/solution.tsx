@@ -1,7 +1,7 @@
 /** Feedback on an answer: whether it was right, the worked solution, and the rubric for judging it oneself. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Feedback } from '../../src/shared/contract/questions.ts';
+import type { Feedback } from '../../src/shared/contract/course/questions.ts';
 import { Button } from '../kit/button.tsx';
 import { Outcome } from '../kit/outcome.tsx';
 import { WithCode } from '../kit/with-code.tsx';

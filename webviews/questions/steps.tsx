@@ -1,6 +1,6 @@
 /** The buttons below a question, which lead back and on. */
-import { nextLabel } from '../../src/shared/contract/next-step.ts';
-import type { QuestionsContract, QuestionView } from '../../src/shared/contract/questions.ts';
+import { nextLabel } from '../../src/shared/contract/course/next-step.ts';
+import type { QuestionsContract, QuestionView } from '../../src/shared/contract/course/questions.ts';
 import { Button } from '../kit/button.tsx';
 import { NextButton } from '../kit/next-button.tsx';
 import type { Panel } from '../kit/panel.tsx';

@@ -1,7 +1,7 @@
 /** The drawing beside an answer. Its text is a part of the draft. */
 import { useSignal, useSignalEffect, type Signal } from '@preact/signals';
-import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
-import { findEditedField, type FieldRef } from '../../src/shared/contract/fields.ts';
+import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import { findEditedField, type FieldRef } from '../../src/shared/contract/design/fields.ts';
 import { Notice } from '../drawing/notice.tsx';
 import { Whiteboard as Board, type WhiteboardProps as BoardProps } from '../drawing/whiteboard.tsx';
 import type { AnsweringPanel } from './answering.ts';

@@ -5,7 +5,7 @@ import {
   createRoundAxis,
   type LabeledAxis,
 } from '../../src/shared/contract/charts/axis.ts';
-import type { SeriesUnit } from '../../src/shared/contract/elements.ts';
+import type { SeriesUnit } from '../../src/shared/contract/simulation/elements.ts';
 import { formatSpan, type Micros } from './time.ts';
 import { formatValue } from './values.ts';
 

@@ -1,5 +1,5 @@
 /** All stories and rounds, and the principles that still have no story. */
-import type { BankView } from '../../src/shared/contract/experience.ts';
+import type { BankView } from '../../src/shared/contract/interview/experience.ts';
 import { Button } from '../kit/button.tsx';
 import { NextButton } from '../kit/next-button.tsx';
 import type { StoriesPanel } from './panel.ts';

@@ -3,7 +3,7 @@ import '../kit/theme.css';
 import '../drawing/drawing.css';
 import '../experience/experience.css';
 import './stories.css';
-import { storiesContract } from '../../src/shared/contract/experience.ts';
+import { storiesContract } from '../../src/shared/contract/interview/experience.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { Stories } from './stories.tsx';
 

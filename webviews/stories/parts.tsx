@@ -1,6 +1,6 @@
 /** What several pages have. */
 import { useState } from 'preact/hooks';
-import type { QuestionView } from '../../src/shared/contract/experience.ts';
+import type { QuestionView } from '../../src/shared/contract/interview/experience.ts';
 import { WITH_DIALOG } from '../experience/feedback.tsx';
 import { useNow } from '../interview/time-left.tsx';
 import { Button } from '../kit/button.tsx';

@@ -1,5 +1,5 @@
 /** The self-review of a behavioral round. */
-import type { ReviewView } from '../../src/shared/contract/experience.ts';
+import type { ReviewView } from '../../src/shared/contract/interview/experience.ts';
 import { ModelFeedback } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';
 import { CopyForAssistant } from '../questions/copy-for-assistant.tsx';

@@ -1,7 +1,7 @@
 /** A behavioral round that is under way. Like an interviewer, it gives no feedback. */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import type { QuestionView } from '../../src/shared/contract/experience.ts';
+import type { QuestionView } from '../../src/shared/contract/interview/experience.ts';
 import { Answer } from '../experience/answer.tsx';
 import { SendDialog } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';

@@ -1,6 +1,6 @@
 /** Chooses the page. Each new one begins at its top, with the focus on its heading or on the one field to fill in. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { StoriesState } from '../../src/shared/contract/experience.ts';
+import type { StoriesState } from '../../src/shared/contract/interview/experience.ts';
 import { Privacy } from '../experience/feedback.tsx';
 import { NextButton } from '../kit/next-button.tsx';
 import { Bank } from './bank.tsx';

@@ -1,5 +1,5 @@
 /** One story of the bank. */
-import type { StoryView } from '../../src/shared/contract/experience.ts';
+import type { StoryView } from '../../src/shared/contract/interview/experience.ts';
 import { spokenLength } from '../../src/shared/util/spoken.ts';
 import { Answer, Entry } from '../experience/answer.tsx';
 import { ModelFeedback } from '../experience/feedback.tsx';

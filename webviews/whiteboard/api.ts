@@ -1,7 +1,7 @@
 /** What a panel and the whiteboard know of each other. They are separate bundles, so only plain values pass. */
-import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
-import type { TestFields } from '../../src/shared/contract/fields.ts';
-import type { Snapshot } from '../../src/shared/contract/live.ts';
+import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import type { TestFields } from '../../src/shared/contract/design/fields.ts';
+import type { Snapshot } from '../../src/shared/contract/design/live.ts';
 
 export interface Hop {
   readonly from: string;

@@ -1,6 +1,6 @@
 /** Shows what an import wasn't sure of, with one click to correct each item, until the user confirms the import. */
-import type { Check } from '../../src/shared/contract/board.ts';
-import type { SingleEdit } from '../../src/shared/contract/design.ts';
+import type { Check } from '../../src/shared/contract/design/board.ts';
+import type { SingleEdit } from '../../src/shared/contract/design/design.ts';
 import { edit } from './commands.ts';
 import { arrowId } from './figures.ts';
 import type { Model } from './model.ts';

@@ -1,5 +1,5 @@
 /** The numbers that a design gives in a challenge, so that the pack check can try others. */
-import type { MechanismId } from '../../shared/contract/challenge.ts';
+import type { MechanismId } from '../../shared/contract/design/challenge.ts';
 import { Binding } from '../../design/checks/challenges/binding.ts';
 import type { ChallengeInput } from '../../design/checks/challenges/challenge.ts';
 import { MECHANISMS } from '../../design/checks/mechanisms.ts';

@@ -1,5 +1,11 @@
 /** Plays an incident with random answers. An incident that such answers often pass tests nothing. */
-import { AS_DRAWN, NO_BOX, SOMETHING_ELSE, type Approach, type MechanismId } from '../../shared/contract/challenge.ts';
+import {
+  AS_DRAWN,
+  NO_BOX,
+  SOMETHING_ELSE,
+  type Approach,
+  type MechanismId,
+} from '../../shared/contract/design/challenge.ts';
 import { shuffled } from '../../shared/util/shuffle.ts';
 import { variantsOf, type ChallengeInput, type RunChallenge } from '../../design/checks/challenges/challenge.ts';
 import { findEligibleBoxes } from '../../design/checks/challenges/needs.ts';

@@ -1,5 +1,5 @@
 /** Grades a scenario's loads and incidents as we grade exercises: wrong answers have to break, and right ones to hold. */
-import { AS_DRAWN } from '../../shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../shared/contract/design/challenge.ts';
 import type { Estimate } from '../../course/pack/model.ts';
 import { checkEstimates, type Quantity } from '../../course/practice/estimates.ts';
 import {

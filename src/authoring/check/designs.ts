@@ -1,6 +1,6 @@
 /** Runs the designs of questions: a solution has to meet its conditions, and a mistake to miss the goal that it names. */
-import { counts, type Finding } from '../../shared/contract/judgment.ts';
-import type { Conditions } from '../../shared/contract/conditions.ts';
+import { counts, type Finding } from '../../shared/contract/design/judgment.ts';
+import type { Conditions } from '../../shared/contract/design/conditions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import {
   conditionsOf,

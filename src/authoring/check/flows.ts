@@ -1,6 +1,6 @@
 /** Searches the flows of questions: a solution's has to pass, and a mistake's has to fail. */
-import { passes, type FlowReport } from '../../shared/contract/flow-report.ts';
-import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import { passes, type FlowReport } from '../../shared/contract/flow/report.ts';
+import type { IntendedEffect } from '../../shared/contract/flow/flow.ts';
 import { withMistakeFlow } from '../../course/pack/design-questions/design-questions.ts';
 import { isScheduled, type FlowQuestion } from '../../course/pack/flow-questions.ts';
 import { comesTrue, predictionsFor, startOf } from '../../course/practice/flow-questions.ts';

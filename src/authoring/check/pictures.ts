@@ -1,6 +1,6 @@
 /** Checks that a solution's pictures name only what the question has, and that its paths explain the whole drawing. */
-import type { DrawingView } from '../../shared/contract/design.ts';
-import type { Chains } from '../../shared/contract/solution-picture.ts';
+import type { DrawingView } from '../../shared/contract/design/design.ts';
+import type { Chains } from '../../shared/contract/design/solution-picture.ts';
 import { arrowFor, hopsAlong } from '../../shared/util/chains.ts';
 import { listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';

@@ -4,7 +4,7 @@ import { TESTS_ENTRY } from '../../course/grader/messages.ts';
 import { joinPath } from '../../course/pack/files/files.ts';
 import type { CodeFile } from '../../course/pack/exercises/outline.ts';
 import { splitIntoLexemes } from '../../course/pack/exercises/tokens.ts';
-import { messageOf } from '../../shared/contract/errors.ts';
+import { messageOf } from '../../shared/contract/messaging/errors.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { findEntanglements } from './hidden/entangled.ts';
 import { TestFile } from './hidden/pieces.ts';

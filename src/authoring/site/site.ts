@@ -5,7 +5,7 @@ import { compileSimulator, type CompiledSimulator } from '../../course/pack/load
 import { arrangeGallery } from '../../course/pack/gallery.ts';
 import type { Pack, Simulator } from '../../course/pack/model.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import type { SitePart } from '../../shared/contract/site.ts';
+import type { SitePart } from '../../shared/contract/simulation/site.ts';
 import { yieldToEventLoop } from '../../shared/os/platform.ts';
 import { DESIGN } from '../../simulation/catalog/saved.ts';
 import { LAZY_BUNDLES, HOST, collectModules } from '../../simulation/html-export/modules.ts';

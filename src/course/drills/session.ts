@@ -1,8 +1,8 @@
 /** Leads a learner through a design drill. A move that doesn't fit the step has no effect, as after a double click. */
 import * as v from 'valibot';
-import type { DesignName, DrillMove } from '../../shared/contract/drill.ts';
-import type { FieldRef } from '../../shared/contract/fields.ts';
-import type { FlowPlay } from '../../shared/contract/flow-play.ts';
+import type { DesignName, DrillMove } from '../../shared/contract/course/drill.ts';
+import type { FieldRef } from '../../shared/contract/design/fields.ts';
+import type { FlowPlay } from '../../shared/contract/flow/play.ts';
 import { playSchedule } from '../../design/flow/play/schedule.ts';
 import type { DesignDrill, DrillDesign, DrillFix } from '../pack/design-drills/drill.ts';
 import { Attempt, isFinished, NEW_ATTEMPT, renameFixes } from './attempt.ts';

@@ -1,6 +1,6 @@
 /** The picture of a design drill: a drawing with its run, or a flow with its schedule or its search. */
-import type { DrillState, RaceStage, RunStage } from '../../shared/contract/drill.ts';
-import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { DrillState, RaceStage, RunStage } from '../../shared/contract/course/drill.ts';
+import type { IntendedEffect } from '../../shared/contract/flow/flow.ts';
 import { Binding } from '../../design/checks/challenges/binding.ts';
 import type { RunChallenge } from '../../design/checks/challenges/challenge.ts';
 import { tellIncident } from '../../design/checks/challenges/playback.ts';

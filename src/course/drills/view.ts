@@ -1,5 +1,5 @@
 /** A design drill in the words of its panel. An author's explanation is shown only if the run bears it out. */
-import type { DesignName, DrillState, Outcome } from '../../shared/contract/drill.ts';
+import type { DesignName, DrillState, Outcome } from '../../shared/contract/course/drill.ts';
 import { shuffled } from '../../shared/util/shuffle.ts';
 import { listed } from '../../shared/util/text.ts';
 import { isSolved } from './attempt.ts';

@@ -1,8 +1,8 @@
 /** Turns the runs of a candidate's own system into the interviewer's hard questions. */
 import { isServiceLevel } from '../../design/run/goals.ts';
 import { KINDS } from '../../design/run/kinds.ts';
-import type { Conditions } from '../../shared/contract/conditions.ts';
-import { counts, type Finding } from '../../shared/contract/judgment.ts';
+import type { Conditions } from '../../shared/contract/design/conditions.ts';
+import { counts, type Finding } from '../../shared/contract/design/judgment.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';

@@ -6,7 +6,7 @@ import {
   type Feedback,
   type InterviewReview,
   type ReviewedPoint,
-} from '../../shared/contract/questions.ts';
+} from '../../shared/contract/course/questions.ts';
 import { memoized } from '../../shared/util/memoized.ts';
 import { checkEstimates, type Quantity } from '../practice/estimates.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';

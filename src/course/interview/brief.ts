@@ -1,6 +1,6 @@
 /** Tells a candidate what their design will be judged against. */
-import type { Conditions } from '../../shared/contract/conditions.ts';
-import type { Brief } from '../../shared/contract/questions.ts';
+import type { Conditions } from '../../shared/contract/design/conditions.ts';
+import type { Brief } from '../../shared/contract/course/questions.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
 import { generalConditions } from '../../design/checks/general-conditions.ts';

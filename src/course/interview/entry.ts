@@ -1,5 +1,5 @@
 /** Which questions get a drawing beside the answer. */
-import type { Conditions } from '../../shared/contract/conditions.ts';
+import type { Conditions } from '../../shared/contract/design/conditions.ts';
 import { isBlank } from '../../design/drawing/board/board.ts';
 import { conditionsOf } from '../pack/design-questions/design-questions.ts';
 import type { Question } from '../pack/model.ts';

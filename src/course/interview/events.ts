@@ -1,8 +1,8 @@
 /** What can happen to an interview, and what it asks its host to do. */
-import type { ChallengeMove, TrialResult } from '../../shared/contract/challenge-step.ts';
-import type { Mark } from '../../shared/contract/comparison.ts';
-import type { Answer, Level } from '../../shared/contract/questions.ts';
-import type { Correction, Format, Notes, StageWork } from '../../shared/contract/stages.ts';
+import type { ChallengeMove, TrialResult } from '../../shared/contract/interview/challenge-step.ts';
+import type { Mark } from '../../shared/contract/interview/comparison.ts';
+import type { Answer, Level } from '../../shared/contract/course/questions.ts';
+import type { Correction, Format, Notes, StageWork } from '../../shared/contract/interview/stages.ts';
 import type { Marker } from '../progress/open-answers.ts';
 import type { Asked } from './answers.ts';
 import type { Marks } from './coverage.ts';

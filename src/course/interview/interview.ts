@@ -1,5 +1,5 @@
 /** Reads the state of an interview in its context. It never changes; `step` makes the next one. */
-import type { Level } from '../../shared/contract/questions.ts';
+import type { Level } from '../../shared/contract/course/questions.ts';
 import { Answers, type Asked } from './answers.ts';
 import type { Flaw } from './challenges/walked.ts';
 import type { ChallengeRecord } from './challenges/record.ts';

@@ -1,5 +1,5 @@
 /** A scenario as a printable page, with which a friend can play the interviewer. */
-import { REVIEW_AREAS, type ReviewArea } from '../../shared/contract/scorecard.ts';
+import { REVIEW_AREAS, type ReviewArea } from '../../shared/contract/interview/scorecard.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { escapeXml } from '../../shared/util/xml.ts';
 import type { Challenge } from '../../design/checks/challenges/challenge.ts';

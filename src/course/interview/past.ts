@@ -3,8 +3,8 @@
  * with them.
  */
 import * as v from 'valibot';
-import { STANDINGS } from '../../shared/contract/challenge.ts';
-import { Grade } from '../../shared/contract/scorecard.ts';
+import { STANDINGS } from '../../shared/contract/design/challenge.ts';
+import { Grade } from '../../shared/contract/interview/scorecard.ts';
 import { migratePast } from './legacy/past/index.ts';
 import { findGaps, readRecord, type Gap } from './report/gaps.ts';
 import { headlineOf } from './report/headline.ts';

@@ -1,6 +1,6 @@
 /** All transitions of an interview, as a pure function. */
-import type { Answer } from '../../shared/contract/questions.ts';
-import type { Format, StageWork } from '../../shared/contract/stages.ts';
+import type { Answer } from '../../shared/contract/course/questions.ts';
+import type { Format, StageWork } from '../../shared/contract/interview/stages.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { isBlank } from '../../design/drawing/board/board.ts';
 import { challengesOf } from '../pack/design-questions/checks.ts';

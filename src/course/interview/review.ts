@@ -3,7 +3,7 @@
  * unchecked.
  */
 import * as v from 'valibot';
-import type { Level, ReviewedPoint } from '../../shared/contract/questions.ts';
+import type { Level, ReviewedPoint } from '../../shared/contract/course/questions.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { controlPoints } from './controls.ts';
 import { Evidence, type Finding } from './evidence.ts';

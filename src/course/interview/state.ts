@@ -1,7 +1,7 @@
 /** The state of an interview, which is stored, and its context, which isn't. */
 import * as v from 'valibot';
-import type { PosedQuestion } from '../../shared/contract/any-question.ts';
-import { Decision, Level } from '../../shared/contract/questions.ts';
+import type { PosedQuestion } from '../../shared/contract/interview/any-question.ts';
+import { Decision, Level } from '../../shared/contract/course/questions.ts';
 import type { Dive } from '../pack/deep-dives/dive.ts';
 import type { DesignDrill } from '../pack/design-drills/drill.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';

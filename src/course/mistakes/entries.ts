@@ -1,7 +1,7 @@
 /** What the page "Before the Interview" says, in plain text. */
 import { groupBy } from '../../shared/util/group-by.ts';
 import { capitalized } from '../../shared/util/text.ts';
-import { STAGE_TITLES, type Format } from '../../shared/contract/stages.ts';
+import { STAGE_TITLES, type Format } from '../../shared/contract/interview/stages.ts';
 import { buildProjectBrief } from '../experience/project.ts';
 import { BEHAVIORAL_MINUTES, DESIGN_MINUTES } from '../experience/round.ts';
 import { isComplete, starOf, titleOf, type Principle } from '../experience/stories.ts';

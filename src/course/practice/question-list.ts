@@ -1,5 +1,5 @@
 /** The rows of the Interview Questions page: interview questions first, then design scenarios. */
-import type { QuestionListState, QuestionRow } from '../../shared/contract/question-list.ts';
+import type { QuestionListState, QuestionRow } from '../../shared/contract/course/question-list.ts';
 import { gapsOfMock, headlineOfMock, scenarioOf, type PastInterview } from '../interview/past.ts';
 import { conditionsOf } from '../pack/design-questions/design-questions.ts';
 import { isInterviewQuestion, isOptional } from '../pack/interview-questions.ts';

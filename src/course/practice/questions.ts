@@ -1,6 +1,6 @@
 /** Prepares questions for the panel, and grades answers. */
-import type { Answer, Feedback, QuestionResult, QuestionView } from '../../shared/contract/questions.ts';
-import { describeOmissions } from '../../shared/contract/selection.ts';
+import type { Answer, Feedback, QuestionResult, QuestionView } from '../../shared/contract/course/questions.ts';
+import { describeOmissions } from '../../shared/contract/course/selection.ts';
 import { buildQuestionDesigns, tellMiss } from '../pack/design-questions/design-questions.ts';
 import { wrongNumbers } from '../interview/arithmetic.ts';
 import { coveredPoints, mostPointsOf, type Marks } from '../interview/coverage.ts';

@@ -1,8 +1,8 @@
 /** Makes the pictures of a worked solution from the question's own drawing, flow and mistakes. */
-import type { Conditions } from '../../shared/contract/conditions.ts';
-import type { DrawingView } from '../../shared/contract/design.ts';
-import type { Playback } from '../../shared/contract/live.ts';
-import type { PictureName, SolutionPicture } from '../../shared/contract/solution-picture.ts';
+import type { Conditions } from '../../shared/contract/design/conditions.ts';
+import type { DrawingView } from '../../shared/contract/design/design.ts';
+import type { Playback } from '../../shared/contract/design/live.ts';
+import type { PictureName, SolutionPicture } from '../../shared/contract/design/solution-picture.ts';
 import { greatest } from '../../shared/util/greatest.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { missesOf } from '../../design/report/answers.ts';

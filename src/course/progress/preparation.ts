@@ -3,7 +3,7 @@
  * unknown items but drop unknown fields. Only this file knows that encoding: all other code reads a `Preparation`.
  */
 import * as v from 'valibot';
-import { Level } from '../../shared/contract/questions.ts';
+import { Level } from '../../shared/contract/course/questions.ts';
 import type { Round } from '../pack/model.ts';
 import { idOf, interviewSetAt, type ItemKey, type Progress } from './progress.ts';
 

@@ -4,7 +4,7 @@
  * pack.
  */
 import * as v from 'valibot';
-import type { Ease } from '../../shared/contract/questions.ts';
+import type { Ease } from '../../shared/contract/course/questions.ts';
 import { memoized } from '../../shared/util/memoized.ts';
 import type { DistributedSystemsTopic, ItemState, Question } from '../pack/model.ts';
 

@@ -2,7 +2,7 @@
  * The mechanisms that a candidate can add in a challenge. An entry says all about one: its words, where it applies,
  * and what it does there. That is a setting of the run, on the whiteboard as in a challenge, or an `Effect`.
  */
-import { MECHANISM_IDS, type MechanismId } from '../../shared/contract/challenge.ts';
+import { MECHANISM_IDS, type MechanismId } from '../../shared/contract/design/challenge.ts';
 import { counted, formatNumber, percent } from '../../shared/util/numbers.ts';
 import { parseNumber } from '../../shared/util/quantity.ts';
 import { SECOND, type Micros } from '../../engine/sim/time.ts';

@@ -1,5 +1,5 @@
 /** One of a question's tests by itself, with a result that is short enough for an interviewer who is waiting for it. */
-import { tellCombination, tellOtherBreaches, type FlowReport } from '../../shared/contract/flow-report.ts';
+import { tellCombination, tellOtherBreaches, type FlowReport } from '../../shared/contract/flow/report.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { optionsOf, type Answers } from './answers.ts';
 import type { Check, Result } from './check.ts';

@@ -1,5 +1,11 @@
 /** The lines in which a flow states its intended effect. */
-import { FLOW_FAULTS, RULES, type FlowCall, type FlowFault, type IntendedEffect } from '../../shared/contract/flow.ts';
+import {
+  FLOW_FAULTS,
+  RULES,
+  type FlowCall,
+  type FlowFault,
+  type IntendedEffect,
+} from '../../shared/contract/flow/flow.ts';
 import { listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 

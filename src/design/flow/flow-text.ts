@@ -1,6 +1,6 @@
 /** A flow's block of comments, read into its intended effect and its code. */
-import type { FlowProblem } from '../../shared/contract/flow-report.ts';
-import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { FlowProblem } from '../../shared/contract/flow/report.ts';
+import type { IntendedEffect } from '../../shared/contract/flow/flow.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { FlowBlock } from '../drawing/reading/flow-blocks.ts';
 import { isEffectLine, NO_EFFECT, withEffectLine } from './effect-text.ts';

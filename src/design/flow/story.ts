@@ -1,5 +1,5 @@
 /** A run as a sequence diagram on the candidate's boxes, and as an interviewer's question. */
-import type { Story, StoryRow } from '../../shared/contract/flow-report.ts';
+import type { Story, StoryRow } from '../../shared/contract/flow/report.ts';
 import { listed } from '../../shared/util/text.ts';
 import { traceArrival, findFeed } from './arrival.ts';
 import type { Counterexample } from './engine/check.ts';

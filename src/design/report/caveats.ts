@@ -1,6 +1,6 @@
 /** Notices where a verdict rests on our guess about the drawing, so that the headline can say so. */
-import type { Check } from '../../shared/contract/board.ts';
-import type { Caveat } from '../../shared/contract/design.ts';
+import type { Check } from '../../shared/contract/design/board.ts';
+import type { Caveat } from '../../shared/contract/design/design.ts';
 import { listed } from '../../shared/util/text.ts';
 import { KINDS } from '../run/kinds.ts';
 import type { Part } from '../run/part.ts';

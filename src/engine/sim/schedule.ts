@@ -3,7 +3,7 @@
  * shrunk.
  */
 import { validateClock, type ClockSetting } from './clock.ts';
-import { isSlowdown, SLOWDOWNS, timeOf, type Slowness } from '../../shared/contract/slowdowns.ts';
+import { isSlowdown, SLOWDOWNS, timeOf, type Slowness } from '../../shared/contract/simulation/slowdowns.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { validateQuality, type LinkQuality } from './network.ts';
 import type { NodeId } from './process.ts';

@@ -1,6 +1,6 @@
 /** Searches the statements of a request for races, and for failures under crashes and retries. */
 import * as v from 'valibot';
-import type { FlowProblem, FlowVerdict } from '../../shared/contract/flow-report.ts';
+import type { FlowProblem, FlowVerdict } from '../../shared/contract/flow/report.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { FLOWS } from '../../design/checks/check.ts';
 import { findFlowBlocks } from '../../design/drawing/reading/flow-blocks.ts';

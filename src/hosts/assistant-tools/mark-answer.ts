@@ -1,7 +1,7 @@
 /** Marks an answer to one of the course's questions, as the question panel does. */
 import * as v from 'valibot';
 import { followUpsOf, wholeSolutionOf } from '../../course/pack/interview-questions.ts';
-import type { Answer, Feedback } from '../../shared/contract/questions.ts';
+import type { Answer, Feedback } from '../../shared/contract/course/questions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Question } from '../../course/pack/model.ts';
 import { judge, loadJudge } from '../vscode/panels/questions/judge.ts';

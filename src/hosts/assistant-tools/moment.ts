@@ -1,7 +1,7 @@
 /** Tells a run as a panel shows it at one moment. It says nothing of what comes later. */
-import { isSameRun } from '../../shared/contract/playground.ts';
-import { askedIn, narrationOf } from '../../shared/contract/scene-questions.ts';
-import type { EventView, LogEntryView, LogWords, SimulationView } from '../../shared/contract/simulation.ts';
+import { isSameRun } from '../../shared/contract/simulation/playground.ts';
+import { askedIn, narrationOf } from '../../shared/contract/simulation/scene-questions.ts';
+import type { EventView, LogEntryView, LogWords, SimulationView } from '../../shared/contract/simulation/simulation.ts';
 import { formatTime } from '../../simulation/catalog/kit/format.ts';
 import type { Session } from '../../simulation/sessions/session.ts';
 

@@ -1,6 +1,6 @@
 /** Plays one of the course's scenes, and tells its story with the events of its run. */
 import * as v from 'valibot';
-import type { SceneView } from '../../shared/contract/simulation.ts';
+import type { SceneView } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { DistributedSystemsTopic, DistributedSimulation } from '../../course/pack/model.ts';
 import { withReason } from '../../engine/scene/describe.ts';

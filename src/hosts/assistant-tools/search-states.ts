@@ -1,6 +1,6 @@
 /** Searches every state of a small system for a violation, as a simulation's panel does. */
 import * as v from 'valibot';
-import type { SearchOrder } from '../../shared/contract/search.ts';
+import type { SearchOrder } from '../../shared/contract/simulation/search.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { formatCount } from '../../simulation/catalog/kit/format.ts';

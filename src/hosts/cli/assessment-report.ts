@@ -1,6 +1,6 @@
 /** An assessment as text and as JSON, for the command line and for assistants. */
-import { tellGivens } from '../../shared/contract/challenge.ts';
-import { counts, type Finding, type Judgment, type WalkedOperation } from '../../shared/contract/judgment.ts';
+import { tellGivens } from '../../shared/contract/design/challenge.ts';
+import { counts, type Finding, type Judgment, type WalkedOperation } from '../../shared/contract/design/judgment.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { optionsOf } from '../../design/checks/answers.ts';
 import type { Assessment } from '../../design/checks/assess.ts';

@@ -3,7 +3,7 @@
  * consistency model.
  */
 import type { Content } from '../../engine/check/linearizability/model-types.ts';
-import { messageOf } from '../../shared/contract/errors.ts';
+import { messageOf } from '../../shared/contract/messaging/errors.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { IN_PARTS, MAX_EVENTS } from '../../engine/check/import/events.ts';
 import { HISTORY_FORMATS } from '../../engine/check/import/formats.ts';

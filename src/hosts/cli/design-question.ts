@@ -6,7 +6,7 @@ import { glob } from 'tinyglobby';
 import * as v from 'valibot';
 import { parse } from 'yaml';
 import { decode } from '../../shared/util/decode.ts';
-import type { Conditions } from '../../shared/contract/conditions.ts';
+import type { Conditions } from '../../shared/contract/design/conditions.ts';
 import { isRunChallenge, type Challenge } from '../../design/checks/challenges/challenge.ts';
 import { problemOfRun } from '../../course/pack/challenges/load.ts';
 import { ChallengesFile } from '../../course/pack/challenges/schema.ts';

@@ -1,6 +1,6 @@
 /** What `dsim design` prints. */
 import { sentenceOf, type Breaks, type Comparison, type Overview } from '../../design/report/answers.ts';
-import type { Caveat } from '../../shared/contract/design.ts';
+import type { Caveat } from '../../shared/contract/design/design.ts';
 import { headlineOf } from '../../design/report/caveats.ts';
 import type { Cost } from '../../design/report/capacity/cost.ts';
 import { buildCapacityReport, type CapacityReport } from '../../design/report/capacity/report.ts';

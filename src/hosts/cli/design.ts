@@ -1,7 +1,7 @@
 /** `dsim design FILE [FILE]`: runs a Mermaid flowchart as a design, or compares two. */
 import { existsSync, statSync } from 'node:fs';
-import { isReadingInDoubt } from '../../shared/contract/design.ts';
-import { messageOf } from '../../shared/contract/errors.ts';
+import { isReadingInDoubt } from '../../shared/contract/design/design.ts';
+import { messageOf } from '../../shared/contract/messaging/errors.ts';
 import type { Overview, Progress } from '../../design/report/answers.ts';
 import { findCaveats } from '../../design/report/caveats.ts';
 import { versionsIn, withVersion } from '../../design/drawing/board/versions.ts';

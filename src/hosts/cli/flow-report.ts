@@ -6,7 +6,7 @@ import {
   type FlowReport,
   type FlowVerdict,
   type Story,
-} from '../../shared/contract/flow-report.ts';
+} from '../../shared/contract/flow/report.ts';
 import type { CommandContext } from './command-context.ts';
 
 export interface FlowInFile extends ExaminedFlow {

@@ -1,5 +1,5 @@
 /** Starts searches on separate threads, and stops them. */
-import type { SearchOrder, SearchProgress } from '../../shared/contract/search.ts';
+import type { SearchOrder, SearchProgress } from '../../shared/contract/simulation/search.ts';
 import type { Values } from '../../simulation/catalog/kit/definition.ts';
 import type { SavedSession } from '../../simulation/catalog/saved.ts';
 import type { SearchReport } from '../../simulation/sessions/search/report.ts';

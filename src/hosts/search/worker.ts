@@ -1,5 +1,5 @@
 /** Runs a search on a separate thread with its own memory, because it keeps a core busy. */
-import type { SearchProgress } from '../../shared/contract/search.ts';
+import type { SearchProgress } from '../../shared/contract/simulation/search.ts';
 import { resolveValues } from '../../simulation/catalog/parameters.ts';
 import { simulationOfType } from '../../simulation/catalog/registry.ts';
 import { foundSession } from '../../simulation/sessions/search/found.ts';

@@ -4,7 +4,7 @@
  */
 import type * as vscode from 'vscode';
 import { isClass } from '../../course/pack/classes.ts';
-import { messageOf } from '../../shared/contract/errors.ts';
+import { messageOf } from '../../shared/contract/messaging/errors.ts';
 import { isSameFile } from '../../shared/os/same-file.ts';
 import { AssistantTools } from './assistants/assistant-tools.ts';
 import { Screen } from './assistants/screen.ts';

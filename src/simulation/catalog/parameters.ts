@@ -1,5 +1,5 @@
 /** The initial values of parameters, and checks for the values that a user sets. */
-import type { ParameterView } from '../../shared/contract/simulation.ts';
+import type { ParameterView } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { ChoiceDefinition, NumberDefinition } from './kit/common-parameters.ts';
 import { formatDuration } from './kit/format.ts';

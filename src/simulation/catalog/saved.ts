@@ -1,7 +1,7 @@
 /** A session as plain data: everything that the same engine needs to return to the same moment of the same run. */
 import * as v from 'valibot';
-import type { Presentation } from '../../shared/contract/presentation.ts';
-import { Action, PreventionView } from '../../shared/contract/run.ts';
+import type { Presentation } from '../../shared/contract/simulation/presentation.ts';
+import { Action, PreventionView } from '../../shared/contract/simulation/run.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';

@@ -5,7 +5,7 @@ import { findCaveats, headlineOf } from '../../design/report/caveats.ts';
 import { buildCapacityReport } from '../../design/report/capacity/report.ts';
 import { designIn } from '../../design/drawing/reading/read-design.ts';
 import { OWN_CHECKS } from '../../design/checks/check.ts';
-import { passes } from '../../shared/contract/flow-report.ts';
+import { passes } from '../../shared/contract/flow/report.ts';
 import type { OnProgress } from '../workers/tasks.ts';
 import type { DesignPool } from '../workers/worker-pool.ts';
 import type { SavedSession } from '../catalog/saved.ts';

@@ -5,8 +5,8 @@
  */
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
-import { NO_ELEMENTS } from '../../shared/contract/elements.ts';
-import { isSameRun, type PlayInput, type PlayView, type Ruling } from '../../shared/contract/playground.ts';
+import { NO_ELEMENTS } from '../../shared/contract/simulation/elements.ts';
+import { isSameRun, type PlayInput, type PlayView, type Ruling } from '../../shared/contract/simulation/playground.ts';
 import type {
   Action,
   Demonstration,
@@ -14,8 +14,8 @@ import type {
   SeekTarget,
   SimulationView,
   TwinView,
-} from '../../shared/contract/simulation.ts';
-import { momentOf } from '../../shared/contract/simulator.ts';
+} from '../../shared/contract/simulation/simulation.ts';
+import { momentOf } from '../../shared/contract/simulation/simulator.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { hasVariations } from '../scenario/controls.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';

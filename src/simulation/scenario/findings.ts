@@ -1,7 +1,7 @@
 /** Summarizes the results of a scenario's runs, claim by claim. */
 import { nameViolation } from '../../engine/scene/describe.ts';
 import type { SceneFailure } from '../../engine/scene/failure.ts';
-import type { Broken, ScenarioFindings } from '../../shared/contract/scenario.ts';
+import type { Broken, ScenarioFindings } from '../../shared/contract/simulation/scenario.ts';
 import { groupBy } from '../../shared/util/group-by.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { findAbsentWords } from './absent-words.ts';

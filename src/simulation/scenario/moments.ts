@@ -3,7 +3,7 @@
  * where it fails.
  */
 import type { SceneFailure } from '../../engine/scene/failure.ts';
-import type { Moment, SceneView, Told } from '../../shared/contract/simulation.ts';
+import type { Moment, SceneView, Told } from '../../shared/contract/simulation/simulation.ts';
 import { reasonFor } from '../../engine/scene/describe.ts';
 import type { Remark, SceneRun } from '../../engine/scene/scene-run.ts';
 import { storySwitchOf, type Scene } from '../../engine/scene/scene.ts';

@@ -1,6 +1,6 @@
 /** The runs of a session. They form a tree, and one of them is on screen. */
-import type { Presentation } from '../../shared/contract/presentation.ts';
-import type { BranchView } from '../../shared/contract/simulation.ts';
+import type { Presentation } from '../../shared/contract/simulation/presentation.ts';
+import type { BranchView } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { Run } from '../../engine/sim/run.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';

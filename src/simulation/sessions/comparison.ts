@@ -1,5 +1,5 @@
 /** Describes where two branches of a run diverge. */
-import type { ComparisonView, EventView, MomentView } from '../../shared/contract/simulation.ts';
+import type { ComparisonView, EventView, MomentView } from '../../shared/contract/simulation/simulation.ts';
 import type { System } from '../../engine/sim/system.ts';
 import { compareTraces, type Comparison, type Difference, type Moment } from '../../engine/sim/trace-compare.ts';
 import type { TraceView } from '../../engine/sim/trace.ts';

@@ -1,5 +1,5 @@
 /** Finds the other simulations to which a run can be carried over, and explains the result. */
-import type { CounterpartView, Intro } from '../../shared/contract/simulation.ts';
+import type { CounterpartView, Intro } from '../../shared/contract/simulation/simulation.ts';
 import { groupBy } from '../../shared/util/group-by.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { namesOf, type NameOf } from '../../engine/sim/names.ts';

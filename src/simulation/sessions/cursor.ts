@@ -1,5 +1,5 @@
 /** The moment on screen: a step of the current branch, and a time from that step up to the next. */
-import type { SeekTarget } from '../../shared/contract/simulation.ts';
+import type { SeekTarget } from '../../shared/contract/simulation/simulation.ts';
 import type { Command } from '../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { Run } from '../../engine/sim/run.ts';

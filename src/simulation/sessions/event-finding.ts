@@ -1,5 +1,5 @@
 /** Finds the nearest event of a kind, or at a node, before or after a moment of a run. */
-import type { EventChoice, EventSought } from '../../shared/contract/simulation.ts';
+import type { EventChoice, EventSought } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { FAULTS, type FaultName } from '../../engine/sim/faults.ts';
 import {

@@ -2,7 +2,7 @@
  * Looks into the future of the current branch, as it is if the learner doesn't interfere. That takes a separate run, so
  * nothing is shown early.
  */
-import type { EventFound, EventSought, PredictionView, Waypoint } from '../../shared/contract/simulation.ts';
+import type { EventFound, EventSought, PredictionView, Waypoint } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { namesOf } from '../../engine/sim/names.ts';
 import { Run } from '../../engine/sim/run.ts';

@@ -2,7 +2,7 @@
  * Selects the messages in flight that the panel shows. Thousands can wait for a node that is paused for a long time,
  * too many to look at.
  */
-import type { MessageView } from '../../shared/contract/simulation.ts';
+import type { MessageView } from '../../shared/contract/simulation/simulation.ts';
 import { groupBy } from '../../shared/util/group-by.ts';
 import { waitsAtNode } from '../../engine/sim/objections.ts';
 import type { NodeId } from '../../engine/sim/process.ts';

@@ -1,7 +1,7 @@
 /** Finds the faults and the notes that the timeline names. */
-import type { GroupView } from '../../shared/contract/elements.ts';
-import type { Milestone } from '../../shared/contract/steps.ts';
-import type { Remark } from '../../shared/contract/views/tone.ts';
+import type { GroupView } from '../../shared/contract/simulation/elements.ts';
+import type { Milestone } from '../../shared/contract/simulation/steps.ts';
+import type { Remark } from '../../shared/contract/simulation/views/tone.ts';
 import type { NameOf } from '../../engine/sim/names.ts';
 import type { EventKind, TraceEvent, TraceView } from '../../engine/sim/trace.ts';
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';

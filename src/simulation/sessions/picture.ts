@@ -1,7 +1,7 @@
 /** Pictures a moment of a run the way its scene asks for. */
-import { NO_ELEMENTS, type ElementsView } from '../../shared/contract/elements.ts';
-import type { Presentation } from '../../shared/contract/presentation.ts';
-import type { MainView } from '../../shared/contract/views/main-view.ts';
+import { NO_ELEMENTS, type ElementsView } from '../../shared/contract/simulation/elements.ts';
+import type { Presentation } from '../../shared/contract/simulation/presentation.ts';
+import type { MainView } from '../../shared/contract/simulation/views/main-view.ts';
 import { namesOf } from '../../engine/sim/names.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { System } from '../../engine/sim/system.ts';

@@ -2,9 +2,9 @@
  * Chooses and builds the sentence under a run's picture. There are two kinds. An event's sentence carries its time, so
  * it stays true. The situation is computed from the present state, and follows once the latest event has been read.
  */
-import type { GroupView } from '../../shared/contract/elements.ts';
-import type { Sentence, Telling } from '../../shared/contract/steps.ts';
-import type { Tone } from '../../shared/contract/views/tone.ts';
+import type { GroupView } from '../../shared/contract/simulation/elements.ts';
+import type { Sentence, Telling } from '../../shared/contract/simulation/steps.ts';
+import type { Tone } from '../../shared/contract/simulation/views/tone.ts';
 import type { Finding } from '../../engine/scene/experiment-monitor.ts';
 import { namesOf } from '../../engine/sim/names.ts';
 import type { NodeId } from '../../engine/sim/process.ts';

@@ -3,7 +3,7 @@
  * session handles the panel's requests strictly one after another. Its methods are asynchronous because a long run is
  * computed in slices, and because a learner's own code runs in another process.
  */
-import type { ArrangedOperation } from '../../shared/contract/elements.ts';
+import type { ArrangedOperation } from '../../shared/contract/simulation/elements.ts';
 import type {
   Action,
   ComparisonView,
@@ -18,8 +18,8 @@ import type {
   SimulationView,
   Waypoint,
   WhyView,
-} from '../../shared/contract/simulation.ts';
-import type { SpaceTimePage, SpaceTimeRequest } from '../../shared/contract/space-time.ts';
+} from '../../shared/contract/simulation/simulation.ts';
+import type { SpaceTimePage, SpaceTimeRequest } from '../../shared/contract/simulation/space-time.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Monitor } from '../../engine/sim/monitor.ts';
 import { commandWithIds, type Labels, namesOf } from '../../engine/sim/names.ts';
@@ -44,7 +44,7 @@ import { Investigations } from './investigations.ts';
 import { getMoment, selectView } from './picture.ts';
 import { Runner, type YieldToEventLoop } from './runner.ts';
 import { findFirstDeviation, recordRun, saveSession, shareRun, storeSession } from './saving.ts';
-import type { Sentence } from '../../shared/contract/steps.ts';
+import type { Sentence } from '../../shared/contract/simulation/steps.ts';
 import type { Finding } from '../../engine/scene/experiment-monitor.ts';
 import { narrateProof } from './sentence.ts';
 import { createSessionViewer } from './session-view.ts';

@@ -1,5 +1,5 @@
 /** Converts the events of a run to columns for the space-time diagram. */
-import type { SpaceTimePage } from '../../shared/contract/space-time.ts';
+import type { SpaceTimePage } from '../../shared/contract/simulation/space-time.ts';
 import { namesOf } from '../../engine/sim/names.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { Simulator } from '../../engine/sim/simulator.ts';

@@ -1,6 +1,6 @@
 /** Describes one moment of a run for the panel. */
-import type { ElementsView } from '../../shared/contract/elements.ts';
-import type { Offer, Offers } from '../../shared/contract/offers.ts';
+import type { ElementsView } from '../../shared/contract/simulation/elements.ts';
+import type { Offer, Offers } from '../../shared/contract/simulation/offers.ts';
 import type {
   CommandFormView,
   EventDetails,
@@ -9,7 +9,7 @@ import type {
   NodeView,
   PropertyView,
   SimulationView,
-} from '../../shared/contract/simulation.ts';
+} from '../../shared/contract/simulation/simulation.ts';
 import { headlineOf, type Property, type Violation } from '../../engine/check/monitor.ts';
 import type { Command } from '../../engine/scene/vocabulary.ts';
 import { namesOf } from '../../engine/sim/names.ts';

@@ -1,5 +1,5 @@
 /** Picks the steps that a learner should see on the way to a later moment. Heartbeats would drown them otherwise. */
-import type { Waypoint } from '../../shared/contract/simulation.ts';
+import type { Waypoint } from '../../shared/contract/simulation/simulation.ts';
 import type { System } from '../../engine/sim/system.ts';
 import { emptyRow, EVENT_CODES, type TraceView } from '../../engine/sim/trace.ts';
 

@@ -2,7 +2,7 @@
  * Explains why a field of a node has its value. It goes back through the run to the step that set the value, and then
  * follows the causes of that step.
  */
-import type { EventView, WhyView } from '../../shared/contract/simulation.ts';
+import type { EventView, WhyView } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { namesOf } from '../../engine/sim/names.ts';
 import type { NodeId } from '../../engine/sim/process.ts';

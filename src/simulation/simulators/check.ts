@@ -1,7 +1,7 @@
 /** Checks that a learner can do a preset's experiments with the clicks of their solutions, and not by waiting. */
 import type { Experiment } from '../../engine/scene/scene.ts';
 import { Random } from '../../engine/sim/random.ts';
-import type { Action, SimulationView } from '../../shared/contract/simulation.ts';
+import type { Action, SimulationView } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { initialInput, playVariant, loadSetup, type Script } from '../playground/variants.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';

@@ -4,8 +4,8 @@ import type { Alternatives, Experiment, Scene, SceneAction } from '../../engine/
 import type { Scope } from '../../engine/scene/state.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
-import type { PlayInput } from '../../shared/contract/playground.ts';
-import type { Demonstration } from '../../shared/contract/simulation.ts';
+import type { PlayInput } from '../../shared/contract/simulation/playground.ts';
+import type { Demonstration } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Values } from '../catalog/kit/definition.ts';
 import { resolveValues } from '../catalog/parameters.ts';

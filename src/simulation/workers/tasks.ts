@@ -1,9 +1,9 @@
 /** The messages between threads that run scenarios and designs and judge histories, and their owner. */
-import type { FlowReport } from '../../shared/contract/flow-report.ts';
-import type { IntendedEffect } from '../../shared/contract/flow.ts';
-import type { Playback } from '../../shared/contract/live.ts';
-import type { Ruling } from '../../shared/contract/playground.ts';
-import type { SceneView } from '../../shared/contract/simulation.ts';
+import type { FlowReport } from '../../shared/contract/flow/report.ts';
+import type { IntendedEffect } from '../../shared/contract/flow/flow.ts';
+import type { Playback } from '../../shared/contract/design/live.ts';
+import type { Ruling } from '../../shared/contract/simulation/playground.ts';
+import type { SceneView } from '../../shared/contract/simulation/simulation.ts';
 import type { SerializedError } from '../../shared/util/user-error.ts';
 import type { Breaks, Comparison, Progress, Replay } from '../../design/report/answers.ts';
 import type { FaultInjection, Story } from '../../design/report/live/playback.ts';

@@ -1,7 +1,7 @@
 /** Distributes the runs of scenarios over several threads, and judges histories and designs there. */
-import type { FlowReport } from '../../shared/contract/flow-report.ts';
-import type { IntendedEffect } from '../../shared/contract/flow.ts';
-import type { Ruling } from '../../shared/contract/playground.ts';
+import type { FlowReport } from '../../shared/contract/flow/report.ts';
+import type { IntendedEffect } from '../../shared/contract/flow/flow.ts';
+import type { Ruling } from '../../shared/contract/simulation/playground.ts';
 import type { Breaks, Comparison, Replay } from '../../design/report/answers.ts';
 import type { FaultInjection, Story } from '../../design/report/live/playback.ts';
 import { IN_PARTS } from '../../engine/check/import/events.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import { ReviewedPoint } from '../../../src/shared/contract/questions.ts';
+import { ReviewedPoint } from '../../../src/shared/contract/course/questions.ts';
 import type { Answered, WrittenQuestion } from '../../../src/course/interview/material.ts';
 import { feedbackOn } from '../../../src/course/practice/questions.ts';
 import { coreQuestions } from '../pack/core-questions.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
-import { Card, withOwnCards } from '../../../src/shared/contract/cards.ts';
+import { Card, withOwnCards } from '../../../src/shared/contract/simulation/cards.ts';
 import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
 import { createSession, restoreSession } from '../../harness/sessions.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import * as v from 'valibot';
-import { Feedback, QuestionView } from '../../../src/shared/contract/questions.ts';
+import { Feedback, QuestionView } from '../../../src/shared/contract/course/questions.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import type { ItemState, Question } from '../../../src/course/pack/model.ts';
 import { coveredBy, feedbackOn, isCovered, questionView as viewFor } from '../../../src/course/practice/questions.ts';

@@ -3,7 +3,7 @@ import { checksOf, checksWithTryoutOf, jobsCheckOf } from '../../../src/course/p
 import { approachesFrom, refuseStrayAnswers } from '../../../src/design/checks/answers.ts';
 import { assess } from '../../../src/design/checks/assess.ts';
 import { FLOWS, OWN_CHECKS } from '../../../src/design/checks/check.ts';
-import { AS_DRAWN } from '../../../src/shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../../src/shared/contract/design/challenge.ts';
 
 const ONE_HOLDER = {
   id: 'one-holder',

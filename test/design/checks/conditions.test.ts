@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Conditions } from '../../../src/shared/contract/conditions.ts';
+import type { Conditions } from '../../../src/shared/contract/design/conditions.ts';
 import { missesOf } from '../../../src/design/report/answers.ts';
 import { tryOut } from '../../../src/design/checks/tryout.ts';
 import { underConditions } from '../../../src/design/checks/conditions.ts';

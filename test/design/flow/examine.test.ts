@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { FlowReport } from '../../../src/shared/contract/flow-report.ts';
+import { FlowReport } from '../../../src/shared/contract/flow/report.ts';
 import { readDesign } from '../../../src/design/drawing/reading/read-design.ts';
 import { NO_EFFECT } from '../../../src/design/flow/effect-text.ts';
 import { canCause, examineFlows, examineTask, flowProblemsIn } from '../../../src/design/flow/examine.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { FlowReport, tellFaultResults } from '../../../src/shared/contract/flow-report.ts';
+import { FlowReport, tellFaultResults } from '../../../src/shared/contract/flow/report.ts';
 import { examineTask } from '../../../src/design/flow/examine.ts';
 import { withEffect } from '../../../src/design/flow/flow-edit.ts';
 import { playSchedule } from '../../../src/design/flow/play/schedule.ts';

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
-import type { SceneView } from '../../../src/shared/contract/simulation.ts';
+import type { SceneView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { sceneView } from '../../../src/simulation/scenario/moments.ts';
 import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { SearchOrder, SearchProgress } from '../../../src/shared/contract/search.ts';
+import type { SearchOrder, SearchProgress } from '../../../src/shared/contract/simulation/search.ts';
 import { PanelSearch, readSearch } from '../../../src/hosts/vscode/panels/simulation/search.ts';
 import { startSearch } from '../../../src/hosts/search/search-thread.ts';
 

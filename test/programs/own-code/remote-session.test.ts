@@ -7,7 +7,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { Programs } from '../../../src/programs/own-code/programs.ts';
 import { openSession } from '../../../src/programs/own-code/remote-session.ts';
 import type { RunningProgram } from '../../../src/programs/own-code/running-program.ts';
-import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type { SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { replayRun } from '../../harness/sessions.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { userMessageOf } from '../../../src/shared/contract/errors.ts';
+import { userMessageOf } from '../../../src/shared/contract/messaging/errors.ts';
 import { startThread } from '../../../src/shared/os/thread.ts';
 import { deserializeError, serializeError, UserError } from '../../../src/shared/util/user-error.ts';
 

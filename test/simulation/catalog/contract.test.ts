@@ -1,7 +1,7 @@
 /** The panel's expectations of every registered simulation, whatever happens to it. */
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { SimulationView, type Action } from '../../../src/shared/contract/simulation.ts';
+import { SimulationView, type Action } from '../../../src/shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { loadDefinitionOfType } from '../../../src/simulation/catalog/definitions.ts';

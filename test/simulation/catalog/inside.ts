@@ -1,6 +1,6 @@
 /** Plays the simulations of a service's inside. */
 import * as v from 'valibot';
-import { ArchitectureView } from '../../../src/shared/contract/views/architecture.ts';
+import { ArchitectureView } from '../../../src/shared/contract/simulation/views/architecture.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';

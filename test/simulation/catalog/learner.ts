@@ -1,6 +1,6 @@
 /** A learner who acts in a session. */
 import assert from 'node:assert/strict';
-import type { Action, EventView, SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type { Action, EventView, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import type { Session } from '../../../src/simulation/sessions/session.ts';
 import { latestOf } from '../../../webviews/simulation/values.ts';
 

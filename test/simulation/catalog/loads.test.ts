@@ -1,6 +1,6 @@
 /** What simulations of systems under load do with settings that no scene of the course has. */
 import assert from 'node:assert/strict';
-import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type { SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import { fieldOf, learnerAfter, viewAfter } from './sessions.ts';
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
-import { MainView } from '../../../src/shared/contract/views/main-view.ts';
+import { MainView } from '../../../src/shared/contract/simulation/views/main-view.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';

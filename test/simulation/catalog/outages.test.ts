@@ -1,7 +1,7 @@
 /** The mechanisms behind the on-call puzzles, and what their dashboards show. */
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { BoardView } from '../../../src/shared/contract/views/board.ts';
+import { BoardView } from '../../../src/shared/contract/simulation/views/board.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';

@@ -1,6 +1,6 @@
 /** Searches of a simulation, as its panel does them, run to their ends. */
 import assert from 'node:assert/strict';
-import type { SearchOrder } from '../../../src/shared/contract/search.ts';
+import type { SearchOrder } from '../../../src/shared/contract/simulation/search.ts';
 import type { SimulationDefinition, Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';
 import { foundSession } from '../../../src/simulation/sessions/search/found.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { PROTOCOL_VERSION, type HostMessage } from '../../../src/shared/contract/protocol.ts';
-import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import { PROTOCOL_VERSION, type HostMessage } from '../../../src/shared/contract/messaging/protocol.ts';
+import type { SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { serve } from '../../../src/simulation/html-export/host.ts';
 import { pageOfRun, type PageRun } from '../../../src/simulation/html-export/page.ts';
 import { buildPanelPage } from '../../../src/simulation/html-export/panel-page.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { SceneView } from '../../../src/shared/contract/simulation.ts';
+import { SceneView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { compile } from '../../../src/simulation/scenario/compile/compile.ts';
 import { sceneView } from '../../../src/simulation/scenario/moments.ts';
 import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';

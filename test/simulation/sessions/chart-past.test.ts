@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type { SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 import { isJoined, latestOf } from '../../../webviews/simulation/values.ts';
 import { createSession, restoreSession } from '../../harness/sessions.ts';

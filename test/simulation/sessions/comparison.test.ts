@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { ComparisonView } from '../../../src/shared/contract/simulation.ts';
+import { ComparisonView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { createSession, restoreSession, type Session } from '../../harness/sessions.ts';
 
 /** The first run has 200 steps; the branch begins after step 120 with a crash of n1. */

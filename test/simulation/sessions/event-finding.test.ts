@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { EventSought } from '../../../src/shared/contract/simulation.ts';
+import type { EventSought } from '../../../src/shared/contract/simulation/simulation.ts';
 import { EVENT_KINDS } from '../../../src/engine/sim/trace.ts';
 import { eventChoices } from '../../../src/simulation/sessions/event-finding.ts';
 import { expectText } from '../../harness/expected.ts';

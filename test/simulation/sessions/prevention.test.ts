@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import type { CounterfactualPlace, PreventionView } from '../../../src/shared/contract/simulation.ts';
+import type { CounterfactualPlace, PreventionView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { buildSavedSession } from '../../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';

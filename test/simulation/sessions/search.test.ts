@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { SearchOrder, SearchProgress } from '../../../src/shared/contract/search.ts';
+import type { SearchOrder, SearchProgress } from '../../../src/shared/contract/simulation/search.ts';
 import { buildSearchReport } from '../../../src/simulation/sessions/search/report.ts';
 import { createSearchTask, type SearchEnd } from '../../../src/simulation/sessions/search/task.ts';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Action } from '../../../src/shared/contract/simulation.ts';
+import type { Action } from '../../../src/shared/contract/simulation/simulation.ts';
 import { asRestored, createSession, restoreSession } from '../../harness/sessions.ts';
 import { acted, stepToFirstLeader, learnerAfter } from '../catalog/sessions.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { SpaceTimePage } from '../../../src/shared/contract/space-time.ts';
+import { SpaceTimePage } from '../../../src/shared/contract/simulation/space-time.ts';
 import { namesOf } from '../../../src/engine/sim/names.ts';
 import type { Run } from '../../../src/engine/sim/run.ts';
 import type { Envelope } from '../../../src/engine/sim/trace.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import type { ExportFormat } from '../../../src/shared/contract/simulation.ts';
+import type { ExportFormat } from '../../../src/shared/contract/simulation/simulation.ts';
 import { asRestored, createSession, replayRun, type Session } from '../../harness/sessions.ts';
 import { StoredRun } from '../../../src/simulation/sessions/stored-run.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type { SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { namesOf } from '../../../src/engine/sim/names.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import { resolveValues } from '../../../src/simulation/catalog/parameters.ts';

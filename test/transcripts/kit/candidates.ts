@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { inProject } from '../../../scripts/lib/project.ts';
-import type { InterviewState } from '../../../src/shared/contract/interview.ts';
+import type { InterviewState } from '../../../src/shared/contract/interview/interview.ts';
 import { moveOf, toldChallenge, type Habits } from '../../course/interview/interviewee.ts';
 import type { Labels } from '../../course/interview/stand-ins.ts';
 import { fakeModel } from '../../hosts/vscode/fake.ts';

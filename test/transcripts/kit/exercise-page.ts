@@ -1,4 +1,4 @@
-import type { ExerciseState } from '../../../src/shared/contract/exercise.ts';
+import type { ExerciseState } from '../../../src/shared/contract/course/exercise.ts';
 import { buildFailureSequence } from '../../../webviews/exercise/failure-sequence.ts';
 import { describeSequence } from '../../../webviews/simulation/views/sequence/text.ts';
 import { factsOfData } from './data.ts';

@@ -1,7 +1,7 @@
 /** What the simulation panel shows at one moment, as facts with a subject each. */
-import { SLOWDOWN_KINDS, SLOWDOWNS } from '../../../src/shared/contract/slowdowns.ts';
-import type { ElementsView, OperationView, SeriesView } from '../../../src/shared/contract/elements.ts';
-import type { NodeView, SimulationView } from '../../../src/shared/contract/simulation.ts';
+import { SLOWDOWN_KINDS, SLOWDOWNS } from '../../../src/shared/contract/simulation/slowdowns.ts';
+import type { ElementsView, OperationView, SeriesView } from '../../../src/shared/contract/simulation/elements.ts';
+import type { NodeView, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { formatValue, latestOf } from '../../../webviews/simulation/values.ts';
 import { describeView } from '../../../webviews/simulation/views/text.ts';
 import { formatMoment, formatSpan } from '../../../webviews/simulation/time.ts';

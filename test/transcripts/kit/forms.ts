@@ -7,7 +7,7 @@ import type {
   PreventionView,
   Reference,
   SimulationView,
-} from '../../../src/shared/contract/simulation.ts';
+} from '../../../src/shared/contract/simulation/simulation.ts';
 import { formatMoment, formatSpan } from '../../../webviews/simulation/time.ts';
 import { joined } from './facts.ts';
 

@@ -1,5 +1,5 @@
 /** A learner who tries things in a simulation, and writes down what the panel answers. */
-import type { Action, SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type { Action, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import type { Session } from '../../../src/simulation/sessions/session.ts';
 import { formatSpan } from '../../../webviews/simulation/time.ts';
 import { momentOf, Panel } from './panel.ts';

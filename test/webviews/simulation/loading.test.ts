@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import type { EventView } from '../../../src/shared/contract/simulation.ts';
-import type { SpaceTimePage } from '../../../src/shared/contract/space-time.ts';
+import type { EventView } from '../../../src/shared/contract/simulation/simulation.ts';
+import type { SpaceTimePage } from '../../../src/shared/contract/simulation/space-time.ts';
 import { EventPages } from '../../../webviews/simulation/events/event-pages.ts';
 import { HistorySource } from '../../../webviews/simulation/space-time/source.ts';
 import { pageOf } from '../space-time/histories.ts';

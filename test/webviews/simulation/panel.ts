@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
-import type { PanelModel } from '../../../src/shared/contract/channel.ts';
-import { simulationContract } from '../../../src/shared/contract/simulation.ts';
-import { Throttle } from '../../../src/shared/contract/throttle.ts';
+import type { PanelModel } from '../../../src/shared/contract/messaging/channel.ts';
+import { simulationContract } from '../../../src/shared/contract/simulation/simulation.ts';
+import { Throttle } from '../../../src/shared/contract/messaging/throttle.ts';
 import { runScenarioText } from '../../harness/played.ts';
 import { createSession, type Session } from '../../harness/sessions.ts';
 import { until } from '../../harness/until.ts';

@@ -3,7 +3,7 @@
  * the past. So after each change, the panel has to look like one that has just been opened.
  */
 import assert from 'node:assert/strict';
-import type { Action } from '../../../src/shared/contract/simulation.ts';
+import type { Action } from '../../../src/shared/contract/simulation/simulation.ts';
 import { Playground } from '../../../src/simulation/playground/playground.ts';
 import { createSession } from '../../harness/sessions.ts';
 import { liveScriptOf } from '../../harness/simulators.ts';

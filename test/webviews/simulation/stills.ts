@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { simulationContract } from '../../../src/shared/contract/simulation.ts';
-import { momentOf } from '../../../src/shared/contract/simulator.ts';
+import { simulationContract } from '../../../src/shared/contract/simulation/simulation.ts';
+import { momentOf } from '../../../src/shared/contract/simulation/simulator.ts';
 import { Playground } from '../../../src/simulation/playground/playground.ts';
 import { createSession } from '../../harness/sessions.ts';
 import { liveScriptOf, SIMULATORS } from '../../harness/simulators.ts';

@@ -1,5 +1,5 @@
 /** Runs as the diagram gets them, and small made-up ones. */
-import type { SpaceTimePage } from '../../../src/shared/contract/space-time.ts';
+import type { SpaceTimePage } from '../../../src/shared/contract/simulation/space-time.ts';
 import { spaceTimePage } from '../../../src/simulation/sessions/space-time.ts';
 import { History } from '../../../webviews/simulation/space-time/history.ts';
 import { faultyRun, type FaultyRun } from '../../simulation/catalog/faulty-run.ts';

@@ -1,5 +1,5 @@
 /** The controls of the simulation panel: time, faults, forms and branches. */
-import type { ParameterView } from '../../../src/shared/contract/simulation.ts';
+import type { ParameterView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { BRANCHES, event, message, node, NODES, simulation, SOURCE, VIEW } from './made-up.ts';
 

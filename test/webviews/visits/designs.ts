@@ -5,7 +5,7 @@ import {
   type CapacityView,
   type DrawingView,
   type OverviewView,
-} from '../../../src/shared/contract/design.ts';
+} from '../../../src/shared/contract/design/design.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import type { Script } from './visit.ts';
 

@@ -1,5 +1,5 @@
 /** The story bank with a behavioral round, and the deep dive into a system that the candidate built. */
-import { projectContract, storiesContract } from '../../../src/shared/contract/experience.ts';
+import { projectContract, storiesContract } from '../../../src/shared/contract/interview/experience.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { DRAWING } from './designs.ts';
 import type { Script } from './visit.ts';

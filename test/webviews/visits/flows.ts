@@ -1,5 +1,5 @@
 /** A request's flow: its editor and its results in the design panel, and the flow questions. */
-import { questionsContract } from '../../../src/shared/contract/questions.ts';
+import { questionsContract } from '../../../src/shared/contract/course/questions.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { boardWith, design, DRAWING } from './designs.ts';
 import { feedback, question, questions } from './questions.ts';

@@ -1,6 +1,6 @@
 /** The interview panel: questions without stages, a challenge, the review and a conversation. */
-import { BLANK_QUESTION } from '../../../src/shared/contract/any-question.ts';
-import { interviewContract } from '../../../src/shared/contract/interview.ts';
+import { BLANK_QUESTION } from '../../../src/shared/contract/interview/any-question.ts';
+import { interviewContract } from '../../../src/shared/contract/interview/interview.ts';
 import { freeze, type StoredDecision } from '../../../src/course/interview/legacy/frozen.ts';
 import { feedback, question, results } from './questions.ts';
 

@@ -4,7 +4,7 @@ import {
   type Feedback,
   type QuestionsState,
   type QuestionView,
-} from '../../../src/shared/contract/questions.ts';
+} from '../../../src/shared/contract/course/questions.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { boardWith, DRAWING } from './designs.ts';
 import type { Script } from './visit.ts';

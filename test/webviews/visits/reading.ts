@@ -1,7 +1,7 @@
 /** The lesson panel and the plots panel, which share the report on a scenario. */
-import { lessonContract } from '../../../src/shared/contract/lesson.ts';
-import { plotsContract } from '../../../src/shared/contract/plots.ts';
-import type { ScenarioReport } from '../../../src/shared/contract/scenario.ts';
+import { lessonContract } from '../../../src/shared/contract/course/lesson.ts';
+import { plotsContract } from '../../../src/shared/contract/simulation/plots.ts';
+import type { ScenarioReport } from '../../../src/shared/contract/simulation/scenario.ts';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { renderLesson } from '../../../src/course/pack/markdown/markdown.ts';
 import type { Script } from './visit.ts';

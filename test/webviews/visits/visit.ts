@@ -5,7 +5,13 @@
 import { diffArrays } from 'diff';
 import type { ElementHandle } from 'playwright-core';
 import * as v from 'valibot';
-import type { MethodName, PanelContract, Params, Result, State } from '../../../src/shared/contract/protocol.ts';
+import type {
+  MethodName,
+  PanelContract,
+  Params,
+  Result,
+  State,
+} from '../../../src/shared/contract/messaging/protocol.ts';
 import { expectText } from '../../harness/expected.ts';
 import type { PanelOptions, PanelPage } from '../panel-page.ts';
 import { centerOf, findControl, drawnFor, markupOf, outline, prepare, type Shown } from './in-page.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { SECOND } from '../../../src/engine/sim/time.ts';
-import { simulationContract } from '../../../src/shared/contract/simulation.ts';
+import { simulationContract } from '../../../src/shared/contract/simulation/simulation.ts';
 import { savedDesign } from '../../../src/simulation/catalog/user-systems/design/saved.ts';
 import { restoreSession } from '../../../src/simulation/sessions/opening.ts';
 import { chart } from '../../design/drawings.ts';

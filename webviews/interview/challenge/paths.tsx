@@ -1,7 +1,7 @@
 /** The paths that a challenge runs. One is lit on the board, and clicking its boxes corrects it. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
+import type { TrialView } from '../../../src/shared/contract/interview/challenge-step.ts';
 import { greatest } from '../../../src/shared/util/greatest.ts';
 import type { Link } from '../../../src/shared/util/legs.ts';
 import { formatNumber } from '../../../src/shared/util/numbers.ts';

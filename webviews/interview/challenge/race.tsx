@@ -1,9 +1,9 @@
 /** A race: the steps of the critical write, on the candidate's own boxes. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
-import type { DrawingView, Edit } from '../../../src/shared/contract/design.ts';
-import { passes, tellCombination, type FlowReport } from '../../../src/shared/contract/flow-report.ts';
+import type { TrialView } from '../../../src/shared/contract/interview/challenge-step.ts';
+import type { DrawingView, Edit } from '../../../src/shared/contract/design/design.ts';
+import { passes, tellCombination, type FlowReport } from '../../../src/shared/contract/flow/report.ts';
 import { FlowWorkbench } from '../../flows/workbench.tsx';
 import { FollowUps, NextMove } from './ask.tsx';
 import { Places } from './places.tsx';

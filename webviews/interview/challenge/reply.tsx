@@ -2,8 +2,8 @@
 import type { Signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import * as v from 'valibot';
-import type { ChallengeView } from '../../../src/shared/contract/challenge-step.ts';
-import type { DiveMove, DiveStep } from '../../../src/shared/contract/dives.ts';
+import type { ChallengeView } from '../../../src/shared/contract/interview/challenge-step.ts';
+import type { DiveMove, DiveStep } from '../../../src/shared/contract/interview/dives.ts';
 import { Button } from '../../kit/button.tsx';
 import { MODIFIER } from '../../kit/modifier.ts';
 import { useUnconfirmed } from '../../kit/unconfirmed.ts';

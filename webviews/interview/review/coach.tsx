@@ -1,5 +1,5 @@
 /** The interviewer's feedback, which opens the review of a conversation. */
-import type { ConversationState } from '../../../src/shared/contract/talk.ts';
+import type { ConversationState } from '../../../src/shared/contract/interview/talk.ts';
 import { counted } from '../../../src/shared/util/numbers.ts';
 import { listed } from '../../../src/shared/util/text.ts';
 import { Button } from '../../kit/button.tsx';

@@ -1,5 +1,5 @@
 /** The verdict with which an earlier version ended an interview, as it was stored. */
-import type { Decision } from '../../../src/shared/contract/questions.ts';
+import type { Decision } from '../../../src/shared/contract/course/questions.ts';
 import { Evidence } from './evidence.tsx';
 import { ExerciseLink, type PanelProps } from './exercise-link.tsx';
 

@@ -1,5 +1,5 @@
 /** A language model's opinion of the interview, or the way to get one. */
-import type { Report } from '../../../src/shared/contract/report.ts';
+import type { Report } from '../../../src/shared/contract/interview/report.ts';
 import { listed } from '../../../src/shared/util/text.ts';
 import { Button } from '../../kit/button.tsx';
 import { Markdown } from '../../kit/markdown.tsx';

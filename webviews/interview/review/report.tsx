@@ -1,6 +1,6 @@
 /** The review of a design interview: its takeaways, a model's opinion, the stages, the comparison, and the details. */
-import type { Report } from '../../../src/shared/contract/report.ts';
-import { nextLabel } from '../../../src/shared/contract/next-step.ts';
+import type { Report } from '../../../src/shared/contract/interview/report.ts';
+import { nextLabel } from '../../../src/shared/contract/course/next-step.ts';
 import { Button } from '../../kit/button.tsx';
 import { Html } from '../../kit/html.tsx';
 import { CopyForAssistant } from '../../questions/copy-for-assistant.tsx';

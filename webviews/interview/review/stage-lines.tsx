@@ -1,5 +1,5 @@
 /** The stages of the interview in one line. */
-import type { Report, StageLine } from '../../../src/shared/contract/report.ts';
+import type { Report, StageLine } from '../../../src/shared/contract/interview/report.ts';
 
 const SIGNS: Readonly<Record<StageLine['tone'], string>> = { good: '✓ ', mixed: '', failed: '✗ ', unchecked: '' };
 

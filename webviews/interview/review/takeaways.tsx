@@ -1,5 +1,5 @@
 /** What to learn from a mock, or else what the design survived. */
-import type { Report, Takeaway } from '../../../src/shared/contract/report.ts';
+import type { Report, Takeaway } from '../../../src/shared/contract/interview/report.ts';
 import { listed } from '../../../src/shared/util/text.ts';
 import { Button } from '../../kit/button.tsx';
 import type { PanelProps } from './exercise-link.tsx';

@@ -1,5 +1,5 @@
 /** The tests of a design, each with its outcome, what happened, and its run. */
-import type { Outcome, Report, ReportedTest } from '../../../src/shared/contract/report.ts';
+import type { Outcome, Report, ReportedTest } from '../../../src/shared/contract/interview/report.ts';
 import type { PanelProps } from './exercise-link.tsx';
 import { useReplay } from './replay.tsx';
 

@@ -1,8 +1,8 @@
 /** Before a design round: how to practice, and for how long. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import * as v from 'valibot';
-import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
-import { LENGTHS } from '../../../src/shared/contract/stages.ts';
+import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
+import { LENGTHS } from '../../../src/shared/contract/interview/stages.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
 import { useUnconfirmed } from '../../kit/unconfirmed.ts';

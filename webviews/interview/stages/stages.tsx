@@ -1,13 +1,13 @@
 /** The current stage of a design round, beside the whiteboard. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
+import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
 import {
   NOTE_STAGES,
   STAGE_TITLES,
   STAGES,
   type Stage,
   type StagesState,
-} from '../../../src/shared/contract/stages.ts';
+} from '../../../src/shared/contract/interview/stages.ts';
 import { Button } from '../../kit/button.tsx';
 import { MODIFIER } from '../../kit/modifier.ts';
 import { Html } from '../../kit/html.tsx';

@@ -1,8 +1,8 @@
 /** An interview that a language model leads: what was said and the field for an answer, beside the board. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
-import type { ConversationState } from '../../../src/shared/contract/talk.ts';
+import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
+import type { ConversationState } from '../../../src/shared/contract/interview/talk.ts';
 import { Button } from '../../kit/button.tsx';
 import { MODIFIER } from '../../kit/modifier.ts';
 import type { Panel } from '../../kit/panel.tsx';

@@ -1,6 +1,6 @@
 /** Offers to take the interview as a conversation, and says what that sends and costs. */
-import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
-import type { Level } from '../../../src/shared/contract/questions.ts';
+import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
+import type { Level } from '../../../src/shared/contract/course/questions.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
 import { answeringPart } from '../../questions/answering.ts';

@@ -1,7 +1,7 @@
 /** What was said so far. It follows the latest words, unless the candidate has scrolled back. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
-import type { ConversationState } from '../../../src/shared/contract/talk.ts';
+import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
+import type { ConversationState } from '../../../src/shared/contract/interview/talk.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
 import { ModelSelect } from '../../questions/model-choice.tsx';

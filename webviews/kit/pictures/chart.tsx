@@ -8,7 +8,7 @@ import { useRef } from 'preact/hooks';
 import { drawChart, LINE_HEIGHT, locate, TICK_GAP } from '../../../src/shared/contract/charts/chart.ts';
 import type { ChartData, ChartPoint, Sample } from '../../../src/shared/contract/charts/chart.ts';
 import { drawKey, KEY_WIDTH } from '../../../src/shared/contract/charts/looks.ts';
-import type { Tone } from '../../../src/shared/contract/views/tone.ts';
+import type { Tone } from '../../../src/shared/contract/simulation/views/tone.ts';
 import type { SvgNode } from '../../../src/shared/util/svg.ts';
 import { placeFlags, placeNotes } from './chart-labels.ts';
 import { styleOf, type Point } from './geometry.ts';

@@ -1,6 +1,6 @@
 /** After an interview question: the strong answer beside its points, then the follow-ups. */
 import type { ComponentChildren } from 'preact';
-import type { Feedback } from '../../../src/shared/contract/questions.ts';
+import type { Feedback } from '../../../src/shared/contract/course/questions.ts';
 import { Html } from '../../kit/html.tsx';
 import { Levels, Mistakes, Sources, WrongNumbers } from '../solution.tsx';
 import { FollowUps } from './follow-ups.tsx';

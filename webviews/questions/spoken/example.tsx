@@ -1,6 +1,6 @@
 /** An example from the learner's own work, which stays with the question. */
 import { useId, useState } from 'preact/hooks';
-import type { QuestionsContract } from '../../../src/shared/contract/questions.ts';
+import type { QuestionsContract } from '../../../src/shared/contract/course/questions.ts';
 import type { Panel } from '../../kit/panel.tsx';
 
 interface OwnExampleProps {

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Signal } from '@preact/signals';
-import type { Feedback } from '../../../src/shared/contract/questions.ts';
+import type { Feedback } from '../../../src/shared/contract/course/questions.ts';
 import { Button } from '../../kit/button.tsx';
 import { Html } from '../../kit/html.tsx';
 import { WithCode } from '../../kit/with-code.tsx';

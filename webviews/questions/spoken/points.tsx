@@ -1,5 +1,5 @@
 /** What the interviewer listens for. The learner ticks the points that they made. */
-import type { Feedback, Marking, QuestionView } from '../../../src/shared/contract/questions.ts';
+import type { Feedback, Marking, QuestionView } from '../../../src/shared/contract/course/questions.ts';
 import { Button } from '../../kit/button.tsx';
 import { WithCode } from '../../kit/with-code.tsx';
 import type { AnsweringPanel, AnsweringState } from '../answering.ts';

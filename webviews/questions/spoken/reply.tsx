@@ -1,8 +1,8 @@
 /** A typed reply to a follow-up, and what a language model says about it. */
 import type { Signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { messageOf } from '../../../src/shared/contract/errors.ts';
-import type { QuestionsContract } from '../../../src/shared/contract/questions.ts';
+import { messageOf } from '../../../src/shared/contract/messaging/errors.ts';
+import type { QuestionsContract } from '../../../src/shared/contract/course/questions.ts';
 import { LONGEST_RUN_MS } from '../../kit/bridge.ts';
 import { Button } from '../../kit/button.tsx';
 import { Markdown } from '../../kit/markdown.tsx';

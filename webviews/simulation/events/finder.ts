@@ -1,6 +1,11 @@
 /** Goes to the next or previous event of a kind on a node. */
 import type { Signal } from '@preact/signals';
-import type { EventChoice, EventFound, EventSought, SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type {
+  EventChoice,
+  EventFound,
+  EventSought,
+  SimulationView,
+} from '../../../src/shared/contract/simulation/simulation.ts';
 import type { Parts } from '../../kit/parts.ts';
 
 interface FinderOptions {

@@ -1,7 +1,12 @@
 /** Other faults of a node: slowness, a slow disk, a wrong clock, a torn write, a damaged or lost disk. */
 import { useState } from 'preact/hooks';
-import { slowness, SLOWDOWN_KINDS, SLOWDOWNS, type SlowdownKind } from '../../../src/shared/contract/slowdowns.ts';
-import type { Action, NodeView } from '../../../src/shared/contract/simulation.ts';
+import {
+  slowness,
+  SLOWDOWN_KINDS,
+  SLOWDOWNS,
+  type SlowdownKind,
+} from '../../../src/shared/contract/simulation/slowdowns.ts';
+import type { Action, NodeView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { Button } from '../../kit/button.tsx';
 import { Dialog } from '../../kit/dialog.tsx';
 import type { SimulationModel } from '../model/model.ts';

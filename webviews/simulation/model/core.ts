@@ -1,5 +1,9 @@
 import type { Signal } from '@preact/signals';
-import type { Notebook, SimulationContract, SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type {
+  Notebook,
+  SimulationContract,
+  SimulationView,
+} from '../../../src/shared/contract/simulation/simulation.ts';
 import type { Panel } from '../../kit/panel.tsx';
 import type { Parts } from '../../kit/parts.ts';
 import type { Playback } from '../playback/playback.ts';

@@ -1,6 +1,6 @@
 /** Splits a scene into what its story shows at a time. */
-import { answerKey, narrationOf, type SceneQuestion } from '../../../src/shared/contract/scene-questions.ts';
-import type { Moment } from '../../../src/shared/contract/simulation.ts';
+import { answerKey, narrationOf, type SceneQuestion } from '../../../src/shared/contract/simulation/scene-questions.ts';
+import type { Moment } from '../../../src/shared/contract/simulation/simulation.ts';
 
 export type Page = { readonly moment: number } & (
   | { readonly kind: 'text' }

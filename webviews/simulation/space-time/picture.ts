@@ -1,5 +1,5 @@
 /** Pictures of the diagram, as SVG and as PNG. */
-import type { Picture } from '../../../src/shared/contract/space-time.ts';
+import type { Picture } from '../../../src/shared/contract/simulation/space-time.ts';
 import { formatMoment } from '../time.ts';
 import { CanvasPen } from './canvas-pen.ts';
 import type { Columns } from './columns.ts';

@@ -4,7 +4,7 @@
 import { createExactAxis, type LabeledAxis } from '../../../src/shared/contract/charts/axis.ts';
 import type { Sample } from '../../../src/shared/contract/charts/chart.ts';
 import { drawMarker } from '../../../src/shared/contract/charts/looks.ts';
-import type { ExplorationView, MeasurementView } from '../../../src/shared/contract/exploration.ts';
+import type { ExplorationView, MeasurementView } from '../../../src/shared/contract/simulation/exploration.ts';
 import { Chart, LineKey, type NotedPoint } from '../../kit/pictures/chart.tsx';
 import { createDurationAxis } from '../axes.ts';
 import { lineOf, marksOf, type CurvePoint } from './curve.ts';

@@ -3,8 +3,12 @@
  * changed.
  */
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
-import type { ExplorationJob, ExplorationView, TrialChoice } from '../../../src/shared/contract/exploration.ts';
-import type { SimulationContract, SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type {
+  ExplorationJob,
+  ExplorationView,
+  TrialChoice,
+} from '../../../src/shared/contract/simulation/exploration.ts';
+import type { SimulationContract, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import type { Panel } from '../../kit/panel.tsx';
 import type { Draft, Texts } from '../model/drafts.ts';
 import { validateFieldText, parseFieldValue, formatFieldValue } from '../parameters/parameter-field.tsx';

@@ -1,5 +1,5 @@
 /** Background work: its progress, its result, and a button to stop it. */
-import type { JobView } from '../../../src/shared/contract/simulation.ts';
+import type { JobView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { Button } from '../../kit/button.tsx';
 import { CloseIcon } from '../../kit/icons.tsx';
 import type { SimulationModel } from '../model/model.ts';

@@ -8,7 +8,7 @@ import type {
   CounterfactualView,
   PreventionView,
   SimulationView,
-} from '../../../src/shared/contract/simulation.ts';
+} from '../../../src/shared/contract/simulation/simulation.ts';
 import { Button } from '../../kit/button.tsx';
 import { CloseIcon } from '../../kit/icons.tsx';
 import { JobProgress } from './job.tsx';

@@ -1,6 +1,6 @@
 /** A violation at the current moment: the property, the time, the cause, its meaning, and what to do about it. */
 import { useState } from 'preact/hooks';
-import type { PropertyView, SimulationView } from '../../../src/shared/contract/simulation.ts';
+import type { PropertyView, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { firstSentence } from '../../../src/shared/util/text.ts';
 import { Button } from '../../kit/button.tsx';
 import { WithCode } from '../../kit/with-code.tsx';

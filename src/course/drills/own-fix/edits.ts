@@ -1,6 +1,6 @@
 /** Changes a learner's own design, and keeps its drawing and its approach in agreement. */
-import type { Approach } from '../../../shared/contract/challenge.ts';
-import type { FieldRef } from '../../../shared/contract/fields.ts';
+import type { Approach } from '../../../shared/contract/design/challenge.ts';
+import type { FieldRef } from '../../../shared/contract/design/fields.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { Layout } from '../../../design/checks/challenges/layout.ts';
 import { followApproach, followDrawing } from '../../../design/checks/challenges/reconcile.ts';

@@ -1,5 +1,5 @@
 /** The controls with which a learner changes a drill's design, besides drawing. */
-import type { Settings } from '../../../shared/contract/drill.ts';
+import type { Settings } from '../../../shared/contract/course/drill.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { buildTestFields } from '../../../design/checks/challenges/fields.ts';

@@ -1,5 +1,5 @@
 /** Finds the learner's changes to a given design that its run leaves out. */
-import type { Target } from '../../../shared/contract/design.ts';
+import type { Target } from '../../../shared/contract/design/design.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import { readsDottedArrows } from '../../../design/checks/challenges/controls.ts';

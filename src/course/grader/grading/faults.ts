@@ -1,5 +1,5 @@
 import { chaosOf, drawRandomSchedule } from '../../../engine/sim/chaos.ts';
-import { isSlowdown, slowness, timeOf } from '../../../shared/contract/slowdowns.ts';
+import { isSlowdown, slowness, timeOf } from '../../../shared/contract/simulation/slowdowns.ts';
 import type { Latency } from '../../../engine/sim/latency.ts';
 import type { Random } from '../../../engine/sim/random.ts';
 import type { Action, ScheduledAction } from '../../../engine/sim/schedule.ts';

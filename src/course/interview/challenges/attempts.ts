@@ -5,7 +5,7 @@ import {
   TrialResult,
   type ChallengeMove,
   type TrialView,
-} from '../../../shared/contract/challenge-step.ts';
+} from '../../../shared/contract/interview/challenge-step.ts';
 import {
   Approach,
   AS_DRAWN,
@@ -13,7 +13,7 @@ import {
   tellUnmodeled,
   type Standing,
   type Unmodeled,
-} from '../../../shared/contract/challenge.ts';
+} from '../../../shared/contract/design/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { describeOwnFix } from './own-fix.ts';
 import { headingOf, isOnlyFailover, unsafeOf, type ChallengeRecord, type Heading } from './record.ts';

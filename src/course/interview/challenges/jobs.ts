@@ -1,6 +1,6 @@
 /** Asks who does each of a scenario's jobs, and records what follows from the answers. Nothing runs, so it's no test. */
-import type { Approach, ChallengeSetup } from '../../../shared/contract/challenge.ts';
-import { assumptionsIn, counts, isUnchecked, type Finding } from '../../../shared/contract/judgment.ts';
+import type { Approach, ChallengeSetup } from '../../../shared/contract/design/challenge.ts';
+import { assumptionsIn, counts, isUnchecked, type Finding } from '../../../shared/contract/design/judgment.ts';
 import { assess } from '../../../design/checks/assess.ts';
 import type { PathsCheck } from '../../../design/checks/check.ts';
 import { conditionsFor } from '../../../design/checks/paths/check.ts';

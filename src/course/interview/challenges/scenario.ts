@@ -1,5 +1,5 @@
 /** The agenda of an interview, from its scenario and its format. */
-import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
+import type { PosedQuestion } from '../../../shared/contract/interview/any-question.ts';
 import { buildWalkthrough, listOperations, setUpWalkthrough } from '../../../design/checks/challenges/walkthrough.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
 import { challengesOf, jobsCheckOf } from '../../pack/design-questions/checks.ts';

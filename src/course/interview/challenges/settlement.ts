@@ -1,5 +1,5 @@
 /** How a deep dive opens once a load, an incident or a race has asked its open question. */
-import type { Approach } from '../../../shared/contract/challenge.ts';
+import type { Approach } from '../../../shared/contract/design/challenge.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import type { ApproachRule } from '../../../design/checks/challenges/challenge.ts';

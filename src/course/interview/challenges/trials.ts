@@ -1,9 +1,9 @@
 /** The checks as an interview asks them: one at a time, each with a screen on which the candidate confirms our reading. */
-import type { TrialResult, TrialView } from '../../../shared/contract/challenge-step.ts';
-import type { Approach, ChallengeSetup } from '../../../shared/contract/challenge.ts';
-import type { FlowReport } from '../../../shared/contract/flow-report.ts';
-import type { FlowTask } from '../../../shared/contract/flow.ts';
-import type { Playback } from '../../../shared/contract/live.ts';
+import type { TrialResult, TrialView } from '../../../shared/contract/interview/challenge-step.ts';
+import type { Approach, ChallengeSetup } from '../../../shared/contract/design/challenge.ts';
+import type { FlowReport } from '../../../shared/contract/flow/report.ts';
+import type { FlowTask } from '../../../shared/contract/flow/flow.ts';
+import type { Playback } from '../../../shared/contract/design/live.ts';
 import { variantsOf, type RaceChallenge, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { Binding } from '../../../design/checks/challenges/binding.ts';
 import { tellArithmetic } from '../../../design/checks/challenges/arithmetic.ts';

@@ -1,6 +1,6 @@
 /** The walk-through that opens the challenges, and the paths that the candidate has confirmed since. */
-import type { ChallengeMove } from '../../../shared/contract/challenge-step.ts';
-import type { Approach, ChallengePath, ChallengeSetup } from '../../../shared/contract/challenge.ts';
+import type { ChallengeMove } from '../../../shared/contract/interview/challenge-step.ts';
+import type { Approach, ChallengePath, ChallengeSetup } from '../../../shared/contract/design/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { withNothingYet } from '../../../design/checks/paths/jobs.ts';
 import { obstacleOfQuestions } from '../../../design/checks/challenges/setup.ts';

@@ -1,5 +1,5 @@
 /** What the candidate has claimed so far, which an answer in a deep dive may contradict. */
-import type { Role } from '../../../shared/contract/conditions.ts';
+import type { Role } from '../../../shared/contract/design/conditions.ts';
 import { roleOf } from '../../../design/drawing/model/read-model.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 

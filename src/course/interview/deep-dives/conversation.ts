@@ -2,7 +2,7 @@
  * The course of a deep dive: an open question, the candidate's approach, and then the follow-ups on that approach. Code
  * never reads the words. The candidate says which approach was theirs and marks their answers.
  */
-import type { DiveMove } from '../../../shared/contract/dives.ts';
+import type { DiveMove } from '../../../shared/contract/interview/dives.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Approach, Dive } from '../../pack/deep-dives/dive.ts';
 import type { Claims } from './claims.ts';

@@ -1,6 +1,12 @@
 /** Where a deep dive stands, as a value that can be stored, and the step that it shows. */
 import * as v from 'valibot';
-import { Contradiction, DiveAnswer, DiveLine, MarkedBy, type DiveStep } from '../../../shared/contract/dives.ts';
+import {
+  Contradiction,
+  DiveAnswer,
+  DiveLine,
+  MarkedBy,
+  type DiveStep,
+} from '../../../shared/contract/interview/dives.ts';
 import { shuffled } from '../../../shared/util/shuffle.ts';
 import { formerProbe, type Approach, type Dive, type Probe } from '../../pack/deep-dives/dive.ts';
 

@@ -1,7 +1,7 @@
 /** Puts the verdict and the scorecard that earlier versions stored into words, so that only this file knows their rules. */
 import * as v from 'valibot';
-import { Level, type Decision } from '../../../shared/contract/questions.ts';
-import { Exercise, Grade, Observation } from '../../../shared/contract/scorecard.ts';
+import { Level, type Decision } from '../../../shared/contract/course/questions.ts';
+import { Exercise, Grade, Observation } from '../../../shared/contract/interview/scorecard.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 

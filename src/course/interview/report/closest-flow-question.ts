@@ -1,5 +1,5 @@
 /** Finds the flow question that is most like a flow that went wrong. */
-import type { FlowFault, IntendedEffect } from '../../../shared/contract/flow.ts';
+import type { FlowFault, IntendedEffect } from '../../../shared/contract/flow/flow.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import type { RaceChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { findFlowBlocks, withSteps } from '../../../design/drawing/reading/flow-blocks.ts';

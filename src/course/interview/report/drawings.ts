@@ -1,5 +1,5 @@
 /** Chooses the drawings that a review shows. */
-import type { DesignPicture } from '../../../shared/contract/solution-picture.ts';
+import type { DesignPicture } from '../../../shared/contract/design/solution-picture.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import type { Interview } from '../interview.ts';

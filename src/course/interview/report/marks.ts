@@ -1,6 +1,6 @@
 /** The candidate's marks on the comparison, as they are stored. */
 import * as v from 'valibot';
-import { Mark } from '../../../shared/contract/comparison.ts';
+import { Mark } from '../../../shared/contract/interview/comparison.ts';
 import type { Flaw } from '../challenges/walked.ts';
 
 /** A marked row has its own text, because the lists and the record of mistakes read it without the pack. */

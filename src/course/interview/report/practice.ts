@@ -1,5 +1,5 @@
 /** Finds what teaches the subject of a challenge or a stage. */
-import type { PracticeLink } from '../../../shared/contract/report.ts';
+import type { PracticeLink } from '../../../shared/contract/interview/report.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { resolveTopic } from '../../pack/built-in.ts';
 import { flowQuestionTitle } from '../../pack/flow-questions.ts';

@@ -1,5 +1,5 @@
 /** What a candidate should practice after a challenge: the mistake that they made, and not just its topic. */
-import type { DiveOutcome } from '../../../shared/contract/dives.ts';
+import type { DiveOutcome } from '../../../shared/contract/interview/dives.ts';
 import { isRunChallenge, type Challenge, type Remedy } from '../../../design/checks/challenges/challenge.ts';
 import type { WrittenQuestion } from '../material.ts';
 import type { DesignDrill } from '../../pack/design-drills/drill.ts';

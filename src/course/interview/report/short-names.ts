@@ -1,5 +1,5 @@
 /** Shortens the labels in a review's pictures to names, so that no box holds a whole sentence. */
-import type { SolutionPicture } from '../../../shared/contract/solution-picture.ts';
+import type { SolutionPicture } from '../../../shared/contract/design/solution-picture.ts';
 import { oneLine } from '../../../design/drawing/reading/labels.ts';
 import { parseFlowchart } from '../../../design/drawing/reading/parser.ts';
 

@@ -1,6 +1,6 @@
 /** What the interviewer can do besides talking. An action is JSON at the end of a reply, so it needs no tool calls. */
 import * as v from 'valibot';
-import { FLOW_FAULTS } from '../../../shared/contract/flow.ts';
+import { FLOW_FAULTS } from '../../../shared/contract/flow/flow.ts';
 import { extractJsonObjects } from '../replies.ts';
 import { Situation } from './situation.ts';
 

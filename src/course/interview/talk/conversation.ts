@@ -1,9 +1,9 @@
 /** The stored state of an interview that a language model leads: what was said, what ran, and what comes next. */
 import * as v from 'valibot';
-import { TrialResult } from '../../../shared/contract/challenge-step.ts';
-import { Approach } from '../../../shared/contract/challenge.ts';
-import { Level, Quoted, Said } from '../../../shared/contract/questions.ts';
-import { Usage } from '../../../shared/contract/talk.ts';
+import { TrialResult } from '../../../shared/contract/interview/challenge-step.ts';
+import { Approach } from '../../../shared/contract/design/challenge.ts';
+import { Level, Quoted, Said } from '../../../shared/contract/course/questions.ts';
+import { Usage } from '../../../shared/contract/interview/talk.ts';
 import { Situation } from './situation.ts';
 
 const Line = v.object({

@@ -1,5 +1,5 @@
 /** How a conversation begins, and how it ends: with the review, or as a written mock. */
-import type { Level } from '../../../shared/contract/questions.ts';
+import type { Level } from '../../../shared/contract/course/questions.ts';
 import type { Interview } from '../interview.ts';
 import { SPOKEN_STEPS, stagedSteps } from '../steps.ts';
 import { answerOf, turnsOf, type Line, type Run } from './conversation.ts';

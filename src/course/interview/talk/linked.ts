@@ -3,9 +3,9 @@
  * it has only the input of each run, and the editor gets the results by running them again.
  */
 import * as v from 'valibot';
-import { Approach } from '../../../shared/contract/challenge.ts';
-import { Level } from '../../../shared/contract/questions.ts';
-import { Length } from '../../../shared/contract/stages.ts';
+import { Approach } from '../../../shared/contract/design/challenge.ts';
+import { Level } from '../../../shared/contract/course/questions.ts';
+import { Length } from '../../../shared/contract/interview/stages.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { TrialPool } from '../challenges/trials.ts';
 import type { WrittenQuestion } from '../material.ts';

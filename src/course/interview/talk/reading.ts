@@ -1,6 +1,6 @@
 /** Applies a translation to the candidate's board, which gives the input of a run. */
-import { AS_DRAWN, type Approach, type ChallengeSetup } from '../../../shared/contract/challenge.ts';
-import type { Quoted } from '../../../shared/contract/questions.ts';
+import { AS_DRAWN, type Approach, type ChallengeSetup } from '../../../shared/contract/design/challenge.ts';
+import type { Quoted } from '../../../shared/contract/course/questions.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { MECHANISMS } from '../../../design/checks/mechanisms.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';

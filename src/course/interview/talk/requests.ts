@@ -1,5 +1,5 @@
 /** The request for whatever a conversation awaits from its language model. It follows from the state and the guide. */
-import type { Level } from '../../../shared/contract/questions.ts';
+import type { Level } from '../../../shared/contract/course/questions.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { isPracticed } from '../../practice/choose.ts';
 import { wrongNumbers } from '../arithmetic.ts';

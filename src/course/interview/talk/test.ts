@@ -1,6 +1,6 @@
 /** Turns a situation into the check that `assess` runs. */
-import type { FlowFault, FlowTask } from '../../../shared/contract/flow.ts';
-import { ROLES } from '../../../shared/contract/conditions.ts';
+import type { FlowFault, FlowTask } from '../../../shared/contract/flow/flow.ts';
+import { ROLES } from '../../../shared/contract/design/conditions.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';

@@ -1,6 +1,6 @@
 /** The translator's reply as typed entries. An entry counts only with words that the candidate has said or drawn. */
 import * as v from 'valibot';
-import { MECHANISM_IDS } from '../../../shared/contract/challenge.ts';
+import { MECHANISM_IDS } from '../../../shared/contract/design/challenge.ts';
 import { hasNumber, numeralsIn } from '../evidence.ts';
 import type { Words } from '../quotes.ts';
 import { extractJsonObjects } from '../replies.ts';

@@ -2,7 +2,7 @@
  * The request to the blind translator, a language model that writes down the candidate's part of a run. It gets no
  * brief, promise, result or instruction of the interviewer's, so it doesn't know what a right answer would be.
  */
-import { MECHANISM_IDS } from '../../../shared/contract/challenge.ts';
+import { MECHANISM_IDS } from '../../../shared/contract/design/challenge.ts';
 import { MECHANISMS } from '../../../design/checks/mechanisms.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { quoted } from '../material.ts';

@@ -1,6 +1,6 @@
 /** What the page shows of a conversation. */
-import type { ReaderState, Said } from '../../../shared/contract/questions.ts';
-import type { ConversationState } from '../../../shared/contract/talk.ts';
+import type { ReaderState, Said } from '../../../shared/contract/course/questions.ts';
+import type { ConversationState } from '../../../shared/contract/interview/talk.ts';
 import type { Interview } from '../interview.ts';
 import { wordsSoFar } from './actions.ts';
 import { titleOfRun, type Conversation, type Run } from './conversation.ts';

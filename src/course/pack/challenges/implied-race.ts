@@ -1,5 +1,5 @@
 /** A question with a flow has a race, even if its challenges list none. */
-import type { Conditions } from '../../../shared/contract/conditions.ts';
+import type { Conditions } from '../../../shared/contract/design/conditions.ts';
 import type { Challenge, RaceChallenge } from '../../../design/checks/challenges/challenge.ts';
 
 /** Stored interviews have records under its id. */

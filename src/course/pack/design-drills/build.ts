@@ -1,5 +1,5 @@
 /** Builds a drill from what its file says, and takes the rest from the scenario's challenge. */
-import { AS_DRAWN } from '../../../shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../../shared/contract/design/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { RaceChallenge, RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { Numbers } from '../../../design/checks/challenges/numbers.ts';

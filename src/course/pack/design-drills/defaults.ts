@@ -1,6 +1,6 @@
 /** The designs that a scenario already has for a challenge: those that prove it, and the solution. */
-import { AS_DRAWN } from '../../../shared/contract/challenge.ts';
-import type { FlowTask } from '../../../shared/contract/flow.ts';
+import { AS_DRAWN } from '../../../shared/contract/design/challenge.ts';
+import type { FlowTask } from '../../../shared/contract/flow/flow.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import type { Challenge, Proof, RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { withSteps } from '../../../design/drawing/reading/flow-blocks.ts';

@@ -1,5 +1,5 @@
 /** The checks of a design question. Every entry point takes them from here. */
-import type { Conditions } from '../../../shared/contract/conditions.ts';
+import type { Conditions } from '../../../shared/contract/design/conditions.ts';
 import type { Challenge } from '../../../design/checks/challenges/challenge.ts';
 import { FLOWS, PATHS, TRYOUT, type Check, type PathsCheck } from '../../../design/checks/check.ts';
 import { withoutReplaced } from '../../../design/checks/paths/check.ts';

@@ -1,5 +1,5 @@
 /** Checks the names by which a scenario's conditions refer to the boxes and operations of its challenges. */
-import type { Conditions } from '../../../shared/contract/conditions.ts';
+import type { Conditions } from '../../../shared/contract/design/conditions.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { isRunChallenge, type Challenge } from '../../../design/checks/challenges/challenge.ts';
 import { buildWalkthrough, listOperations } from '../../../design/checks/challenges/walkthrough.ts';

@@ -1,5 +1,5 @@
 /** Loads the questions of a topic or an assessment, and checks their Markdown. */
-import type { Conditions } from '../../../shared/contract/conditions.ts';
+import type { Conditions } from '../../../shared/contract/design/conditions.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { checkDeepDives } from '../deep-dives/uses.ts';

@@ -7,7 +7,7 @@
  * The rules for links and images write nothing unless a token was approved, so anything overlooked here is dropped.
  */
 import MarkdownIt, { type MarkdownIt as Parser, type Token } from 'markdown-it';
-import type { LessonLink } from '../../../shared/contract/lesson.ts';
+import type { LessonLink } from '../../../shared/contract/course/lesson.ts';
 import { diagramAlternative } from './diagrams.ts';
 import { FILE_START, type Flaw, type Position } from '../documents/document.ts';
 import { IMAGE_NAME, resolveInPack } from '../files/files.ts';

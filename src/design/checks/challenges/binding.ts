@@ -5,7 +5,7 @@ import {
   type Approach,
   type MechanismId,
   type MisplacedMechanism,
-} from '../../../shared/contract/challenge.ts';
+} from '../../../shared/contract/design/challenge.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { affirms } from '../../drawing/model/mentions.ts';
 import type { Component, Connection } from '../../drawing/model/model.ts';

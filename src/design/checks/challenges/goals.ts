@@ -1,5 +1,5 @@
 /** The goals of an operation in words, and what a run has measured of them. */
-import type { Figure, GoalReading } from '../../../shared/contract/live.ts';
+import type { Figure, GoalReading } from '../../../shared/contract/design/live.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { experienceOf, oldestIn } from '../../run/measurements.ts';
 import { SECOND } from '../../../engine/sim/time.ts';

@@ -1,5 +1,10 @@
 /** Runs a load or an incident on a candidate's drawing, and says what was measured. */
-import { NO_BOX, SOMETHING_ELSE, tellUnmodeled, type ChallengeResult } from '../../../shared/contract/challenge.ts';
+import {
+  NO_BOX,
+  SOMETHING_ELSE,
+  tellUnmodeled,
+  type ChallengeResult,
+} from '../../../shared/contract/design/challenge.ts';
 import { percent } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';

@@ -1,5 +1,5 @@
 /** The run of a challenge as the whiteboard plays it, on the boxes that the candidate drew. */
-import type { Playback, Snapshot } from '../../../shared/contract/live.ts';
+import type { Playback, Snapshot } from '../../../shared/contract/design/live.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { counted, percent } from '../../../shared/util/numbers.ts';
 import { SECOND } from '../../../engine/sim/time.ts';

@@ -8,8 +8,8 @@ import {
   type ChallengeQuestion,
   type MechanismId,
   type Unmodeled,
-} from '../../../shared/contract/challenge.ts';
-import type { Role } from '../../../shared/contract/conditions.ts';
+} from '../../../shared/contract/design/challenge.ts';
+import type { Role } from '../../../shared/contract/design/conditions.ts';
 import { KINDS, settingsOf } from '../../run/kinds.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { quantityIn } from '../../drawing/reading/quantities.ts';

@@ -1,5 +1,5 @@
 /** The way of each operation to the target boxes: the one that the candidate walked, or else the one we propose. */
-import type { Approach, ChallengePath } from '../../../shared/contract/challenge.ts';
+import type { Approach, ChallengePath } from '../../../shared/contract/design/challenge.ts';
 import type { Link } from '../../../shared/util/legs.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { findFeed, type Fed } from '../paths/feeds.ts';

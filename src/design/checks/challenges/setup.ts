@@ -8,7 +8,7 @@ import {
   type ChallengeSetup,
   type MechanismId,
   type MechanismOffer,
-} from '../../../shared/contract/challenge.ts';
+} from '../../../shared/contract/design/challenge.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { Binding } from './binding.ts';

@@ -1,7 +1,7 @@
 /** Names what a drawing states on a challenge's paths, but its run leaves out. */
-import { MECHANISM_IDS } from '../../../shared/contract/challenge.ts';
-import type { Target } from '../../../shared/contract/design.ts';
-import { findField } from '../../../shared/contract/fields.ts';
+import { MECHANISM_IDS } from '../../../shared/contract/design/challenge.ts';
+import type { Target } from '../../../shared/contract/design/design.ts';
+import { findField } from '../../../shared/contract/design/fields.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';

@@ -1,6 +1,6 @@
 /** The frames of the whiteboard are Mermaid's subgraphs. These edits add them, and move boxes in and out. */
 import { wordsOf } from '../../../shared/util/words.ts';
-import type { FrameRole } from '../../../shared/contract/board.ts';
+import type { FrameRole } from '../../../shared/contract/design/board.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { parseComments } from '../reading/comments.ts';
 import { subgraphsAround, type Chain, type Flowchart, type Span, type Subgraph } from '../reading/flowchart.ts';

@@ -1,5 +1,5 @@
 /** What people should check in an import. */
-import type { Check } from '../../../shared/contract/board.ts';
+import type { Check } from '../../../shared/contract/design/board.ts';
 import { nameOf, UNNAMED, type Graph } from './graph.ts';
 import type { SketchArrow, Figure } from './sketch.ts';
 import { isRequest, meaningOf } from './texts.ts';

@@ -1,5 +1,5 @@
 /** What happens in a run, as data. */
-import type { FlowFault } from '../../../shared/contract/flow.ts';
+import type { FlowFault } from '../../../shared/contract/flow/flow.ts';
 import type { Failure, Statement, StatementStart, StepFault, Table } from './program.ts';
 import type { Value } from './values.ts';
 import type { Attempt, Message } from './world.ts';

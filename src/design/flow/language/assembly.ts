@@ -1,6 +1,6 @@
 /** A program while it's being compiled. */
 import { LEVELS } from '../../../engine/building-blocks/isolation-levels.ts';
-import type { FlowCall, FlowFault } from '../../../shared/contract/flow.ts';
+import type { FlowCall, FlowFault } from '../../../shared/contract/flow/flow.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Boxes } from '../boxes.ts';

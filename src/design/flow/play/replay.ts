@@ -2,8 +2,8 @@
  * Replays the schedule that broke a flow on a fixed version of it. The actors take their turns in the same order, and
  * each runs until it has come as close as it can to what it did before. Whatever is left then runs to its end.
  */
-import type { FlowReplay } from '../../../shared/contract/flow-play.ts';
-import type { IntendedEffect } from '../../../shared/contract/flow.ts';
+import type { FlowReplay } from '../../../shared/contract/flow/play.ts';
+import type { IntendedEffect } from '../../../shared/contract/flow/flow.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { checkFlow, FLOW_LIMITS } from '../engine/check.ts';
 import { Environment } from '../engine/environment.ts';

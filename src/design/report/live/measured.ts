@@ -1,6 +1,6 @@
 /** What the boxes of a running design have measured in one second, as the whiteboard shows it. */
 import type { Part } from '../../run/part.ts';
-import type { Snapshot } from '../../../shared/contract/live.ts';
+import type { Snapshot } from '../../../shared/contract/design/live.ts';
 import { percent } from '../../../shared/util/numbers.ts';
 import { experienceOf, type Second } from '../../run/measurements.ts';
 import type { Plan } from '../../run/plan.ts';

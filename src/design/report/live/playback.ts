@@ -1,6 +1,6 @@
 /** A run as a series of snapshots: that of a row of "What breaks first?", or that of a fault which somebody chose. */
 import type { Part } from '../../run/part.ts';
-import type { Fault, Playback, Snapshot } from '../../../shared/contract/live.ts';
+import type { Fault, Playback, Snapshot } from '../../../shared/contract/design/live.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Design } from '../../run/design.ts';

@@ -1,5 +1,5 @@
 /** The path of each kind of request with the time at each step, and the edit that corrects a path. */
-import type { Trace } from '../../../shared/contract/live.ts';
+import type { Trace } from '../../../shared/contract/design/live.ts';
 import { percent } from '../../../shared/util/numbers.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { requestsOf, type Design } from '../../run/design.ts';

@@ -3,7 +3,7 @@
  * outlast a restart of the server.
  */
 import * as v from 'valibot';
-import { Level } from '../../../shared/contract/questions.ts';
+import { Level } from '../../../shared/contract/course/questions.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { WrittenQuestion } from '../../../course/interview/material.ts';

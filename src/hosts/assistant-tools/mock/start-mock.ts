@@ -1,7 +1,7 @@
 /** Lists the design questions, or starts a mock interview with the guide and the brief that our own interviewer gets. */
 import * as v from 'valibot';
-import { Level } from '../../../shared/contract/questions.ts';
-import { Length } from '../../../shared/contract/stages.ts';
+import { Level } from '../../../shared/contract/course/questions.ts';
+import { Length } from '../../../shared/contract/interview/stages.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { tellBrief } from '../../../course/interview/talk/brief.ts';
 import { tellPosition, tellTopics } from '../../../course/interview/talk/requests.ts';

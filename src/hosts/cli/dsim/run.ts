@@ -1,7 +1,7 @@
 /** `dsim run FILE…`: runs scenario files, and reports their results. */
 import { createHash } from 'node:crypto';
 import path from 'node:path';
-import { messageOf } from '../../../shared/contract/errors.ts';
+import { messageOf } from '../../../shared/contract/messaging/errors.ts';
 import { besideFile } from '../../../course/pack/files/files-beside.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
 import { findAbsentWords } from '../../../simulation/scenario/absent-words.ts';

@@ -1,7 +1,7 @@
 /** Finds each learner's solution among the files that they handed in. */
 import path from 'node:path';
 import { decodeCode } from '../../../shared/util/decode.ts';
-import { messageOf } from '../../../shared/contract/errors.ts';
+import { messageOf } from '../../../shared/contract/messaging/errors.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { languages, type Language } from '../../../course/grader/languages/language.ts';

@@ -1,7 +1,7 @@
 /** Puts what the learner is looking at into words for a model. It reads no test and no solution, and runs nothing. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
-import { ShownCounterexample } from '../../../shared/contract/flow-report.ts';
+import { ShownCounterexample } from '../../../shared/contract/flow/report.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
 import { stepWith } from '../../../course/pack/exercises/steps.ts';
 import type { ScreenPart } from '../../assistant-tools/tool.ts';

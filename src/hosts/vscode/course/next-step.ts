@@ -7,7 +7,7 @@ import { nextStep } from '../../../course/progress/next-step.ts';
 import { isOpen } from '../../../course/progress/path.ts';
 import type { ItemKey } from '../../../course/progress/progress.ts';
 import { itemsInOrder } from '../../../course/progress/steps.ts';
-import { DAY_IS_DONE } from '../../../shared/contract/next-step.ts';
+import { DAY_IS_DONE } from '../../../shared/contract/course/next-step.ts';
 import { commandOf } from '../commands.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';

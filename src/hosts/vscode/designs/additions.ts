@@ -1,5 +1,5 @@
 /** The edits that add something to a drawing: a box by its name, or whatever is on the clipboard. */
-import type { SingleEdit } from '../../../shared/contract/design.ts';
+import type { SingleEdit } from '../../../shared/contract/design/design.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import { notesIn, withNote, withNoteChanged } from '../../../design/drawing/board/notes.ts';

@@ -1,7 +1,7 @@
 /** Assesses the drawings beside a learner's answers, each once and on a thread. */
-import { userMessageOf } from '../../../shared/contract/errors.ts';
-import { assumptionsIn, counts } from '../../../shared/contract/judgment.ts';
-import type { Answer, DrawingFindings } from '../../../shared/contract/questions.ts';
+import { userMessageOf } from '../../../shared/contract/messaging/errors.ts';
+import { assumptionsIn, counts } from '../../../shared/contract/design/judgment.ts';
+import type { Answer, DrawingFindings } from '../../../shared/contract/course/questions.ts';
 import { checksOf } from '../../../course/pack/design-questions/checks.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import type { Assessment } from '../../../design/checks/assess.ts';

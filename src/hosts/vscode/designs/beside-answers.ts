@@ -1,6 +1,6 @@
 /** What the page shows of a drawing beside an answer. */
-import { AS_DRAWN } from '../../../shared/contract/challenge.ts';
-import type { Edit } from '../../../shared/contract/design.ts';
+import { AS_DRAWN } from '../../../shared/contract/design/challenge.ts';
+import type { Edit } from '../../../shared/contract/design/design.ts';
 import { conditionsOf } from '../../../course/pack/design-questions/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { buildPlacement } from '../../../design/checks/challenges/race-placement.ts';

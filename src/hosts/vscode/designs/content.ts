@@ -1,10 +1,10 @@
 /** What a design panel shows and does. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
-import type { DesignContract, DesignState, RunRef } from '../../../shared/contract/design.ts';
-import type { Playback, Snapshot, Trace } from '../../../shared/contract/live.ts';
-import type { Params } from '../../../shared/contract/protocol.ts';
-import { Throttle } from '../../../shared/contract/throttle.ts';
+import type { DesignContract, DesignState, RunRef } from '../../../shared/contract/design/design.ts';
+import type { Playback, Snapshot, Trace } from '../../../shared/contract/design/live.ts';
+import type { Params } from '../../../shared/contract/messaging/protocol.ts';
+import { Throttle } from '../../../shared/contract/messaging/throttle.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Progress } from '../../../design/report/answers.ts';
 import { findCaveats } from '../../../design/report/caveats.ts';

@@ -1,5 +1,5 @@
 /** Turns what somebody does in the panel into a new text. */
-import type { Edit, SingleEdit, Target } from '../../../shared/contract/design.ts';
+import type { Edit, SingleEdit, Target } from '../../../shared/contract/design/design.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { withArrowLabel } from '../../../design/drawing/board/arrow-labels.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';

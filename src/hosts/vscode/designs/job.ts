@@ -1,5 +1,5 @@
 /** One piece of work at a time, on a thread. */
-import { userMessageOf } from '../../../shared/contract/errors.ts';
+import { userMessageOf } from '../../../shared/contract/messaging/errors.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { Disposable } from '../disposables.ts';
 import type { DesignServices } from './services.ts';

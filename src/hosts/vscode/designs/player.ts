@@ -1,5 +1,5 @@
 /** Plays runs for the whiteboard, one at a time, and remembers the latest so that it can be opened in full. */
-import type { Playback } from '../../../shared/contract/live.ts';
+import type { Playback } from '../../../shared/contract/design/live.ts';
 import type { FaultInjection, Story } from '../../../design/report/live/playback.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import { designIn } from '../../../design/drawing/reading/read-design.ts';

@@ -1,7 +1,7 @@
 /** Runs a candidate's design at our typical numbers, and tells what happened. None of it counts against them. */
 import * as v from 'valibot';
 import { capitalized, listed } from '../../../shared/util/text.ts';
-import type { Conditions } from '../../../shared/contract/conditions.ts';
+import type { Conditions } from '../../../shared/contract/design/conditions.ts';
 import type { Entry } from '../../../course/interview/entry.ts';
 import {
   consequenceOf,

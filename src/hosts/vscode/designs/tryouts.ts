@@ -1,7 +1,7 @@
 /** The runs of the designs that a candidate draws beside the answers. */
 import * as v from 'valibot';
-import type { TryoutsState } from '../../../shared/contract/questions.ts';
-import { Throttle } from '../../../shared/contract/throttle.ts';
+import type { TryoutsState } from '../../../shared/contract/course/questions.ts';
+import { Throttle } from '../../../shared/contract/messaging/throttle.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Entry } from '../../../course/interview/entry.ts';
 import type { Progress, Replay } from '../../../design/report/answers.ts';

@@ -1,7 +1,7 @@
 /** The language in which a learner solves exercises: asked once, and then remembered in a setting. */
 import type { Exercise } from '../../../course/pack/model.ts';
 import { languages, nameIn, type Language } from '../../../course/grader/languages/language.ts';
-import type { ExerciseState } from '../../../shared/contract/exercise.ts';
+import type { ExerciseState } from '../../../shared/contract/course/exercise.ts';
 import { IN_BROWSER } from '../../../shared/os/platform.ts';
 import { notInBrowser } from '../computer.ts';
 import type { FoundExercise } from '../course/catalog.ts';

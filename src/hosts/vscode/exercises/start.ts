@@ -3,7 +3,7 @@
  * Restricted Mode, because it runs no code; grading requires a trusted workspace.
  */
 import type * as vscode from 'vscode';
-import { messageOf } from '../../../shared/contract/errors.ts';
+import { messageOf } from '../../../shared/contract/messaging/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { startRound } from '../../../course/progress/coding-round.ts';
 import { recordStart } from '../../../course/progress/progress.ts';
@@ -14,7 +14,7 @@ import type { FoundExercise } from '../course/catalog.ts';
 import type { ItemRef } from '../course/refs.ts';
 import type { VsCode } from '../host.ts';
 import { chooseWorkspaceFolder, exists, locateEntry, writeNew } from '../new-files.ts';
-import type { ExerciseContract } from '../../../shared/contract/exercise.ts';
+import type { ExerciseContract } from '../../../shared/contract/course/exercise.ts';
 import type { PanelManager } from '../panels/manager.ts';
 import type { Stores } from '../storage/storage.ts';
 import type { ExerciseTesting } from '../testing/controller.ts';

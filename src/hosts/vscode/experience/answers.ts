@@ -1,7 +1,7 @@
 /** What both panels do with answers: store them, open them in an editor, and get a language model's feedback. */
 import { feedbackPrompt, type Exchange } from '../../../course/experience/feedback.ts';
 import type { Shelf, Work } from '../../../course/experience/work.ts';
-import { LONGEST_ANSWER, type Feedback, type Field } from '../../../shared/contract/experience.ts';
+import { LONGEST_ANSWER, type Feedback, type Field } from '../../../shared/contract/interview/experience.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { Disposables, type Disposable } from '../disposables.ts';

@@ -1,7 +1,7 @@
 /** Keeps a candidate's work with their written answers while they type, so that it outlives the window. */
 import type { Shelf, Work } from '../../../course/experience/work.ts';
-import { messageOf } from '../../../shared/contract/errors.ts';
-import { Throttle } from '../../../shared/contract/throttle.ts';
+import { messageOf } from '../../../shared/contract/messaging/errors.ts';
+import { Throttle } from '../../../shared/contract/messaging/throttle.ts';
 import { SAVE_EVERY_MS } from '../course/save-interval.ts';
 import type { Disposable } from '../disposables.ts';
 import type { ExperienceServices } from './services.ts';

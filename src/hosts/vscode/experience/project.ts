@@ -20,8 +20,8 @@ import {
 } from '../../../course/experience/weak-spots.ts';
 import { PROJECTS, textOf, type Project } from '../../../course/experience/work.ts';
 import { withProjectRehearsed } from '../../../course/progress/preparation.ts';
-import type { Edit } from '../../../shared/contract/design.ts';
-import type { ProjectContract, ProjectState } from '../../../shared/contract/experience.ts';
+import type { Edit } from '../../../shared/contract/design/design.ts';
+import type { ProjectContract, ProjectState } from '../../../shared/contract/interview/experience.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { usualFolder } from '../computer.ts';
 import { viewOfDrawing } from '../../../design/drawing/board/view.ts';

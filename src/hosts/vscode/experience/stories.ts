@@ -8,7 +8,7 @@ import { principlesOf, starOf, titleOf, type Principle } from '../../../course/e
 import { ROUNDS, STORIES, type Round, type Story } from '../../../course/experience/work.ts';
 import type { Pack } from '../../../course/pack/model.ts';
 import { interviewGoal } from '../../../course/progress/preparation.ts';
-import type { StoriesContract, StoriesState } from '../../../shared/contract/experience.ts';
+import type { StoriesContract, StoriesState } from '../../../shared/contract/interview/experience.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { Disposables } from '../disposables.ts';

@@ -12,7 +12,13 @@ import {
   type Star,
 } from '../../../course/experience/stories.ts';
 import { textOf, type Round, type Story, type Work } from '../../../course/experience/work.ts';
-import type { BankView, Field, QuestionView, ReviewView, StoryView } from '../../../shared/contract/experience.ts';
+import type {
+  BankView,
+  Field,
+  QuestionView,
+  ReviewView,
+  StoryView,
+} from '../../../shared/contract/interview/experience.ts';
 import { spokenLength } from '../../../shared/util/spoken.ts';
 import type { VsCode } from '../host.ts';
 import { fieldOf } from './answers.ts';

@@ -8,7 +8,7 @@ import { hasFailed, itemState, type ItemKey, type Progress } from '../../../cour
 import { judgeSolved } from '../../../course/progress/results.ts';
 import { followsOnlyClass, withPlan } from '../../../course/progress/students.ts';
 import { wasEverSolved } from '../../../course/progress/test-versions.ts';
-import type { ClassCard, HomeLink, StudentState } from '../../../shared/contract/home.ts';
+import type { ClassCard, HomeLink, StudentState } from '../../../shared/contract/course/home.ts';
 import { commandOf } from '../commands.ts';
 import type { Catalog, FoundExercise } from '../course/catalog.ts';
 import { followClasses } from '../course/class-progress.ts';

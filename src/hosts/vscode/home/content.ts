@@ -1,7 +1,7 @@
 /** Home: a welcome for newcomers or a student's classes, and then the plan. Until then, no plan is loaded or built. */
 import { isClass } from '../../../course/pack/classes.ts';
 import { hasOnlyPlayed } from '../../../course/progress/levels.ts';
-import type { HomeContract } from '../../../shared/contract/home.ts';
+import type { HomeContract } from '../../../shared/contract/course/home.ts';
 import { commandId } from '../commands.ts';
 import { describeShortcut } from '../course/shortcuts.ts';
 import { Disposables, type Disposable } from '../disposables.ts';

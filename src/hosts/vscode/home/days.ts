@@ -6,7 +6,7 @@ import { interviewGoal } from '../../../course/progress/preparation.ts';
 import { countMinutesToday } from '../../../course/progress/time-spent.ts';
 import { recordSkips } from '../../../course/progress/path.ts';
 import { idOf, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
-import type { HomeLink, PlanState, PlanRow } from '../../../shared/contract/home.ts';
+import type { HomeLink, PlanState, PlanRow } from '../../../shared/contract/course/home.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Agenda } from '../course/agenda.ts';
 import { describeTask, describeTasks, groupBySubject, type PlanLine } from '../course/plan-lines.ts';

@@ -4,7 +4,7 @@ import { standingOn, tasksOn, type Standing } from '../../../course/plan/standin
 import { isDone, isStudy, topicOf } from '../../../course/plan/task.ts';
 import { missedQuestions, type Tally } from '../../../course/progress/mastery.ts';
 import { itemsInOrder } from '../../../course/progress/steps.ts';
-import type { PathRow, PathStop } from '../../../shared/contract/home.ts';
+import type { PathRow, PathStop } from '../../../shared/contract/course/home.ts';
 import { commandOf } from '../commands.ts';
 import type { Agenda } from '../course/agenda.ts';
 import { commandTo } from '../course/item-commands.ts';

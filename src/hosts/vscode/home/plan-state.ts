@@ -1,6 +1,6 @@
 /** Home for a learner who has begun: today's work, where they stand, and the whole plan. */
 import { pastInterviews, type PastInterview } from '../../../course/interview/past.ts';
-import type { HomeLink, PlanState } from '../../../shared/contract/home.ts';
+import type { HomeLink, PlanState } from '../../../shared/contract/course/home.ts';
 import { commandOf } from '../commands.ts';
 import type { Catalog } from '../course/catalog.ts';
 import { setDailyTime } from '../course/interview-date.ts';

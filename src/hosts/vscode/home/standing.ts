@@ -1,6 +1,6 @@
 /** The card "Where you stand": whether the learner keeps up, and how far they are in each round and module. */
 import { topicOf, type Task } from '../../../course/plan/task.ts';
-import type { PlanState, StandingRow } from '../../../shared/contract/home.ts';
+import type { PlanState, StandingRow } from '../../../shared/contract/course/home.ts';
 import type { VsCode } from '../host.ts';
 import type { HomeActions } from './actions.ts';
 import { listModuleRows } from './modules.ts';

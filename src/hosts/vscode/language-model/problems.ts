@@ -1,5 +1,5 @@
 /** Says why a language model doesn't answer. Providers translate their messages, so only codes and names are read. */
-import { messageOf } from '../../../shared/contract/errors.ts';
+import { messageOf } from '../../../shared/contract/messaging/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { VsCode } from '../host.ts';
 

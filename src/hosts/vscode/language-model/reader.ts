@@ -1,7 +1,7 @@
 /** Lets a language model read written answers, while the panel stays usable. */
 import type * as vscode from 'vscode';
-import { messageOf } from '../../../shared/contract/errors.ts';
-import type { ReaderState } from '../../../shared/contract/questions.ts';
+import { messageOf } from '../../../shared/contract/messaging/errors.ts';
+import type { ReaderState } from '../../../shared/contract/course/questions.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { askAgain } from '../../../course/interview/replies.ts';
 import {

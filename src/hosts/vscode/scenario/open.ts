@@ -1,7 +1,7 @@
 /** Runs a scenario, and opens the run in a simulation panel. */
 import { dirname } from 'node:path';
 import type * as vscode from 'vscode';
-import type { PlotsState, PlottedRun } from '../../../shared/contract/plots.ts';
+import type { PlotsState, PlottedRun } from '../../../shared/contract/simulation/plots.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
 import { isOnDisk, yieldToEventLoop } from '../../../shared/os/platform.ts';
 import { UserError } from '../../../shared/util/user-error.ts';

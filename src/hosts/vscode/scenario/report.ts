@@ -1,6 +1,6 @@
 /** Reports a scenario's results to a reader who sees its text. */
 import type * as vscode from 'vscode';
-import type { ScenarioPlot, ScenarioReport } from '../../../shared/contract/scenario.ts';
+import type { ScenarioPlot, ScenarioReport } from '../../../shared/contract/simulation/scenario.ts';
 import { collectFindings, sweepResult } from '../../../simulation/scenario/findings.ts';
 import { chartsOf } from '../../../simulation/scenario/plot/chart.ts';
 import { drawChartSvgs } from '../../../simulation/scenario/plot/svg.ts';

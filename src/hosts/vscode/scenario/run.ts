@@ -1,7 +1,7 @@
 /** Runs scenarios for the Testing view, one after another, and reports the result of each claim. */
 import { dirname, join } from 'node:path';
 import type * as vscode from 'vscode';
-import { userMessageOf } from '../../../shared/contract/errors.ts';
+import { userMessageOf } from '../../../shared/contract/messaging/errors.ts';
 import type { CodePlace } from '../../../engine/check/monitor.ts';
 import { reasonFor } from '../../../engine/scene/describe.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';

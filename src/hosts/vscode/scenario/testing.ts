@@ -1,6 +1,6 @@
 /** The scenarios in the Testing view: those of the workspace, and those that the topics offer. */
 import type * as vscode from 'vscode';
-import { messageOf } from '../../../shared/contract/errors.ts';
+import { messageOf } from '../../../shared/contract/messaging/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { identityOf } from '../../../shared/os/same-file.ts';
 import { commandId, type TestMessageArgument } from '../commands.ts';

@@ -1,6 +1,6 @@
 /** Opens what a link contains. Asks the user first, because anybody can write a link. */
 import type * as vscode from 'vscode';
-import { userMessageOf } from '../../../shared/contract/errors.ts';
+import { userMessageOf } from '../../../shared/contract/messaging/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { VsCode } from '../host.ts';
 import type { SimulationSubject } from '../panels/simulation/subject.ts';

@@ -1,6 +1,6 @@
 /** Runs the requested tests, one exercise after another, and reports the results. */
 import type * as vscode from 'vscode';
-import { userMessageOf } from '../../../shared/contract/errors.ts';
+import { userMessageOf } from '../../../shared/contract/messaging/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { currentStep } from '../../../course/pack/exercises/steps.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';

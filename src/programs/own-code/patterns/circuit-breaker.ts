@@ -5,7 +5,7 @@ import { CLIENTS, DEPENDENCY, SERVICE } from '../../../simulation/catalog/patter
 import { BREAKER, type BreakerNote } from '../../../engine/queueing/breaker.ts';
 import type { Context } from '../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
-import type { TrafficView } from '../../../shared/contract/views/traffic.ts';
+import type { TrafficView } from '../../../shared/contract/simulation/views/traffic.ts';
 import { callsSimulation } from '../../../simulation/catalog/patterns/calls-under-load/definition.ts';
 import { callsParameters } from '../../../simulation/catalog/patterns/calls-under-load/parameters.ts';
 import { drawCallsTraffic } from '../../../simulation/catalog/patterns/calls-under-load/traffic.ts';

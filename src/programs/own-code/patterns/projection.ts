@@ -17,7 +17,7 @@ import { Actor } from '../../../engine/sim/actor.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Parts } from '../../../engine/sim/stateful.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
-import type { LogLabel, LogRow } from '../../../shared/contract/views/log.ts';
+import type { LogLabel, LogRow } from '../../../shared/contract/simulation/views/log.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { eventSourcingSimulation as bank } from '../../../simulation/catalog/patterns/event-sourcing/definition.ts';
 import {

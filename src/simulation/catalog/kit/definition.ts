@@ -3,9 +3,9 @@
  * explanations of its events. The panel knows nothing else about a protocol, so a new simulation needs a definition and
  * no new panel. `defineSimulation` asks only for the parts that every simulation needs.
  */
-import type { ArrangedOperation, ElementsView } from '../../../shared/contract/elements.ts';
-import type { NodeIcon } from '../../../shared/contract/node-icon.ts';
-import type { Offers } from '../../../shared/contract/offers.ts';
+import type { ArrangedOperation, ElementsView } from '../../../shared/contract/simulation/elements.ts';
+import type { NodeIcon } from '../../../shared/contract/simulation/node-icon.ts';
+import type { Offers } from '../../../shared/contract/simulation/offers.ts';
 import type {
   ChoiceParameterView,
   CommandFormView,
@@ -18,10 +18,10 @@ import type {
   Reference,
   StuckView,
   Timekeeping,
-} from '../../../shared/contract/simulation.ts';
-import type { Remark } from '../../../shared/contract/views/tone.ts';
-import type { MainView } from '../../../shared/contract/views/main-view.ts';
-import type { Story } from '../../../shared/contract/views/network.ts';
+} from '../../../shared/contract/simulation/simulation.ts';
+import type { Remark } from '../../../shared/contract/simulation/views/tone.ts';
+import type { MainView } from '../../../shared/contract/simulation/views/main-view.ts';
+import type { Story } from '../../../shared/contract/simulation/views/network.ts';
 import { Monitors, type Monitor, type Property } from '../../../engine/check/monitor.ts';
 import type { SearchProblem } from '../../../engine/check/search/goals.ts';
 import type { Subject } from '../../../engine/check/shrinking/failing-run.ts';

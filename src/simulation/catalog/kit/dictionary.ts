@@ -3,8 +3,8 @@
  * scenarios, its label, and an explanation for learners. The panel's descriptions, the narration and the vocabulary of
  * scenarios are all derived from these entries.
  */
-import type { Reference } from '../../../shared/contract/simulation.ts';
-import type { Remark } from '../../../shared/contract/views/tone.ts';
+import type { Reference } from '../../../shared/contract/simulation/simulation.ts';
+import type { Remark } from '../../../shared/contract/simulation/views/tone.ts';
 import type { FieldWord, Vocabulary, Word } from '../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId, Plain } from '../../../engine/sim/process.ts';

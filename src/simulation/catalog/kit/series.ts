@@ -1,5 +1,5 @@
 /** Builds the lines of charts. */
-import type { SeriesView } from '../../../shared/contract/elements.ts';
+import type { SeriesView } from '../../../shared/contract/simulation/elements.ts';
 import type { Past } from '../../../engine/sim/past.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 

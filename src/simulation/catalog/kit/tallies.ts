@@ -1,6 +1,6 @@
 /** Turns the counts of callers into numbers for fields, nodes and charts. */
 import { quantile } from '../../../shared/util/numbers.ts';
-import type { SeriesView } from '../../../shared/contract/elements.ts';
+import type { SeriesView } from '../../../shared/contract/simulation/elements.ts';
 import type { Second, Tally } from '../patterns/calls-under-load/model/tally.ts';
 import { sortAscending, mean } from './model/numbers.ts';
 import { itemsOf, type Past } from '../../../engine/sim/past.ts';

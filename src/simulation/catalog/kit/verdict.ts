@@ -2,7 +2,7 @@
  * Explains which consistency model the clients' operations satisfy, for any simulation whose clients read and write
  * registers.
  */
-import type { RungView, VerdictView } from '../../../shared/contract/elements.ts';
+import type { RungView, VerdictView } from '../../../shared/contract/simulation/elements.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { checkLadder, type Rung } from '../../../engine/check/consistency/ladder.ts';
 import type { RegisterHistory } from '../../../engine/check/consistency/register-history.ts';

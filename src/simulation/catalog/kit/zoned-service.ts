@@ -1,5 +1,5 @@
 /** What the simulations of a service in three zones have in common. */
-import type { GroupView } from '../../../shared/contract/elements.ts';
+import type { GroupView } from '../../../shared/contract/simulation/elements.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { SECOND } from '../../../engine/sim/time.ts';

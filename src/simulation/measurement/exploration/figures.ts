@@ -1,6 +1,6 @@
 /** Compares a measurement with published figures. */
-import type { MeasurementView } from '../../../shared/contract/exploration.ts';
-import type { CheckedTable } from '../../../shared/contract/figures.ts';
+import type { MeasurementView } from '../../../shared/contract/simulation/exploration.ts';
+import type { CheckedTable } from '../../../shared/contract/course/figures.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
 import {
   formatClaim,

@@ -6,7 +6,7 @@ import type { Level, Puzzle, Scene } from '../../../engine/scene/scene.ts';
 import { namesOf, type NameOf } from '../../../engine/sim/names.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
-import { MAX_CHOICES } from '../../../shared/contract/playground.ts';
+import { MAX_CHOICES } from '../../../shared/contract/simulation/playground.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { withParameters } from '../../scenario/controls.ts';
 import { hasWon, watchFor } from '../attempt.ts';

@@ -1,7 +1,7 @@
 /** Describes a game in the words of its scene. */
 import type { Allowance, FaultKind } from '../../../engine/scene/scene.ts';
 import type { NameOf } from '../../../engine/sim/names.ts';
-import type { MoveView, PuzzleView } from '../../../shared/contract/playground.ts';
+import type { MoveView, PuzzleView } from '../../../shared/contract/simulation/playground.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { findNearMiss } from '../near-miss.ts';
 import { FIRST_INTERVENTION, STEP, type Game } from './game.ts';

@@ -2,7 +2,7 @@
 import type { SceneFailure } from '../../../engine/scene/failure.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import type { SceneRun } from '../../../engine/scene/scene-run.ts';
-import type { SceneView, Told } from '../../../shared/contract/simulation.ts';
+import type { SceneView, Told } from '../../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Claim, Scene } from '../../../engine/scene/scene.ts';
 import { Run } from '../../../engine/sim/run.ts';

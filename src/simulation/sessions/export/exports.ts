@@ -1,5 +1,5 @@
 /** Exports runs as text for other tools. */
-import type { ExportFormat } from '../../../shared/contract/simulation.ts';
+import type { ExportFormat } from '../../../shared/contract/simulation/simulation.ts';
 import { shortName } from '../../catalog/own-simulations.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { EventId } from '../../../engine/sim/trace.ts';

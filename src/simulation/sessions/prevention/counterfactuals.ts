@@ -1,5 +1,5 @@
 /** Repeats a failed run with a single change, and checks whether it still fails. */
-import type { CounterfactualView, PreventionView } from '../../../shared/contract/simulation.ts';
+import type { CounterfactualView, PreventionView } from '../../../shared/contract/simulation/simulation.ts';
 import {
   replayChanged,
   type Counterfactual,

@@ -1,6 +1,6 @@
 /** Finds the failure in a run: what went wrong, and when. */
 import { headlineOf } from '../../../engine/check/monitor.ts';
-import type { PreventionView } from '../../../shared/contract/simulation.ts';
+import type { PreventionView } from '../../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { namesOf } from '../../../engine/sim/names.ts';
 import type { Run } from '../../../engine/sim/run.ts';

@@ -1,5 +1,9 @@
 /** A session's reports on how its violations could have been prevented. */
-import type { CounterfactualPlace, CounterfactualView, PreventionView } from '../../../shared/contract/simulation.ts';
+import type {
+  CounterfactualPlace,
+  CounterfactualView,
+  PreventionView,
+} from '../../../shared/contract/simulation/simulation.ts';
 
 export class Preventions {
   private reports: readonly PreventionView[] = [];

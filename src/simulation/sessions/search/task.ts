@@ -2,7 +2,7 @@
  * Searches the worlds of a simulation in slices, so the caller can report progress and stop. The result is a schedule
  * for the searched system.
  */
-import type { SearchOrder, SearchProgress } from '../../../shared/contract/search.ts';
+import type { SearchOrder, SearchProgress } from '../../../shared/contract/simulation/search.ts';
 import { BreadthFirst } from '../../../engine/check/search/breadth-first.ts';
 import type { Failure, Path, SearchProblem } from '../../../engine/check/search/goals.ts';
 import { minimize } from '../../../engine/check/search/minimize.ts';

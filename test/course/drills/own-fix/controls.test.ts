@@ -12,7 +12,7 @@ import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
 import { viewForChallenges } from '../../../../src/design/drawing/board/view.ts';
 import { CALL_SETTINGS, SETTINGS } from '../../../../src/design/run/settings.ts';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
-import { WAITS } from '../../../../src/shared/contract/fields.ts';
+import { WAITS } from '../../../../src/shared/contract/design/fields.ts';
 import { listOffered } from '../../../../webviews/whiteboard/offered.ts';
 import { corePack } from '../../pack/loaded.ts';
 

@@ -4,7 +4,7 @@ import { settledStart } from '../../../../src/course/interview/challenges/settle
 import { trialOfRace, trialOfRun } from '../../../../src/course/interview/challenges/trials.ts';
 import { problemOfSettles } from '../../../../src/course/pack/challenges/settles.ts';
 import { withFlowEdit } from '../../../../src/design/flow/flow-edit.ts';
-import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../../../src/shared/contract/design/challenge.ts';
 import { DIVE } from '../../pack/deep-dives/sample.ts';
 import { CORE, corePack } from '../../pack/loaded.ts';
 

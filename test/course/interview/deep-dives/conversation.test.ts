@@ -5,7 +5,7 @@ import { answerDive, startDive, startingWith } from '../../../../src/course/inte
 import { recordOfDive } from '../../../../src/course/interview/challenges/record.ts';
 import { hasOnlyMiscalculated, outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
 import { DiveState, SOMETHING_ELSE, stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
-import type { DiveMove } from '../../../../src/shared/contract/dives.ts';
+import type { DiveMove } from '../../../../src/shared/contract/interview/dives.ts';
 import { UserError } from '../../../../src/shared/util/user-error.ts';
 import { choice, DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
 import { NO_CLAIMS } from './mocks.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { tellGivens } from '../../../../src/shared/contract/challenge.ts';
+import { tellGivens } from '../../../../src/shared/contract/design/challenge.ts';
 import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
 import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.ts';
 import { loadWith } from './loads.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { tellGivens } from '../../../../src/shared/contract/challenge.ts';
+import { tellGivens } from '../../../../src/shared/contract/design/challenge.ts';
 import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
 import { tellArithmetic } from '../../../../src/design/checks/challenges/arithmetic.ts';
 import { assertOutcome, challengeOf, inputOf, PLAIN, play, setUp, target, traffic, using } from './small.ts';

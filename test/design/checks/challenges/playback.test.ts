@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../../../src/shared/contract/design/challenge.ts';
 import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
 
 const PLAIN = 'u[Users] --> api[API] --> db[(PostgreSQL)]';

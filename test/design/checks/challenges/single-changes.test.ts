@@ -5,7 +5,7 @@
  */
 import assert from 'node:assert/strict';
 import { designDrillsOf } from '../../../../src/course/pack/design-drills/offered.ts';
-import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../../../src/shared/contract/design/challenge.ts';
 import { corePack } from '../../../course/pack/loaded.ts';
 import { expectText } from '../../../harness/expected.ts';
 import { createPlayer, listChanges } from './single-changes.ts';

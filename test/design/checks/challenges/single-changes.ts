@@ -9,7 +9,7 @@ import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.t
 import { Testbed } from '../../../../src/design/checks/challenges/testbed.ts';
 import { SETTINGS } from '../../../../src/design/run/settings.ts';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
-import { SOMETHING_ELSE } from '../../../../src/shared/contract/challenge.ts';
+import { SOMETHING_ELSE } from '../../../../src/shared/contract/design/challenge.ts';
 
 /** The numbers to try for a mechanism, a setting or a unit. */
 const VALUES = {

@@ -1,6 +1,6 @@
 /** Short ways to write a small challenge, and to play it on a drawing. */
 import assert from 'node:assert/strict';
-import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
+import { AS_DRAWN } from '../../../../src/shared/contract/design/challenge.ts';
 import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
 import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.ts';
 

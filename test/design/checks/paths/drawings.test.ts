@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { counts } from '../../../../src/shared/contract/judgment.ts';
+import { counts } from '../../../../src/shared/contract/design/judgment.ts';
 import { assess } from '../../../../src/design/checks/assess.ts';
 import { checksOf } from '../../../../src/course/pack/design-questions/checks.ts';
 import { examples } from '../../../harness/expected.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
-import type { Conditions } from '../../../../src/shared/contract/conditions.ts';
+import type { Conditions } from '../../../../src/shared/contract/design/conditions.ts';
 import { withConditions } from '../../../../src/design/checks/conditions.ts';
 import { withChanges } from '../../../../src/design/drawing/model/changes.ts';
 import { runnable } from '../../../../src/design/drawing/model/model.ts';

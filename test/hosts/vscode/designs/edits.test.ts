@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Edit } from '../../../../src/shared/contract/design.ts';
+import type { Edit } from '../../../../src/shared/contract/design/design.ts';
 import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
 import { viewOfReading } from '../../../../src/design/drawing/board/view.ts';

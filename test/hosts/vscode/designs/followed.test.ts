@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Edit } from '../../../../src/shared/contract/design.ts';
+import type { Edit } from '../../../../src/shared/contract/design/design.ts';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
 import { FollowedDrawing } from '../../../../src/hosts/vscode/designs/followed.ts';
 import { Desk } from './desk.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
-import { Edit } from '../../../../src/shared/contract/design.ts';
+import { Edit } from '../../../../src/shared/contract/design/design.ts';
 import { UserError } from '../../../../src/shared/util/user-error.ts';
 import { parseBoard } from '../../../../src/design/drawing/board/board.ts';
 import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';

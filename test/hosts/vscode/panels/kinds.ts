@@ -1,7 +1,7 @@
 /** Panels without the rest of the extension. */
 import * as v from 'valibot';
 import type * as vscode from 'vscode';
-import type { PanelContract } from '../../../../src/shared/contract/protocol.ts';
+import type { PanelContract } from '../../../../src/shared/contract/messaging/protocol.ts';
 import { Catalog } from '../../../../src/hosts/vscode/course/catalog.ts';
 import type { CourseService } from '../../../../src/hosts/vscode/course/course-service.ts';
 import { ProgressService } from '../../../../src/hosts/vscode/course/progress-service.ts';

@@ -8,7 +8,7 @@ import { inProject } from '../../../../scripts/lib/project.ts';
 import type { PatternName } from '../../../../src/course/pack/exercises/patterns.ts';
 import { Programs } from '../../../../src/programs/own-code/programs.ts';
 import { openSimulator } from '../../../../src/programs/own-code/remote-simulator.ts';
-import { SimulationView } from '../../../../src/shared/contract/simulation.ts';
+import { SimulationView } from '../../../../src/shared/contract/simulation/simulation.ts';
 
 export function folderOf(pattern: PatternName, part = 'solution'): string {
   const exercise = pattern === 'saga' ? 'saga-orchestrator' : pattern;

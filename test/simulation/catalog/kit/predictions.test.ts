@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import type { PredictionView } from '../../../../src/shared/contract/simulation.ts';
+import type { PredictionView } from '../../../../src/shared/contract/simulation/simulation.ts';
 import {
   buildLedger,
   readRecords,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Action } from '../../../../src/shared/contract/simulation.ts';
+import type { Action } from '../../../../src/shared/contract/simulation/simulation.ts';
 import type { ThreePhaseMessage } from '../../../../src/simulation/catalog/consensus/three-phase-commit/model/messages.ts';
 import { Participant } from '../../../../src/simulation/catalog/consensus/two-phase-commit/model/participant.ts';
 import type { TwoPhaseMessage } from '../../../../src/simulation/catalog/consensus/two-phase-commit/model/messages.ts';

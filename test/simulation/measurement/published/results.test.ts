@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { writeCompactly } from '../../../../scripts/validate/json.ts';
 import { inProject } from '../../../../scripts/lib/project.ts';
-import { CheckedAgainst } from '../../../../src/shared/contract/simulation.ts';
+import { CheckedAgainst } from '../../../../src/shared/contract/simulation/simulation.ts';
 import { checkedAgainst } from '../../../../src/simulation/measurement/published/checked-against.ts';
 import { roundMeasurement, type Measurement } from '../../../../src/simulation/measurement/published/reproduction.ts';
 import { findReproduction, reproductions } from '../../../../src/simulation/measurement/published/measurements/all.ts';

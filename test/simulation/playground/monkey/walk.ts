@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { Random } from '../../../../src/engine/sim/random.ts';
-import { SimulationView } from '../../../../src/shared/contract/simulation.ts';
+import { SimulationView } from '../../../../src/shared/contract/simulation/simulation.ts';
 import { openPlayer } from '../../../harness/player.ts';
 import { offersOf, runsOf, stateOf } from './screen.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { signal } from '@preact/signals';
-import type { SeekTarget, Waypoint } from '../../../../src/shared/contract/simulation.ts';
+import type { SeekTarget, Waypoint } from '../../../../src/shared/contract/simulation/simulation.ts';
 import { earlier, Playback, type Stop } from '../../../../webviews/simulation/playback/playback.ts';
 import { event, message, VIEW } from '../../visits/made-up.ts';
 

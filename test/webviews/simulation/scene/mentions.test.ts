@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { thingsIn } from '../../../../src/shared/contract/things.ts';
+import { thingsIn } from '../../../../src/shared/contract/simulation/things.ts';
 import { splitAtMentions } from '../../../../webviews/kit/mentions.ts';
 import { createSession } from '../../../harness/sessions.ts';
 import { isFocused } from '../../keyboard.ts';

@@ -1,7 +1,11 @@
 /** The architecture view in words. */
-import type { ArchitectureView, Box, RequestStep } from '../../../../src/shared/contract/views/architecture.ts';
-import type { Phase } from '../../../../src/shared/contract/views/subjects/dynamodb.ts';
-import type { Remark, Tone } from '../../../../src/shared/contract/views/tone.ts';
+import type {
+  ArchitectureView,
+  Box,
+  RequestStep,
+} from '../../../../src/shared/contract/simulation/views/architecture.ts';
+import type { Phase } from '../../../../src/shared/contract/simulation/views/subjects/dynamodb.ts';
+import type { Remark, Tone } from '../../../../src/shared/contract/simulation/views/tone.ts';
 import { describeCells, describeLatencies } from '../board/text.ts';
 import { isLost } from './steps.ts';
 

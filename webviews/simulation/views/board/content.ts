@@ -1,5 +1,5 @@
 /** Looks into a card's content. */
-import type { Card, Grid, Shelf } from '../../../../src/shared/contract/views/board.ts';
+import type { Card, Grid, Shelf } from '../../../../src/shared/contract/simulation/views/board.ts';
 
 export const gridIn = ({ content }: Card): Grid | undefined => (content?.kind === 'grid' ? content.grid : undefined);
 

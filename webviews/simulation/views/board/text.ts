@@ -1,7 +1,7 @@
-import type { BoardView, Card, Content, Graph, Shelf } from '../../../../src/shared/contract/views/board.ts';
-import type { Timeline } from '../../../../src/shared/contract/views/subjects/lease.ts';
-import type { Latencies } from '../../../../src/shared/contract/views/subjects/lambda.ts';
-import type { RumorTree } from '../../../../src/shared/contract/views/subjects/gossip.ts';
+import type { BoardView, Card, Content, Graph, Shelf } from '../../../../src/shared/contract/simulation/views/board.ts';
+import type { Timeline } from '../../../../src/shared/contract/simulation/views/subjects/lease.ts';
+import type { Latencies } from '../../../../src/shared/contract/simulation/views/subjects/lambda.ts';
+import type { RumorTree } from '../../../../src/shared/contract/simulation/views/subjects/gossip.ts';
 import { formatValue } from '../../values.ts';
 import { gridIn, shelvesIn } from './content.ts';
 

@@ -1,5 +1,11 @@
 /** The geometry of the cluster view: the way of a message, and which rows of the history fit. */
-import type { ClusterView, HistoryRow, Hop, Quorum, Wire } from '../../../../src/shared/contract/views/cluster.ts';
+import type {
+  ClusterView,
+  HistoryRow,
+  Hop,
+  Quorum,
+  Wire,
+} from '../../../../src/shared/contract/simulation/views/cluster.ts';
 
 /** The places in a column at which a message can end, as shares of its width. */
 const IN_COLUMN = { left: 0.2, center: 0.5, right: 0.8 };

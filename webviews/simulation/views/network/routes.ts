@@ -1,5 +1,5 @@
 /** The line of a message or a link between two nodes. */
-import type { Flight } from '../../../../src/shared/contract/views/network.ts';
+import type { Flight } from '../../../../src/shared/contract/simulation/views/network.ts';
 import { pointOn, type Line } from '../../../kit/pictures/arrows.ts';
 import { routeMessages, type Route, type Stage } from '../../../kit/pictures/message-routes.ts';
 import { leadAround } from '../detours.ts';

@@ -5,8 +5,8 @@ import type {
   Story,
   StoryArrow,
   StoryStep,
-} from '../../../../src/shared/contract/views/network.ts';
-import type { Tone } from '../../../../src/shared/contract/views/tone.ts';
+} from '../../../../src/shared/contract/simulation/views/network.ts';
+import type { Tone } from '../../../../src/shared/contract/simulation/views/tone.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { cutLine, measureLine, pointOn, type Line } from '../../../kit/pictures/arrows.ts';
 import { centerRectAt, clipSegment, overlaps, type Rect } from '../../../kit/pictures/geometry.ts';

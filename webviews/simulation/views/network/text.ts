@@ -6,7 +6,7 @@ import type {
   Reasoning,
   Story,
   Strip,
-} from '../../../../src/shared/contract/views/network.ts';
+} from '../../../../src/shared/contract/simulation/views/network.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { listSides, divideIntoRegions } from './regions.ts';
 

@@ -1,6 +1,6 @@
 /** Places the texts of one row so that none covers another. Heights are relative to the row's line. */
-import type { SequenceArrow, Mark, SequenceRow } from '../../../../src/shared/contract/views/sequence.ts';
-import type { Remark, Tone } from '../../../../src/shared/contract/views/tone.ts';
+import type { SequenceArrow, Mark, SequenceRow } from '../../../../src/shared/contract/simulation/views/sequence.ts';
+import type { Remark, Tone } from '../../../../src/shared/contract/simulation/views/tone.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { overlaps, type Rect } from '../../../kit/pictures/geometry.ts';
 import { placeLabel } from '../../../kit/pictures/labels.ts';

@@ -1,5 +1,5 @@
 /** A sequence diagram in words: a line for each row, and one for the present state. */
-import type { Mark, SequenceRow, SequenceView } from '../../../../src/shared/contract/views/sequence.ts';
+import type { Mark, SequenceRow, SequenceView } from '../../../../src/shared/contract/simulation/views/sequence.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { listed } from '../../../../src/shared/util/text.ts';
 

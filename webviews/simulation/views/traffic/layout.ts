@@ -1,5 +1,5 @@
 /** The geometry of the traffic view: its direction, the lanes of a wire, and the dots on them. */
-import type { Group, Mark, Wire } from '../../../../src/shared/contract/views/traffic.ts';
+import type { Group, Mark, Wire } from '../../../../src/shared/contract/simulation/views/traffic.ts';
 
 export interface Layout {
   /** Whether requests travel down instead of to the right. */

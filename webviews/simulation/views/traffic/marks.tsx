@@ -1,6 +1,6 @@
 /** The signs of the traffic view. They are drawn, because fonts differ too much at this size. */
-import type { Group, Mark } from '../../../../src/shared/contract/views/traffic.ts';
-import type { Remark } from '../../../../src/shared/contract/views/tone.ts';
+import type { Group, Mark } from '../../../../src/shared/contract/simulation/views/traffic.ts';
+import type { Remark } from '../../../../src/shared/contract/simulation/views/tone.ts';
 import { memo } from '../../../kit/memo.tsx';
 
 const SIGNS: Readonly<Partial<Record<Mark, string>>> = {

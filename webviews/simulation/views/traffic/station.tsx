@@ -1,5 +1,5 @@
 /** A station with what it holds: queues, slots, supplies, and branches against their limit. */
-import type { Branches, Meter, Part, Pool, Station } from '../../../../src/shared/contract/views/traffic.ts';
+import type { Branches, Meter, Part, Pool, Station } from '../../../../src/shared/contract/simulation/views/traffic.ts';
 import { memo } from '../../../kit/memo.tsx';
 import { Icon, ICONS } from '../icons.ts';
 import { Feed, type Clock } from './feed.tsx';

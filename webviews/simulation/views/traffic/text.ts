@@ -1,5 +1,12 @@
 /** The traffic view in words, a line for each fact. */
-import type { Chart, Group, Part, Station, TrafficView, Wire } from '../../../../src/shared/contract/views/traffic.ts';
+import type {
+  Chart,
+  Group,
+  Part,
+  Station,
+  TrafficView,
+  Wire,
+} from '../../../../src/shared/contract/simulation/views/traffic.ts';
 import { formatValue } from '../../values.ts';
 import { formatSpan } from '../../time.ts';
 

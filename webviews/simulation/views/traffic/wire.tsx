@@ -1,7 +1,7 @@
 /** A wire: requests travel to a station, and come back answered, or bounce. A breaker is a switch in it. */
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import type { Breaker, Mark, TrafficView, Wire } from '../../../../src/shared/contract/views/traffic.ts';
+import type { Breaker, Mark, TrafficView, Wire } from '../../../../src/shared/contract/simulation/views/traffic.ts';
 import { memo } from '../../../kit/memo.tsx';
 import { reducedMotion } from '../../../kit/motion.ts';
 import { useClock } from '../../../kit/pictures/clock.ts';

@@ -1,5 +1,5 @@
 /** What a playback says about the requests that fail: in its caption, and beside a goal that is met in spite of them. */
-import type { GoalReading } from '../../../../shared/contract/live.ts';
+import type { GoalReading } from '../../../../shared/contract/design/live.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';

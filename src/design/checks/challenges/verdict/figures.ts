@@ -1,5 +1,5 @@
 /** The numbers by which a run that broke can be compared with another one. */
-import type { Figure } from '../../../../shared/contract/live.ts';
+import type { Figure } from '../../../../shared/contract/design/live.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import { about } from '../../../report/words.ts';
 import { heatOf, isCalculable, utilizationOf } from '../calculated.ts';

@@ -1,5 +1,5 @@
 /** Says why a run held: what kept an incident from users, and how the busiest box coped with its load. */
-import type { MechanismId } from '../../../../shared/contract/challenge.ts';
+import type { MechanismId } from '../../../../shared/contract/design/challenge.ts';
 import { greatest } from '../../../../shared/util/greatest.ts';
 import { formatNumber, percent } from '../../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../../shared/util/text.ts';

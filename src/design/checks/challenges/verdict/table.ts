@@ -1,5 +1,5 @@
 /** The goals of a challenge as the rows of a table, and their values after a run. */
-import type { Goal, Measured } from '../../../../shared/contract/verdict.ts';
+import type { Goal, Measured } from '../../../../shared/contract/design/verdict.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import { SATURATED } from '../../../report/trial.ts';

@@ -4,7 +4,7 @@ import { listLines } from '../../../../course/grader/account/text.ts';
 import { placeOf } from '../../../../course/grader/story.ts';
 import type { Wording } from '../../../../course/grader/languages/wording.ts';
 import type { PastFailure } from '../../../../course/progress/coding-round.ts';
-import type { Failure, Place } from '../../../../shared/contract/failure.ts';
+import type { Failure, Place } from '../../../../shared/contract/course/failure.ts';
 import { firstSentence } from '../../../../shared/util/text.ts';
 import type { FailedTest } from '../../testing/failing-runs.ts';
 import { MAX_PRINTED_LINES } from '../../testing/messages.ts';

@@ -2,7 +2,7 @@
 import type * as vscode from 'vscode';
 import type { Exercise } from '../../../../course/pack/model.ts';
 import { exerciseKey, findNextExercise } from '../../../../course/progress/exercises.ts';
-import { nextLabel } from '../../../../shared/contract/next-step.ts';
+import { nextLabel } from '../../../../shared/contract/course/next-step.ts';
 import { isOnDisk } from '../../../../shared/os/platform.ts';
 import { isSameFile } from '../../../../shared/os/same-file.ts';
 import { commandOf } from '../../commands.ts';

@@ -4,7 +4,7 @@ import { stepsOf } from '../../../../course/pack/exercises/steps.ts';
 import type { Exercise } from '../../../../course/pack/model.ts';
 import { findCostliestObstacle, type CodingRound } from '../../../../course/progress/coding-round.ts';
 import { minutesOf } from '../../../../course/progress/steps.ts';
-import type { Pace, Review } from '../../../../shared/contract/exercise.ts';
+import type { Pace, Review } from '../../../../shared/contract/course/exercise.ts';
 import type { VsCode } from '../../host.ts';
 import { describeStoredFailure } from './failure-view.ts';
 

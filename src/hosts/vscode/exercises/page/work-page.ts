@@ -8,8 +8,8 @@ import {
   stepsOf,
   type ExerciseStep,
 } from '../../../../course/pack/exercises/steps.ts';
-import type { ExerciseState, TestRow } from '../../../../shared/contract/exercise.ts';
-import type { Failure } from '../../../../shared/contract/failure.ts';
+import type { ExerciseState, TestRow } from '../../../../shared/contract/course/exercise.ts';
+import type { Failure } from '../../../../shared/contract/course/failure.ts';
 import { isOnDisk } from '../../../../shared/os/platform.ts';
 import { isInside, isSameFile } from '../../../../shared/os/same-file.ts';
 import { columnBeside } from '../../columns.ts';

@@ -1,5 +1,5 @@
 /** The field of a panel's page that is also open in a real editor. The page owns the text, and takes over each edit. */
-import type { EditedField } from '../../../../shared/contract/questions.ts';
+import type { EditedField } from '../../../../shared/contract/course/questions.ts';
 import type { Disposable } from '../../disposables.ts';
 import { inBackground } from '../../errors.ts';
 import type { VsCode } from '../../host.ts';

@@ -7,8 +7,8 @@ import type { DesignDrill, DrillRef } from '../../../../course/pack/design-drill
 import { designDrillsOf, findDesignDrill } from '../../../../course/pack/design-drills/offered.ts';
 import { drillKey, drillStanding } from '../../../../course/progress/design-drills.ts';
 import { recordAnswer, idOf } from '../../../../course/progress/progress.ts';
-import type { DrillContract, DrillState } from '../../../../shared/contract/drill.ts';
-import { findEditedField } from '../../../../shared/contract/fields.ts';
+import type { DrillContract, DrillState } from '../../../../shared/contract/course/drill.ts';
+import { findEditedField } from '../../../../shared/contract/design/fields.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { applyEdit } from '../../designs/edits.ts';
 import { Disposables } from '../../disposables.ts';

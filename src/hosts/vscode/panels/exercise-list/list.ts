@@ -6,7 +6,7 @@ import { exerciseKey, nameOfExercise, suggestExercise } from '../../../../course
 import { caseStates, itemState, type ItemKey, type Progress } from '../../../../course/progress/progress.ts';
 import { judgeSolved, type CopyVerdict } from '../../../../course/progress/results.ts';
 import { minutesOf } from '../../../../course/progress/steps.ts';
-import type { ExerciseListState, ExerciseRow } from '../../../../shared/contract/exercise-list.ts';
+import type { ExerciseListState, ExerciseRow } from '../../../../shared/contract/course/exercise-list.ts';
 import { languageChoice, languageOf } from '../../exercises/languages.ts';
 import type { VsCode } from '../../host.ts';
 

@@ -1,5 +1,5 @@
 /** What the simulator takes over from a lesson's figure. */
-import type { Notebook, SeekTarget } from '../../../../shared/contract/simulation.ts';
+import type { Notebook, SeekTarget } from '../../../../shared/contract/simulation/simulation.ts';
 import type { SavedSession } from '../../../../simulation/catalog/saved.ts';
 import type { SavedPlay } from '../../../../simulation/playground/saved-play.ts';
 

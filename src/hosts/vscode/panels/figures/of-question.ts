@@ -1,5 +1,5 @@
 /** The figure of a question about a run. It has two moments: the situation in question, and its outcome. */
-import type { Moment } from '../../../../shared/contract/simulation.ts';
+import type { Moment } from '../../../../shared/contract/simulation/simulation.ts';
 import type { Question } from '../../../../course/pack/model.ts';
 import { harms } from '../../../../engine/sim/faults.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';

@@ -4,11 +4,15 @@
  */
 import { dequal } from 'dequal/lite';
 import * as v from 'valibot';
-import { computeChange } from '../../../../shared/contract/changes.ts';
-import type { PlayerMethod } from '../../../../shared/contract/figure-methods.ts';
-import type { OnwardLink } from '../../../../shared/contract/next-step.ts';
-import { isSameRun } from '../../../../shared/contract/playground.ts';
-import { simulationContract, SimulationView, type Notebook } from '../../../../shared/contract/simulation.ts';
+import { computeChange } from '../../../../shared/contract/messaging/changes.ts';
+import type { PlayerMethod } from '../../../../shared/contract/simulation/figure-methods.ts';
+import type { OnwardLink } from '../../../../shared/contract/course/next-step.ts';
+import { isSameRun } from '../../../../shared/contract/simulation/playground.ts';
+import {
+  simulationContract,
+  SimulationView,
+  type Notebook,
+} from '../../../../shared/contract/simulation/simulation.ts';
 import type { Scene } from '../../../../engine/scene/scene.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';

@@ -3,8 +3,8 @@ import { levelsOf, type Level, type PuzzleLevel } from '../../../../course/pack/
 import type { Difficulty, DistributedSimulation } from '../../../../course/pack/model.ts';
 import { levelKey, resultOf } from '../../../../course/progress/levels.ts';
 import { idOf, type Progress } from '../../../../course/progress/progress.ts';
-import type { CardPicture, GalleryContract } from '../../../../shared/contract/gallery.ts';
-import type { State } from '../../../../shared/contract/protocol.ts';
+import type { CardPicture, GalleryContract } from '../../../../shared/contract/course/gallery.ts';
+import type { State } from '../../../../shared/contract/messaging/protocol.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { Disposables } from '../../disposables.ts';

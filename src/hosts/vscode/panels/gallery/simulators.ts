@@ -5,7 +5,7 @@ import { arrangeGallery } from '../../../../course/pack/gallery.ts';
 import type { Simulator } from '../../../../course/pack/model.ts';
 import { familyOf, simulatorsOf } from '../../../../course/pack/simulators.ts';
 import { hasDone, hasDoneAny } from '../../../../course/progress/experiments.ts';
-import type { GalleryCard, GalleryContract } from '../../../../shared/contract/gallery.ts';
+import type { GalleryCard, GalleryContract } from '../../../../shared/contract/course/gallery.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { Disposables } from '../../disposables.ts';

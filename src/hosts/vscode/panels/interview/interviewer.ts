@@ -1,6 +1,6 @@
 /** Sends the request that a conversation awaits from its language model, and hands the reply back as an event. */
-import { messageOf } from '../../../../shared/contract/errors.ts';
-import { Throttle } from '../../../../shared/contract/throttle.ts';
+import { messageOf } from '../../../../shared/contract/messaging/errors.ts';
+import { Throttle } from '../../../../shared/contract/messaging/throttle.ts';
 import type { InterviewEvent } from '../../../../course/interview/events.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
 import { wordsSoFar } from '../../../../course/interview/talk/actions.ts';

@@ -1,11 +1,11 @@
 /** A mock interview in its panel: what the page can ask for, and the next interview after it. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
-import { BLANK_QUESTION, type PosedQuestion } from '../../../../shared/contract/any-question.ts';
-import type { InterviewContract, InterviewState } from '../../../../shared/contract/interview.ts';
-import type { QuestionRow } from '../../../../shared/contract/question-list.ts';
-import { EditedField, type Level } from '../../../../shared/contract/questions.ts';
-import { Format } from '../../../../shared/contract/stages.ts';
+import { BLANK_QUESTION, type PosedQuestion } from '../../../../shared/contract/interview/any-question.ts';
+import type { InterviewContract, InterviewState } from '../../../../shared/contract/interview/interview.ts';
+import type { QuestionRow } from '../../../../shared/contract/course/question-list.ts';
+import { EditedField, type Level } from '../../../../shared/contract/course/questions.ts';
+import { Format } from '../../../../shared/contract/interview/stages.ts';
 import { requirePrompt, sharedDives } from '../../../../course/interview/any-question.ts';
 import type { InterviewEvent } from '../../../../course/interview/events.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';

@@ -1,5 +1,5 @@
 /** The practice that a review leads to. */
-import type { Exercise } from '../../../../shared/contract/scorecard.ts';
+import type { Exercise } from '../../../../shared/contract/interview/scorecard.ts';
 import { resolveTopic } from '../../../../course/pack/built-in.ts';
 import type { DistributedSystemsTopic } from '../../../../course/pack/model.ts';
 import { isPracticed } from '../../../../course/practice/choose.ts';

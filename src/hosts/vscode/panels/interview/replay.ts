@@ -1,7 +1,7 @@
 /** The pictures of the review: the run behind a challenge, and the two drawings. */
-import { tellGivens } from '../../../../shared/contract/challenge.ts';
-import type { Playback } from '../../../../shared/contract/live.ts';
-import type { SolutionPicture } from '../../../../shared/contract/solution-picture.ts';
+import { tellGivens } from '../../../../shared/contract/design/challenge.ts';
+import type { Playback } from '../../../../shared/contract/design/live.ts';
+import type { SolutionPicture } from '../../../../shared/contract/design/solution-picture.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { buildInterviewAgenda } from '../../../../course/interview/challenges/scenario.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';

@@ -1,6 +1,6 @@
 /** Plays the open challenge of an interview on a thread. */
-import type { TrialResult } from '../../../../shared/contract/challenge-step.ts';
-import type { Playback } from '../../../../shared/contract/live.ts';
+import type { TrialResult } from '../../../../shared/contract/interview/challenge-step.ts';
+import type { Playback } from '../../../../shared/contract/design/live.ts';
 import { openTrial } from '../../../../course/interview/challenges/round.ts';
 import { buildInterviewAgenda } from '../../../../course/interview/challenges/scenario.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';

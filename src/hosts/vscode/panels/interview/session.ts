@@ -1,8 +1,8 @@
 /** Connects an interview to the editor: it holds the state, carries out the effects, and owns threads and language models. */
 import * as v from 'valibot';
 import { recordMarkedAnswer } from '../../../../course/progress/open-answers.ts';
-import type { InterviewState } from '../../../../shared/contract/interview.ts';
-import type { Level } from '../../../../shared/contract/questions.ts';
+import type { InterviewState } from '../../../../shared/contract/interview/interview.ts';
+import type { Level } from '../../../../shared/contract/course/questions.ts';
 import type { Asked } from '../../../../course/interview/answers.ts';
 import type { Effect, InterviewEvent } from '../../../../course/interview/events.ts';
 import { Interview } from '../../../../course/interview/interview.ts';

@@ -1,7 +1,7 @@
 /** What a lesson's panel shows and does. */
 import type * as vscode from 'vscode';
-import type { LessonContract, LessonLink, LessonState } from '../../../../shared/contract/lesson.ts';
-import type { ScenarioReport } from '../../../../shared/contract/scenario.ts';
+import type { LessonContract, LessonLink, LessonState } from '../../../../shared/contract/course/lesson.ts';
+import type { ScenarioReport } from '../../../../shared/contract/simulation/scenario.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { folderOf, readText } from '../../../../course/pack/files/files.ts';
 import type { Glossary } from '../../../../course/pack/markdown/glossary.ts';

@@ -4,8 +4,8 @@
  */
 import type * as vscode from 'vscode';
 import { decode } from '../../../../shared/util/decode.ts';
-import type { SimulationContract } from '../../../../shared/contract/simulation.ts';
-import { thingsIn, type Thing } from '../../../../shared/contract/things.ts';
+import type { SimulationContract } from '../../../../shared/contract/simulation/simulation.ts';
+import { thingsIn, type Thing } from '../../../../shared/contract/simulation/things.ts';
 import type { DistributedSimulation } from '../../../../course/pack/model.ts';
 import { inPack } from '../../computer.ts';
 import type { FoundSimulation } from '../../course/catalog.ts';

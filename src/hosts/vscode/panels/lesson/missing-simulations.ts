@@ -1,7 +1,7 @@
 /** Finds the simulations of a lesson that can't run, because they are code of a pack and the workspace isn't trusted. */
 import path from 'node:path';
 import { decode } from '../../../../shared/util/decode.ts';
-import type { MissingSimulation } from '../../../../shared/contract/lesson.ts';
+import type { MissingSimulation } from '../../../../shared/contract/course/lesson.ts';
 import { lessonLink } from '../../../../course/pack/markdown/links.ts';
 import type { Rendered } from '../../../../course/pack/markdown/markdown.ts';
 import { inPack } from '../../computer.ts';

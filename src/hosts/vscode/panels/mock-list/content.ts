@@ -4,8 +4,8 @@ import { cruxOf, designScenarios } from '../../../../course/practice/interview.t
 import { questionList } from '../../../../course/practice/question-list.ts';
 import { isUnlisted, searchRows } from '../../../../course/practice/question-search.ts';
 import { nameOf } from '../../../../course/practice/topic-question.ts';
-import { BLANK_QUESTION } from '../../../../shared/contract/any-question.ts';
-import type { MockListContract, MockListState } from '../../../../shared/contract/mock-list.ts';
+import { BLANK_QUESTION } from '../../../../shared/contract/interview/any-question.ts';
+import type { MockListContract, MockListState } from '../../../../shared/contract/interview/mock-list.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import type { Catalog } from '../../course/catalog.ts';
 import { Disposables } from '../../disposables.ts';

@@ -1,6 +1,6 @@
 /** The page that a link to a mock's run opens. It shows no strong answer, because the interview is still going on. */
 import * as v from 'valibot';
-import type { MockRunContract } from '../../../../shared/contract/mock-run.ts';
+import type { MockRunContract } from '../../../../shared/contract/interview/mock-run.ts';
 import type { PanelKind } from '../content.ts';
 import type { LinkServices } from '../interview/services.ts';
 
@@ -11,7 +11,7 @@ export type MockRunSubject = v.InferOutput<typeof MockRunSubject>;
 export function mockRunPanel(services: LinkServices): PanelKind<MockRunContract, MockRunSubject> {
   return {
     name: 'mock-run',
-    contract: async () => (await import('../../../../shared/contract/mock-run.ts')).mockRunContract,
+    contract: async () => (await import('../../../../shared/contract/interview/mock-run.ts')).mockRunContract,
     drawsDiagrams: false,
     subject: MockRunSubject,
     choose: () => services.choose(),

@@ -1,10 +1,10 @@
 /** Runs a scenario at all points of its sweeps, and shows the measurements. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
-import { userMessageOf } from '../../../../shared/contract/errors.ts';
-import type { PlotsContract, PlotsState, PlottedRun } from '../../../../shared/contract/plots.ts';
-import { ScenarioFindings } from '../../../../shared/contract/scenario.ts';
-import { Throttle } from '../../../../shared/contract/throttle.ts';
+import { userMessageOf } from '../../../../shared/contract/messaging/errors.ts';
+import type { PlotsContract, PlotsState, PlottedRun } from '../../../../shared/contract/simulation/plots.ts';
+import { ScenarioFindings } from '../../../../shared/contract/simulation/scenario.ts';
+import { Throttle } from '../../../../shared/contract/messaging/throttle.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { isSameFile } from '../../../../shared/os/same-file.ts';
 import type { Scene } from '../../../../engine/scene/scene.ts';

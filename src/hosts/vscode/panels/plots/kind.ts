@@ -1,6 +1,6 @@
 /** The plots panel. Its content is loaded when it first opens, to keep activation small. */
 import * as v from 'valibot';
-import { plotsContract, type PlotsContract } from '../../../../shared/contract/plots.ts';
+import { plotsContract, type PlotsContract } from '../../../../shared/contract/simulation/plots.ts';
 import type { PanelKind } from '../content.ts';
 import type { PlotsPanelServices } from './services.ts';
 

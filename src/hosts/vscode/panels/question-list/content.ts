@@ -7,12 +7,12 @@ import { questionList } from '../../../../course/practice/question-list.ts';
 import { createBehavioralMatcher } from '../../../../course/experience/behavioral-search.ts';
 import { isUnlisted, searchRows } from '../../../../course/practice/question-search.ts';
 import { exampleKey, nameOf, questionsNamed, type TopicQuestion } from '../../../../course/practice/topic-question.ts';
-import { BLANK_QUESTION } from '../../../../shared/contract/any-question.ts';
+import { BLANK_QUESTION } from '../../../../shared/contract/interview/any-question.ts';
 import {
   QuestionFilter,
   type QuestionListContract,
   type QuestionListState,
-} from '../../../../shared/contract/question-list.ts';
+} from '../../../../shared/contract/course/question-list.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { commandId } from '../../commands.ts';
 import { savePrintable } from '../../course/save-printable.ts';

@@ -9,7 +9,7 @@ import {
   type QuestionsContract,
   type QuestionsState,
   type QuestionResult,
-} from '../../../../shared/contract/questions.ts';
+} from '../../../../shared/contract/course/questions.ts';
 import { answeredInRound, answerIn, questionsIn, resultsOf, roundsOf } from '../../../../course/progress/assessment.ts';
 import type { Assessment, Question } from '../../../../course/pack/model.ts';
 import { idOf, questionKey, type Progress } from '../../../../course/progress/progress.ts';

@@ -2,8 +2,8 @@
 import { levelsOf } from '../../../../course/pack/levels.ts';
 import { levelAfter, levelKey } from '../../../../course/progress/levels.ts';
 import { idOf, questionKey, type ItemKey } from '../../../../course/progress/progress.ts';
-import type { Params, Result } from '../../../../shared/contract/protocol.ts';
-import type { QuestionsContract } from '../../../../shared/contract/questions.ts';
+import type { Params, Result } from '../../../../shared/contract/messaging/protocol.ts';
+import type { QuestionsContract } from '../../../../shared/contract/course/questions.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import type { Question } from '../../../../course/pack/model.ts';
 import { attemptAt, comesTrue, playFlowQuestion } from '../../../../course/practice/flow-questions.ts';

@@ -1,4 +1,4 @@
-import type { Answer, Feedback } from '../../../../shared/contract/questions.ts';
+import type { Answer, Feedback } from '../../../../shared/contract/course/questions.ts';
 import type { Question } from '../../../../course/pack/model.ts';
 import type { RunService } from '../../scenario/run-service.ts';
 

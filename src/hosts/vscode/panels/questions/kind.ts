@@ -1,5 +1,5 @@
 /** The question panel, for the questions of a topic, a practice set or an assessment. */
-import type { QuestionsContract } from '../../../../shared/contract/questions.ts';
+import type { QuestionsContract } from '../../../../shared/contract/course/questions.ts';
 import type { PanelKind } from '../content.ts';
 import { loadJudge } from './judge.ts';
 import type { SavedSet } from './question-sets.ts';
@@ -10,7 +10,7 @@ export function questionsPanel(services: QuestionsPanelServices): PanelKind<Ques
   const { vscode, course, progress, written, choose } = services;
   return {
     name: 'questions',
-    contract: async () => (await import('../../../../shared/contract/questions.ts')).questionsContract,
+    contract: async () => (await import('../../../../shared/contract/course/questions.ts')).questionsContract,
     drawsDiagrams: true,
     subject: QuestionsSubject,
     choose,

@@ -1,7 +1,7 @@
 /** The latest answer to each interview question, with its feedback. It is kept among the written answers. */
 import * as v from 'valibot';
 import { idOf, questionKey } from '../../../../course/progress/progress.ts';
-import { Answer, FollowUpReply, Marking, Reviewed } from '../../../../shared/contract/questions.ts';
+import { Answer, FollowUpReply, Marking, Reviewed } from '../../../../shared/contract/course/questions.ts';
 import type { WrittenAnswers } from '../../course/written-answers.ts';
 import type { AskedQuestion } from './question-sets.ts';
 

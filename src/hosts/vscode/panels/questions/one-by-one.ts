@@ -18,8 +18,8 @@ import {
   type FollowUpReply,
   type QuestionsContract,
   type QuestionsState,
-} from '../../../../shared/contract/questions.ts';
-import type { FigureContract } from '../../../../shared/contract/figure-methods.ts';
+} from '../../../../shared/contract/course/questions.ts';
+import type { FigureContract } from '../../../../shared/contract/simulation/figure-methods.ts';
 import { briefOf } from '../../../../course/interview/brief.ts';
 import type { Marks } from '../../../../course/interview/coverage.ts';
 import { chatPrompt, isWritten, type Answered } from '../../../../course/interview/material.ts';

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { partOf } from '../../../../course/pack/core.ts';
 import { flowQuestionTitle, isFlowQuestion } from '../../../../course/pack/flow-questions.ts';
 import type { PastInterview } from '../../../../course/interview/past.ts';
-import type { QuestionResult } from '../../../../shared/contract/questions.ts';
+import type { QuestionResult } from '../../../../shared/contract/course/questions.ts';
 import type { Assessment, DistributedSystemsTopic, Question } from '../../../../course/pack/model.ts';
 import { nameOf, questionsNamed } from '../../../../course/practice/topic-question.ts';
 import {
@@ -14,7 +14,7 @@ import {
   reviewsOf,
   type Progress,
 } from '../../../../course/progress/progress.ts';
-import { PosedQuestion } from '../../../../shared/contract/any-question.ts';
+import { PosedQuestion } from '../../../../shared/contract/interview/any-question.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { missedQuestions } from '../../../../course/progress/mastery.ts';
 import type { Catalog } from '../../course/catalog.ts';

@@ -1,5 +1,5 @@
 /** Answers a page's request for a picture of a worked solution. */
-import type { PictureName, SolutionPicture } from '../../../../shared/contract/solution-picture.ts';
+import type { PictureName, SolutionPicture } from '../../../../shared/contract/design/solution-picture.ts';
 import { shortenNames } from '../../../../course/interview/report/short-names.ts';
 import type { Question } from '../../../../course/pack/model.ts';
 import { makePicture } from '../../../../course/practice/solution-pictures.ts';

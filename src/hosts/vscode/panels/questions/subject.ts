@@ -1,7 +1,7 @@
 /** What a question panel or an interview panel is about. */
 import * as v from 'valibot';
-import { PosedQuestion } from '../../../../shared/contract/any-question.ts';
-import { Format } from '../../../../shared/contract/stages.ts';
+import { PosedQuestion } from '../../../../shared/contract/interview/any-question.ts';
+import { Format } from '../../../../shared/contract/interview/stages.ts';
 import { PracticeScope } from './practice-scope.ts';
 
 export const QuestionRef = v.object({ packId: v.string(), topicId: v.string(), questionId: v.string() });

@@ -1,8 +1,8 @@
 /** Exports runs to files and documents, and opens stored ones. */
 import type * as vscode from 'vscode';
 import { decode } from '../../../../shared/util/decode.ts';
-import { messageOf } from '../../../../shared/contract/errors.ts';
-import type { Picture } from '../../../../shared/contract/space-time.ts';
+import { messageOf } from '../../../../shared/contract/messaging/errors.ts';
+import type { Picture } from '../../../../shared/contract/simulation/space-time.ts';
 import { fromBase64 } from '../../../../shared/os/bytes.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';

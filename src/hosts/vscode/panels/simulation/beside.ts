@@ -3,13 +3,13 @@
  * in sync with them.
  */
 import * as v from 'valibot';
-import { Intro, type CompanionsView } from '../../../../shared/contract/run.ts';
-import type { SimulationContract, SimulationView } from '../../../../shared/contract/simulation.ts';
+import { Intro, type CompanionsView } from '../../../../shared/contract/simulation/run.ts';
+import type { SimulationContract, SimulationView } from '../../../../shared/contract/simulation/simulation.ts';
 import { SavedSession } from '../../../../simulation/catalog/saved.ts';
 import type { Session } from '../../../../simulation/sessions/session.ts';
 import type { Disposable } from '../../disposables.ts';
 import type { VsCode } from '../../host.ts';
-import type { PanelModel } from '../../../../shared/contract/channel.ts';
+import type { PanelModel } from '../../../../shared/contract/messaging/channel.ts';
 import type { Companion, InTime, Member } from './in-time.ts';
 
 type Methods = PanelModel<SimulationContract>['methods'];

@@ -3,14 +3,14 @@ import { actInOrder } from '../../../../simulation/sessions/methods.ts';
 import { dequal } from 'dequal/lite';
 import { simulatorsOf } from '../../../../course/pack/simulators.ts';
 import { idOf } from '../../../../course/progress/progress.ts';
-import type { PlayInput } from '../../../../shared/contract/playground.ts';
+import type { PlayInput } from '../../../../shared/contract/simulation/playground.ts';
 import type {
   Notebook,
   PredictionView,
   SimulationContract,
   SimulationView,
-} from '../../../../shared/contract/simulation.ts';
-import { Throttle } from '../../../../shared/contract/throttle.ts';
+} from '../../../../shared/contract/simulation/simulation.ts';
+import { Throttle } from '../../../../shared/contract/messaging/throttle.ts';
 import type { Session } from '../../../../simulation/sessions/session.ts';
 import { Beside, type SavedGroup } from './beside.ts';
 import type { PanelContent } from '../content.ts';

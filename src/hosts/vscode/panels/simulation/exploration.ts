@@ -1,13 +1,13 @@
 /** The measurements of a simulation panel. It runs one at a time, and keeps the latest ones for comparison. */
 import * as v from 'valibot';
-import { messageOf } from '../../../../shared/contract/errors.ts';
+import { messageOf } from '../../../../shared/contract/messaging/errors.ts';
 import type {
   ExplorationJob,
   ExplorationOrder,
   ExplorationView,
   MeasuringRefusal,
   TrialChoice,
-} from '../../../../shared/contract/exploration.ts';
+} from '../../../../shared/contract/simulation/exploration.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { loadDefinitionOfType } from '../../../../simulation/catalog/definitions.ts';
 import type { Exploration } from '../../../../simulation/measurement/exploration/exploration.ts';

@@ -4,7 +4,7 @@ import { levelsOf, puzzlesOf } from '../../../../course/pack/levels.ts';
 import { countSolved, levelAfter, levelKey } from '../../../../course/progress/levels.ts';
 import { itemState, lessonKey, type ItemKey } from '../../../../course/progress/progress.ts';
 import { isDone, topicOf } from '../../../../course/plan/task.ts';
-import { nextLabel, type OnwardLink } from '../../../../shared/contract/next-step.ts';
+import { nextLabel, type OnwardLink } from '../../../../shared/contract/course/next-step.ts';
 import { commandId } from '../../commands.ts';
 import type { CourseService } from '../../course/course-service.ts';
 import type { NextStep } from '../../course/next-step.ts';

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
-import type { SceneView, SimulationView } from '../../../../shared/contract/simulation.ts';
+import type { SceneView, SimulationView } from '../../../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { wordsOf } from '../../../../course/pack/exercises/words.ts';
 import { decode } from '../../../../shared/util/decode.ts';

@@ -1,8 +1,8 @@
 /** The methods of a simulation panel that lead out of it: to another panel, an editor, a file or the clipboard. */
-import type { Notebook, SimulationContract } from '../../../../shared/contract/simulation.ts';
+import type { Notebook, SimulationContract } from '../../../../shared/contract/simulation/simulation.ts';
 import { columnBeside } from '../../columns.ts';
 import { commandId } from '../../commands.ts';
-import type { PanelModel } from '../../../../shared/contract/channel.ts';
+import type { PanelModel } from '../../../../shared/contract/messaging/channel.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { isSameFile } from '../../../../shared/os/same-file.ts';
 import { shortName } from '../../../../simulation/catalog/own-simulations.ts';

@@ -1,8 +1,8 @@
 /** The learner's run at the moment when they broke something. A topic's last page shows it. */
 import * as v from 'valibot';
 import { idOf, type ItemKey } from '../../../../course/progress/progress.ts';
-import { CardPicture } from '../../../../shared/contract/gallery.ts';
-import type { SimulationView } from '../../../../shared/contract/simulation.ts';
+import { CardPicture } from '../../../../shared/contract/course/gallery.ts';
+import type { SimulationView } from '../../../../shared/contract/simulation/simulation.ts';
 import type { ProgressService } from '../../course/progress-service.ts';
 
 type Learner = Pick<ProgressService, 'pictures'>;

@@ -2,8 +2,8 @@
 import type { DistributedSimulation } from '../../../../course/pack/model.ts';
 import { recordPuzzleFailure, failedAt, resultOf, recordSolvedAtPar } from '../../../../course/progress/levels.ts';
 import { recordAnswer, itemState, setItemDone, recordStart } from '../../../../course/progress/progress.ts';
-import { isAtPar, type PlayView } from '../../../../shared/contract/playground.ts';
-import type { SimulationView } from '../../../../shared/contract/simulation.ts';
+import { isAtPar, type PlayView } from '../../../../shared/contract/simulation/playground.ts';
+import type { SimulationView } from '../../../../shared/contract/simulation/simulation.ts';
 import type { SavedSession } from '../../../../simulation/catalog/saved.ts';
 import { missedId } from '../../course/missed-predictions.ts';
 import type { ProgressService } from '../../course/progress-service.ts';

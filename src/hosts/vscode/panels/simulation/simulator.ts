@@ -3,9 +3,9 @@ import { compileSimulator, type CompiledSimulator } from '../../../../course/pac
 import type { Simulator } from '../../../../course/pack/model.ts';
 import { simulatorsOf } from '../../../../course/pack/simulators.ts';
 import { experimentKey, hasDone, withDone } from '../../../../course/progress/experiments.ts';
-import type { OnwardLink } from '../../../../shared/contract/next-step.ts';
-import type { SimulationView } from '../../../../shared/contract/simulation.ts';
-import type { SimulatorView } from '../../../../shared/contract/simulator.ts';
+import type { OnwardLink } from '../../../../shared/contract/course/next-step.ts';
+import type { SimulationView } from '../../../../shared/contract/simulation/simulation.ts';
+import type { SimulatorView } from '../../../../shared/contract/simulation/simulator.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { openingAt } from '../../../../simulation/simulators/script.ts';
 import type { Catalog } from '../../course/catalog.ts';

@@ -1,7 +1,7 @@
 /** What a simulation panel can show, and what it stores to be restored. */
 import * as v from 'valibot';
 import { PATTERN_NAMES, type PatternName } from '../../../../course/pack/exercises/patterns.ts';
-import { Notebook, SceneView } from '../../../../shared/contract/run.ts';
+import { Notebook, SceneView } from '../../../../shared/contract/simulation/run.ts';
 import { SavedPlay } from '../../../../simulation/playground/saved-play.ts';
 import { StoredRun } from '../../../../simulation/sessions/stored-run-schema.ts';
 import { SavedSession } from '../../../../simulation/catalog/saved.ts';

@@ -3,7 +3,7 @@ import { readText } from '../../../../course/pack/files/files.ts';
 import { renderSection } from '../../../../course/pack/markdown/markdown.ts';
 import { tasksOn, type Standing } from '../../../../course/plan/standing.ts';
 import { isDone, isTopicTask } from '../../../../course/plan/task.ts';
-import type { SummaryContract } from '../../../../shared/contract/summary.ts';
+import type { SummaryContract } from '../../../../shared/contract/course/summary.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import type { FoundTopic } from '../../course/catalog.ts';
 import { packFiles } from '../../course/pack-reader.ts';

@@ -1,7 +1,7 @@
 /** DynamoDB's parts with their states, and the health of the partition's group. */
-import type { NodeIcon } from '../../../../shared/contract/node-icon.ts';
-import type { About } from '../../../../shared/contract/views/architecture.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { NodeIcon } from '../../../../shared/contract/simulation/node-icon.ts';
+import type { About } from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import {
   APPLICATIONS,

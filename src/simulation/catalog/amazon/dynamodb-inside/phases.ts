@@ -1,6 +1,6 @@
 /** Divides a run into the phases of the partition's leadership, each with its attempts. */
-import type { Phase } from '../../../../shared/contract/views/subjects/dynamodb.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Phase } from '../../../../shared/contract/simulation/views/subjects/dynamodb.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { FIRST_ROUTE, zoneOf } from './model/layout.ts';
 import type { InsideMessage, InsideNote } from './model/messages.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

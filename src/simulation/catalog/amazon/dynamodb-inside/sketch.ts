@@ -1,7 +1,12 @@
 /** DynamoDB as a teacher would draw it: a lane for each zone down to its replica, and a timeline of who leads. */
-import type { Box, Service, Sketch, SupportingPart } from '../../../../shared/contract/views/architecture.ts';
-import type { Phase } from '../../../../shared/contract/views/subjects/dynamodb.ts';
-import type { Card, Grid } from '../../../../shared/contract/views/board.ts';
+import type {
+  Box,
+  Service,
+  Sketch,
+  SupportingPart,
+} from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { Phase } from '../../../../shared/contract/simulation/views/subjects/dynamodb.ts';
+import type { Card, Grid } from '../../../../shared/contract/simulation/views/board.ts';
 import { APPLICATIONS, AUTOADMIN, FIRST_ROUTE, FLEET, METADATA, neighborOf, ROUTERS } from './model/layout.ts';
 import { LEASE_WAIT } from './model/lease.ts';
 import type { InsideMessage, InsideNote } from './model/messages.ts';

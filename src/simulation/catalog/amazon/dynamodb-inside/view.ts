@@ -1,5 +1,5 @@
 /** The role and the state of each node, for its box, the inspector and scenarios. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { Application } from './model/application.ts';
 import { Autoadmin } from './model/autoadmin.ts';
 import type { Lease } from './model/lease.ts';

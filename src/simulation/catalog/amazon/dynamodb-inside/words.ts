@@ -1,5 +1,5 @@
 /** The dictionary of DynamoDB's inside. The replicas' election has the words of Multi-Paxos. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import { parseOperation } from './model/application.ts';
 import { FLEET, METADATA } from './model/layout.ts';

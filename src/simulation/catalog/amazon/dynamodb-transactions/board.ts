@@ -3,8 +3,8 @@
  * it, so two transactions that want the same items each have an arrow of their own to every one. The router
  * stands outside, beside the application that has used it last.
  */
-import type { BoardArrow, BoardView, Card, Grid } from '../../../../shared/contract/views/board.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { BoardArrow, BoardView, Card, Grid } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { Application } from './model/client.ts';
 import { nameOf as nameOfCall } from './model/commands.ts';
 import { FrontEnd } from './model/front-end.ts';

@@ -1,5 +1,5 @@
 /** Describes applications, the front ends and the leaders of items, and what a request is waiting for. */
-import type { GroupView } from '../../../../shared/contract/elements.ts';
+import type { GroupView } from '../../../../shared/contract/simulation/elements.ts';
 import { Application } from './model/client.ts';
 import { nameOf } from './model/commands.ts';
 import { FrontEnd, type Task } from './model/front-end.ts';

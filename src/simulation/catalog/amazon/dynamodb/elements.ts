@@ -5,7 +5,7 @@ import type {
   RateView,
   RangesView,
   SeriesView,
-} from '../../../../shared/contract/elements.ts';
+} from '../../../../shared/contract/simulation/elements.ts';
 import { AdmissionControl } from './model/admission-control.ts';
 import { budgetOf, unitsOf, type Budget } from './model/capacity.ts';
 import { DynamoClient, type Second } from './model/client.ts';

@@ -1,5 +1,5 @@
 /** The traffic view of a table: its partitions against their limit, and the capacity of the whole table. */
-import type { Branch, Meter, Station, TrafficView } from '../../../../shared/contract/views/traffic.ts';
+import type { Branch, Meter, Station, TrafficView } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import { AdmissionControl } from './model/admission-control.ts';
 import { budgetOf, unitsOf, type Budget } from './model/capacity.ts';

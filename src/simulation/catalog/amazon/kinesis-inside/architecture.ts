@@ -1,5 +1,5 @@
 /** A Kinesis stream as one would draw it. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { processedIn } from './model/consumer.ts';
 import { CONSUMERS, FRONT_ENDS, LEASES, PRODUCER, SHARD_MAP, STORAGE_NODES } from './model/fleet.ts';

@@ -1,7 +1,7 @@
 /** The arrows of a put: each attempt from the producer through a front end to the leader and its replicas, and back. */
 import { groupBy } from '../../../../shared/util/group-by.ts';
-import type { TracedRequest } from '../../../../shared/contract/views/architecture.ts';
-import type { BoardArrow } from '../../../../shared/contract/views/board.ts';
+import type { TracedRequest } from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { BoardArrow } from '../../../../shared/contract/simulation/views/board.ts';
 import { FRONT_ENDS, PRODUCER, STORAGE_NODES } from './model/fleet.ts';
 import { SPLIT, type StreamMessage, type StreamNote } from './model/messages.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

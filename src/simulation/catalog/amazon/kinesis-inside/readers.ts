@@ -1,5 +1,5 @@
 /** The consumers in Kinesis's sketch: what each has processed, and whether the lease table has its checkpoint. */
-import type { BoardArrow, Card } from '../../../../shared/contract/views/board.ts';
+import type { BoardArrow, Card } from '../../../../shared/contract/simulation/views/board.ts';
 import { Consumer } from './model/consumer.ts';
 import { CONSUMERS, LEASES } from './model/fleet.ts';
 import type { StoredRecord, StreamMessage, StreamNote } from './model/messages.ts';

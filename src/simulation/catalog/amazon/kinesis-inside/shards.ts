@@ -1,6 +1,6 @@
 /** The stream's records and shards: what is committed, what each zone has stored, and what the lease table knows. */
-import type { Shelf } from '../../../../shared/contract/views/board.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Shelf } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { CHILDREN, KEY_NAMES, KEYS, LEASES, PARENT } from './model/fleet.ts';
 import { SPLIT, type StoredRecord, type StreamMessage, type StreamNote } from './model/messages.ts';
 import { putIn } from './model/storage-node.ts';

@@ -1,6 +1,6 @@
 /** Kinesis as a teacher would draw it: each zone has a copy of the records, and the consumers stand below. */
-import type { Service, Sketch, SupportingPart } from '../../../../shared/contract/views/architecture.ts';
-import type { BoardArrow, Card, Grid } from '../../../../shared/contract/views/board.ts';
+import type { Service, Sketch, SupportingPart } from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { BoardArrow, Card, Grid } from '../../../../shared/contract/simulation/views/board.ts';
 import { CONSUMERS, FRONT_ENDS, LEASES, PRODUCER, SHARD_MAP, STORAGE_NODES } from './model/fleet.ts';
 import type { StreamMessage, StreamNote } from './model/messages.ts';
 import { StorageNode } from './model/storage-node.ts';

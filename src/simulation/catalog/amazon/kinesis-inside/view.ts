@@ -1,5 +1,5 @@
 /** What each node of Kinesis shows of its state, in its box and in the inspector. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { Consumer, processedIn } from './model/consumer.ts';
 import { CONSUMERS, PARENT, SHARD_MAP } from './model/fleet.ts';
 import { SPLIT, type StoredRecord, type StreamMessage } from './model/messages.ts';

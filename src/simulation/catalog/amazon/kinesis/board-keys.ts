@@ -2,8 +2,8 @@
  * Pictures how partition keys hash into shards, with a row for each of four keys. The model has flows of records over
  * ranges of hashes, so a key is one hash, and its records are its part of each batch that covers this hash.
  */
-import type { BoardArrow, BoardView, Card, Grid, Shelf } from '../../../../shared/contract/views/board.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { BoardArrow, BoardView, Card, Grid, Shelf } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { counted, percent } from '../../../../shared/util/numbers.ts';
 import { clipFlows, includes, KEYS, total, type Flow } from '../dynamodb/model/key-space.ts';
 import type { KinesisMessage } from './model/messages.ts';

@@ -5,7 +5,7 @@ import type {
   RangesView,
   RateView,
   SeriesView,
-} from '../../../../shared/contract/elements.ts';
+} from '../../../../shared/contract/simulation/elements.ts';
 import { KEYS, total } from '../dynamodb/model/key-space.ts';
 import { FrontEnd } from './model/front-end.ts';
 import type { KinesisMessage } from './model/messages.ts';

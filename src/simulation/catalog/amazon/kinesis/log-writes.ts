@@ -1,5 +1,5 @@
 /** Pictures where the producer's records go: how full each shard is in each second, and what is throttled. */
-import type { LogClient, LogLabel, LogRow, LogView } from '../../../../shared/contract/views/log.ts';
+import type { LogClient, LogLabel, LogRow, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import { WRITES } from '../../../../engine/building-blocks/kinesis-limits.ts';
 import { Producer } from './model/producer.ts';
 import type { Shard } from './model/shard.ts';

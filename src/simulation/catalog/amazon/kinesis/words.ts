@@ -1,5 +1,5 @@
 /** The dictionary of a Kinesis stream: the meaning of its messages and events, for readers and for scenarios. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import { total } from '../dynamodb/model/key-space.ts';

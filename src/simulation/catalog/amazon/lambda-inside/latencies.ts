@@ -1,7 +1,7 @@
 /** The bars that compare the latest order with an earlier one, so that a cold start stands beside a warm one. */
-import type { Card } from '../../../../shared/contract/views/board.ts';
-import type { Latencies } from '../../../../shared/contract/views/subjects/lambda.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Card } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Latencies } from '../../../../shared/contract/simulation/views/subjects/lambda.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { PATIENCE } from './model/fleet.ts';
 import type { InvokeMessage } from './model/messages.ts';
 import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';

@@ -1,6 +1,6 @@
 /** Lambda as a teacher would draw it: a lane for each zone from the shop to its charges, and the helpers aside. */
-import type { Service, Sketch } from '../../../../shared/contract/views/architecture.ts';
-import type { Card, Grid } from '../../../../shared/contract/views/board.ts';
+import type { Service, Sketch } from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { Card, Grid } from '../../../../shared/contract/simulation/views/board.ts';
 import { chargesIn } from './model/customer.ts';
 import { CALLER, FRONT_ENDS, ORIGIN, PAYMENTS, WORKERS } from './model/fleet.ts';
 import { orderOf, type InvokeMessage, type InvokeNote } from './model/messages.ts';
@@ -17,7 +17,7 @@ import { scanOrders } from './orders.ts';
 import { CHARGE_CELLS, drawOrderPath } from './paths.ts';
 import { stateOf } from './view.ts';
 import { INVOKE_WORDS } from './words.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 
 type Moment = PicturedMoment<InvokeMessage>;
 

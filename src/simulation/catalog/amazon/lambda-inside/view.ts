@@ -1,5 +1,5 @@
 /** What each node of Lambda shows of its state, in its box and in the inspector. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { Assigner } from './model/assigner.ts';
 import { Counting } from './model/counting.ts';

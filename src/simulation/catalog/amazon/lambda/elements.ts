@@ -1,5 +1,5 @@
 /** Shows the traffic of an account, and its history. */
-import type { ElementsView, GroupView, RateView, SeriesView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, GroupView, RateView, SeriesView } from '../../../../shared/contract/simulation/elements.ts';
 import { LambdaClient } from './model/client.ts';
 import { Database } from './model/database.ts';
 import { EventQueue } from './model/event-queue.ts';

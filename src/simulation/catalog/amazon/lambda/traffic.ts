@@ -1,6 +1,6 @@
 /** The traffic view of Lambda: the first function's callers, who fills the concurrency, and the database behind it. */
-import type { Chart, Pool, Station, TrafficView } from '../../../../shared/contract/views/traffic.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Chart, Pool, Station, TrafficView } from '../../../../shared/contract/simulation/views/traffic.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import { LambdaClient } from './model/client.ts';
 import { Database } from './model/database.ts';

@@ -2,8 +2,8 @@
  * Draws the race for the DNS record from left to right, with a lane for each enactor, and one for what the record says
  * after each step. Once an old plan has come late, the steps of that race stay, whether DNS took the plan or not.
  */
-import type { BoardView, Card } from '../../../../shared/contract/views/board.ts';
-import type { Remark, Tone } from '../../../../shared/contract/views/tone.ts';
+import type { BoardView, Card } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Remark, Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import { Enactor } from './model/enactor.ts';
 import type { OutageMessage, OutageNote, PlanNumber } from './model/messages.ts';
 import { endpointIn } from './model/name-service.ts';

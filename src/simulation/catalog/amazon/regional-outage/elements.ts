@@ -1,5 +1,5 @@
 /** The dashboards of a region, as on-call engineers see them. */
-import type { ElementsView, GroupView, RateView, SeriesView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, GroupView, RateView, SeriesView } from '../../../../shared/contract/simulation/elements.ts';
 import { Applications, CALLS } from './model/applications.ts';
 import { Database } from './model/database.ts';
 import { HostManager, type Minute } from './model/host-manager.ts';

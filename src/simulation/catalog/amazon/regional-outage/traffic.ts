@@ -1,5 +1,5 @@
 /** The traffic views of the outage: calls on their way to DynamoDB, and EC2's leases. */
-import type { Pool, TrafficView } from '../../../../shared/contract/views/traffic.ts';
+import type { Pool, TrafficView } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { Applications, CALLS } from './model/applications.ts';
 import { Database } from './model/database.ts';
 import { HostManager } from './model/host-manager.ts';

@@ -1,7 +1,7 @@
 /** S3's parts, each with what it has of the object in the latest request. */
-import type { NodeIcon } from '../../../../shared/contract/node-icon.ts';
-import type { About } from '../../../../shared/contract/views/architecture.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { NodeIcon } from '../../../../shared/contract/simulation/node-icon.ts';
+import type { About } from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { journalOn } from './model/journal-node.ts';
 import {

@@ -1,5 +1,5 @@
 /** The index and placement, as the engineer on call sees them. */
-import type { BoardView } from '../../../../shared/contract/views/board.ts';
+import type { BoardView } from '../../../../shared/contract/simulation/views/board.ts';
 import { DISKS, FRONT_ENDS } from './model/layout.ts';
 import type { InsideMessage, InsideNote } from './model/messages.ts';
 import { Subsystem, type SubsystemSecond } from './model/subsystem.ts';

@@ -1,6 +1,6 @@
 /** The arrows of a request. Each fleet behind the front ends takes one arrow, however many of its nodes are asked. */
-import type { TracedRequest } from '../../../../shared/contract/views/architecture.ts';
-import type { BoardArrow } from '../../../../shared/contract/views/board.ts';
+import type { TracedRequest } from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { BoardArrow } from '../../../../shared/contract/simulation/views/board.ts';
 import { APPLICATIONS, DISKS, INDEX, JOURNAL, WITNESSES } from './model/layout.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import { arrow, boldArrow, idOf } from '../../kit/views/board.ts';

@@ -1,6 +1,6 @@
 /** S3 as a teacher would draw it: requests run from the applications through the front ends' caches to the services. */
-import type { Service, Sketch } from '../../../../shared/contract/views/architecture.ts';
-import type { Card, Shelf } from '../../../../shared/contract/views/board.ts';
+import type { Service, Sketch } from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { Card, Shelf } from '../../../../shared/contract/simulation/views/board.ts';
 import {
   APPLICATIONS,
   CODE,

@@ -1,5 +1,5 @@
 /** What S3's disks hold of one object: the shards of its current version, of older ones, and of PUTs without a commit. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { DISKS } from './model/layout.ts';
 import type { InsideMessage, InsideNote } from './model/messages.ts';
 import { FrontEnd } from '../s3/model/front-end.ts';

@@ -1,5 +1,5 @@
 /** The disks of S3 as a sequence diagram: the shards that they store, lose and rebuild from each other. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { entriesOn } from './model/index-server.ts';
 import type { S3Message, S3Note } from './model/messages.ts';

@@ -8,7 +8,7 @@ import type {
   OperationView,
   RateView,
   TableView,
-} from '../../../../shared/contract/elements.ts';
+} from '../../../../shared/contract/simulation/elements.ts';
 import { DynamoClient } from '../dynamodb/model/client.ts';
 import { entriesOn, IndexServer, uploadsOn } from './model/index-server.ts';
 import { decode } from './model/erasure-code.ts';

@@ -1,6 +1,6 @@
 /** S3 as its applications see it: requests, answers and the object's content. Its servers share one lifeline. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { etagOf, FrontEnd } from './model/front-end.ts';
 import { entriesOn, uploadsOn } from './model/index-server.ts';

@@ -1,5 +1,5 @@
 /** The traffic view of a bucket: its index partitions against their limit. */
-import type { TrafficView } from '../../../../shared/contract/views/traffic.ts';
+import type { TrafficView } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { IndexServer } from './model/index-server.ts';
 import { PREFIX_RATE } from '../../../../engine/building-blocks/s3-limits.ts';
 import type { S3Message, S3Note } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** The dictionary of an S3 bucket: the meaning of its messages and events, for readers and for scenarios. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { keyName, total } from '../dynamodb/model/key-space.ts';
 import { SPLIT } from '../dynamodb/model/partition.ts';
 import { nameOf as requestName } from './model/client.ts';

@@ -1,5 +1,5 @@
 /** Close-ups of blocking: why participants in doubt can't decide, and what their locks do to other transactions. */
-import type { Cell, Link, Strip } from '../../../../shared/contract/views/network.ts';
+import type { Cell, Link, Strip } from '../../../../shared/contract/simulation/views/network.ts';
 import type { Decided } from './model/voting.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';

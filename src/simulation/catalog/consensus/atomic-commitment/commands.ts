@@ -2,7 +2,7 @@
  * The commands of a commit protocol. Participants can abort a transaction until they vote, and the other nodes begin
  * them.
  */
-import type { CommandFormView } from '../../../../shared/contract/simulation.ts';
+import type { CommandFormView } from '../../../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { createNamer, parseTransaction, type TransactionId } from './model/transaction.ts';
 import type { Command } from '../../../../engine/scene/vocabulary.ts';

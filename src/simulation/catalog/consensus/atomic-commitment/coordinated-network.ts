@@ -1,5 +1,5 @@
 /** Shows two- and three-phase commit: the coordinators above their participants, beside what each has logged. */
-import type { Cell, NetworkTable, NetworkView } from '../../../../shared/contract/views/network.ts';
+import type { Cell, NetworkTable, NetworkView } from '../../../../shared/contract/simulation/views/network.ts';
 import type { TransactionId } from './model/transaction.ts';
 import type { ThreePhaseMessage } from '../three-phase-commit/model/messages.ts';
 import type { TwoPhaseMessage } from '../two-phase-commit/model/messages.ts';

@@ -1,5 +1,5 @@
 /** The table of two- and three-phase commit: each node's vote and decision, and whether its log still has them. */
-import type { Cell, NetworkTable, TableRow } from '../../../../shared/contract/views/network.ts';
+import type { Cell, NetworkTable, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
 import { isInDoubt } from './model/ledger.ts';
 import type { VotingNote } from './model/voting.ts';
 import type { Node } from '../../../../engine/sim/node.ts';

@@ -1,5 +1,5 @@
 /** What the sequence diagrams and timelines of commit protocols say about a transaction's outcome. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { buildLedger, isInDoubt, readRecords } from './model/ledger.ts';
 import type { Decision, TransactionId } from './model/transaction.ts';
 import type { Node } from '../../../../engine/sim/node.ts';

@@ -1,6 +1,6 @@
 /** What the network views of all commit protocols show of a node: its vote, its locks, and its decision. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
-import type { Cell, NetworkTable, Tally, TableRow } from '../../../../shared/contract/views/network.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
+import type { Cell, NetworkTable, Tally, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
 import { buildLedger, NO_STANDING, readRecords, type Standing } from './model/ledger.ts';
 import type { Decision, TransactionId } from './model/transaction.ts';
 import type { Node } from '../../../../engine/sim/node.ts';

@@ -1,5 +1,5 @@
 /** Shows the logs, decisions and doubts of commit protocols. */
-import type { LogEntryView } from '../../../../shared/contract/simulation.ts';
+import type { LogEntryView } from '../../../../shared/contract/simulation/simulation.ts';
 import { isInDoubt, buildLedger, readRecords } from './model/ledger.ts';
 import type { Decision, TransactionId } from './model/transaction.ts';
 import type { DurableLog, NodeId } from '../../../../engine/sim/process.ts';

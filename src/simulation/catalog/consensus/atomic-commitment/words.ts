@@ -1,5 +1,5 @@
 /** The shared part of the commit protocols' dictionaries: common messages and fields, and a source. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import type { Recovered } from './model/logging-node.ts';
 import type { Decision, Transaction, TransactionId } from './model/transaction.ts';
 import type { Decided, VotingNote } from './model/voting.ts';

@@ -1,5 +1,5 @@
 /** Shows the groups, and the links that matter: all of them together would hide the groups. */
-import type { ElementsView, GroupView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, GroupView } from '../../../../shared/contract/simulation/elements.ts';
 import { GroupMember } from './model/member.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { RunMoment } from '../../kit/definition.ts';

@@ -1,5 +1,5 @@
 /** What a group has committed about a transaction, and what each member's log holds. */
-import type { Cell } from '../../../../shared/contract/views/network.ts';
+import type { Cell } from '../../../../shared/contract/simulation/views/network.ts';
 import type { Decision, TransactionId } from '../atomic-commitment/model/transaction.ts';
 import { groupOf, type Layout } from './model/layout.ts';
 import { recordIn, type GroupId, type GroupMessage, type GroupNote } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** Draws two-phase commit between the leaders. Of a group's own traffic, only the records that it replicates show. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
 import type { TransactionId } from '../atomic-commitment/model/transaction.ts';
 import { groupOf } from './model/layout.ts';
 import { GroupMember } from './model/member.ts';

@@ -2,7 +2,7 @@
  * Explains what members of groups are waiting for, and whether two-phase commit over groups can make progress. A group
  * in doubt has to hear from the one that decides, and each of them needs a majority to speak.
  */
-import type { StuckView } from '../../../../shared/contract/simulation.ts';
+import type { StuckView } from '../../../../shared/contract/simulation/simulation.ts';
 import { groupName, membersOf } from './model/layout.ts';
 import { GroupMember } from './model/member.ts';
 import type { GroupId, GroupMessage } from './model/messages.ts';

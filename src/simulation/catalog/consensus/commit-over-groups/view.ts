@@ -1,5 +1,5 @@
 /** Describes members of groups: who leads, what the log says, what they are waiting for, and what they keep locked. */
-import type { LogEntryView } from '../../../../shared/contract/simulation.ts';
+import type { LogEntryView } from '../../../../shared/contract/simulation/simulation.ts';
 import type { Decision, TransactionId } from '../atomic-commitment/model/transaction.ts';
 import { groupName } from './model/layout.ts';
 import { GroupMember } from './model/member.ts';

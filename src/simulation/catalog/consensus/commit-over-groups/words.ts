@@ -1,5 +1,5 @@
 /** The dictionary of two-phase commit over groups: one entry for each message, note, timer and role. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { groupName } from './model/layout.ts';
 import { GroupMember } from './model/member.ts';
 import {

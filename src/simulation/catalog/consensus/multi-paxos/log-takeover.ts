@@ -1,5 +1,5 @@
 /** A change of leaders in the log view: what the promises reported, and which commands have lost their slots. */
-import type { LogArrow, LogMarker, LogRow } from '../../../../shared/contract/views/log.ts';
+import type { LogArrow, LogMarker, LogRow } from '../../../../shared/contract/simulation/views/log.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import { MultiPaxosClient } from './model/client.ts';
 import type { Entry, MultiPaxosMessage, Slot } from './model/messages.ts';

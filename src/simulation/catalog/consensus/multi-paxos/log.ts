@@ -1,5 +1,5 @@
 /** Draws each server's slots, with their values and their holes, below what the clients were told. */
-import type { LogClient, LogRecord, LogRow, LogView } from '../../../../shared/contract/views/log.ts';
+import type { LogClient, LogRecord, LogRow, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import { formatKeyValue } from '../key-value/model/commands.ts';
 import type { MultiPaxosMessage, MultiPaxosNote, Slot } from './model/messages.ts';
 import { MultiPaxosServer } from './model/server.ts';

@@ -1,5 +1,5 @@
 /** Shows the servers in a ring beside their slots, which are chosen in any order and executed in order. */
-import type { NetworkTable, NetworkView, TableRow } from '../../../../shared/contract/views/network.ts';
+import type { NetworkTable, NetworkView, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import type { SlotLog } from './model/log.ts';
 import type { MultiPaxosMessage, MultiPaxosNote } from './model/messages.ts';

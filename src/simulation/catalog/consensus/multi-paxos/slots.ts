@@ -1,5 +1,5 @@
 /** A server's slots as cells of the network view. */
-import type { Cell } from '../../../../shared/contract/views/network.ts';
+import type { Cell } from '../../../../shared/contract/simulation/views/network.ts';
 import { SlotLog } from './model/log.ts';
 import type { Entry, MultiPaxosMessage, Slot } from './model/messages.ts';
 import { MultiPaxosServer } from './model/server.ts';

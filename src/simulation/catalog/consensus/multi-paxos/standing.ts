@@ -1,5 +1,5 @@
 /** Explains what each node is waiting for, and whether the servers can make progress at all. */
-import type { StuckView } from '../../../../shared/contract/simulation.ts';
+import type { StuckView } from '../../../../shared/contract/simulation/simulation.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { formatKeyValue } from '../key-value/model/commands.ts';
 import { MultiPaxosClient } from './model/client.ts';

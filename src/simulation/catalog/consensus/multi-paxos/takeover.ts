@@ -1,5 +1,5 @@
 /** A close-up of a change of leaders: what the promises report for each open slot, and what the new leader makes of it. */
-import type { Cell, Link, Strip } from '../../../../shared/contract/views/network.ts';
+import type { Cell, Link, Strip } from '../../../../shared/contract/simulation/views/network.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import type { Entry, MultiPaxosMessage, MultiPaxosNote, Slot, Value } from './model/messages.ts';
 import type { MultiPaxosServer } from './model/server.ts';

@@ -1,5 +1,5 @@
 /** Describes servers and clients of Multi-Paxos: their knowledge about each slot, and the holes in it. */
-import type { LogEntryView } from '../../../../shared/contract/simulation.ts';
+import type { LogEntryView } from '../../../../shared/contract/simulation/simulation.ts';
 import { formatKeyValue, valueIn } from '../key-value/model/commands.ts';
 import { MultiPaxosClient } from './model/client.ts';
 import { SlotLog } from './model/log.ts';

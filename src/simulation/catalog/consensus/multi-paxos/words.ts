@@ -1,5 +1,5 @@
 /** The dictionary of Multi-Paxos: one entry for each message, note, timer and role. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { formatKeyValue, readKeyValue } from '../key-value/model/commands.ts';
 import { collectHistory, isOfCommands, keyValueStore } from '../key-value/model/history.ts';

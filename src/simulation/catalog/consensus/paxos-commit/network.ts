@@ -1,6 +1,6 @@
 /** Shows the acceptors above the resource managers, beside a table of the votes that each acceptor holds. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
-import type { NetworkView, Tally, TableRow } from '../../../../shared/contract/views/network.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
+import type { NetworkView, Tally, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { majority } from '../paxos/model/ballots.ts';
 import type { PaxosCommitMessage } from './model/messages.ts';

@@ -2,7 +2,7 @@
  * Explains what nodes are waiting for in Paxos Commit, and whether it can make progress. For that, a server has to
  * reach a majority of the servers.
  */
-import type { StuckView } from '../../../../shared/contract/simulation.ts';
+import type { StuckView } from '../../../../shared/contract/simulation/simulation.ts';
 import type { TransactionId } from '../atomic-commitment/model/transaction.ts';
 import type { PaxosCommitMessage } from './model/messages.ts';
 import { ResourceManager } from './model/resource-manager.ts';

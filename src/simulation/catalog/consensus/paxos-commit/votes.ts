@@ -1,5 +1,5 @@
 /** The votes that the acceptors hold. A vote is chosen once a majority has accepted it in one ballot. */
-import type { Cell } from '../../../../shared/contract/views/network.ts';
+import type { Cell } from '../../../../shared/contract/simulation/views/network.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import type { Accepted, Value } from './model/ballots.ts';
 import type { PaxosCommitNote } from './model/messages.ts';

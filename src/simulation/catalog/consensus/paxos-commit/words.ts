@@ -1,5 +1,5 @@
 /** The dictionary of Paxos Commit: one entry for each message, note, timer and role. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

@@ -1,5 +1,5 @@
 /** Close-ups of how a value passes from an earlier ballot to a later one, through the acceptors that are in both. */
-import type { Cell, Strip } from '../../../../shared/contract/views/network.ts';
+import type { Cell, Strip } from '../../../../shared/contract/simulation/views/network.ts';
 import { majority, type Proposal } from './model/ballots.ts';
 import type { PaxosMessage, Promised } from './model/messages.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

@@ -1,5 +1,5 @@
 /** Commands for proposers: the value to propose. */
-import type { CommandFormView } from '../../../../shared/contract/simulation.ts';
+import type { CommandFormView } from '../../../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { rolesByName } from './model/ensemble.ts';
 import type { PaxosMessage } from './model/messages.ts';

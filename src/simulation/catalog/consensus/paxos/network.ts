@@ -1,6 +1,11 @@
 /** Shows the proposers above the acceptors, beside a table of who promised and accepted what in each ballot. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
-import type { Cell, NetworkTable, NetworkView, TableRow } from '../../../../shared/contract/views/network.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
+import type {
+  Cell,
+  NetworkTable,
+  NetworkView,
+  TableRow,
+} from '../../../../shared/contract/simulation/views/network.ts';
 import { majority } from './model/ballots.ts';
 import { ensembleOf, rolesByName } from './model/ensemble.ts';
 import type { AcceptorRecord, PaxosMessage, PaxosNote, Promised } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** Explains what each node is waiting for, and whether a value can still be chosen. */
-import type { StuckView } from '../../../../shared/contract/simulation.ts';
+import type { StuckView } from '../../../../shared/contract/simulation/simulation.ts';
 import { majority } from './model/ballots.ts';
 import { ensembleOf, rolesByName } from './model/ensemble.ts';
 import type { LearnerState } from './model/learner.ts';

@@ -1,5 +1,5 @@
 /** The dictionary of Paxos: one entry for each message, note, timer and role. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { rolesByName, type Role } from './model/ensemble.ts';
 import { consensusObject, isOfProposals, collectProposals } from './model/history.ts';
 import type { PaxosMessage, PaxosNote } from './model/messages.ts';

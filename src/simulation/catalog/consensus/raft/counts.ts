@@ -1,5 +1,5 @@
 /** Counts votes and copies. A tally, a card and a table that show the same count all take it from here. */
-import type { Tally } from '../../../../shared/contract/views/network.ts';
+import type { Tally } from '../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import type { Index, RaftMessage, RaftNote } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** Close-ups of a log repair: the leader's log above the follower's, as they're compared and made equal. */
-import type { Cell, Link, Strip } from '../../../../shared/contract/views/network.ts';
+import type { Cell, Link, Strip } from '../../../../shared/contract/simulation/views/network.ts';
 import type { AppendEntries, AppendEntriesReply, RaftMessage } from './model/messages.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { Envelope } from '../../../../engine/sim/trace.ts';

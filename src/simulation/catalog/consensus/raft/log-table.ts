@@ -1,6 +1,6 @@
 /** Raft's logs as a table: each entry with its term, each server's commit index, and what conflicts with the leader. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
-import type { Cell, NetworkTable, TableRow } from '../../../../shared/contract/views/network.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
+import type { Cell, NetworkTable, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import type { AppendEntries, Entry, RaftMessage, RaftNote } from './model/messages.ts';

@@ -1,6 +1,6 @@
 /** Shows Raft's logs below each other: who has which entry, what is committed, and what conflicts with the leader. */
-import type { LogEntryView } from '../../../../shared/contract/simulation.ts';
-import type { LogClient, LogLabel, LogMarker, LogView } from '../../../../shared/contract/views/log.ts';
+import type { LogEntryView } from '../../../../shared/contract/simulation/simulation.ts';
+import type { LogClient, LogLabel, LogMarker, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { RaftClient } from './model/client.ts';
 import { formatCommand } from './model/commands.ts';

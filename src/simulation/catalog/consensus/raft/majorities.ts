@@ -2,7 +2,7 @@
  * Finds the majorities that can decide while members change, and two that could both decide without sharing a server
  * (dissertation, sections 4.1 and 4.3).
  */
-import type { MajoritiesView } from '../../../../shared/contract/simulation.ts';
+import type { MajoritiesView } from '../../../../shared/contract/simulation/simulation.ts';
 import type { RaftMessage } from './model/messages.ts';
 import {
   isQuorum,

@@ -1,6 +1,6 @@
 /** Builds Raft's network view, which shows the servers in a ring, with their timers and votes, beside their logs. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
-import type { LegendEntry, NetworkView, Tally } from '../../../../shared/contract/views/network.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
+import type { LegendEntry, NetworkView, Tally } from '../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { RaftClient } from './model/client.ts';
 import type { RaftMessage, RaftNote } from './model/messages.ts';

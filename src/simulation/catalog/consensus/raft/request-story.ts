@@ -1,5 +1,5 @@
 /** The story of a client's request: its way to the leader, the copies of its entry, and the answer. */
-import type { Majority } from '../../../../shared/contract/views/network.ts';
+import type { Majority } from '../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import type { ClientReply, Entry } from './model/messages.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

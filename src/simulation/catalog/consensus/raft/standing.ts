@@ -1,5 +1,5 @@
 /** Explains what each node is waiting for, and whether the cluster can make progress at all. */
-import type { StuckView } from '../../../../shared/contract/simulation.ts';
+import type { StuckView } from '../../../../shared/contract/simulation/simulation.ts';
 import { RaftClient } from './model/client.ts';
 import { formatCommand } from './model/commands.ts';
 import type { RaftMessage } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** What Raft's stories read from a run: its messages without the heartbeats, and the majority that a server counts. */
-import type { Majority } from '../../../../shared/contract/views/network.ts';
+import type { Majority } from '../../../../shared/contract/simulation/views/network.ts';
 import type { RaftMessage, RaftNote } from './model/messages.ts';
 import { majority } from './model/quorum.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

@@ -1,6 +1,6 @@
 /** Describes Raft's servers and clients. */
 import type { Role } from './model/parts.ts';
-import type { LogEntryView } from '../../../../shared/contract/simulation.ts';
+import type { LogEntryView } from '../../../../shared/contract/simulation/simulation.ts';
 import { valueIn } from '../key-value/model/commands.ts';
 import { RaftClient } from './model/client.ts';
 import { formatCommand, serverName } from './model/commands.ts';

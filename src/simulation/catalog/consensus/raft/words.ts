@@ -1,7 +1,7 @@
 /** The dictionary of Raft: one entry for each message, note, timer and role. */
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Role } from './model/parts.ts';
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import type { Command } from '../key-value/model/commands.ts';
 import { collectHistory, isOfCommands, keyValueStore } from '../key-value/model/history.ts';

@@ -1,5 +1,5 @@
 /** Runs two-phase commit under the same commands and faults, and sets its outcome beside that of three-phase commit. */
-import type { Cell, NetworkTable, TableRow } from '../../../../shared/contract/views/network.ts';
+import type { Cell, NetworkTable, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
 import type { Decision, TransactionId } from '../atomic-commitment/model/transaction.ts';
 import type { ThreePhaseMessage, ThreePhaseNote } from './model/messages.ts';
 import type { TwoPhaseMessage, TwoPhaseNote } from '../two-phase-commit/model/messages.ts';

@@ -1,5 +1,5 @@
 /** Which nodes have a transaction's precommit, and which have missed it. */
-import type { Cell } from '../../../../shared/contract/views/network.ts';
+import type { Cell } from '../../../../shared/contract/simulation/views/network.ts';
 import { readRecords } from '../atomic-commitment/model/ledger.ts';
 import type { ThreePhaseMessage, ThreePhaseNote } from './model/messages.ts';
 import { Participant } from './model/participant.ts';

@@ -1,5 +1,5 @@
 /** Two-phase commit in the network view. */
-import type { NetworkView } from '../../../../shared/contract/views/network.ts';
+import type { NetworkView } from '../../../../shared/contract/simulation/views/network.ts';
 import type { Decision } from '../atomic-commitment/model/transaction.ts';
 import { Coordinator } from './model/coordinator.ts';
 import { PRESUMES_COMMIT } from './model/flaws.ts';

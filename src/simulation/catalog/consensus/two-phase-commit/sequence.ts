@@ -1,6 +1,6 @@
 /** Two-phase commit as a sequence diagram. A participant's lifeline is thick for as long as it is in doubt. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import type { DecisionReason, TwoPhaseMessage, TwoPhaseNote } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** The dictionary of two-phase commit: one entry for each message, note, timer and role. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { Coordinator } from './model/coordinator.ts';
 import type { TwoPhaseMessage, TwoPhaseNote } from './model/messages.ts';
 import { Participant } from './model/participant.ts';

@@ -1,5 +1,5 @@
 /** Shows the clients' operations on the timeline, and which consistency models allow them. */
-import type { ArrangedOperation, ElementsView } from '../../../../shared/contract/elements.ts';
+import type { ArrangedOperation, ElementsView } from '../../../../shared/contract/simulation/elements.ts';
 import type { Value } from '../replicated-store/model/commands.ts';
 import { registerHistoryOf, withNote, type StoreOperation } from '../replicated-store/model/operations.ts';
 import type { NoMessage, ScriptedNote } from '../scripted-clients/model/client.ts';

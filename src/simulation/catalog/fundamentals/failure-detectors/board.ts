@@ -1,5 +1,5 @@
 /** Draws the members with what the others believe about them, above one member's suspicion of another. */
-import type { BoardView, Card } from '../../../../shared/contract/views/board.ts';
+import type { BoardView, Card } from '../../../../shared/contract/simulation/views/board.ts';
 import type { DetectorMessage, DetectorNote } from './model/messages.ts';
 import { Swim } from './model/swim.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

@@ -1,6 +1,6 @@
 /** Draws each member beside what the others believe about it, and marks a live member that is declared dead. */
-import type { ClusterView } from '../../../../shared/contract/views/cluster.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { ClusterView } from '../../../../shared/contract/simulation/views/cluster.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { Detector } from './model/detector.ts';
 import type { DetectorMessage, DetectorNote, Status } from './model/messages.ts';
 import type { Node } from '../../../../engine/sim/node.ts';

@@ -1,5 +1,5 @@
 /** Draws SWIM's latest indirect probe. All the pings that were answered would hide it. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
 import type { DetectorMessage, DetectorNote, Probe } from './model/messages.ts';
 import { emptyRow, EVENT_CODES } from '../../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';

@@ -1,5 +1,5 @@
 /** Charts how one member's suspicion of another rises with every silence, and falls with every sign of life. */
-import type { Suspicion } from '../../../../shared/contract/views/subjects/failure-detector.ts';
+import type { Suspicion } from '../../../../shared/contract/simulation/views/subjects/failure-detector.ts';
 import { intervalsAfter, MINIMUM_DEVIATION, PhiAccrual, WINDOW } from './model/heartbeats.ts';
 import type { DetectorMessage, DetectorNote } from './model/messages.ts';
 import { firstGuess, phi, rhythmOf } from './model/phi.ts';

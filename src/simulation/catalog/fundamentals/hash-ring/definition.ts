@@ -1,5 +1,5 @@
 /** The simulation of a hash ring. It shows which server owns which keys, and the cost when servers join or leave. */
-import type { Offers } from '../../../../shared/contract/offers.ts';
+import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
 import type { RingMessage } from './model/messages.ts';
 import { applyRingCommand, RingOperator } from './model/operator.ts';
 import { RING_PROPERTIES, RingSafety } from './model/properties.ts';

@@ -1,5 +1,5 @@
 /** Shows the owners of the ring's parts, the results of reads, and the cost of changes. */
-import type { ElementsView, RangesView, SeriesView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, RangesView, SeriesView } from '../../../../shared/contract/simulation/elements.ts';
 import { RingClient, type Second } from './model/client.ts';
 import type { NumberedRing, RingMessage } from './model/messages.ts';
 import { RingOperator } from './model/operator.ts';

@@ -1,6 +1,6 @@
 /** Draws the ring, and marks the arcs whose first owner is new with the latest change. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
-import type { Arc, RingView } from '../../../../shared/contract/views/ring.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
+import type { Arc, RingView } from '../../../../shared/contract/simulation/views/ring.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import type { RingMessage } from './model/messages.ts';
 import { CIRCLE, findSuccessorIndex, KEYS, keysOf, type Ring } from '../../../../engine/building-blocks/ring.ts';

@@ -1,5 +1,5 @@
 /** What a click on an application offers, and the words for its statements. */
-import type { Offers } from '../../../../shared/contract/offers.ts';
+import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import { formatStatement, parseStatements, type Statement } from './model/statements.ts';
 import type { Node } from '../../../../engine/sim/node.ts';

@@ -1,5 +1,5 @@
 /** Draws the transactions side by side, with the database between them, and marks the commit that breaks the order. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
 import { judge } from './model/anomalies.ts';
 import { Application } from './model/application.ts';
 import { rowsOn } from './model/database.ts';

@@ -1,5 +1,5 @@
 /** Draws the versions of each row, and how many of them each snapshot sees. */
-import type { LogRow, LogView } from '../../../../shared/contract/views/log.ts';
+import type { LogRow, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import { Database, rowsOn } from './model/database.ts';
 import { LEVELS } from '../../../../engine/building-blocks/isolation-levels.ts';
 import type { IsolationMessage } from './model/messages.ts';

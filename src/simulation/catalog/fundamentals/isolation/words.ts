@@ -1,5 +1,5 @@
 /** The dictionary of concurrent transactions. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import type { FoundRow, IsolationMessage, IsolationNote, Refusal } from './model/messages.ts';
 import { parseLevel } from '../../../../engine/building-blocks/isolation-levels.ts';
 import { parseStatements, type Range } from './model/statements.ts';

@@ -1,7 +1,7 @@
 /** Shows a replicated store as a cluster: what each replica holds, and what each client was told. */
-import type { OperationView } from '../../../../shared/contract/elements.ts';
-import type { ClusterView, Holding } from '../../../../shared/contract/views/cluster.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { OperationView } from '../../../../shared/contract/simulation/elements.ts';
+import type { ClusterView, Holding } from '../../../../shared/contract/simulation/views/cluster.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { StoreClient } from './model/client.ts';
 import type { Value } from './model/commands.ts';
 import { EventuallyConsistentReads } from './model/dynamodb.ts';

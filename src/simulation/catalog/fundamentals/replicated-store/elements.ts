@@ -1,5 +1,5 @@
 /** Shows the regions, the requests and answers of clients, and how well each region serves its clients. */
-import type { ElementsView, SeriesView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, SeriesView } from '../../../../shared/contract/simulation/elements.ts';
 import type { Value } from './model/commands.ts';
 import { anomaliesIn } from './model/judge.ts';
 import type { StoreMessage, StoreNote } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** Finds out from the trace which replicas took part in each operation before its client was answered. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import type { StoreCommand, Value } from './model/commands.ts';
 import type { StoreMessage, StoreNote, Version } from './model/messages.ts';
 import type { Written } from './model/multi-leader-registers.ts';

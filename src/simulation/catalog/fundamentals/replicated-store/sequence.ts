@@ -1,6 +1,6 @@
 /** Shows a replicated store as a sequence diagram: what each client asked, what was done, and what it was told. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import type { StoreMessage, StoreNote } from './model/messages.ts';
 import { Replica } from './model/replica.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

@@ -1,7 +1,7 @@
 /** Compares what clients on each side of the latest partition experienced: CAP in numbers. */
 import type { Anomaly } from './model/anomaly.ts';
 import { quantile } from '../../../../shared/util/numbers.ts';
-import type { TableView } from '../../../../shared/contract/elements.ts';
+import type { TableView } from '../../../../shared/contract/simulation/elements.ts';
 import { sortAscending } from '../../kit/model/numbers.ts';
 import { elementsOf } from './model/commands.ts';
 import type { StoreNote } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** Describes replicas and their clients. */
-import type { Timekeeping } from '../../../../shared/contract/simulation.ts';
+import type { Timekeeping } from '../../../../shared/contract/simulation/simulation.ts';
 import { AsynchronousReplica } from './model/asynchronous-leader.ts';
 import { StoreClient } from './model/client.ts';
 import type { StoreMessage } from './model/messages.ts';

@@ -1,6 +1,6 @@
 /** Draws which customers each shard has, and the way of the latest query from its router down to the shards. */
-import type { BoardArrow, BoardView, Card } from '../../../../shared/contract/views/board.ts';
-import type { Remark, Tone } from '../../../../shared/contract/views/tone.ts';
+import type { BoardArrow, BoardView, Card } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Remark, Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import { Admin } from './model/admin.ts';
 import { SqlClient } from './model/client.ts';
 import { holdingOn } from './model/database.ts';

@@ -1,5 +1,5 @@
 /** Shows where each node believes the shards are, and what became of the latest queries. */
-import type { ElementsView, OperationView, TableView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, OperationView, TableView } from '../../../../shared/contract/simulation/elements.ts';
 import { SqlClient, type Call, type EndedCall } from './model/client.ts';
 import type { Layout } from './model/layout.ts';
 import type { SqlMessage } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** Draws the way of each query from a router to the shards, and the steps of a move. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
 import { holdingOn } from './model/database.ts';
 import { SQL_FLAWS } from './model/flaws.ts';
 import type { SqlMessage, SqlNote } from './model/messages.ts';

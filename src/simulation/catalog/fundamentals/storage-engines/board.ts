@@ -1,5 +1,5 @@
 /** Draws the engines side by side: the LSM tree's levels, and the B-tree's pages. */
-import type { BoardArrow, BoardView, Card, Grid, Shelf } from '../../../../shared/contract/views/board.ts';
+import type { BoardArrow, BoardView, Card, Grid, Shelf } from '../../../../shared/contract/simulation/views/board.ts';
 import { counted, percent } from '../../../../shared/util/numbers.ts';
 import { BTreeEngine, MAX_PAGES } from './model/btree.ts';
 import { sizeOf, type Run } from './model/lsm-tree.ts';

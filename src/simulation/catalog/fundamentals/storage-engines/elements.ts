@@ -1,5 +1,5 @@
 /** Shows both engines side by side: their throughput and their costs. */
-import type { ElementsView, SeriesView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, SeriesView } from '../../../../shared/contract/simulation/elements.ts';
 import { StorageClients, type ClientSecond } from './model/clients.ts';
 import { StorageEngine } from './model/engine.ts';
 import type { StorageMessage } from './model/messages.ts';

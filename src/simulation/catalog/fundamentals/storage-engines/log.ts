@@ -1,5 +1,5 @@
 /** Pictures of storage engines: the writes that each confirms, and the write-ahead log. */
-import type { LogClient, LogLabel, LogView } from '../../../../shared/contract/views/log.ts';
+import type { LogClient, LogLabel, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import { BTreeEngine } from './model/btree.ts';
 import { StorageClients } from './model/clients.ts';
 import { LsmEngine } from './model/lsm.ts';

@@ -7,9 +7,9 @@ import type {
   ServiceEvent,
   Sketch,
   Zone,
-} from '../../../../shared/contract/views/architecture.ts';
-import type { Phase } from '../../../../shared/contract/views/subjects/dynamodb.ts';
-import type { Remark, Tone } from '../../../../shared/contract/views/tone.ts';
+} from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { Phase } from '../../../../shared/contract/simulation/views/subjects/dynamodb.ts';
+import type { Remark, Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { formatDuration, inWords } from '../format.ts';

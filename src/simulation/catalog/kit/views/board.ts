@@ -1,7 +1,14 @@
 /** Builds the board view. A simulation lays out its cards and names its messages, and this adds the faults. */
-import type { BoardArrow, BoardView, Card, Content, Grid, Shelf } from '../../../../shared/contract/views/board.ts';
-import type { Remark, Tone } from '../../../../shared/contract/views/tone.ts';
-import type { LogLabel, LogRow, LogView } from '../../../../shared/contract/views/log.ts';
+import type {
+  BoardArrow,
+  BoardView,
+  Card,
+  Content,
+  Grid,
+  Shelf,
+} from '../../../../shared/contract/simulation/views/board.ts';
+import type { Remark, Tone } from '../../../../shared/contract/simulation/views/tone.ts';
+import type { LogLabel, LogRow, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { faultOf, logView } from './log.ts';

@@ -1,5 +1,5 @@
 /** Finds the faults of a run for the cluster view, and the sides into which they split the servers. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import type { ClockSetting } from '../../../../engine/sim/clock.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import { formatDuration, type Micros } from '../../../../engine/sim/time.ts';

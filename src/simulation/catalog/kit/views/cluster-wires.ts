@@ -1,5 +1,5 @@
 /** Picks the messages between servers that the cluster view shows, and bundles equal ones. */
-import { MAX_WIRES, type Hop, type Wire } from '../../../../shared/contract/views/cluster.ts';
+import { MAX_WIRES, type Hop, type Wire } from '../../../../shared/contract/simulation/views/cluster.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Micros } from '../../../../engine/sim/time.ts';
 import type { Envelope, EventKind } from '../../../../engine/sim/trace.ts';

@@ -1,6 +1,6 @@
 /** The servers' logs below each other, so that a column shows who has an entry, and where logs diverge. */
-import type { LogEntryView } from '../../../../shared/contract/simulation.ts';
-import type { LogArrow, LogRow, LogView } from '../../../../shared/contract/views/log.ts';
+import type { LogEntryView } from '../../../../shared/contract/simulation/simulation.ts';
+import type { LogArrow, LogRow, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { isDelayed } from './delays.ts';

@@ -2,7 +2,7 @@
  * Builds the network view. A simulation describes its nodes and labels its messages. This file adds the messages in
  * flight, which it calls flights, and the faults of the network.
  */
-import type { Remark, Tone } from '../../../../shared/contract/views/tone.ts';
+import type { Remark, Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import type {
   Flight,
   NetworkNode,
@@ -10,7 +10,7 @@ import type {
   Reasoning as ShownReasoning,
   TableRow,
   Tally,
-} from '../../../../shared/contract/views/network.ts';
+} from '../../../../shared/contract/simulation/views/network.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import { waitsAtNode } from '../../../../engine/sim/objections.ts';
 import type { Micros } from '../../../../engine/sim/time.ts';

@@ -1,5 +1,5 @@
 /** Draws the faults of a trace into a sequence diagram. */
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { EventKind, TraceEvent } from '../../../../engine/sim/trace.ts';
 import type { NameOf } from '../definition.ts';

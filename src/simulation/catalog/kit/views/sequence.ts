@@ -8,7 +8,7 @@
  *
  * Faults, lost and late messages, repetitions and silences are drawn without its help.
  */
-import type { Lane, LaneState, SequenceView } from '../../../../shared/contract/views/sequence.ts';
+import type { Lane, LaneState, SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Micros } from '../../../../engine/sim/time.ts';

@@ -6,9 +6,9 @@ import type {
   RequestStep,
   SupportingPart,
   TracedRequest,
-} from '../../../../shared/contract/views/architecture.ts';
-import type { BoardArrow, Card } from '../../../../shared/contract/views/board.ts';
-import type { Tone } from '../../../../shared/contract/views/tone.ts';
+} from '../../../../shared/contract/simulation/views/architecture.ts';
+import type { BoardArrow, Card } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { boardView, filledGrid, idOf, inGrid, nodeCard, type BoardSketch } from './board.ts';

@@ -1,5 +1,5 @@
 /** The chart of a traffic view, and the events that explain its turns. */
-import type { Chart, Mark } from '../../../../shared/contract/views/traffic.ts';
+import type { Chart, Mark } from '../../../../shared/contract/simulation/views/traffic.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import type { EventKind, TraceEvent } from '../../../../engine/sim/trace.ts';

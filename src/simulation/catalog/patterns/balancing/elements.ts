@@ -1,5 +1,5 @@
 /** Shows how requests are distributed over the servers, and how many of them fail. */
-import type { ElementsView, GroupView, RateView, TableView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, GroupView, RateView, TableView } from '../../../../shared/contract/simulation/elements.ts';
 import { Balancer, type Traffic } from './model/balancer.ts';
 import type { BalancingMessage } from './model/messages.ts';
 import { isServerName } from './model/system.ts';

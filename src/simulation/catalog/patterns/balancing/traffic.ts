@@ -1,5 +1,5 @@
 /** The traffic view of a fleet: what each server holds against its workers, and what users get. */
-import type { Branch, Branches, Chart, TrafficView } from '../../../../shared/contract/views/traffic.ts';
+import type { Branch, Branches, Chart, TrafficView } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { counted, quantile } from '../../../../shared/util/numbers.ts';
 import { Balancer } from './model/balancer.ts';
 import type { BalancingMessage } from './model/messages.ts';

@@ -1,6 +1,6 @@
 /** Draws the latest time that the hot key had to be loaded: each read that missed it, and each query that followed. */
-import type { BoardView } from '../../../../shared/contract/views/board.ts';
-import { MAX_MISSES } from '../../../../shared/contract/views/subjects/caching.ts';
+import type { BoardView } from '../../../../shared/contract/simulation/views/board.ts';
+import { MAX_MISSES } from '../../../../shared/contract/simulation/views/subjects/caching.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import type { CachingMessage } from './model/messages.ts';
 import { CACHE, DATABASE } from './model/system.ts';

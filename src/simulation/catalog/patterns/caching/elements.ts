@@ -1,5 +1,5 @@
 /** Shows the load on the database, and how much of it the cache absorbs. */
-import type { ElementsView, GroupView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, GroupView } from '../../../../shared/contract/simulation/elements.ts';
 import { Cache } from './model/cache.ts';
 import { CachingClients } from './model/clients.ts';
 import { Database } from './model/database.ts';

@@ -1,5 +1,5 @@
 /** The traffic view of cache-aside: web servers between the cache's keys and the misses that queue at the database. */
-import type { Chart, Station, TrafficView } from '../../../../shared/contract/views/traffic.ts';
+import type { Chart, Station, TrafficView } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { Cache } from './model/cache.ts';
 import { CachingClients } from './model/clients.ts';
 import { Database } from './model/database.ts';

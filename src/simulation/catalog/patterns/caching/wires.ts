@@ -1,5 +1,5 @@
 /** The two wires of the caching simulation's traffic view. At the peak of a stampede, they show only that moment. */
-import type { Group, Wire } from '../../../../shared/contract/views/traffic.ts';
+import type { Group, Wire } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { Database } from './model/database.ts';
 import type { CachingMessage } from './model/messages.ts';
 import { QUERY_TIME } from './model/settings.ts';

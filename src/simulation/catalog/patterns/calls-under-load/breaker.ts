@@ -1,5 +1,5 @@
 /** Describes a circuit breaker: its state, and the results that it goes by. */
-import type { Breaker, Mark } from '../../../../shared/contract/views/traffic.ts';
+import type { Breaker, Mark } from '../../../../shared/contract/simulation/views/traffic.ts';
 import type { CallsMessage } from './model/messages.ts';
 import { BREAKER, type BreakerNote } from '../../../../engine/queueing/breaker.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

@@ -1,5 +1,5 @@
 /** The chart of calls under load: their rates, or with a dependency, what became of them. */
-import type { Chart } from '../../../../shared/contract/views/traffic.ts';
+import type { Chart } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import type { CallingClients } from './model/clients.ts';
 import type { CallsMessage, CallsNote } from './model/messages.ts';

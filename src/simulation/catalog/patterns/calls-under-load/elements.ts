@@ -1,6 +1,6 @@
 /** The traffic between clients and service, and its history. */
 import { quantile } from '../../../../shared/util/numbers.ts';
-import type { ElementsView, RateView, SeriesView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, RateView, SeriesView } from '../../../../shared/contract/simulation/elements.ts';
 import { BREAKER } from '../../../../engine/queueing/breaker.ts';
 import { CallingClients } from './model/clients.ts';
 import { QueueingService } from './model/service.ts';

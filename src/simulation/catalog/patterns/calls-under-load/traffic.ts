@@ -1,6 +1,6 @@
 /** The traffic view of calls under load: callers, the service's queue and workers, and its dependency. */
-import type { Station, TrafficView, Wire } from '../../../../shared/contract/views/traffic.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Station, TrafficView, Wire } from '../../../../shared/contract/simulation/views/traffic.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { CallingClients } from './model/clients.ts';
 import { Dependency } from './model/dependency.ts';
 import type { CallsMessage } from './model/messages.ts';

@@ -1,7 +1,7 @@
 /** Draws CQRS as a loop: commands go through a handler into the event log, and queries to a read model that lags. */
-import type { BoardArrow, BoardView, Card, Shelf } from '../../../../shared/contract/views/board.ts';
-import type { LogRow } from '../../../../shared/contract/views/log.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { BoardArrow, BoardView, Card, Shelf } from '../../../../shared/contract/simulation/views/board.ts';
+import type { LogRow } from '../../../../shared/contract/simulation/views/log.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { dollars } from './model/account.ts';
 import { BUG_IN_FIRST_VERSION } from './model/flaws.ts';

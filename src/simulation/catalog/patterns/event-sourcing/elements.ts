@@ -1,5 +1,5 @@
 /** Shows requests and the read model's lag. */
-import type { ElementsView, OperationView, SeriesView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, OperationView, SeriesView } from '../../../../shared/contract/simulation/elements.ts';
 import { dollars } from './model/account.ts';
 import { formatRequest } from './model/client.ts';
 import type { BankMessage, BankNote } from './model/messages.ts';

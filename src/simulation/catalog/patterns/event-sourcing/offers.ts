@@ -1,5 +1,5 @@
 /** What a click on a customer or on the read model offers. */
-import type { Offers } from '../../../../shared/contract/offers.ts';
+import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 
 export function offersOfBank({ kind }: Node<unknown>): Offers {

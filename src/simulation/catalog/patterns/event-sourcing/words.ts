@@ -1,5 +1,5 @@
 /** The dictionary of an event-sourced bank: one entry for each message, note, timer and role. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { dollars, upcast, type Recorded } from './model/account.ts';
 import { BankClient, parseRequest } from './model/client.ts';
 import { CommandHandler } from './model/command-handler.ts';

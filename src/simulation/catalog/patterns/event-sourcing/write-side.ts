@@ -1,5 +1,5 @@
 /** Pictures one account's stream between the command handlers: what each has loaded, and what it wants to append. */
-import type { LogArrow, LogRow, LogView } from '../../../../shared/contract/views/log.ts';
+import type { LogArrow, LogRow, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import { dollars, type Account, type AccountName, type CommandId, type Recorded } from './model/account.ts';
 import { snapshotCell } from './model/event-store.ts';
 import { NO_UPCASTER } from './model/flaws.ts';

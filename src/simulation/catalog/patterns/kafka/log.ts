@@ -1,5 +1,5 @@
 /** Pictures the three replicas of the partition below a row with what the producer was told. */
-import type { LogArrow, LogLabel, LogRow, LogView } from '../../../../shared/contract/views/log.ts';
+import type { LogArrow, LogLabel, LogRow, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { Broker } from './model/broker.ts';
 import { metadataIn } from './model/controller.ts';

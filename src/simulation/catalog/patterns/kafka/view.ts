@@ -1,5 +1,5 @@
 /** Describes the nodes and what they are waiting for. */
-import type { ElementsView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView } from '../../../../shared/contract/simulation/elements.ts';
 import { Broker } from './model/broker.ts';
 import { metadataIn } from './model/controller.ts';
 import { logIn, recordName, type Log } from './model/log.ts';

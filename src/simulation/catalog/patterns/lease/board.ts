@@ -1,6 +1,6 @@
 /** Draws a lane of time for the lock service, each client and the store, so that a pause can be seen to outlast a lease. */
-import type { BoardView, Card } from '../../../../shared/contract/views/board.ts';
-import type { Timeline } from '../../../../shared/contract/views/subjects/lease.ts';
+import type { BoardView, Card } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Timeline } from '../../../../shared/contract/simulation/views/subjects/lease.ts';
 import { LeaseClient } from './model/client.ts';
 import { LockService } from './model/lock-service.ts';
 import type { LeaseMessage } from './model/messages.ts';

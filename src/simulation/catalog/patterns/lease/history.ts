@@ -1,6 +1,6 @@
 /** What each node did during the latest leases. A late write only makes sense with what came before it. */
-import type { Timeline } from '../../../../shared/contract/views/subjects/lease.ts';
-import type { Tone } from '../../../../shared/contract/views/tone.ts';
+import type { Timeline } from '../../../../shared/contract/simulation/views/subjects/lease.ts';
+import type { Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import type { LeaseMessage, LeaseNote, Token } from './model/messages.ts';
 import { STORE } from './model/system.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

@@ -1,5 +1,5 @@
 /** Draws who gets the lock and what reaches the store, and marks a write that undoes another. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
 import { LeaseClient } from './model/client.ts';
 import { LockService } from './model/lock-service.ts';
 import type { LeaseMessage, LeaseNote } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** Explains what each node is waiting for, and whether any client can still get the lock. */
-import type { StuckView } from '../../../../shared/contract/simulation.ts';
+import type { StuckView } from '../../../../shared/contract/simulation/simulation.ts';
 import { LeaseClient, type Phase } from './model/client.ts';
 import { LockService } from './model/lock-service.ts';
 import type { LeaseMessage, Token } from './model/messages.ts';

@@ -1,5 +1,5 @@
 /** Describes the lock service, the store and the clients. */
-import type { LogEntryView } from '../../../../shared/contract/simulation.ts';
+import type { LogEntryView } from '../../../../shared/contract/simulation/simulation.ts';
 import { LeaseClient } from './model/client.ts';
 import { LockService } from './model/lock-service.ts';
 import type { LeaseMessage, Token, Write } from './model/messages.ts';

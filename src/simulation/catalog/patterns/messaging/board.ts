@@ -2,7 +2,7 @@
  * Draws the way of orders: from the producer into a queue or a log, and through the consumers into their database. A
  * delivery that goes wrong gets numbered steps: deliver, fail, time out, redeliver.
  */
-import type { BoardArrow, BoardView, Card, Grid, Shelf } from '../../../../shared/contract/views/board.ts';
+import type { BoardArrow, BoardView, Card, Grid, Shelf } from '../../../../shared/contract/simulation/views/board.ts';
 import { Consumer } from './model/consumer.ts';
 import type { MessagingMessage } from './model/messages.ts';
 import { queueIn } from './model/queue.ts';

@@ -1,5 +1,5 @@
 /** The records that the picture shows: unpublished orders, a log's partitions, results and dead letters. */
-import type { LogRow } from '../../../../shared/contract/views/log.ts';
+import type { LogRow } from '../../../../shared/contract/simulation/views/log.ts';
 import { deadLettersIn } from './model/broker.ts';
 import { logIn } from './model/log.ts';
 import type { MessagingMessage, MessagingNote, Order } from './model/messages.ts';

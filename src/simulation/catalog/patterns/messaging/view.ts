@@ -1,5 +1,5 @@
 /** Describes the nodes and what they are waiting for. */
-import type { ElementsView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView } from '../../../../shared/contract/simulation/elements.ts';
 import { deadLettersIn } from './model/broker.ts';
 import type { Hold } from '../../../../engine/queueing/hold.ts';
 import { Consumer } from './model/consumer.ts';

@@ -1,6 +1,6 @@
 /** Draws the two ways into the new table, through the servers and through the backfill, and follows one row on both. */
-import type { BoardArrow, BoardView, Card, Grid } from '../../../../shared/contract/views/board.ts';
-import type { Remark, Tone } from '../../../../shared/contract/views/tone.ts';
+import type { BoardArrow, BoardView, Card, Grid } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Remark, Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { Application } from './model/application.ts';
 import { Backfill } from './model/backfill.ts';

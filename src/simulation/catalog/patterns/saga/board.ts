@@ -1,6 +1,6 @@
 /** Draws an order as the orchestrator knows it, steps forward and compensations back, above what the services did. */
-import type { BoardArrow, BoardView, Card, Grid } from '../../../../shared/contract/views/board.ts';
-import type { Remark, Tone } from '../../../../shared/contract/views/tone.ts';
+import type { BoardArrow, BoardView, Card, Grid } from '../../../../shared/contract/simulation/views/board.ts';
+import type { Remark, Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import { countItems, countOf, readable } from './model/ledger.ts';

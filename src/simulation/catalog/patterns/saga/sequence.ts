@@ -1,6 +1,6 @@
 /** A saga as a sequence diagram: each command, what it did at its service, and the compensations. */
-import type { SequenceView } from '../../../../shared/contract/views/sequence.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { SequenceView } from '../../../../shared/contract/simulation/views/sequence.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { countItems, countOf, readable } from './model/ledger.ts';

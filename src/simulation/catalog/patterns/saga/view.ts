@@ -1,5 +1,5 @@
 /** Describes the orchestrator, the services and the customers, and what an order is waiting for. */
-import type { LogEntryView } from '../../../../shared/contract/simulation.ts';
+import type { LogEntryView } from '../../../../shared/contract/simulation/simulation.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import { Customer } from './model/customer.ts';
 import { TIMEOUT_AS_FAILURE } from './model/flaws.ts';

@@ -1,5 +1,5 @@
 /** The dictionary of a saga: one entry for each message, note, timer and role. */
-import type { Reference } from '../../../../shared/contract/simulation.ts';
+import type { Reference } from '../../../../shared/contract/simulation/simulation.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { Customer, parseOrder } from './model/customer.ts';
 import { readable } from './model/ledger.ts';

@@ -1,5 +1,10 @@
 /** Shows the bill for each window and the progress of event time. */
-import type { ElementsView, GroupView, SeriesView, TableView } from '../../../../shared/contract/elements.ts';
+import type {
+  ElementsView,
+  GroupView,
+  SeriesView,
+  TableView,
+} from '../../../../shared/contract/simulation/elements.ts';
 import { listBilled, bookOn, type Entry } from './model/bill.ts';
 import { Job } from './model/job.ts';
 import type { StreamMessage } from './model/messages.ts';

@@ -1,7 +1,7 @@
 /** Follows each click from the window in which a user made it, through the job, to the window in which it counts. */
-import type { LogClient, LogLabel } from '../../../../shared/contract/views/log.ts';
-import type { Tone } from '../../../../shared/contract/views/tone.ts';
-import type { Lane, Reading, Window, WindowsView } from '../../../../shared/contract/views/windows.ts';
+import type { LogClient, LogLabel } from '../../../../shared/contract/simulation/views/log.ts';
+import type { Tone } from '../../../../shared/contract/simulation/views/tone.ts';
+import type { Lane, Reading, Window, WindowsView } from '../../../../shared/contract/simulation/views/windows.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { listBilled, bookOn, clicksIn, repeatedIn } from './model/bill.ts';
 import { Job } from './model/job.ts';

@@ -1,5 +1,5 @@
 /** What a box of a design shows inside its station: its load, its servers and its queue, or the spot that is hot. */
-import type { Meter, Part as Content } from '../../../../shared/contract/views/traffic.ts';
+import type { Meter, Part as Content } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import { Server } from '../../../../design/run/components/server.ts';
 import { Store } from '../../../../design/run/components/store.ts';

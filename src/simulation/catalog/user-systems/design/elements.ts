@@ -1,5 +1,5 @@
 /** Shows a design on its whiteboard, and charts of what its users and boxes have measured. */
-import type { ElementsView, SeriesView } from '../../../../shared/contract/elements.ts';
+import type { ElementsView, SeriesView } from '../../../../shared/contract/simulation/elements.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { goalsOf, type Design } from '../../../../design/run/design.ts';
 import { isServiceLevel } from '../../../../design/run/goals.ts';

@@ -1,6 +1,6 @@
 /** A moment of a design's run on the design's own whiteboard. */
 import type { Part } from '../../../../design/run/part.ts';
-import type { DesignView } from '../../../../shared/contract/elements.ts';
+import type { DesignView } from '../../../../shared/contract/simulation/elements.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { commandsOf, parseCommand } from '../../../../design/run/commands.ts';
 import { Cache } from '../../../../design/run/components/cache.ts';

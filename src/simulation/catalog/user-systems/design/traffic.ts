@@ -1,9 +1,9 @@
 /** The traffic views of a design: the boxes that a scene picks, from its users inward, above a chart of what users got. */
 import * as v from 'valibot';
-import type { Snapshot } from '../../../../shared/contract/live.ts';
-import { NodeIcon } from '../../../../shared/contract/node-icon.ts';
-import type { Chart, Station, TrafficView } from '../../../../shared/contract/views/traffic.ts';
-import type { Remark } from '../../../../shared/contract/views/tone.ts';
+import type { Snapshot } from '../../../../shared/contract/design/live.ts';
+import { NodeIcon } from '../../../../shared/contract/simulation/node-icon.ts';
+import type { Chart, Station, TrafficView } from '../../../../shared/contract/simulation/views/traffic.ts';
+import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { measuredSnapshot, type BoxState } from '../../../../design/report/live/measured.ts';

@@ -1,5 +1,5 @@
 /** The rates on the wires between the boxes of a design. */
-import type { Wire } from '../../../../shared/contract/views/traffic.ts';
+import type { Wire } from '../../../../shared/contract/simulation/views/traffic.ts';
 import type { BoxState } from '../../../../design/report/live/measured.ts';
 import type { DesignMessage } from '../../../../design/run/messages.ts';
 import type { Part } from '../../../../design/run/part.ts';

@@ -1,5 +1,5 @@
 /** The writes view of a design: how many of each second's writes were confirmed, and how many each store and queue has. */
-import type { LogMarker, LogRecord, LogRow, LogView } from '../../../../shared/contract/views/log.ts';
+import type { LogMarker, LogRecord, LogRow, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { duration } from '../../../../design/report/words.ts';
 import { experienceOf, usersSeconds } from '../../../../design/run/measurements.ts';

@@ -2,7 +2,7 @@
  * The story of a learner's own code: its latest messages, and those that they caused. What they mean is the learner's
  * business, so the story claims no outcome and no majority.
  */
-import type { Story as ShownStory } from '../../../../shared/contract/views/network.ts';
+import type { Story as ShownStory } from '../../../../shared/contract/simulation/views/network.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../../kit/definition.ts';

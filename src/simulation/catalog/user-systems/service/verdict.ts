@@ -1,5 +1,5 @@
 /** Finds the strongest model that a service's history satisfies, and the operations that rule out stronger ones. */
-import type { RungView } from '../../../../shared/contract/elements.ts';
+import type { RungView } from '../../../../shared/contract/simulation/elements.ts';
 import { judgeTransactions } from '../../../../engine/check/transactions/judge.ts';
 import { RULED_OUT_BY } from '../../../../engine/check/transactions/levels.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { applyChange } from '../../../../../src/shared/contract/changes.ts';
+import { applyChange } from '../../../../../src/shared/contract/messaging/changes.ts';
 import { registerSimulations } from '../../../../../src/simulation/catalog/own-simulations.ts';
 import { ELECTION, lessonWithFigures, predict } from '../lesson-with-figures.ts';
 

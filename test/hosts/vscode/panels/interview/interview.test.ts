@@ -1,8 +1,8 @@
 /** A mock interview in its panel, from the first answer to the review. */
 import assert from 'node:assert/strict';
 
-import type { InterviewContract, InterviewState } from '../../../../../src/shared/contract/interview.ts';
-import type { Answer } from '../../../../../src/shared/contract/questions.ts';
+import type { InterviewContract, InterviewState } from '../../../../../src/shared/contract/interview/interview.ts';
+import type { Answer } from '../../../../../src/shared/contract/course/questions.ts';
 import { pastInterviews } from '../../../../../src/course/interview/past.ts';
 import { choosePractice } from '../../../../../src/course/practice/choose.ts';
 import { NO_PROGRESS, questionKey, reviewsOf } from '../../../../../src/course/progress/progress.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setImmediate as turns } from 'node:timers/promises';
-import type { NodeView, SimulationView } from '../../../../../src/shared/contract/simulation.ts';
+import type { NodeView, SimulationView } from '../../../../../src/shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../../../src/shared/util/user-error.ts';
 import { InTime, type Companion, type Member } from '../../../../../src/hosts/vscode/panels/simulation/in-time.ts';
 import { createFake } from '../../fake.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type Action } from '../../../../../src/shared/contract/simulation.ts';
+import { type Action } from '../../../../../src/shared/contract/simulation/simulation.ts';
 import type { GroupMessage } from '../../../../../src/simulation/catalog/consensus/commit-over-groups/model/messages.ts';
 import { Random } from '../../../../../src/engine/sim/random.ts';
 import { Run } from '../../../../../src/engine/sim/run.ts';

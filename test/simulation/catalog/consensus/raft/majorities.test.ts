@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { MajoritiesView } from '../../../../../src/shared/contract/simulation.ts';
+import type { MajoritiesView } from '../../../../../src/shared/contract/simulation/simulation.ts';
 import { RAFT_FLAWS } from '../../../../../src/simulation/catalog/consensus/raft/model/flaws.ts';
 import { type Session } from '../../../../harness/sessions.ts';
 import { learnerAfter } from '../../sessions.ts';

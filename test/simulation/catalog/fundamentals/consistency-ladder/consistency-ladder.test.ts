@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import type { ArrangedOperation } from '../../../../../src/shared/contract/elements.ts';
-import type { SimulationView } from '../../../../../src/shared/contract/simulation.ts';
+import type { ArrangedOperation } from '../../../../../src/shared/contract/simulation/elements.ts';
+import type { SimulationView } from '../../../../../src/shared/contract/simulation/simulation.ts';
 import { consistencyLadderSimulation } from '../../../../../src/simulation/catalog/fundamentals/consistency-ladder/definition.ts';
 import { EXAMPLES } from '../../../../../src/simulation/catalog/fundamentals/consistency-ladder/examples.ts';
 import { createSession, restoreSession } from '../../../../harness/sessions.ts';

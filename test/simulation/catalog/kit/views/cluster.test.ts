@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { MainView } from '../../../../../src/shared/contract/views/main-view.ts';
+import { MainView } from '../../../../../src/shared/contract/simulation/views/main-view.ts';
 import { dividersOf, splitIntoSides } from '../../../../../src/simulation/catalog/kit/views/cluster-faults.ts';
 import { simulationOf } from '../../../../../src/simulation/catalog/registry.ts';
 import { PlayedRun } from '../../../../../src/simulation/playground/played-run.ts';

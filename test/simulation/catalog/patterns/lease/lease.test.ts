@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { SimulationView } from '../../../../../src/shared/contract/simulation.ts';
+import type { SimulationView } from '../../../../../src/shared/contract/simulation/simulation.ts';
 import { leaseSimulation } from '../../../../../src/simulation/catalog/patterns/lease/definition.ts';
 import { restoreSession } from '../../../../harness/sessions.ts';
 import { searchForViolation, searchIn } from '../../searches.ts';

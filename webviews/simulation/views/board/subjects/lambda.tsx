@@ -1,5 +1,5 @@
 /** Bars that compare the latencies of Lambda's invocations. */
-import type { Latencies } from '../../../../../src/shared/contract/views/subjects/lambda.ts';
+import type { Latencies } from '../../../../../src/shared/contract/simulation/views/subjects/lambda.ts';
 
 export function LatencyBars({ bars, scale }: Latencies) {
   return (

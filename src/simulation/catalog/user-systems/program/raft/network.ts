@@ -1,5 +1,5 @@
 /** Raft's picture for a learner's own servers. It has only what their state and their messages reveal. */
-import type { LegendEntry, NetworkView, Tally } from '../../../../../shared/contract/views/network.ts';
+import type { LegendEntry, NetworkView, Tally } from '../../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../../shared/util/numbers.ts';
 import { majority } from '../../../consensus/raft/model/quorum.ts';
 import type { Node } from '../../../../../engine/sim/node.ts';

@@ -1,0 +1,129 @@
+/** The result of checking a flow, in words. */
+import * as v from 'valibot';
+import { groupBy } from '../../util/group-by.ts';
+import { DAMAGE_KINDS, FLOW_FAULTS } from './flow.ts';
+
+const text = v.string();
+const index = v.pipe(v.number(), v.integer(), v.minValue(0));
+
+const StoryRow = v.object({
+  /** `from` and `to` are indexes of lanes. They are the same for something that happens inside a box. */
+  from: index,
+  to: index,
+  /** Whose attempt it is, such as "Ana (try 2)". */
+  who: text,
+  /** The number of the client's request. Null if it happens to a box. */
+  request: v.nullable(index),
+  /** The line of the drawing that has its step, if it takes one. */
+  line: v.exactOptional(index),
+  label: text,
+  result: text,
+  isFault: v.boolean(),
+});
+export type StoryRow = v.InferOutput<typeof StoryRow>;
+
+/** A counterexample as a sequence diagram. */
+export const Story = v.object({
+  /** The names of the lanes: the clients, then the boxes. */
+  lanes: v.array(text),
+  /** The id of each lane's box, or null for a client. */
+  boxes: v.array(v.nullable(text)),
+  rows: v.array(StoryRow),
+});
+export type Story = v.InferOutput<typeof Story>;
+
+/** `line` counts from 0, in the drawing. */
+const FlowProblem = v.object({ message: text, line: index });
+export type FlowProblem = v.InferOutput<typeof FlowProblem>;
+
+export const FLOW_VERDICTS = ['missing', 'invalid', 'unsafe', 'undecided', 'eventually right', 'safe'] as const;
+
+export type FlowVerdict = (typeof FLOW_VERDICTS)[number];
+
+/** How the flow fares under one kind of fault. */
+const FaultResult = v.object({
+  fault: v.picklist(FLOW_FAULTS),
+  /** A fault `fails` a flow only if it's needed for some damage. It `adds nothing` if the flow breaks without any fault. */
+  result: v.picklist(['passes', 'fails', 'adds nothing', 'undecided', 'never applied']),
+  /** The damage, if it fails. */
+  summary: text,
+});
+export type FaultResult = v.InferOutput<typeof FaultResult>;
+
+const Diagnosis = v.object({
+  /** The standard term for the flaw, such as "dual write". */
+  name: text,
+  /** The faults and the steps that lead to the damage. Empty if the damage is that no run reaches a goal. */
+  cause: text,
+  /** The id of the box whose fault or statement causes it. */
+  box: v.exactOptional(text),
+  /** A slip in the notation that may be all that is wrong. */
+  slip: v.exactOptional(v.object({ message: text, line: v.exactOptional(index) })),
+});
+export type Diagnosis = v.InferOutput<typeof Diagnosis>;
+
+export const FlowReport = v.object({
+  verdict: v.picklist(FLOW_VERDICTS),
+  /** The damage, or what the search covered. */
+  summary: text,
+  details: v.pipe(v.array(text), v.readonly()),
+  problems: v.pipe(v.array(FlowProblem), v.readonly()),
+  /** What couldn't be read in the drawing, and so had no effect on the search. */
+  warnings: v.exactOptional(v.array(FlowProblem)),
+  /** What limits the verdict, such as a branch that no run takes. */
+  notes: v.exactOptional(v.array(FlowProblem)),
+  faults: v.exactOptional(v.array(FaultResult)),
+  /** For a flow that passes, one request from start to finish without a fault. */
+  example: v.exactOptional(Story),
+  failure: v.nullable(
+    v.object({
+      /** What an interviewer asks before showing the counterexample. */
+      probe: text,
+      /** The kind of damage. Null if a refund has undone it, if an invariant is broken, or for a stored kind that no rule has any more. */
+      damage: v.fallback(v.nullable(v.picklist(DAMAGE_KINDS)), null),
+      story: Story,
+      /** The flaw's name and cause. Missing in the reports that earlier versions stored. */
+      diagnosis: v.exactOptional(Diagnosis),
+      /** The other promises that some run breaks, the worst first. The report's own is worse than all of them. */
+      others: v.exactOptional(v.array(v.object({ summary: text, cause: text }))),
+      /** The run as SQL for two terminals. */
+      terminals: v.exactOptional(text),
+    }),
+  ),
+});
+export type FlowReport = v.InferOutput<typeof FlowReport>;
+
+/** A report with a counterexample that a page shows, and the text of the drawing beside it. */
+export const ShownCounterexample = v.object({ drawing: text, report: FlowReport });
+export type ShownCounterexample = v.InferOutput<typeof ShownCounterexample>;
+
+const MARKS = { passes: '✓', fails: '✗', undecided: '?' } as const;
+
+/** The results by kind of fault, where they say more than the verdict. Faults with the same result share a line. */
+export function tellFaultResults(report: FlowReport): readonly string[] {
+  const { faults = [], failure } = report;
+  const lines = [...groupBy(faults, ({ result, summary }) => result + summary).values()].flatMap((alike) => {
+    const { result, summary } = alike[0]!;
+    const names = alike.map(({ fault }) => fault).join(', ');
+    if (result === 'adds nothing') return [];
+    if (result === 'never applied') return `Never applied: ${names}.`;
+    return failure && alike.length < faults.length ? `${MARKS[result]} ${names}${summary && `: ${summary}`}` : [];
+  });
+  return [...lines, ...tellCombination(report)];
+}
+
+/** A line for each broken promise after the worst, with its cause. */
+export function tellOtherBreaches({ failure }: FlowReport): readonly string[] {
+  return (failure?.others ?? []).map(({ summary, cause }) => `Also broken: ${summary} ${cause}`.trim());
+}
+
+/** Explains a failure that no single kind of fault causes. Empty for any other result. */
+export function tellCombination({ faults = [], failure }: FlowReport): readonly string[] {
+  const needsTwo =
+    failure && faults.length > 1 && faults.every(({ result }) => result === 'passes' || result === 'never applied');
+  return needsTwo ? ['It takes two kinds of fault together to break it.'] : [];
+}
+
+/** Whether a flow's verdict is a pass. It is only "eventually right" where its intended effect allows that. */
+export const passes = ({ verdict }: Pick<FlowReport, 'verdict'>): boolean =>
+  verdict === 'safe' || verdict === 'eventually right';

@@ -1,0 +1,32 @@
+/** The state and the methods of the Mock Interview page: the scenarios, the other rounds, and the learner's own interviews. */
+import * as v from 'valibot';
+import type { PanelContract } from '../messaging/protocol.ts';
+import { QuestionRow, searchMethods } from '../course/question-list.ts';
+
+export const Offer = v.object({ id: v.string(), label: v.string(), detail: v.string() });
+export type Offer = v.InferOutput<typeof Offer>;
+
+export const MockListState = v.object({
+  /** The unfinished interviews, the latest first, and then the scenario that fits the learner. */
+  next: v.array(Offer),
+  /** The `name` of each is the id that starts it. */
+  scenarios: v.array(QuestionRow),
+  /** Each scenario's crux, by its name. With these, the page lists the solutions in place of the mocks. */
+  cruxes: v.exactOptional(v.record(v.string(), v.string())),
+  rounds: v.array(Offer),
+  /** The finished interviews, the latest first. */
+  past: v.array(Offer),
+  /** Whether a language model can lead an interview. Null if the learner wants none. */
+  canTalk: v.nullable(v.boolean()),
+});
+export type MockListState = v.InferOutput<typeof MockListState>;
+
+export const mockListContract = {
+  state: MockListState,
+  methods: {
+    ...searchMethods,
+    read: { params: v.object({ name: v.string() }), result: v.null() },
+    open: { params: v.object({ id: v.string() }), result: v.null() },
+  },
+} as const satisfies PanelContract;
+export type MockListContract = typeof mockListContract;
