@@ -38,7 +38,7 @@ const viewsEntry = 'webviews/simulation/views/main.ts';
 const arrangementEntry = 'webviews/simulation/elements/main.ts';
 const detailsEntry = 'webviews/simulation/details/main.ts';
 const webviewEntries: Readonly<Record<string, string>> = {
-  toolkit: 'webviews/kit/toolkit.ts',
+  toolkit: 'webviews/kit/controls/toolkit.ts',
   home: 'webviews/home/main.tsx',
   simulation: 'webviews/simulation/main.tsx',
   'question-list': 'webviews/question-list/main.tsx',

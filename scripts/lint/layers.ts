@@ -80,9 +80,9 @@ export const restrictions: readonly Restriction[] = [
 
   // A webview sees only the contract.
   webview('kit'),
-  { ...webview('kit', [], ['marked']), path: 'webviews/kit/markdown.tsx' },
+  { ...webview('kit', [], ['marked']), path: 'webviews/kit/text/markdown.tsx' },
   { ...webview('kit', [], ['d3-shape']), path: 'webviews/kit/pictures' },
-  webview('kit/toolkit.ts', [], ['@vscode/webview-ui-toolkit']),
+  webview('kit/controls/toolkit.ts', [], ['@vscode/webview-ui-toolkit']),
   webview('simulation', ['webviews/drawing'], ['lucide-preact']),
   { path: 'webviews/page', imports: [contract], packages: [] },
   { path: 'webviews/site', imports: [contract, 'webviews/page'], packages: [] },

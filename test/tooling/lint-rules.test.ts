@@ -101,7 +101,7 @@ describe('lint rules', () => {
     src/hosts/language-server/x.ts langium/lsp ../../simulation/scenario/problem.ts
     src/hosts/vscode/x.ts ../../course/grader/verdict.ts vscode
     webviews/simulation/x.ts ../kit/panel.tsx ../../src/shared/contract/simulation.ts
-    webviews/kit/toolkit.ts @vscode/webview-ui-toolkit
+    webviews/kit/controls/toolkit.ts @vscode/webview-ui-toolkit
     test/host/x.ts vscode
   `);
   for (const [file, specifier] of allowedImports) allows(file, `import '${specifier}';`);

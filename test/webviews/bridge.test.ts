@@ -31,7 +31,7 @@ describe('the bridge', () => {
 
   before(async () => {
     browser = await launchChromium();
-    const resolveDir = fileURLToPath(new URL('../../webviews/kit/', import.meta.url));
+    const resolveDir = fileURLToPath(new URL('../../webviews/kit/panel/', import.meta.url));
     const stdin = { contents: SCRIPT, resolveDir, loader: 'ts' } as const;
     // The source map is for scripts/mutants.ts.
     const built = await esbuild.build({ stdin, bundle: true, format: 'iife', sourcemap: 'inline', write: false });

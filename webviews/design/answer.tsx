@@ -1,7 +1,7 @@
 /** The top of the panel: whether the design meets its goals, and the questions that can be asked about it. */
 import { isReadingInDoubt, type DesignState, type OverviewView } from '../../src/shared/contract/design/design.ts';
-import { Button } from '../kit/button.tsx';
-import { LiveRegion } from '../kit/live-region.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { LiveRegion } from '../kit/accessibility/live-region.tsx';
 import { Caveats } from './caveats.tsx';
 import type { Model } from './model.ts';
 

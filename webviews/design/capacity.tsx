@@ -1,7 +1,7 @@
 /** What more servers fix, and what they don't. Both are calculated, so they follow every edit at once. */
 import { useState } from 'preact/hooks';
 import type { CapacityView } from '../../src/shared/contract/design/design.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { Model } from './model.ts';
 
 /** How many rows are shown at first. More would push the limits out of sight. */

@@ -3,7 +3,7 @@ import { isReadingInDoubt, type DesignState } from '../../src/shared/contract/de
 import { passes, type FlowReport } from '../../src/shared/contract/flow/report.ts';
 import { Notice } from '../drawing/notice.tsx';
 import { FlowWorkbench } from '../flows/workbench.tsx';
-import { Tabs } from '../kit/tabs.tsx';
+import { Tabs } from '../kit/controls/tabs.tsx';
 import { Answer } from './answer.tsx';
 import { Assumptions, Cost } from './assumptions.tsx';
 import { Limits, Sizing } from './capacity.tsx';

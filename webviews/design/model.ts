@@ -3,8 +3,8 @@ import { signal, type Signal } from '@preact/signals';
 import type { DesignContract, RunRef } from '../../src/shared/contract/design/design.ts';
 import type { Playback } from '../../src/shared/contract/design/live.ts';
 import type { Params } from '../../src/shared/contract/messaging/protocol.ts';
-import { LONGEST_RUN_MS } from '../kit/bridge.ts';
-import type { Panel } from '../kit/panel.tsx';
+import { LONGEST_RUN_MS } from '../kit/panel/bridge.ts';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 export interface Model extends Panel<DesignContract> {
   /** The id of the tab that is shown. */

@@ -1,7 +1,7 @@
 /** What breaks first, and two designs side by side. A row opens as a run. */
 import { useState } from 'preact/hooks';
 import type { BreaksView, ComparisonView } from '../../src/shared/contract/design/design.ts';
-import { CloseIcon, PlayIcon } from '../kit/icons.tsx';
+import { CloseIcon, PlayIcon } from '../kit/controls/icons.tsx';
 import type { Model } from './model.ts';
 
 /** The worst rows come first, and more would push the picture out of sight. */

@@ -11,7 +11,7 @@ import type { DiagramTheme } from './messages.ts';
 import { createRenderer, type DiagramRenderer, type Picture } from './renderer.ts';
 import { watchTheme } from './theme.ts';
 import './figure.css';
-import { followScrolling } from '../kit/scrollers.ts';
+import { followScrolling } from '../kit/accessibility/scrollers.ts';
 
 export interface Drawing {
   readonly renderer: DiagramRenderer;

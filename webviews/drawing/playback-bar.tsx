@@ -2,9 +2,9 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Playback } from '../../src/shared/contract/design/live.ts';
-import { CloseIcon, PauseIcon, PlayIcon } from '../kit/icons.tsx';
-import { reducedMotion } from '../kit/motion.ts';
-import { GoalReadings, tellSecond } from '../kit/goal-readings.tsx';
+import { CloseIcon, PauseIcon, PlayIcon } from '../kit/controls/icons.tsx';
+import { reducedMotion } from '../kit/accessibility/motion.ts';
+import { GoalReadings, tellSecond } from '../kit/results/goal-readings.tsx';
 import { focusWhiteboard } from './whiteboard.tsx';
 
 /** A run takes about this long on the screen, though each of its seconds has an upper limit too. */

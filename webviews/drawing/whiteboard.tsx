@@ -1,7 +1,7 @@
 /** The whiteboard inside a panel. Its bundle is larger than the panel's own, so it is fetched when first needed. */
 import { createContext } from 'preact';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { fetchBundle } from '../kit/bundles.ts';
+import { fetchBundle } from '../kit/panel/bundles.ts';
 import type { Mounted, WhiteboardProps } from '../whiteboard/api.ts';
 
 export type { Action, BoxLoad, Dot, Highlight, WhiteboardProps } from '../whiteboard/api.ts';

@@ -1,7 +1,7 @@
 /** Lists all drills by problem, below the one whose turn it is. */
 import type { DrillListContract, DrillRow } from '../../src/shared/contract/course/drill-list.ts';
-import { Button } from '../kit/button.tsx';
-import type { Panel } from '../kit/panel.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 const STANDINGS = { missed: '✗ Missed', solved: '✓ Solved' } as const;
 

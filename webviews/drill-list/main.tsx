@@ -2,7 +2,7 @@
 import '../kit/theme.css';
 import './drill-list.css';
 import { drillListContract } from '../../src/shared/contract/course/drill-list.ts';
-import { mountPanel } from '../kit/panel.tsx';
+import { mountPanel } from '../kit/panel/panel.tsx';
 import { DrillList } from './drill-list.tsx';
 
 mountPanel(drillListContract, (panel) => <DrillList panel={panel} />);

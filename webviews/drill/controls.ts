@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals';
 import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
 import type { DrillContract, DrillMove, DrillState } from '../../src/shared/contract/course/drill.ts';
-import { LONGEST_RUN_MS } from '../kit/bridge.ts';
-import type { Panel } from '../kit/panel.tsx';
+import { LONGEST_RUN_MS } from '../kit/panel/bridge.ts';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 export interface Controls {
   readonly panel: Panel<DrillContract>;

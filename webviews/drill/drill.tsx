@@ -6,9 +6,9 @@ import {
   type DrillState,
   type DrillStep,
 } from '../../src/shared/contract/course/drill.ts';
-import { Button } from '../kit/button.tsx';
-import type { Panel } from '../kit/panel.tsx';
-import { WithCode } from '../kit/with-code.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import { useControls, type Controls } from './controls.ts';
 import { FixStep } from './fix-step.tsx';
 import { Race } from './race.tsx';

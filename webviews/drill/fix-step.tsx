@@ -1,8 +1,8 @@
 /** The learner says their fix, and then runs one that is offered, or their own. */
 import { useSignal } from '@preact/signals';
 import type { DrillState, Outcome } from '../../src/shared/contract/course/drill.ts';
-import { Button } from '../kit/button.tsx';
-import { WithCode } from '../kit/with-code.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import type { Controls } from './controls.ts';
 import { SayField } from './say-field.tsx';
 

@@ -5,7 +5,7 @@ import '../flows/flows.css';
 import '../flows/level/level.css';
 import './drill.css';
 import { drillContract } from '../../src/shared/contract/course/drill.ts';
-import { mountPanel } from '../kit/panel.tsx';
+import { mountPanel } from '../kit/panel/panel.tsx';
 import { Drill } from './drill.tsx';
 
 mountPanel(drillContract, (panel) => <Drill panel={panel} />);

@@ -9,7 +9,7 @@ import { Breaking } from '../flows/level/breaking.tsx';
 import { FlowResult, FlowVerdict } from '../flows/result.tsx';
 import { Sequence } from '../flows/sequence.tsx';
 import { Conventions } from '../flows/task.tsx';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { Controls } from './controls.ts';
 
 type RaceProps = Controls & { readonly stage: RaceStage };

@@ -6,8 +6,8 @@ import type { Playback } from '../../src/shared/contract/design/live.ts';
 import { useAttachment } from '../drawing/attachment.ts';
 import { usePlayer } from '../drawing/playback-bar.tsx';
 import { Whiteboard, type BoxLoad } from '../drawing/whiteboard.tsx';
-import { GoalReadings, tellSecond } from '../kit/goal-readings.tsx';
-import { PauseIcon, PlayIcon } from '../kit/icons.tsx';
+import { GoalReadings, tellSecond } from '../kit/results/goal-readings.tsx';
+import { PauseIcon, PlayIcon } from '../kit/controls/icons.tsx';
 import type { Controls } from './controls.ts';
 import { SettingsForm } from './settings-form.tsx';
 

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import * as v from 'valibot';
 import { MAX_SAID_LENGTH } from '../../src/shared/contract/course/drill.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { Controls } from './controls.ts';
 
 interface SayFieldProps extends Controls {

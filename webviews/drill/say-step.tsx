@@ -1,6 +1,6 @@
 /** The learner says what the fix costs, and compares that with a strong answer. */
-import { NextButton } from '../kit/next-button.tsx';
-import { WithCode } from '../kit/with-code.tsx';
+import { NextButton } from '../kit/controls/next-button.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import type { Controls } from './controls.ts';
 import { SayField } from './say-field.tsx';
 

@@ -2,8 +2,8 @@
 import * as v from 'valibot';
 import type { AppliedMechanism, Approach } from '../../src/shared/contract/design/challenge.ts';
 import type { Settings } from '../../src/shared/contract/course/drill.ts';
-import { Button } from '../kit/button.tsx';
-import { useUnconfirmed } from '../kit/unconfirmed.ts';
+import { Button } from '../kit/controls/button.tsx';
+import { useUnconfirmed } from '../kit/panel/unconfirmed.ts';
 import type { Controls } from './controls.ts';
 
 type Offer = Settings['mechanisms'][number];

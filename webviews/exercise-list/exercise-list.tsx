@@ -1,10 +1,10 @@
 /** Lists all exercises by module, below the one to go on with. */
 import { useState } from 'preact/hooks';
 import type { ExerciseListContract, ExerciseRow } from '../../src/shared/contract/course/exercise-list.ts';
-import { Button } from '../kit/button.tsx';
-import { createLookSignals } from '../kit/memory.ts';
-import type { Panel } from '../kit/panel.tsx';
-import { StepBars } from '../kit/step-bars.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { createLookSignals } from '../kit/panel/memory.ts';
+import type { Panel } from '../kit/panel/panel.tsx';
+import { StepBars } from '../kit/results/step-bars.tsx';
 import { Filter, Filters, matches } from './filters.tsx';
 
 const RESULTS: Partial<Record<ExerciseRow['standing'], string>> = {

@@ -1,7 +1,7 @@
 /** Narrows the list of exercises by words, level and standing. */
 import * as v from 'valibot';
 import type { ExerciseRow } from '../../src/shared/contract/course/exercise-list.ts';
-import type { LookSignals } from '../kit/memory.ts';
+import type { LookSignals } from '../kit/panel/memory.ts';
 
 export const Filter = v.object({
   text: v.optional(v.string(), ''),

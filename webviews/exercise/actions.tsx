@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { ActionId, ExerciseContract, ExerciseState } from '../../src/shared/contract/course/exercise.ts';
-import { Button } from '../kit/button.tsx';
-import type { Panel } from '../kit/panel.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 export interface PageProps {
   readonly panel: Panel<ExerciseContract>;

@@ -1,6 +1,6 @@
 /** What follows a solved exercise: the course's solution, an interviewer's next questions, and another try. */
 import type { ExerciseState, FollowUp } from '../../src/shared/contract/course/exercise.ts';
-import { WithCode } from '../kit/with-code.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import { Actions, type PageProps } from './actions.tsx';
 
 export function Comparison({ panel, ...comparison }: PageProps & NonNullable<ExerciseState['comparison']>) {

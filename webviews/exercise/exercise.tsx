@@ -1,8 +1,8 @@
 /** What to do now, above the whole task. */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { Html } from '../kit/html.tsx';
-import { StepBars } from '../kit/step-bars.tsx';
-import { WithCode } from '../kit/with-code.tsx';
+import { Html } from '../kit/text/html.tsx';
+import { StepBars } from '../kit/results/step-bars.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import { Actions, type PageProps } from './actions.tsx';
 import { Comparison, NextQuestions, Restart } from './debrief.tsx';
 import { FailedTest } from './failure.tsx';

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Failure, Place } from '../../src/shared/contract/course/failure.ts';
-import { WithCode } from '../kit/with-code.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import type { PageProps } from './actions.tsx';
 import { Picture } from './failure-picture.tsx';
 

@@ -1,7 +1,7 @@
 /** The hints that the learner asks for, one at a time. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { Button } from '../kit/button.tsx';
-import { WithCode } from '../kit/with-code.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import type { PageProps } from './actions.tsx';
 
 export function HintButton({ panel }: PageProps) {

@@ -1,7 +1,7 @@
 /** What a coding round adds to an exercise's page: the pace, and the review. */
 import type { Pace, Review } from '../../src/shared/contract/course/exercise.ts';
 import { lapOf } from '../../src/shared/util/lap.ts';
-import { clockOf } from '../kit/clock.ts';
+import { clockOf } from '../kit/text/clock.ts';
 import { useNow } from '../interview/time-left.tsx';
 import { Actions, type PageProps } from './actions.tsx';
 import { AnsweredQuestion } from './debrief.tsx';

@@ -1,6 +1,6 @@
 /** Says that no test can run in Restricted Mode, before the learner has written any code. */
 import './trust-notice.css';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { PageProps } from './actions.tsx';
 
 export function TrustNotice({ panel }: PageProps) {

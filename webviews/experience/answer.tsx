@@ -2,7 +2,7 @@
 import { useId, useRef, useState } from 'preact/hooks';
 import type { AnswerContract, Field } from '../../src/shared/contract/interview/experience.ts';
 import { spokenLength } from '../../src/shared/util/spoken.ts';
-import type { Panel } from '../kit/panel.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 export type AnswerPanel = Pick<Panel<AnswerContract>, 'attempt'>;
 

@@ -1,9 +1,9 @@
 /** Feedback from a language model. The button that sends is below the text that is sent, and nowhere else. */
 import { useSignal } from '@preact/signals';
 import type { Feedback } from '../../src/shared/contract/interview/experience.ts';
-import { Button } from '../kit/button.tsx';
-import { Dialog } from '../kit/dialog.tsx';
-import { Markdown } from '../kit/markdown.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { Dialog } from '../kit/controls/dialog.tsx';
+import { Markdown } from '../kit/text/markdown.tsx';
 import type { AnswerPanel } from './answer.tsx';
 
 /** The options for requests that wait for the user to answer a dialog of VS Code. */

@@ -1,7 +1,7 @@
 /** What a panel knows of `figure.js`. That bundle has its own Preact, so only plain values pass between them. */
 import type { FigureContract } from '../../src/shared/contract/simulation/figure-methods.ts';
 import type { TermInText } from '../../src/shared/contract/course/lesson.ts';
-import type { Bridge } from '../kit/bridge.ts';
+import type { Bridge } from '../kit/panel/bridge.ts';
 
 export interface FigureProps {
   /** The scene, as in a link of the lesson, or the id of a question. */

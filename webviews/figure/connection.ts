@@ -6,7 +6,7 @@ import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
 import { PLAYER_METHODS } from '../../src/shared/contract/simulation/figure-methods.ts';
 import { Ruling } from '../../src/shared/contract/simulation/playground.ts';
 import { SimulationView, Waypoint, type SimulationContract } from '../../src/shared/contract/simulation/simulation.ts';
-import type { Panel } from '../kit/panel.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 import type { FigureProps } from './api.ts';
 
 /** A scene runs to its end before it is shown, and other figures may be doing the same. */

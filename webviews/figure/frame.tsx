@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
 import type { FigureProps } from './api.ts';
-import { fetchBundle } from '../kit/bundles.ts';
+import { fetchBundle } from '../kit/panel/bundles.ts';
 
 interface FrameProps extends FigureProps {
   readonly title: string;

@@ -2,7 +2,7 @@
 import './figure.css';
 import { effect } from '@preact/signals';
 import { render } from 'preact';
-import { ErrorBanner } from '../kit/banner.tsx';
+import { ErrorBanner } from '../kit/panel/banner.tsx';
 import { SimulationModel } from '../simulation/model/model.ts';
 import { Player } from '../simulation/player/player.tsx';
 import { connectFigure } from './connection.ts';

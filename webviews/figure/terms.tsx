@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { TermInText } from '../../src/shared/contract/course/lesson.ts';
 import { askedIn, narrationOf } from '../../src/shared/contract/simulation/scene-questions.ts';
 import type { SimulationView } from '../../src/shared/contract/simulation/simulation.ts';
-import { WithCode } from '../kit/with-code.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import { listMoments } from '../simulation/scene/moments.ts';
 import type { Tell } from '../simulation/player/question.tsx';
 import type { FigureProps } from './api.ts';

@@ -1,8 +1,8 @@
 /** Offers a counterexample to assistants. Only the page knows whether one is on screen. */
 import { useEffect } from 'preact/hooks';
 import type { ShownCounterexample } from '../../src/shared/contract/flow/report.ts';
-import { tellEditor } from '../kit/bridge.ts';
-import { ExplainInChat } from '../kit/explain.tsx';
+import { tellEditor } from '../kit/panel/bridge.ts';
+import { ExplainInChat } from '../kit/controls/explain.tsx';
 
 export function ExplainCounterexample({ drawing, report }: ShownCounterexample) {
   useEffect(() => {

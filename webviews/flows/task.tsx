@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { FlowView, TaskView } from '../../src/shared/contract/flow/editor.ts';
 import { groupBy } from '../../src/shared/util/group-by.ts';
-import { WithCode } from '../kit/with-code.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 
 const ITEM_CALLS = `old = GetItem t {id: 1} consistent
 UpdateItem t {id: 1} set n = n - 1 if n > 0

@@ -6,7 +6,7 @@ import type { DrawingView, Edit } from '../../src/shared/contract/design/design.
 import type { TaskView } from '../../src/shared/contract/flow/editor.ts';
 import type { FlowReport, StoryRow } from '../../src/shared/contract/flow/report.ts';
 import { markCulprit, Whiteboard, type Highlight } from '../drawing/whiteboard.tsx';
-import { Tabs } from '../kit/tabs.tsx';
+import { Tabs } from '../kit/controls/tabs.tsx';
 import { Builder, Purpose } from './builder.tsx';
 import { useFlowEditor } from './editor.ts';
 import { ExplainCounterexample } from './explain.tsx';

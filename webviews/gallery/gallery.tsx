@@ -3,11 +3,11 @@ import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import * as v from 'valibot';
 import type { CardPicture, GalleryCard, GalleryContract } from '../../src/shared/contract/course/gallery.ts';
-import { createLookSignals } from '../kit/memory.ts';
-import type { Panel } from '../kit/panel.tsx';
-import { ReadingPlace, useReadingPlace } from '../kit/reading-place.ts';
+import { createLookSignals } from '../kit/panel/memory.ts';
+import type { Panel } from '../kit/panel/panel.tsx';
+import { ReadingPlace, useReadingPlace } from '../kit/panel/reading-place.ts';
 import { MainPicture } from '../simulation/views/main-picture.tsx';
-import { MotifPicture } from '../kit/motifs.tsx';
+import { MotifPicture } from '../kit/pictures/motifs.tsx';
 
 type GalleryPanel = Panel<GalleryContract>;
 

@@ -2,7 +2,7 @@
 import '../kit/theme.css';
 import './gallery.css';
 import { galleryContract } from '../../src/shared/contract/course/gallery.ts';
-import { mountPanel } from '../kit/panel.tsx';
+import { mountPanel } from '../kit/panel/panel.tsx';
 import { Gallery } from './gallery.tsx';
 
 mountPanel(galleryContract, (panel) => <Gallery panel={panel} />);

@@ -1,6 +1,6 @@
 /** Draws a student's classes: as the whole page, or as cards above their plan. */
 import type { ClassCard, StudentState } from '../../src/shared/contract/course/home.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import { Link, Links, type Act } from './link.tsx';
 
 export function StudentHome({ classes, plans, act }: StudentState & { readonly act: Act }) {

@@ -1,8 +1,8 @@
 import { useRef, useState } from 'preact/hooks';
 import type { HomeContract } from '../../src/shared/contract/course/home.ts';
-import { LONGEST_RUN_MS } from '../kit/bridge.ts';
-import { MenuButton } from '../kit/menu-button.tsx';
-import type { Panel } from '../kit/panel.tsx';
+import { LONGEST_RUN_MS } from '../kit/panel/bridge.ts';
+import { MenuButton } from '../kit/controls/menu-button.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 import { Classes, StudentHome } from './classes.tsx';
 import type { Act } from './link.tsx';
 import { DaysAhead, Dropped, LeftOut, Today } from './plan.tsx';

@@ -1,11 +1,11 @@
 /** Home: today's work, and where the learner stands. */
 import '../kit/theme.css';
-import '../kit/options.css';
+import '../kit/controls/options.css';
 import '../figure/frame.css';
 import './home.css';
 import './standing.css';
 import { homeContract } from '../../src/shared/contract/course/home.ts';
-import { mountPanel } from '../kit/panel.tsx';
+import { mountPanel } from '../kit/panel/panel.tsx';
 import { Home } from './home.tsx';
 
 mountPanel(homeContract, (panel) => <Home panel={panel} />);

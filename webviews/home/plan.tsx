@@ -1,7 +1,7 @@
 /** Draws the plan on Home: today's tasks with the Continue button, the days ahead, and the tasks that don't fit. */
 import type { HomeLink, PlanState, PlanRow } from '../../src/shared/contract/course/home.ts';
 import { groupBy } from '../../src/shared/util/group-by.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import { Link, Sentence, type Act } from './link.tsx';
 
 type Props<Key extends keyof PlanState> = Pick<PlanState, Key> & { readonly act: Act };

@@ -1,7 +1,7 @@
 /** The first visit: two ways to begin, and a puzzle to play at once. */
 import type { HomeContract, WelcomeState } from '../../src/shared/contract/course/home.ts';
 import { Figure } from '../figure/frame.tsx';
-import type { Panel } from '../kit/panel.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 import { Link, type Act } from './link.tsx';
 
 interface WelcomeProps extends WelcomeState {

@@ -1,7 +1,7 @@
 /** The ways on from a finished interview. */
 import type { InterviewContract } from '../../src/shared/contract/interview/interview.ts';
-import { Button } from '../kit/button.tsx';
-import type { Panel } from '../kit/panel.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 export function Again({ panel }: { readonly panel: Panel<InterviewContract> }) {
   return (

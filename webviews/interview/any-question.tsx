@@ -6,9 +6,9 @@ import { MAX_CHOSEN_DIVES, type PosingState } from '../../src/shared/contract/in
 import type { InterviewContract } from '../../src/shared/contract/interview/interview.ts';
 import type { Level } from '../../src/shared/contract/course/questions.ts';
 import { LENGTHS } from '../../src/shared/contract/interview/stages.ts';
-import { Button } from '../kit/button.tsx';
-import type { Panel } from '../kit/panel.tsx';
-import { useUnconfirmed } from '../kit/unconfirmed.ts';
+import { Button } from '../kit/controls/button.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
+import { useUnconfirmed } from '../kit/panel/unconfirmed.ts';
 import type { Drafts } from '../questions/drafts.ts';
 import { Invitation } from './talk/invitation.tsx';
 

@@ -1,7 +1,7 @@
 /** The interview panel: a design round or a technical round, and its review. */
 import '../kit/theme.css';
-import '../kit/options.css';
-import '../kit/prose.css';
+import '../kit/controls/options.css';
+import '../kit/text/prose.css';
 import '../drawing/drawing.css';
 import '../flows/flows.css';
 import '../questions/questions.css';
@@ -10,7 +10,7 @@ import './challenge/challenge.css';
 import './review/review.css';
 import './talk/talk.css';
 import { interviewContract } from '../../src/shared/contract/interview/interview.ts';
-import { mountPanel } from '../kit/panel.tsx';
+import { mountPanel } from '../kit/panel/panel.tsx';
 import { Interview } from './interview.tsx';
 
 mountPanel(interviewContract, (panel) => <Interview panel={panel} />);

@@ -11,12 +11,12 @@ import {
 } from '../../src/shared/contract/course/lesson.ts';
 import type { Thing } from '../../src/shared/contract/simulation/things.ts';
 import { Figure } from '../figure/frame.tsx';
-import type { Bridge } from '../kit/bridge.ts';
-import { Html } from '../kit/html.tsx';
+import type { Bridge } from '../kit/panel/bridge.ts';
+import { Html } from '../kit/text/html.tsx';
 import { goToHeading, type Heading } from './contents.tsx';
 import { Diagram, type Drawing } from '../diagram/figure.tsx';
 import { ScenarioBlock, type ScenarioActions } from './scenario.tsx';
-import { followScrolling } from '../kit/scrollers.ts';
+import { followScrolling } from '../kit/accessibility/scrollers.ts';
 import { Missing } from './missing.tsx';
 import { markMentions } from './mentions.ts';
 import type { LessonLook } from './look.ts';

@@ -1,8 +1,8 @@
 /** The state that a lesson's page passes on to the next one. */
 import * as v from 'valibot';
 import { ScenarioReport } from '../../src/shared/contract/simulation/scenario.ts';
-import { createLookSignals, type LookSignals, type Memory } from '../kit/memory.ts';
-import { ReadingPlace } from '../kit/reading-place.ts';
+import { createLookSignals, type LookSignals, type Memory } from '../kit/panel/memory.ts';
+import { ReadingPlace } from '../kit/panel/reading-place.ts';
 
 const Look = v.object({
   place: v.optional(v.nullable(ReadingPlace), null),

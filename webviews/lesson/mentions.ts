@@ -1,6 +1,6 @@
 /** Turns mentions of the simulation beside a lesson into buttons. */
 import type { Thing } from '../../src/shared/contract/simulation/things.ts';
-import { splitAtMentions } from '../kit/mentions.ts';
+import { splitAtMentions } from '../kit/text/mentions.ts';
 
 /** Text that has a meaning of its own, or isn't the lesson's. */
 const LEFT_ALONE = 'a, button, code, pre, blockquote, .term, .diagram, .scenario, .figure';

@@ -1,6 +1,6 @@
 /** What a lesson shows in place of a simulation that can't run: a picture of it, and why it is missing. */
 import type { MissingSimulation } from '../../src/shared/contract/course/lesson.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 
 interface MissingProps {
   readonly simulation: MissingSimulation;

@@ -3,9 +3,9 @@ import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
 import type { ScenarioReport } from '../../src/shared/contract/simulation/scenario.ts';
-import { Button } from '../kit/button.tsx';
-import { Plots, Report } from '../kit/report.tsx';
-import { followScrolling } from '../kit/scrollers.ts';
+import { Button } from '../kit/controls/button.tsx';
+import { Plots, Report } from '../kit/results/report.tsx';
+import { followScrolling } from '../kit/accessibility/scrollers.ts';
 import type { LessonLook } from './look.ts';
 
 /** What a lesson can do with its scenarios, which are identified by their number in it. */

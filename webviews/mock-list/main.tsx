@@ -2,7 +2,7 @@
 import '../kit/theme.css';
 import './mock-list.css';
 import { mockListContract } from '../../src/shared/contract/interview/mock-list.ts';
-import { mountPanel } from '../kit/panel.tsx';
+import { mountPanel } from '../kit/panel/panel.tsx';
 import { MockList } from './mock-list.tsx';
 
 mountPanel(mockListContract, (panel) => <MockList panel={panel} />);

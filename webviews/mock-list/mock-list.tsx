@@ -1,11 +1,11 @@
 import { useSignal } from '@preact/signals';
 import type { MockListContract, Offer } from '../../src/shared/contract/interview/mock-list.ts';
 import type { QuestionRow, SearchResult } from '../../src/shared/contract/course/question-list.ts';
-import { Button } from '../kit/button.tsx';
-import type { Panel } from '../kit/panel.tsx';
-import { focusByKey } from '../kit/roving.ts';
+import { Button } from '../kit/controls/button.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
+import { focusByKey } from '../kit/accessibility/roving.ts';
 import { useSearch } from '../question-list/search.ts';
-import { Unlisted } from '../kit/unlisted.tsx';
+import { Unlisted } from '../kit/controls/unlisted.tsx';
 
 const RESULTS = { new: '', read: 'Read', missed: '✗ Missed', known: '✓ Solved' } as const;
 

@@ -4,7 +4,7 @@ import '../flows/flows.css';
 import '../questions/questions.css';
 import './mock-run.css';
 import { mockRunContract, type MockRunContract } from '../../src/shared/contract/interview/mock-run.ts';
-import { mountPanel, type Panel } from '../kit/panel.tsx';
+import { mountPanel, type Panel } from '../kit/panel/panel.tsx';
 import { LazyPicture } from '../questions/illustrated.tsx';
 
 function MockRun({ panel }: { readonly panel: Panel<MockRunContract> }) {

@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
 import type { PlotsContract, PlotsState, PlottedRun } from '../../src/shared/contract/simulation/plots.ts';
-import { LONGEST_RUN_MS } from '../kit/bridge.ts';
-import { Button } from '../kit/button.tsx';
-import { LiveRegion } from '../kit/live-region.tsx';
-import type { Panel } from '../kit/panel.tsx';
-import { Plots, Report } from '../kit/report.tsx';
+import { LONGEST_RUN_MS } from '../kit/panel/bridge.ts';
+import { Button } from '../kit/controls/button.tsx';
+import { LiveRegion } from '../kit/accessibility/live-region.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
+import { Plots, Report } from '../kit/results/report.tsx';
 
 export function PlotsView({ panel }: { readonly panel: Panel<PlotsContract> }) {
   const state = panel.state.value;

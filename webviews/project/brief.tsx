@@ -1,7 +1,7 @@
 /** One page to reread on the morning of the interview. */
 import { Whiteboard } from '../drawing/whiteboard.tsx';
 import { ModelFeedback, WITH_DIALOG } from '../experience/feedback.tsx';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { StepProps } from './step-props.ts';
 
 export function Brief({ panel, state: { brief, drawing, feedback } }: StepProps) {

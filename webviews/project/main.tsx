@@ -4,7 +4,7 @@ import '../drawing/drawing.css';
 import '../experience/experience.css';
 import './project.css';
 import { projectContract } from '../../src/shared/contract/interview/experience.ts';
-import { mountPanel } from '../kit/panel.tsx';
+import { mountPanel } from '../kit/panel/panel.tsx';
 import { Project } from './project.tsx';
 
 mountPanel(projectContract, (panel) => <Project panel={panel} />);

@@ -1,6 +1,6 @@
 /** The deep dive aloud: one question at a time, with the candidate's notes hidden until they have answered. */
 import { useState } from 'preact/hooks';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { StepProps } from './step-props.ts';
 
 export function Rehearsal({ panel, state: { story, questions, probed, next } }: StepProps) {

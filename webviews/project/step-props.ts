@@ -1,5 +1,5 @@
 import type { ProjectContract, ProjectState } from '../../src/shared/contract/interview/experience.ts';
-import type { Panel } from '../kit/panel.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 /** The props of each step of the project panel. */
 export interface StepProps {

@@ -2,8 +2,8 @@
 import type { ProjectState } from '../../src/shared/contract/interview/experience.ts';
 import { Notice } from '../drawing/notice.tsx';
 import { Answer, Entry } from '../experience/answer.tsx';
-import { LONGEST_RUN_MS } from '../kit/bridge.ts';
-import { Button } from '../kit/button.tsx';
+import { LONGEST_RUN_MS } from '../kit/panel/bridge.ts';
+import { Button } from '../kit/controls/button.tsx';
 import type { StepProps } from './step-props.ts';
 
 export function WeakSpots({ panel, state }: StepProps) {

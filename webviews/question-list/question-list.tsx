@@ -6,14 +6,14 @@ import {
   type QuestionListContract,
   type QuestionRow,
 } from '../../src/shared/contract/course/question-list.ts';
-import { Button } from '../kit/button.tsx';
-import { createLookSignals } from '../kit/memory.ts';
-import type { Panel } from '../kit/panel.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { createLookSignals } from '../kit/panel/memory.ts';
+import type { Panel } from '../kit/panel/panel.tsx';
 import { Filters, meets } from './filters.tsx';
 import { Save } from './save.tsx';
 import { useSearch } from './search.ts';
 import { Table } from './table.tsx';
-import { Unlisted } from '../kit/unlisted.tsx';
+import { Unlisted } from '../kit/controls/unlisted.tsx';
 
 const Look = v.object({
   filter: v.optional(QuestionFilter, {}),

@@ -4,8 +4,8 @@ import { useRef } from 'preact/hooks';
 import type { QuestionListContract } from '../../src/shared/contract/course/question-list.ts';
 import { pageDrawing } from '../diagram/figure.tsx';
 import { paperTheme } from '../diagram/theme.ts';
-import { Button } from '../kit/button.tsx';
-import type { Panel } from '../kit/panel.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 export function Save({ panel, names }: { readonly panel: Panel<QuestionListContract>; readonly names: string[] }) {
   const progress = useSignal('');

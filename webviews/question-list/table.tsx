@@ -1,6 +1,6 @@
 /** The table of questions. The arrow keys move up and down a column of buttons. */
-import { focusByKey } from '../kit/roving.ts';
-import { WithCode } from '../kit/with-code.tsx';
+import { focusByKey } from '../kit/accessibility/roving.ts';
+import { WithCode } from '../kit/text/with-code.tsx';
 import type { ShownRow } from './search.ts';
 
 export const RESULTS = { new: 'New', read: 'Read', missed: 'Missed', known: 'Known' } as const;

@@ -7,7 +7,7 @@ import type {
   QuestionsState,
   QuestionView,
 } from '../../src/shared/contract/course/questions.ts';
-import type { Panel } from '../kit/panel.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 export type AnsweringState = Pick<QuestionsState, keyof typeof answering> &
   Partial<Pick<QuestionsState, 'assessment' | 'findings' | 'marking' | 'replies'>> & {

@@ -1,10 +1,10 @@
 /** Multiple choice: one option, or all that are right. Shows feedback on each option afterwards. */
 import type { Signal } from '@preact/signals';
 import type { Feedback, QuestionView } from '../../src/shared/contract/course/questions.ts';
-import { Button } from '../kit/button.tsx';
-import { submitOnEnter } from '../kit/enter.ts';
-import { Html } from '../kit/html.tsx';
-import { WithCode } from '../kit/with-code.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { submitOnEnter } from '../kit/accessibility/enter.ts';
+import { Html } from '../kit/text/html.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import { toggleMember } from './drafts.ts';
 
 interface ChoiceProps {

@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 
 interface CopyProps {
   readonly panel: { attempt(method: 'copy', params: null): Promise<unknown> };

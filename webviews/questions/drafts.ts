@@ -4,7 +4,7 @@
  */
 import { effect, signal, type Signal } from '@preact/signals';
 import * as v from 'valibot';
-import { createLookSignals, type LookSignals, type Memory } from '../kit/memory.ts';
+import { createLookSignals, type LookSignals, type Memory } from '../kit/panel/memory.ts';
 
 export type Marks = readonly (boolean | null)[];
 

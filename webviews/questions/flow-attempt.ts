@@ -4,8 +4,8 @@ import { useEffect } from 'preact/hooks';
 import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
 import { passes, type FlowReport } from '../../src/shared/contract/flow/report.ts';
 import type { QuestionsContract, QuestionView } from '../../src/shared/contract/course/questions.ts';
-import { LONGEST_RUN_MS } from '../kit/bridge.ts';
-import type { Panel } from '../kit/panel.tsx';
+import { LONGEST_RUN_MS } from '../kit/panel/bridge.ts';
+import type { Panel } from '../kit/panel/panel.tsx';
 import type { Draft } from './drafts.ts';
 import type { Moves } from './moves.ts';
 

@@ -6,7 +6,7 @@ import { Board } from '../flows/level/board.tsx';
 import { Breaking } from '../flows/level/breaking.tsx';
 import { Fixing } from '../flows/level/fixing.tsx';
 import { Sequence } from '../flows/sequence.tsx';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import { useFlowAttempt, type FlowQuestionProps } from './flow-attempt.ts';
 
 export function FlowQuestionLevel(props: FlowQuestionProps) {

@@ -1,6 +1,6 @@
 /** A flow question: break the given flow by hand or predict how it breaks, then change the steps until they pass. */
 import { FlowWorkbench } from '../flows/workbench.tsx';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import { ChoiceAnswer } from './choice.tsx';
 import { useFlowAttempt, type FlowQuestionProps } from './flow-attempt.ts';
 import { FlowQuestionLevel } from './flow-question-level.tsx';

@@ -3,8 +3,8 @@ import './illustrated.css';
 import { render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PictureName, SolutionPicture } from '../../src/shared/contract/design/solution-picture.ts';
-import { fetchBundle } from '../kit/bundles.ts';
-import { Html } from '../kit/html.tsx';
+import { fetchBundle } from '../kit/panel/bundles.ts';
+import { Html } from '../kit/text/html.tsx';
 import type { MountPicture } from '../solution/api.ts';
 import type { AnsweringPanel } from './answering.ts';
 

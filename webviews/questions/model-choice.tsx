@@ -2,7 +2,7 @@
 import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { Level, ReaderState } from '../../src/shared/contract/course/questions.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
 import { LEVELS } from './levels.ts';
 

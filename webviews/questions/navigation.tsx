@@ -1,6 +1,6 @@
 /** The list of questions with the learner's progress. */
 import type { QuestionResult, QuestionView } from '../../src/shared/contract/course/questions.ts';
-import { Toolbar } from '../kit/toolbar.tsx';
+import { Toolbar } from '../kit/controls/toolbar.tsx';
 
 interface NavigationProps {
   readonly questions: readonly QuestionView[];

@@ -1,7 +1,7 @@
 /** Numeric answers, typed the way people write numbers. */
 import type { Signal } from '@preact/signals';
 import type { QuestionView } from '../../src/shared/contract/course/questions.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 
 interface NumberProps {
   /** The button's label. */

@@ -1,8 +1,8 @@
 /** The current question: its prompt, the form for the answer, and the feedback. */
 import type { ComponentChildren } from 'preact';
 import type { QuestionView } from '../../src/shared/contract/course/questions.ts';
-import { Button } from '../kit/button.tsx';
-import { Html } from '../kit/html.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { Html } from '../kit/text/html.tsx';
 import { isInterviewQuestion, type AnsweringPanel } from './answering.ts';
 import { AnswerForm } from './answer-form.tsx';
 import { BriefView } from './brief.tsx';

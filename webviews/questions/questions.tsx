@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { Ease, QuestionsContract } from '../../src/shared/contract/course/questions.ts';
 import { Figure } from '../figure/frame.tsx';
-import { Button } from '../kit/button.tsx';
-import { LiveRegion } from '../kit/live-region.tsx';
-import type { Panel } from '../kit/panel.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { LiveRegion } from '../kit/accessibility/live-region.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 import { answeringPart } from './answering.ts';
 import { AssessmentResults } from './assessment-results.tsx';
 import { Drafts } from './drafts.ts';

@@ -1,6 +1,6 @@
 /** Offers to have a language model read the written answers. */
 import type { ReaderState } from '../../src/shared/contract/course/questions.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
 import { CopyForAssistant } from './copy-for-assistant.tsx';
 import { ModelChoice } from './model-choice.tsx';

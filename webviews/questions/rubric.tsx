@@ -1,6 +1,6 @@
 /** The points of a good answer. The learner marks each one as covered or missed. */
 import type { Feedback, QuestionView } from '../../src/shared/contract/course/questions.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
 import type { Draft } from './drafts.ts';
 import { describeJudgment, type Moves } from './moves.ts';

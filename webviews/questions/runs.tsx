@@ -1,6 +1,6 @@
 /** What is wrong with the learner's design, and what it did when it ran. */
 import type { DrawingFindings, TryoutsState, TryoutView } from '../../src/shared/contract/course/questions.ts';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
 
 interface RunsProps {

@@ -2,9 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Feedback } from '../../src/shared/contract/course/questions.ts';
-import { Button } from '../kit/button.tsx';
-import { Outcome } from '../kit/outcome.tsx';
-import { WithCode } from '../kit/with-code.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { Outcome } from '../kit/results/outcome.tsx';
+import { WithCode } from '../kit/text/with-code.tsx';
 import type { AnsweringPanel } from './answering.ts';
 import { Illustrated, Picture } from './illustrated.tsx';
 import { LEVELS } from './levels.ts';

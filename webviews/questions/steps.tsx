@@ -1,9 +1,9 @@
 /** The buttons below a question, which lead back and on. */
 import { nextLabel } from '../../src/shared/contract/course/next-step.ts';
 import type { QuestionsContract, QuestionView } from '../../src/shared/contract/course/questions.ts';
-import { Button } from '../kit/button.tsx';
-import { NextButton } from '../kit/next-button.tsx';
-import type { Panel } from '../kit/panel.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { NextButton } from '../kit/controls/next-button.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 import { isInterviewQuestion } from './answering.ts';
 import type { Moves } from './moves.ts';
 

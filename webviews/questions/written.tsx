@@ -1,7 +1,7 @@
 /** Written answers, which learners compare with the worked solution. */
 import type { Signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import type { Answer, QuestionView } from '../../src/shared/contract/course/questions.ts';
 import type { AnsweringPanel } from './answering.ts';
 import type { Draft } from './drafts.ts';

@@ -1,7 +1,7 @@
 /** The panel's top line: its title, the progress through its experiments, its views, and its switches. */
-import { explainItem } from '../kit/explain.tsx';
-import { MenuButton } from '../kit/menu-button.tsx';
-import type { MenuItem } from '../kit/menu.tsx';
+import { explainItem } from '../kit/controls/explain.tsx';
+import { MenuButton } from '../kit/controls/menu-button.tsx';
+import type { MenuItem } from '../kit/controls/menu.tsx';
 import { listViews, ViewChoice } from './details/picture-choice.tsx';
 import { ExperimentProgress } from './experiments/progress.tsx';
 import type { SimulationModel } from './model/model.ts';

@@ -1,8 +1,8 @@
 import '../kit/theme.css';
-import '../kit/options.css';
+import '../kit/controls/options.css';
 import './simulation.css';
 import { simulationContract } from '../../src/shared/contract/simulation/simulation.ts';
-import { mountPanel } from '../kit/panel.tsx';
+import { mountPanel } from '../kit/panel/panel.tsx';
 import { SimulationModel } from './model/model.ts';
 import { Simulation } from './simulation.tsx';
 

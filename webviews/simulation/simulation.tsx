@@ -1,7 +1,7 @@
 /** The simulation panel: the player, with a header above it and the drawer of details beside it. */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { Button } from '../kit/button.tsx';
-import { CloseIcon } from '../kit/icons.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { CloseIcon } from '../kit/controls/icons.tsx';
 import { Announcements } from './accessibility/announcements.tsx';
 import { Claims } from './scene/claims.tsx';
 import { CodeMistake, CodeNotice } from './scene/code-notice.tsx';

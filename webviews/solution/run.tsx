@@ -1,7 +1,7 @@
 /** The run of a mistake or a challenge. It opens at the second of its result, and a slider leads through the rest. */
 import { useState } from 'preact/hooks';
 import type { RunPicture } from '../../src/shared/contract/design/solution-picture.ts';
-import { GoalReadings, tellSecond } from '../kit/goal-readings.tsx';
+import { GoalReadings, tellSecond } from '../kit/results/goal-readings.tsx';
 import { meterOf } from '../whiteboard/art.tsx';
 import { boxName, Still } from './still.tsx';
 

@@ -1,7 +1,7 @@
 /** All stories and rounds, and the principles that still have no story. */
 import type { BankView } from '../../src/shared/contract/interview/experience.ts';
-import { Button } from '../kit/button.tsx';
-import { NextButton } from '../kit/next-button.tsx';
+import { Button } from '../kit/controls/button.tsx';
+import { NextButton } from '../kit/controls/next-button.tsx';
 import type { StoriesPanel } from './panel.ts';
 
 export function Bank({ panel, view }: { readonly panel: StoriesPanel; readonly view: BankView }) {

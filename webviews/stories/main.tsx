@@ -4,7 +4,7 @@ import '../drawing/drawing.css';
 import '../experience/experience.css';
 import './stories.css';
 import { storiesContract } from '../../src/shared/contract/interview/experience.ts';
-import { mountPanel } from '../kit/panel.tsx';
+import { mountPanel } from '../kit/panel/panel.tsx';
 import { Stories } from './stories.tsx';
 
 mountPanel(storiesContract, (panel) => <Stories panel={panel} />);

@@ -1,5 +1,5 @@
 import type { StoriesContract } from '../../src/shared/contract/interview/experience.ts';
-import type { Panel } from '../kit/panel.tsx';
+import type { Panel } from '../kit/panel/panel.tsx';
 
 /** The connection to the extension that all pages of the stories panel share. */
 export type StoriesPanel = Panel<StoriesContract>;

@@ -3,8 +3,8 @@ import { useState } from 'preact/hooks';
 import type { QuestionView } from '../../src/shared/contract/interview/experience.ts';
 import { WITH_DIALOG } from '../experience/feedback.tsx';
 import { useNow } from '../interview/time-left.tsx';
-import { Button } from '../kit/button.tsx';
-import { clockOf } from '../kit/clock.ts';
+import { Button } from '../kit/controls/button.tsx';
+import { clockOf } from '../kit/text/clock.ts';
 import type { StoriesPanel } from './panel.ts';
 
 export function Transcript({ said }: Pick<QuestionView, 'said'>) {

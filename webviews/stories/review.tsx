@@ -1,7 +1,7 @@
 /** The self-review of a behavioral round. */
 import type { ReviewView } from '../../src/shared/contract/interview/experience.ts';
 import { ModelFeedback } from '../experience/feedback.tsx';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import { CopyForAssistant } from '../questions/copy-for-assistant.tsx';
 import type { StoriesPanel } from './panel.ts';
 import { Exits, Points, Transcript } from './parts.tsx';

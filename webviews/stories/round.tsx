@@ -4,7 +4,7 @@ import { useRef } from 'preact/hooks';
 import type { QuestionView } from '../../src/shared/contract/interview/experience.ts';
 import { Answer } from '../experience/answer.tsx';
 import { SendDialog } from '../experience/feedback.tsx';
-import { Button } from '../kit/button.tsx';
+import { Button } from '../kit/controls/button.tsx';
 import { TimeLeft } from '../interview/time-left.tsx';
 import type { StoriesPanel } from './panel.ts';
 import { Exits, Points, Stopwatch, Transcript } from './parts.tsx';

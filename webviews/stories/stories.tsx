@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { StoriesState } from '../../src/shared/contract/interview/experience.ts';
 import { Privacy } from '../experience/feedback.tsx';
-import { NextButton } from '../kit/next-button.tsx';
+import { NextButton } from '../kit/controls/next-button.tsx';
 import { Bank } from './bank.tsx';
 import type { StoriesPanel } from './panel.ts';
 import { Review } from './review.tsx';

@@ -1,6 +1,6 @@
 /** The screen that ends a topic. */
 import '../kit/theme.css';
-import '../kit/prose.css';
+import '../kit/text/prose.css';
 import '../path/path.css';
 import './summary.css';
 import { signal } from '@preact/signals';
@@ -8,10 +8,10 @@ import { nextLabel } from '../../src/shared/contract/course/next-step.ts';
 import { summaryContract, type SummaryContract } from '../../src/shared/contract/course/summary.ts';
 import { ModulePath } from '../path/path.tsx';
 import { MainPicture, ViewText } from '../simulation/views/main-picture.tsx';
-import { LONGEST_RUN_MS } from '../kit/bridge.ts';
-import { Button } from '../kit/button.tsx';
-import { Html } from '../kit/html.tsx';
-import { mountPanel, type Panel } from '../kit/panel.tsx';
+import { LONGEST_RUN_MS } from '../kit/panel/bridge.ts';
+import { Button } from '../kit/controls/button.tsx';
+import { Html } from '../kit/text/html.tsx';
+import { mountPanel, type Panel } from '../kit/panel/panel.tsx';
 
 function Summary({ panel }: { readonly panel: Panel<SummaryContract> }) {
   const { title, isMastered, standing, path, broken, html, objectives, lists, next } = panel.state.value;

@@ -1,7 +1,7 @@
 /** The keyboard on the canvas. */
 import { duplicate } from './clipboard.ts';
 import { drag, drop, removeSelection, resize, travel } from './commands.ts';
-import { ALT, isChord, MODIFIER, shortcutKey } from '../kit/modifier.ts';
+import { ALT, isChord, MODIFIER, shortcutKey } from '../kit/accessibility/modifier.ts';
 import { centerOf, findCheapest, type Point } from '../kit/pictures/geometry.ts';
 import { openContextMenu } from './menus.ts';
 import type { Model } from './model.ts';

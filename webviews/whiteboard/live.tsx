@@ -1,7 +1,7 @@
 /** What changes in every second of a run. Each part follows its own numbers, and none passes through React Flow. */
 import { computed, useComputed } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import { derived } from '../kit/parts.ts';
+import { derived } from '../kit/panel/parts.ts';
 import type { BoxLoad } from './api.ts';
 import { FigureShape, meterOf, type ArrowArt, type FigureArt, type Meter } from './art.tsx';
 import type { Size } from '../kit/pictures/geometry.ts';

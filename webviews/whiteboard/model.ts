@@ -2,7 +2,7 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { DrawingView, Edit, SingleEdit } from '../../src/shared/contract/design/design.ts';
 import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
-import { derived, splitIntoSignals } from '../kit/parts.ts';
+import { derived, splitIntoSignals } from '../kit/panel/parts.ts';
 import type { Action, WhiteboardProps } from './api.ts';
 import { arrowId, sumRatesByArrow } from './figures.ts';
 import type { Point } from '../kit/pictures/geometry.ts';

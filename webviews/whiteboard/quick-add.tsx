@@ -6,7 +6,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { FRAME_ICONS } from './art.tsx';
 import { add, sourceIn } from './commands.ts';
 import { kindTitle } from '../drawing/names.ts';
-import { shortcutKey } from '../kit/modifier.ts';
+import { shortcutKey } from '../kit/accessibility/modifier.ts';
 import { commandOf } from './keys.ts';
 import { appearanceOf } from './looks.ts';
 import type { Model, Prompt } from './model.ts';

@@ -2,7 +2,7 @@
 import { computed, signal, type ReadonlySignal } from '@preact/signals';
 import type { Place } from '../../src/shared/contract/design/board.ts';
 import type { DrawingView } from '../../src/shared/contract/design/design.ts';
-import { derived } from '../kit/parts.ts';
+import { derived } from '../kit/panel/parts.ts';
 import { buildFigures, type Figure } from './figures.ts';
 import {
   boundsOf,

@@ -15,7 +15,7 @@ import {
 } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { focusByKey, setTabStop } from '../kit/roving.ts';
+import { focusByKey, setTabStop } from '../kit/accessibility/roving.ts';
 import { tidyUp, travel } from './commands.ts';
 import { renderPng, renderSvg } from './export.tsx';
 import { openMenuBelow } from './menus.ts';

@@ -1,9 +1,9 @@
 /** The whiteboard: tools above the canvas, and the settings of the selection below it. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { LiveRegion } from '../kit/live-region.tsx';
-import { Menu } from '../kit/menu.tsx';
-import { isChord } from '../kit/modifier.ts';
+import { LiveRegion } from '../kit/accessibility/live-region.tsx';
+import { Menu } from '../kit/controls/menu.tsx';
+import { isChord } from '../kit/accessibility/modifier.ts';
 import { Canvas } from './canvas.tsx';
 import { edit, tidyUp } from './commands.ts';
 import { ImportReview } from './import-review.tsx';

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { ChallengeMove, TrialView } from '../../../src/shared/contract/interview/challenge-step.ts';
 import { SOMETHING_ELSE } from '../../../src/shared/contract/design/challenge.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import type { ChallengeProps } from './props.ts';
 
 /** What the interviewer asks once a design has held. */

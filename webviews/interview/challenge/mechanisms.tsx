@@ -8,7 +8,7 @@ import {
   type MechanismOffer,
   type MisplacedMechanism,
 } from '../../../src/shared/contract/design/challenge.ts';
-import { CloseIcon } from '../../kit/icons.tsx';
+import { CloseIcon } from '../../kit/controls/icons.tsx';
 
 interface MechanismsProps {
   readonly trial: TrialView;

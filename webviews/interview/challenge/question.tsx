@@ -2,7 +2,7 @@
 import { useSignal, type Signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { ChallengeQuestion } from '../../../src/shared/contract/design/challenge.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import type { ChallengeProps } from './props.ts';
 
 interface QuestionProps extends Pick<ChallengeProps, 'move' | 'ownWords'> {

@@ -4,9 +4,9 @@ import type { ComponentChildren } from 'preact';
 import * as v from 'valibot';
 import type { ChallengeView } from '../../../src/shared/contract/interview/challenge-step.ts';
 import type { DiveMove, DiveStep } from '../../../src/shared/contract/interview/dives.ts';
-import { Button } from '../../kit/button.tsx';
-import { MODIFIER } from '../../kit/modifier.ts';
-import { useUnconfirmed } from '../../kit/unconfirmed.ts';
+import { Button } from '../../kit/controls/button.tsx';
+import { MODIFIER } from '../../kit/accessibility/modifier.ts';
+import { useUnconfirmed } from '../../kit/panel/unconfirmed.ts';
 
 interface ReplyProps {
   readonly view: ChallengeView;

@@ -12,7 +12,7 @@ import type { Playback } from '../../../src/shared/contract/design/live.ts';
 import { useAttachment } from '../../drawing/attachment.ts';
 import { PlaybackBar, usePlayer } from '../../drawing/playback-bar.tsx';
 import { markCulprit } from '../../drawing/whiteboard.tsx';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import { Whiteboard } from '../../questions/whiteboard.tsx';
 import { FollowUps, NextMove } from './ask.tsx';
 import { Assumptions, Limits } from './givens.tsx';

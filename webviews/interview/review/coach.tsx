@@ -2,8 +2,8 @@
 import type { ConversationState } from '../../../src/shared/contract/interview/talk.ts';
 import { counted } from '../../../src/shared/util/numbers.ts';
 import { listed } from '../../../src/shared/util/text.ts';
-import { Button } from '../../kit/button.tsx';
-import { Markdown } from '../../kit/markdown.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Markdown } from '../../kit/text/markdown.tsx';
 import { chosenModel } from '../../questions/model-choice.tsx';
 import type { PanelProps } from './exercise-link.tsx';
 

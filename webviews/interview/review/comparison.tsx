@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import type { ComparedPart, ComparedRow, Comparison, Mark } from '../../../src/shared/contract/interview/comparison.ts';
 import type { Report } from '../../../src/shared/contract/interview/report.ts';
-import { Tabs } from '../../kit/tabs.tsx';
+import { Tabs } from '../../kit/controls/tabs.tsx';
 import { answeringPart } from '../../questions/answering.ts';
 import { Illustrated } from '../../questions/illustrated.tsx';
 import { Drawing } from './drawing.tsx';

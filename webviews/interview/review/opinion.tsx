@@ -1,8 +1,8 @@
 /** A language model's opinion of the interview, or the way to get one. */
 import type { Report } from '../../../src/shared/contract/interview/report.ts';
 import { listed } from '../../../src/shared/util/text.ts';
-import { Button } from '../../kit/button.tsx';
-import { Markdown } from '../../kit/markdown.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Markdown } from '../../kit/text/markdown.tsx';
 import { answeringPart } from '../../questions/answering.ts';
 import { ModelChoice } from '../../questions/model-choice.tsx';
 import { Card } from './card.tsx';

@@ -1,8 +1,8 @@
 /** The review of a design interview: its takeaways, a model's opinion, the stages, the comparison, and the details. */
 import type { Report } from '../../../src/shared/contract/interview/report.ts';
 import { nextLabel } from '../../../src/shared/contract/course/next-step.ts';
-import { Button } from '../../kit/button.tsx';
-import { Html } from '../../kit/html.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Html } from '../../kit/text/html.tsx';
 import { CopyForAssistant } from '../../questions/copy-for-assistant.tsx';
 import type { Moves } from '../../questions/moves.ts';
 import { Navigation } from '../../questions/navigation.tsx';

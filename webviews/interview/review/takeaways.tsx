@@ -1,7 +1,7 @@
 /** What to learn from a mock, or else what the design survived. */
 import type { Report, Takeaway } from '../../../src/shared/contract/interview/report.ts';
 import { listed } from '../../../src/shared/util/text.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import type { PanelProps } from './exercise-link.tsx';
 import { useReplay } from './replay.tsx';
 

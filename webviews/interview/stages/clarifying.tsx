@@ -4,8 +4,8 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
 import type { Correction, ShownExchange } from '../../../src/shared/contract/interview/stages.ts';
 import { listed } from '../../../src/shared/util/text.ts';
-import { Button } from '../../kit/button.tsx';
-import type { Panel } from '../../kit/panel.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import type { Panel } from '../../kit/panel/panel.tsx';
 
 interface ClarifyingProps {
   readonly panel: Panel<InterviewContract>;

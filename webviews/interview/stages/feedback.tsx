@@ -11,7 +11,7 @@ import { Illustrated } from '../../questions/illustrated.tsx';
 import { Rows } from '../review/comparison.tsx';
 import { Evidence } from '../review/evidence.tsx';
 import type { PanelProps } from '../review/exercise-link.tsx';
-import { clockOf } from '../../kit/clock.ts';
+import { clockOf } from '../../kit/text/clock.ts';
 
 const DESIGN_NOTES: readonly (Stage | null)[] = [...NOTE_STAGES, 'design'];
 

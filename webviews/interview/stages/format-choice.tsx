@@ -3,9 +3,9 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import * as v from 'valibot';
 import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
 import { LENGTHS } from '../../../src/shared/contract/interview/stages.ts';
-import { Button } from '../../kit/button.tsx';
-import type { Panel } from '../../kit/panel.tsx';
-import { useUnconfirmed } from '../../kit/unconfirmed.ts';
+import { Button } from '../../kit/controls/button.tsx';
+import type { Panel } from '../../kit/panel/panel.tsx';
+import { useUnconfirmed } from '../../kit/panel/unconfirmed.ts';
 import { Invitation, OwnAssistant } from '../talk/invitation.tsx';
 
 const MODES = [

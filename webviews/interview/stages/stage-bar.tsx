@@ -1,6 +1,6 @@
 /** The stages in their order, and the clock. It only shows the pace; nothing ends when the time is up. */
 import { STAGE_TITLES, type StagesState } from '../../../src/shared/contract/interview/stages.ts';
-import { clockOf } from '../../kit/clock.ts';
+import { clockOf } from '../../kit/text/clock.ts';
 import { useNow } from '../time-left.tsx';
 
 export function StageBar({ stages: { stage: shown, pace, since, feedback } }: { readonly stages: StagesState }) {

@@ -8,10 +8,10 @@ import {
   type Stage,
   type StagesState,
 } from '../../../src/shared/contract/interview/stages.ts';
-import { Button } from '../../kit/button.tsx';
-import { MODIFIER } from '../../kit/modifier.ts';
-import { Html } from '../../kit/html.tsx';
-import type { Panel } from '../../kit/panel.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { MODIFIER } from '../../kit/accessibility/modifier.ts';
+import { Html } from '../../kit/text/html.tsx';
+import type { Panel } from '../../kit/panel/panel.tsx';
 import { answeringPart } from '../../questions/answering.ts';
 import { BriefView } from '../../questions/brief.tsx';
 import type { Drafts } from '../../questions/drafts.ts';

@@ -1,8 +1,8 @@
 /** Offers to take the interview as a conversation, and says what that sends and costs. */
 import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
 import type { Level } from '../../../src/shared/contract/course/questions.ts';
-import { Button } from '../../kit/button.tsx';
-import type { Panel } from '../../kit/panel.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import type { Panel } from '../../kit/panel/panel.tsx';
 import { answeringPart } from '../../questions/answering.ts';
 import { ModelChoice } from '../../questions/model-choice.tsx';
 

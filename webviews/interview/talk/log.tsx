@@ -2,8 +2,8 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
 import type { ConversationState } from '../../../src/shared/contract/interview/talk.ts';
-import { Button } from '../../kit/button.tsx';
-import type { Panel } from '../../kit/panel.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import type { Panel } from '../../kit/panel/panel.tsx';
 import { ModelSelect } from '../../questions/model-choice.tsx';
 import { Transcript } from './transcript.tsx';
 

@@ -4,7 +4,7 @@
  */
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import { memo } from '../memo.tsx';
+import { memo } from '../panel/memo.tsx';
 import { progress, useClock } from './clock.ts';
 import { Arrow, HeldSign } from './arrow.tsx';
 import { traceLine, pointOn } from './arrows.ts';

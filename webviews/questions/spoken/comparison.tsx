@@ -1,7 +1,7 @@
 /** After an interview question: the strong answer beside its points, then the follow-ups. */
 import type { ComponentChildren } from 'preact';
 import type { Feedback } from '../../../src/shared/contract/course/questions.ts';
-import { Html } from '../../kit/html.tsx';
+import { Html } from '../../kit/text/html.tsx';
 import { Levels, Mistakes, Sources, WrongNumbers } from '../solution.tsx';
 import { FollowUps } from './follow-ups.tsx';
 import { markingOf, PointList, Points, type PointsProps } from './points.tsx';

@@ -3,9 +3,9 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Signal } from '@preact/signals';
 import type { Feedback } from '../../../src/shared/contract/course/questions.ts';
-import { Button } from '../../kit/button.tsx';
-import { Html } from '../../kit/html.tsx';
-import { WithCode } from '../../kit/with-code.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Html } from '../../kit/text/html.tsx';
+import { WithCode } from '../../kit/text/with-code.tsx';
 
 interface FollowUpsProps extends Pick<Feedback, 'followUps'> {
   /** How many follow-ups the learner is past. Without it, all are shown with their answers. */

@@ -1,7 +1,7 @@
 /** How an interview question is answered: aloud against a timer, or typed. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Answer, QuestionView } from '../../../src/shared/contract/course/questions.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import type { AnsweringPanel } from '../answering.ts';
 import type { Draft } from '../drafts.ts';
 import { isExam } from '../moves.ts';

@@ -2,8 +2,8 @@
 import type { QuestionsContract } from '../../../src/shared/contract/course/questions.ts';
 import { Diagram, pageDrawing } from '../../diagram/figure.tsx';
 import { Figure } from '../../figure/frame.tsx';
-import { Button } from '../../kit/button.tsx';
-import type { Panel } from '../../kit/panel.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import type { Panel } from '../../kit/panel/panel.tsx';
 
 export function AnswerSketch({ panel }: { readonly panel: Panel<QuestionsContract> }) {
   const sketch = panel.state.value.feedback?.sketch;

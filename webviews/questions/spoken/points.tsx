@@ -1,7 +1,7 @@
 /** What the interviewer listens for. The learner ticks the points that they made. */
 import type { Feedback, Marking, QuestionView } from '../../../src/shared/contract/course/questions.ts';
-import { Button } from '../../kit/button.tsx';
-import { WithCode } from '../../kit/with-code.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { WithCode } from '../../kit/text/with-code.tsx';
 import type { AnsweringPanel, AnsweringState } from '../answering.ts';
 import type { Draft } from '../drafts.ts';
 import type { Moves } from '../moves.ts';

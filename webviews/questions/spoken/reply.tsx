@@ -3,10 +3,10 @@ import type { Signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '../../../src/shared/contract/messaging/errors.ts';
 import type { QuestionsContract } from '../../../src/shared/contract/course/questions.ts';
-import { LONGEST_RUN_MS } from '../../kit/bridge.ts';
-import { Button } from '../../kit/button.tsx';
-import { Markdown } from '../../kit/markdown.tsx';
-import type { Panel } from '../../kit/panel.tsx';
+import { LONGEST_RUN_MS } from '../../kit/panel/bridge.ts';
+import { Button } from '../../kit/controls/button.tsx';
+import { Markdown } from '../../kit/text/markdown.tsx';
+import type { Panel } from '../../kit/panel/panel.tsx';
 import { chosenModel } from '../model-choice.tsx';
 
 /** The pause in typing after which the extension gets the reply. */

@@ -1,5 +1,5 @@
 /** What screen readers say as the run goes on. */
-import { Alert, LiveRegion } from '../../kit/live-region.tsx';
+import { Alert, LiveRegion } from '../../kit/accessibility/live-region.tsx';
 import { describeCutShort } from '../playback/cut-short.tsx';
 import { chooseSentence, NOTHING_YET } from '../player/choose-sentence.ts';
 import { announceJob } from '../violations/job.tsx';

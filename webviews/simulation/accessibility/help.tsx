@@ -1,6 +1,6 @@
 /** Explains the picture and the keyboard shortcuts. */
-import { Button } from '../../kit/button.tsx';
-import { Dialog } from '../../kit/dialog.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Dialog } from '../../kit/controls/dialog.tsx';
 import { DIAGRAM_KEYS } from '../space-time/keys.ts';
 
 const KEYS: readonly (readonly [keys: readonly string[], meaning: string])[] = [

@@ -1,6 +1,6 @@
 /** Keyboard shortcuts that work anywhere in the panel, unless the focused element needs the key itself. */
-import { afterRender } from '../../kit/after-render.ts';
-import { isChord, shortcutKey } from '../../kit/modifier.ts';
+import { afterRender } from '../../kit/panel/after-render.ts';
+import { isChord, shortcutKey } from '../../kit/accessibility/modifier.ts';
 import { addBookmark } from '../branches/bookmarks.ts';
 import type { SimulationModel } from '../model/model.ts';
 

@@ -1,7 +1,7 @@
 /** The drawer with everything for taking a run apart: its events, its nodes, all faults, and the ways to share it. */
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { lazyComponent } from '../../kit/panel/lazy-component.tsx';
 import { FinderBar } from '../events/finder-bar.tsx';
 import { Actions } from '../faults/actions.tsx';
 import type { SimulationModel } from '../model/model.ts';

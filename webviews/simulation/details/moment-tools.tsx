@@ -1,7 +1,7 @@
 /** The ways through a run that the transport leaves out: its ends, a given time, and bookmarks. */
-import { Button } from '../../kit/button.tsx';
-import { BookmarkIcon, EndIcon, StartIcon } from '../../kit/icons.tsx';
-import { Toolbar } from '../../kit/toolbar.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { BookmarkIcon, EndIcon, StartIcon } from '../../kit/controls/icons.tsx';
+import { Toolbar } from '../../kit/controls/toolbar.tsx';
 import { addBookmark } from '../branches/bookmarks.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { formatMoment, formatSpan } from '../time.ts';

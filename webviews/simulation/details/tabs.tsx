@@ -1,6 +1,6 @@
 /** The tabs of the drawer, and the buttons below them. */
 import type { VNode } from 'preact';
-import { Tabs, type Tab } from '../../kit/tabs.tsx';
+import { Tabs, type Tab } from '../../kit/controls/tabs.tsx';
 import { Branches } from '../branches/branches.tsx';
 import { CounterpartsButton } from '../branches/counterparts.tsx';
 import { EventList } from '../events/event-list.tsx';

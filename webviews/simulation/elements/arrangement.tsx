@@ -9,7 +9,7 @@ import type {
   VerdictView,
 } from '../../../src/shared/contract/simulation/elements.ts';
 import type { SimulationModel } from '../model/model.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import { hueOf } from '../../kit/pictures/tones.tsx';
 import { addOperation, changeOperation, sortIndexesByStart, isSame } from './arranging.ts';
 import { OperationForm } from './operation-form.tsx';

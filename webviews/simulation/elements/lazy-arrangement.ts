@@ -1,5 +1,5 @@
 /** Only one simulation has a timeline of operations to arrange, so its bundle is fetched when it is first shown. */
-import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { lazyComponent } from '../../kit/panel/lazy-component.tsx';
 import type { Arrangement } from './arrangement.tsx';
 
 declare global {

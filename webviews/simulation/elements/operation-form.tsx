@@ -1,6 +1,6 @@
 /** A form for a single operation on the timeline. */
 import type { ArrangedOperation } from '../../../src/shared/contract/simulation/elements.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 
 interface OperationFormProps {
   readonly client: string;

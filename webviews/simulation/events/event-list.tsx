@@ -1,8 +1,8 @@
 /** Every event of the branch. Only visible rows are rendered. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { EventView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { whenLaidOut } from '../../kit/layout.ts';
-import { memo } from '../../kit/memo.tsx';
+import { whenLaidOut } from '../../kit/panel/layout.ts';
+import { memo } from '../../kit/panel/memo.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { formatMoment } from '../time.ts';
 

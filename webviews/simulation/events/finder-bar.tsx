@@ -1,6 +1,6 @@
 /** Chooses which events to step through: their kind and their node. */
-import { Button } from '../../kit/button.tsx';
-import { StepBackIcon, StepForwardIcon } from '../../kit/icons.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { StepBackIcon, StepForwardIcon } from '../../kit/controls/icons.tsx';
 import type { SimulationModel } from '../model/model.ts';
 
 export function FinderBar({ model }: { readonly model: SimulationModel }) {

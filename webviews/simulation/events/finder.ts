@@ -6,7 +6,7 @@ import type {
   EventSought,
   SimulationView,
 } from '../../../src/shared/contract/simulation/simulation.ts';
-import type { Parts } from '../../kit/parts.ts';
+import type { Parts } from '../../kit/panel/parts.ts';
 
 interface FinderOptions {
   /** The index of the chosen kind among the view's choices. */

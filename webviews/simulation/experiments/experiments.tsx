@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ExperimentView } from '../../../src/shared/contract/simulation/simulator.ts';
 import type { SimulationModel } from '../model/model.ts';
-import { MenuButton } from '../../kit/menu-button.tsx';
+import { MenuButton } from '../../kit/controls/menu-button.tsx';
 import { Task } from '../player/task.tsx';
 import { Turn } from '../player/turn.tsx';
 import { waysTo } from '../scene/onward.tsx';

@@ -1,5 +1,5 @@
 /** A bar for each of a simulator's experiments, in all of its presets, and the menu that chooses one. */
-import { MenuButton } from '../../kit/menu-button.tsx';
+import { MenuButton } from '../../kit/controls/menu-button.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { selectExperiment } from './selection.ts';
 

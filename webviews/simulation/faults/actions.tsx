@@ -2,9 +2,9 @@
 import { useComputed } from '@preact/signals';
 import { useEffect, useId, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { NodeView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
-import { derived } from '../../kit/parts.ts';
-import { Toolbar } from '../../kit/toolbar.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { derived } from '../../kit/panel/parts.ts';
+import { Toolbar } from '../../kit/controls/toolbar.tsx';
 import type { SimulationModel } from '../model/model.ts';
 
 export function Actions({ model }: { readonly model: SimulationModel }) {

@@ -1,8 +1,8 @@
 /** A dialog to choose a message's delay. */
 import { useState } from 'preact/hooks';
 import type { MessageView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
-import { Dialog } from '../../kit/dialog.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Dialog } from '../../kit/controls/dialog.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { NumberField } from './number-field.tsx';
 import { formatMoment } from '../time.ts';

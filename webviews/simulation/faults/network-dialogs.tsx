@@ -2,8 +2,8 @@
 import { useState } from 'preact/hooks';
 import type { GroupView } from '../../../src/shared/contract/simulation/elements.ts';
 import type { Action, NodeView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
-import { Dialog } from '../../kit/dialog.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Dialog } from '../../kit/controls/dialog.tsx';
 import { describeCuts } from './descriptions.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { NumberField } from './number-field.tsx';

@@ -7,8 +7,8 @@ import {
   type SlowdownKind,
 } from '../../../src/shared/contract/simulation/slowdowns.ts';
 import type { Action, NodeView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
-import { Dialog } from '../../kit/dialog.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Dialog } from '../../kit/controls/dialog.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { NumberField } from './number-field.tsx';
 

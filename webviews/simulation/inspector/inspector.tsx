@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { FieldView, LogWords, NodeView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import { useClock } from '../../kit/pictures/clock.ts';
 import { conditionsOf } from '../faults/conditions.ts';
 import { listStatusActions } from '../faults/menus.ts';

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { MessageView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { describeUnseen } from '../faults/descriptions.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import { Countdown, Fields } from './inspector.tsx';
 import type { SimulationModel } from '../model/model.ts';
 

@@ -4,8 +4,8 @@ import type {
   SimulationContract,
   SimulationView,
 } from '../../../src/shared/contract/simulation/simulation.ts';
-import type { Panel } from '../../kit/panel.tsx';
-import type { Parts } from '../../kit/parts.ts';
+import type { Panel } from '../../kit/panel/panel.tsx';
+import type { Parts } from '../../kit/panel/parts.ts';
 import type { Playback } from '../playback/playback.ts';
 import type { Draft } from './drafts.ts';
 import type { Look, LookSignals } from './look.ts';

@@ -20,10 +20,10 @@ import {
 } from '../../../src/shared/contract/simulation/simulation.ts';
 import { withOwnCards } from '../../../src/shared/contract/simulation/cards.ts';
 import type { ArrangedOperation } from '../../../src/shared/contract/simulation/elements.ts';
-import { reducedMotion } from '../../kit/motion.ts';
+import { reducedMotion } from '../../kit/accessibility/motion.ts';
 import type { OnwardLink } from '../../../src/shared/contract/course/next-step.ts';
-import type { Panel } from '../../kit/panel.tsx';
-import { derived, splitIntoSignals, throttled, type Parts } from '../../kit/parts.ts';
+import type { Panel } from '../../kit/panel/panel.tsx';
+import { derived, splitIntoSignals, throttled, type Parts } from '../../kit/panel/parts.ts';
 import { Choices } from './choices.ts';
 import { Dialogs } from './dialogs.ts';
 import { Investigations } from './investigations.ts';

@@ -1,6 +1,6 @@
 /** The form for the simulation's parameters, based on their definitions. */
-import { Button } from '../../kit/button.tsx';
-import { submitOnEnter } from '../../kit/enter.ts';
+import { Button } from '../../kit/controls/button.tsx';
+import { submitOnEnter } from '../../kit/accessibility/enter.ts';
 import type { Texts } from '../model/drafts.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { validateFieldText, ParameterField, parseFieldValue, formatFieldValue } from './parameter-field.tsx';

@@ -1,7 +1,7 @@
 /** A dialog to go to a given time. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Button } from '../../kit/button.tsx';
-import { Dialog } from '../../kit/dialog.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Dialog } from '../../kit/controls/dialog.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { NumberField } from '../faults/number-field.tsx';
 

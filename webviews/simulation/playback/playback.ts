@@ -4,7 +4,7 @@
  */
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import type { SeekTarget, SimulationView, Waypoint } from '../../../src/shared/contract/simulation/simulation.ts';
-import type { Parts } from '../../kit/parts.ts';
+import type { Parts } from '../../kit/panel/parts.ts';
 import { nextLeg, type Destination, type Leg, type Route } from './journey.ts';
 import { SPEEDS, type Micros } from '../time.ts';
 

@@ -1,8 +1,8 @@
 /** Begins the run again, without the learner's actions. Asks first if that would discard branches or bookmarks. */
 import { useState } from 'preact/hooks';
-import { Button } from '../../kit/button.tsx';
-import { Dialog } from '../../kit/dialog.tsx';
-import { RestartIcon } from '../../kit/icons.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Dialog } from '../../kit/controls/dialog.tsx';
+import { RestartIcon } from '../../kit/controls/icons.tsx';
 import type { SimulationModel } from '../model/model.ts';
 
 export function StartOver({ model }: { readonly model: SimulationModel }) {

@@ -2,7 +2,7 @@
 import { useMemo, useRef } from 'preact/hooks';
 import type { SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import type { Milestone } from '../../../src/shared/contract/simulation/steps.ts';
-import { derived } from '../../kit/parts.ts';
+import { derived } from '../../kit/panel/parts.ts';
 import { bookmarksOf } from '../branches/bookmarks.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { formatMoment } from '../time.ts';

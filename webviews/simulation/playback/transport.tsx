@@ -1,8 +1,8 @@
 /** Controls for moving through the run: back, play and step, the timeline, the speed, and undo. */
 import { useComputed } from '@preact/signals';
-import { Button } from '../../kit/button.tsx';
-import { PauseIcon, PlayIcon, StepBackIcon, StepForwardIcon, UndoIcon } from '../../kit/icons.tsx';
-import { Toolbar } from '../../kit/toolbar.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { PauseIcon, PlayIcon, StepBackIcon, StepForwardIcon, UndoIcon } from '../../kit/controls/icons.tsx';
+import { Toolbar } from '../../kit/controls/toolbar.tsx';
 import { findAwaitedPlayback } from '../experiments/next-action.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { formatSpeed, SPEEDS } from '../time.ts';

@@ -2,7 +2,7 @@
 import { useMemo } from 'preact/hooks';
 import type { DesignView } from '../../../src/shared/contract/simulation/elements.ts';
 import { Whiteboard, type Action, type Dot } from '../../drawing/whiteboard.tsx';
-import { derived } from '../../kit/parts.ts';
+import { derived } from '../../kit/panel/parts.ts';
 import { progress } from '../../kit/pictures/clock.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { describeChanges, describeCuts } from '../faults/descriptions.ts';

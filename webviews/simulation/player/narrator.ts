@@ -3,7 +3,7 @@ import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { inputWith, isSameRun, type PlayInput } from '../../../src/shared/contract/simulation/playground.ts';
 import { withAnswer } from '../../../src/shared/contract/simulation/scene-questions.ts';
 import type { Notebook, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { derived, type Parts } from '../../kit/parts.ts';
+import { derived, type Parts } from '../../kit/panel/parts.ts';
 import { listMoments, placeIn } from '../scene/moments.ts';
 import type { Playback } from '../playback/playback.ts';
 import { buildPages, type Page } from './pages.ts';

@@ -2,7 +2,7 @@
  * Invisible stand-ins for all pages of a story, on top of each other. They give its row the height of the tallest page,
  * so that no option is clipped, and neither the picture nor *Next* moves from page to page.
  */
-import { memo } from '../../kit/memo.tsx';
+import { memo } from '../../kit/panel/memo.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { listMoments } from '../scene/moments.ts';
 import { captionOf, type Page } from './pages.ts';

@@ -1,7 +1,7 @@
 /** What a panel says about the code that the learner is editing. */
 import { useEffect } from 'preact/hooks';
 import type { CodePlace } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import type { SimulationModel } from '../model/model.ts';
 
 /** Says when the run no longer shows the latest code. */

@@ -2,8 +2,8 @@
 import { useEffect } from 'preact/hooks';
 import type { SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { thingsIn } from '../../../src/shared/contract/simulation/things.ts';
-import { splitAtMentions } from '../../kit/mentions.ts';
-import { WithCode } from '../../kit/with-code.tsx';
+import { splitAtMentions } from '../../kit/text/mentions.ts';
+import { WithCode } from '../../kit/text/with-code.tsx';
 import type { SimulationModel } from '../model/model.ts';
 
 const POINTING_MS = 2000;

@@ -1,9 +1,9 @@
 /** Asks what will happen before showing it, and keeps the score. */
 import { useState } from 'preact/hooks';
 import type { PredictionView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
-import { submitOnEnter } from '../../kit/enter.ts';
-import { Outcome } from '../../kit/outcome.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { submitOnEnter } from '../../kit/accessibility/enter.ts';
+import { Outcome } from '../../kit/results/outcome.tsx';
 import type { SimulationModel } from '../model/model.ts';
 
 export function Prediction({ model }: { readonly model: SimulationModel }) {

@@ -1,5 +1,5 @@
 /** The keys of the focused diagram. */
-import { isChord, shortcutKey } from '../../kit/modifier.ts';
+import { isChord, shortcutKey } from '../../kit/accessibility/modifier.ts';
 import type { Diagram } from './diagram.ts';
 import { plotOf } from './viewport.ts';
 

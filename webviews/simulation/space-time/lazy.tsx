@@ -1,5 +1,5 @@
 /** The space-time diagram. It is one of the tools, so its bundle is fetched when it is first shown. */
-import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { lazyComponent } from '../../kit/panel/lazy-component.tsx';
 import type { SpaceTime } from './space-time.tsx';
 
 declare global {

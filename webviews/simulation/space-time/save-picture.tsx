@@ -2,8 +2,8 @@
 import { useState } from 'preact/hooks';
 import { messageOf } from '../../../src/shared/contract/messaging/errors.ts';
 import { PICTURE_FORMATS, type PictureFormat } from '../../../src/shared/contract/simulation/space-time.ts';
-import { Button } from '../../kit/button.tsx';
-import { Dialog } from '../../kit/dialog.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { Dialog } from '../../kit/controls/dialog.tsx';
 import { Choice } from '../export.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import type { Diagram } from './diagram.ts';

@@ -4,9 +4,9 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { Button } from '../../kit/button.tsx';
-import { ZoomInIcon, ZoomOutIcon } from '../../kit/icons.tsx';
-import { Toolbar } from '../../kit/toolbar.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { ZoomInIcon, ZoomOutIcon } from '../../kit/controls/icons.tsx';
+import { Toolbar } from '../../kit/controls/toolbar.tsx';
 import { besidePoint } from './hover-card.tsx';
 import { describeFields } from '../faults/descriptions.ts';
 import type { SimulationModel } from '../model/model.ts';

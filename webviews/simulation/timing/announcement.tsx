@@ -1,4 +1,4 @@
-import { LiveRegion } from '../../kit/live-region.tsx';
+import { LiveRegion } from '../../kit/accessibility/live-region.tsx';
 import type { TimingModel } from './model.ts';
 
 /** Announces a measurement to screen readers, without the progress, which would be read out constantly. */

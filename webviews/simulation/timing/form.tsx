@@ -2,8 +2,8 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ExplorationView } from '../../../src/shared/contract/simulation/exploration.ts';
 import { ParameterField } from '../parameters/parameter-field.tsx';
-import { afterRender } from '../../kit/after-render.ts';
-import { Button } from '../../kit/button.tsx';
+import { afterRender } from '../../kit/panel/after-render.ts';
+import { Button } from '../../kit/controls/button.tsx';
 import type { TimingModel } from './model.ts';
 
 interface SettingProps {

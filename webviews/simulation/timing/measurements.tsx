@@ -1,9 +1,9 @@
 /** The results as figures: all measurements side by side, and each next to the published values for its setting. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ExplorationView, MeasurementView } from '../../../src/shared/contract/simulation/exploration.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import { LineKey } from '../../kit/pictures/chart.tsx';
-import { followScrolling } from '../../kit/scrollers.ts';
+import { followScrolling } from '../../kit/accessibility/scrollers.ts';
 import { Figures, Tally } from '../parameters/checked-against.tsx';
 import { Source } from '../events/source.tsx';
 import { assignLooks } from './look.ts';

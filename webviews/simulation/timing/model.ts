@@ -9,7 +9,7 @@ import type {
   TrialChoice,
 } from '../../../src/shared/contract/simulation/exploration.ts';
 import type { SimulationContract, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
-import type { Panel } from '../../kit/panel.tsx';
+import type { Panel } from '../../kit/panel/panel.tsx';
 import type { Draft, Texts } from '../model/drafts.ts';
 import { validateFieldText, parseFieldValue, formatFieldValue } from '../parameters/parameter-field.tsx';
 import type { RequestQueue } from '../model/requests.ts';

@@ -1,7 +1,7 @@
 /** The places at which the network can be cut. */
 import { Scissors } from 'lucide-preact';
 import type { HTMLAttributes } from 'preact';
-import { memo } from '../../kit/memo.tsx';
+import { memo } from '../../kit/panel/memo.tsx';
 import { Icon } from './icons.ts';
 import { encodeGap } from './targets.ts';
 

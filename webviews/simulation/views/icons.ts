@@ -16,7 +16,7 @@ import {
 } from 'lucide-preact';
 import { h } from 'preact';
 import type { NodeIcon } from '../../../src/shared/contract/simulation/node-icon.ts';
-import { memo } from '../../kit/memo.tsx';
+import { memo } from '../../kit/panel/memo.tsx';
 
 export const ICONS: Readonly<Record<NodeIcon, LucideIcon>> = {
   client: Users,

@@ -1,5 +1,5 @@
 import type { FunctionComponent } from 'preact';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { lazyComponent } from '../../kit/panel/lazy-component.tsx';
 
 type Views = NonNullable<typeof lazyViews>;
 

@@ -1,7 +1,7 @@
 /** The keyboard's way to a picture: a button for everything in it that can be clicked. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { memo } from '../../kit/memo.tsx';
-import { Toolbar } from '../../kit/toolbar.tsx';
+import { memo } from '../../kit/panel/memo.tsx';
+import { Toolbar } from '../../kit/controls/toolbar.tsx';
 import { Pointer } from './pointer.tsx';
 import {
   isAwaited,

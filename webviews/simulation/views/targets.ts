@@ -4,7 +4,7 @@
  */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Action } from '../../../src/shared/contract/simulation/simulation.ts';
-import type { MenuItem } from '../../kit/menu.tsx';
+import type { MenuItem } from '../../kit/controls/menu.tsx';
 import type { Gap, Network } from '../faults/partitions.ts';
 
 /**

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren, FunctionComponent } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { Menu, type MenuEnd } from '../../kit/menu.tsx';
+import { Menu, type MenuEnd } from '../../kit/controls/menu.tsx';
 import { toLocal } from '../../kit/pictures/scale.ts';
 import type { PictureProps, ViewProps } from './props.ts';
 import { TargetBar } from './target-bar.tsx';

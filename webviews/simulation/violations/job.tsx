@@ -1,7 +1,7 @@
 /** Background work: its progress, its result, and a button to stop it. */
 import type { JobView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
-import { CloseIcon } from '../../kit/icons.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { CloseIcon } from '../../kit/controls/icons.tsx';
 import type { SimulationModel } from '../model/model.ts';
 
 export function JobStatus({ model }: { readonly model: SimulationModel }) {

@@ -9,8 +9,8 @@ import type {
   PreventionView,
   SimulationView,
 } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
-import { CloseIcon } from '../../kit/icons.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { CloseIcon } from '../../kit/controls/icons.tsx';
 import { JobProgress } from './job.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { Source } from '../events/source.tsx';

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { SearchJob, SearchOrder, SearchProgress } from '../../../src/shared/contract/simulation/search.ts';
 import type { ParameterView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import type { Texts } from '../model/drafts.ts';
 import type { SimulationModel } from '../model/model.ts';
 import {

@@ -1,5 +1,5 @@
 /** Says that the run is stuck, why, and what would help. */
-import { WarningIcon } from '../../kit/icons.tsx';
+import { WarningIcon } from '../../kit/controls/icons.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { PreventButton } from './violation-ways.tsx';
 

@@ -1,6 +1,6 @@
 /** Buttons for a violation: shrink the run, or find out how to prevent it. Only one job runs at a time. */
 import { useId } from 'preact/hooks';
-import { Button } from '../../kit/button.tsx';
+import { Button } from '../../kit/controls/button.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { findReport } from './prevention.tsx';
 

@@ -2,8 +2,8 @@
 import { useState } from 'preact/hooks';
 import type { PropertyView, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { firstSentence } from '../../../src/shared/util/text.ts';
-import { Button } from '../../kit/button.tsx';
-import { WithCode } from '../../kit/with-code.tsx';
+import { Button } from '../../kit/controls/button.tsx';
+import { WithCode } from '../../kit/text/with-code.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { CodeLink } from '../scene/code-notice.tsx';
 import { isViolationWithheld } from '../scene/moments.ts';

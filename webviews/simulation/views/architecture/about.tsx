@@ -1,5 +1,5 @@
 import type { About } from '../../../../src/shared/contract/simulation/views/architecture.ts';
-import { Dialog } from '../../../kit/dialog.tsx';
+import { Dialog } from '../../../kit/controls/dialog.tsx';
 
 /** What a box or a zone does, and how we know. */
 export function AboutDialog({ about, onClose }: { readonly about: About; readonly onClose: () => void }) {

@@ -1,7 +1,7 @@
 /** What the architecture view adds to the player's menus: explanations, and the faults of zones and of single links. */
 import type { Action } from '../../../../src/shared/contract/simulation/simulation.ts';
 import type { About, ArchitectureView, Box } from '../../../../src/shared/contract/simulation/views/architecture.ts';
-import type { MenuItem } from '../../../kit/menu.tsx';
+import type { MenuItem } from '../../../kit/controls/menu.tsx';
 import { cutAt } from '../../faults/partitions.ts';
 import { cutLink, itemFor, lazyMenu } from '../menu-parts.ts';
 import type { Faults, Target, TargetMenu } from '../targets.ts';

@@ -1,7 +1,7 @@
 /** The board's cards, in a grid, and the rows of records in them. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Card, Content, Grid, Shelf } from '../../../../src/shared/contract/simulation/views/board.ts';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 import { TimeChart } from '../../time-chart.tsx';
 import { Icon, ICONS } from '../icons.ts';
 import { Markers, RecordBox } from '../../../kit/pictures/records.tsx';

@@ -3,7 +3,7 @@ import { Crown, Database, User } from 'lucide-preact';
 import { useRef } from 'preact/hooks';
 import type { ClusterServer, ClusterView } from '../../../../src/shared/contract/simulation/views/cluster.ts';
 import type { Remark } from '../../../../src/shared/contract/simulation/views/tone.ts';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 import { ColumnGaps } from '../gaps.tsx';
 import { Icon } from '../icons.ts';
 import type { ViewProps } from '../props.ts';

@@ -1,6 +1,6 @@
 /** The messages above the servers. Each bundle has a lane of its own, so that labels can't collide. */
 import { MAX_WIRES, type ClusterView, type Hop } from '../../../../src/shared/contract/simulation/views/cluster.ts';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 import type { Rect } from '../../../kit/pictures/geometry.ts';
 import { keepInside } from '../../../kit/pictures/labels.ts';
 import type { Route } from '../../../kit/pictures/message-routes.ts';

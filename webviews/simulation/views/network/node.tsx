@@ -2,7 +2,7 @@
  * Draws one node, either as a disc with its timer around it and its role beside it, or as a card with what it stores.
  */
 import type { ReadonlySignal } from '@preact/signals';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 import type { Figure } from './figures.ts';
 import { CellBox, TallySlots } from './parts.tsx';
 import { styleOf } from '../../../kit/pictures/geometry.ts';

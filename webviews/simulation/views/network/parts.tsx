@@ -1,7 +1,7 @@
 /** The shapes that nodes and tables share: a value's cell, and a tally's slots. */
 import { Lock } from 'lucide-preact';
 import type { Cell, Tally } from '../../../../src/shared/contract/simulation/views/network.ts';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 import { hueOf } from '../../../kit/pictures/tones.tsx';
 
 export const CellBox = memo(DrawnCell);

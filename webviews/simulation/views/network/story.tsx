@@ -1,6 +1,6 @@
 /** Draws a story: its arrows and their numbers among the nodes, and the key that says what each number stands for. */
 import type { Story } from '../../../../src/shared/contract/simulation/views/network.ts';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 import { Arrow } from '../../../kit/pictures/arrow.tsx';
 import { traceHead } from '../../../kit/pictures/arrows.ts';
 import { styleOf } from '../../../kit/pictures/geometry.ts';

@@ -5,7 +5,7 @@ import type {
   Strip,
   TableRow,
 } from '../../../../src/shared/contract/simulation/views/network.ts';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 import { CellBox } from './parts.tsx';
 import { hueOf } from '../../../kit/pictures/tones.tsx';
 

@@ -1,6 +1,6 @@
 /** The chart of the traffic view: stacked results over time, with a flag at each event. */
 import type { Chart as ChartData } from '../../../../src/shared/contract/simulation/views/traffic.ts';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 import { Chart } from '../../../kit/pictures/chart.tsx';
 import { endAt, createTimeAxis, createValueAxis } from '../../axes.ts';
 import { reachOf, stack } from './plot.ts';

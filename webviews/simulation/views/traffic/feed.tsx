@@ -1,6 +1,6 @@
 /** The requests on their way to one branch, such as a server behind a load balancer. */
 import type { ReadonlySignal } from '@preact/signals';
-import { reducedMotion } from '../../../kit/motion.ts';
+import { reducedMotion } from '../../../kit/accessibility/motion.ts';
 
 export interface Clock {
   readonly time: ReadonlySignal<number>;

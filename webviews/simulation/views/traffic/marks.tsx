@@ -1,7 +1,7 @@
 /** The signs of the traffic view. They are drawn, because fonts differ too much at this size. */
 import type { Group, Mark } from '../../../../src/shared/contract/simulation/views/traffic.ts';
 import type { Remark } from '../../../../src/shared/contract/simulation/views/tone.ts';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 
 const SIGNS: Readonly<Partial<Record<Mark, string>>> = {
   success: 'M-2.6 0l1.9 2 3.3-4',

@@ -1,6 +1,6 @@
 /** A station with what it holds: queues, slots, supplies, and branches against their limit. */
 import type { Branches, Meter, Part, Pool, Station } from '../../../../src/shared/contract/simulation/views/traffic.ts';
-import { memo } from '../../../kit/memo.tsx';
+import { memo } from '../../../kit/panel/memo.tsx';
 import { Icon, ICONS } from '../icons.ts';
 import { Feed, type Clock } from './feed.tsx';
 import { Amounts, Cell, StatusText } from './marks.tsx';

@@ -2,8 +2,8 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { Breaker, Mark, TrafficView, Wire } from '../../../../src/shared/contract/simulation/views/traffic.ts';
-import { memo } from '../../../kit/memo.tsx';
-import { reducedMotion } from '../../../kit/motion.ts';
+import { memo } from '../../../kit/panel/memo.tsx';
+import { reducedMotion } from '../../../kit/accessibility/motion.ts';
 import { useClock } from '../../../kit/pictures/clock.ts';
 import { ACROSS, contactsOn, layOutLanes, LONG_WIRE, positionOn, TURN, type Lane, type Layout } from './layout.ts';
 import { Amounts, Cell, Shape, StatusText } from './marks.tsx';

@@ -1,5 +1,5 @@
 /** *Explain in Chat*: asks the editor's assistant about what the panel shows. */
-import { tellEditor } from './bridge.ts';
+import { tellEditor } from '../panel/bridge.ts';
 import type { MenuItem } from './menu.tsx';
 
 /**

@@ -1,7 +1,7 @@
 /** Shows an error until it is dismissed or something else succeeds. */
 import type { Signal } from '@preact/signals';
-import { Button } from './button.tsx';
-import { CloseIcon } from './icons.tsx';
+import { Button } from '../controls/button.tsx';
+import { CloseIcon } from '../controls/icons.tsx';
 
 export function ErrorBanner({ failure }: { readonly failure: Signal<string | null> }) {
   if (failure.value === null) return null;

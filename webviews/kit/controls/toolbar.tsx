@@ -1,7 +1,7 @@
 /** A row of buttons with a single tab stop. Arrow keys move within it (ARIA's toolbar pattern). */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { focusByKey, setTabStop } from './roving.ts';
+import { focusByKey, setTabStop } from '../accessibility/roving.ts';
 
 const ITEMS = 'vscode-button, button';
 

@@ -3,8 +3,8 @@
  * leaves.
  */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { isChord } from './modifier.ts';
-import { focusByKey } from './roving.ts';
+import { isChord } from '../accessibility/modifier.ts';
+import { focusByKey } from '../accessibility/roving.ts';
 
 export interface MenuItem {
   readonly label: string;

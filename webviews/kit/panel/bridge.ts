@@ -5,7 +5,7 @@
  */
 import { signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import * as v from 'valibot';
-import { applyChange, shareUnchanged } from '../../src/shared/contract/messaging/changes.ts';
+import { applyChange, shareUnchanged } from '../../../src/shared/contract/messaging/changes.ts';
 import {
   HostMessage,
   PROTOCOL_VERSION,
@@ -15,7 +15,7 @@ import {
   type Result,
   type State,
   type WebviewMessage,
-} from '../../src/shared/contract/messaging/protocol.ts';
+} from '../../../src/shared/contract/messaging/protocol.ts';
 import type { UnconfirmedInput } from './unconfirmed.ts';
 
 /**

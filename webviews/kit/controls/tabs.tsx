@@ -1,7 +1,7 @@
 /** Tabs, one of which shows its panel (ARIA's tabs pattern; arrow keys select). */
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { focusByKey, setTabStop } from './roving.ts';
+import { focusByKey, setTabStop } from '../accessibility/roving.ts';
 
 export interface Tab {
   readonly id: string;

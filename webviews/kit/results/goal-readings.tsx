@@ -1,7 +1,7 @@
 /** How a challenge's goals stand at one second of its run. At the last one, that is its result. */
 import './goal-readings.css';
-import type { GoalReading, Snapshot } from '../../src/shared/contract/design/live.ts';
-import { groupBy } from '../../src/shared/util/group-by.ts';
+import type { GoalReading, Snapshot } from '../../../src/shared/contract/design/live.ts';
+import { groupBy } from '../../../src/shared/util/group-by.ts';
 
 const MARKS = {
   met: { sign: '✓', words: 'met' },

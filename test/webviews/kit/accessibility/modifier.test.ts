@@ -5,7 +5,7 @@ import { mock } from 'node:test';
 async function on(system, use) {
   const agent = mock.getter(navigator, 'userAgent', () => `Mozilla/5.0 (${system})`);
   try {
-    return use(await import(`../../../webviews/kit/modifier.ts?${system}`));
+    return use(await import(`../../../../webviews/kit/accessibility/modifier.ts?${system}`));
   } finally {
     agent.mock.restore();
   }

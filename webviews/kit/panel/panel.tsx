@@ -1,14 +1,20 @@
 /** Mounts a panel on the page: waits for the first state, shows errors, and gives the view everything it needs. */
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { render, type ComponentChildren } from 'preact';
-import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
-import type { MethodName, PanelContract, Params, Result, State } from '../../src/shared/contract/messaging/protocol.ts';
+import { messageOf } from '../../../src/shared/contract/messaging/errors.ts';
+import type {
+  MethodName,
+  PanelContract,
+  Params,
+  Result,
+  State,
+} from '../../../src/shared/contract/messaging/protocol.ts';
 import { ErrorBanner } from './banner.tsx';
 import { connect, type Bridge, type RequestOptions } from './bridge.ts';
-import { focusOnArrival } from './first-focus.ts';
+import { focusOnArrival } from '../accessibility/first-focus.ts';
 import { MissingButtons, UnlessBroken } from './missing-parts.tsx';
 import { loadToolkit } from './toolkit-loading.ts';
-import { ignoreComposingKeys } from './composition.ts';
+import { ignoreComposingKeys } from '../accessibility/composition.ts';
 
 /** The interface for the view of a connected panel. */
 export interface Panel<C extends PanelContract> {
