@@ -25,7 +25,7 @@ describe('a file in the window', () => {
 
   it('with a drawing takes a flow, which sells the seat twice, passes once it is fixed, and is saved', async () => {
     const design = await showDoubleSale(workbench);
-    await design.getByText('Your lock expires while the service is paused.').waitFor();
+    await design.getByText('Your lock expires while the service is paused. What happens?').waitFor();
     await design
       .getByRole('textbox', { name: 'Statements' })
       .fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
