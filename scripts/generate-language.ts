@@ -1,11 +1,12 @@
 /**
  * Generates from the grammar of the scenario language: the parser's data, the types of the syntax tree, the grammar for
  * syntax highlighting, and the reference of the language. Also updates the course's counts in README.md and
- * MARKETPLACE.md, the numbers in docs/reference/designs-reference.md, and the descriptions of the tools for assistants in
+ * MARKETPLACE.md, the manual's lists of defaults and commands, and the descriptions of the tools for assistants in
  * package.json, and hands the course's figures about AWS to the engine. The results are committed.
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { AWS_FACTS, awsFactsModule } from './lib/aws-facts.ts';
+import { COMMANDS_PAGE, withCommands } from './lib/commands-page.ts';
 import { inProject } from './lib/project.ts';
 import { run } from './lib/run.ts';
 import { buildTextMateGrammar } from './lib/text-mate.ts';
@@ -19,11 +20,9 @@ if (process.exitCode === 0) {
   // Imported late, because the reference needs the newly generated grammar.
   const { referencePages } = await import('./lib/reference.ts');
   for (const [file, page] of referencePages()) await writeFile(inProject(file), page);
-  const { withAssumedNumbers } = await import('./lib/assumed-numbers.ts');
-  await writeFile(
-    inProject('docs/reference/designs-reference.md'),
-    withAssumedNumbers(await readFile(inProject('docs/reference/designs-reference.md'), 'utf8')),
-  );
+  const { DEFAULTS_PAGE, defaultsPage } = await import('./lib/assumed-numbers.ts');
+  await writeFile(inProject(DEFAULTS_PAGE), defaultsPage());
+  await writeFile(inProject(COMMANDS_PAGE), withCommands(await readFile(inProject(COMMANDS_PAGE), 'utf8')));
   const { withTools } = await import('./lib/tool-contributions.ts');
   await writeFile(inProject('package.json'), withTools(await readFile(inProject('package.json'), 'utf8')));
   const { countCourse, PAGES_WITH_COUNTS, withCounts } = await import('./lib/course-counts.ts');

@@ -1,11 +1,11 @@
-/** The last section of docs/reference/designs-reference.md: every number that a design assumes, with its source. */
+/** The manual's page with every number that a design assumes, with its source. */
 import { assumedNumbers } from '../../src/design/drawing/reading/numbers.ts';
 import { formatPhrase, formatValue } from '../../src/design/drawing/reading/values.ts';
 import { groupBy } from '../../src/shared/util/group-by.ts';
 import { KINDS, NETWORK, type Kind } from '../../src/design/run/kinds.ts';
 import { SETTINGS, type SettingName } from '../../src/design/run/settings.ts';
 
-const MARK = '<!-- `npm run generate` writes the rest of this page. -->';
+export const DEFAULTS_PAGE = 'docs/reference/design-defaults.md';
 
 const row = (...cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 
@@ -14,7 +14,7 @@ function rangeOf(kind: Kind, name: SettingName): string {
   return range ? `${formatValue(name, range.favorable)} to ${formatValue(name, range.unfavorable)}` : '';
 }
 
-export function withAssumedNumbers(page: string): string {
+export function defaultsPage(): string {
   const numbers = (Object.keys(KINDS) as Kind[]).flatMap((kind) =>
     assumedNumbers(kind).map((number) => ({ ...number, title: KINDS[kind].title, range: rangeOf(kind, number.name) })),
   );
@@ -30,7 +30,13 @@ export function withAssumedNumbers(page: string): string {
     });
   });
   return [
-    page.slice(0, page.indexOf(MARK)) + MARK,
+    '# Defaults of a design',
+    '',
+    '<!-- Written by `npm run generate`. -->',
+    '',
+    'A [design](designs-reference.md#the-numbers-that-we-assume) runs with these numbers unless it states its own. [Published numbers](published-numbers.md#real-servers) compares the capacities with real servers.',
+    '',
+    "A range goes from the end at which a design does best to the one at which it does worst. Counts, choices such as timeouts, and a provider's documented limits have no range.",
     '',
     row('setting', 'of', 'as a comment', 'range', 'source'),
     row('---', '---', '---', '---', '---'),

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { COMMANDS_PAGE, withCommands } from '../../../scripts/lib/commands-page.ts';
 import { TOOL_NAMES } from '../../../src/hosts/vscode/assistants/services.ts';
 import { commandId, commandTable, type CommandName } from '../../../src/hosts/vscode/commands.ts';
 import { EXERCISES_FOLDER, MARKER_NAME } from '../../../src/hosts/vscode/exercises/start.ts';
@@ -52,13 +53,11 @@ describe('commands', () => {
     assert.deepEqual(manifest.contributes.commands.map(({ command }) => command).sort(), names.map(commandId).sort());
   });
 
-  it('are all documented, by their titles', () => {
-    const page = text('docs/reference/commands.md');
-    for (const name of names)
-      assert.ok(
-        page.includes(`**${texts[`command.${name}.title`]}**`),
-        `docs/reference/commands.md says nothing of "${name}".`,
-      );
+  it('are all in the manual, with the settings (else: npm run generate)', () => {
+    const page = text(COMMANDS_PAGE);
+    assert.equal(page, withCommands(page));
+    const documented = new Set(found(page, /\*\*(.+?)\*\*/g));
+    assert.deepEqual(documented, new Set(names.map((name) => texts[`command.${name}.title`])));
   });
 
   it('are hidden from the palette if they make no sense there', () => {
@@ -70,7 +69,7 @@ describe('commands', () => {
   it("are few in a learner's palette", () => {
     const conditional = (manifest.contributes.menus['commandPalette'] ?? []).map(({ command }) => command);
     const always = names.filter((name) => !conditional.includes(commandId(name)));
-    const remedy = 'Give a new command a `when` clause, or update this number and docs/reference/commands.md.';
+    const remedy = 'Give a new command a `when` clause, or update this number.';
     assert.equal(always.length, 24, `The palette has ${always.join(', ')}. ${remedy}`);
   });
 
@@ -148,7 +147,7 @@ describe('settings', () => {
   });
 
   it('have a scope, an order and a description, and are documented', () => {
-    const page = text('docs/reference/commands.md');
+    const page = text(COMMANDS_PAGE);
     for (const [id, { scope, order, markdownDescription }] of Object.entries(properties)) {
       assert.ok(scope !== undefined && order !== undefined && markdownDescription !== undefined, id);
       assert.ok(page.includes(`\`${id}\``), `docs/reference/commands.md says nothing of ${id}.`);

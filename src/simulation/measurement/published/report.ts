@@ -3,7 +3,6 @@ import { BASES, basisOf, chapterOf, countEmergent } from './basis.ts';
 import { formatClaim, formatDeviation, formatQuantity, formatTolerance } from './claim.ts';
 import {
   countMisses,
-  countRows,
   describeSample,
   type ReproductionResult,
   type ResultRow,
@@ -46,8 +45,7 @@ export function formatReport(results: Results): string {
     'those who reproduced it before us; our own are marked.',
     '',
     `In ${simulations} simulations, the results emerge from the simulation's own code. They come within 10% of ${close} of their ${figures} published single numbers. [Accuracy](accuracy.md#simulations-and-designs) says what the other tables show.`,
-    '',
-    `The page has ${countRows(tables)} comparisons of all kinds, ${misses === 0 ? 'all of them' : `${countRows(tables) - misses} of them`} within their tolerance${misses === 0 ? '' : `, **${misses} outside**`}.`,
+    ...(misses > 0 ? ['', `Comparisons outside their tolerance: **${misses}**.`] : []),
     ...sections.flatMap((chapter) => [
       '',
       `## ${SECTIONS[chapter] ?? ''}`,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { withAssumedNumbers } from '../../../../scripts/lib/assumed-numbers.ts';
+import { DEFAULTS_PAGE, defaultsPage } from '../../../../scripts/lib/assumed-numbers.ts';
 import { inProject } from '../../../../scripts/lib/project.ts';
 import { kindNamed, LEFT_OUT } from '../../../../src/design/drawing/reading/comments.ts';
 import { findFlowcharts } from '../../../../src/design/drawing/reading/markdown.ts';
@@ -49,7 +49,7 @@ describe('the documentation of designs', () => {
   const page = readFileSync(inProject('docs/reference/designs-reference.md'), 'utf8');
 
   it('has the numbers that we assume today (else: npm run generate)', () => {
-    assert.equal(page, withAssumedNumbers(page));
+    assert.equal(readFileSync(inProject(DEFAULTS_PAGE), 'utf8'), defaultsPage());
   });
 
   it('has examples that are designs', () => {
