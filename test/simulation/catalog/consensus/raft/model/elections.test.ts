@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { hasVoteFor, isUpToDate } from '../../../../../../src/simulation/catalog/consensus/raft/model/votes.ts';
 import { SECOND } from '../../../../../../src/engine/sim/time.ts';
-import { crash, restart, partition, ms } from '../../../models/runs.ts';
+import { crash, restart, partition, ms, STEADY } from '../../../models/runs.ts';
 import { advance, answers, ask, CLIENT, cluster, firstLeader, leaders, notes, type Options } from './cluster.ts';
 
 describe('votes', () => {
@@ -17,6 +17,16 @@ describe('votes', () => {
     assert.deepEqual(eligible(null), [0, 2, 3]);
     assert.deepEqual(eligible(0), [0]);
     assert.deepEqual(eligible(2), [2]);
+  });
+
+  // Every message takes 10 ms, so the votes for a campaign arrive 20 ms after it has begun.
+  const timeout = (time: number) => ms(time, { kind: 'fire', node: 0, timer: 'election' });
+
+  it('count only in the term in which they were given', () => {
+    assert.deepEqual(leaders(cluster(25, [timeout(1)], STEADY)), [{ id: 0, term: 1 }]);
+    const run = cluster(25, [timeout(1), timeout(15)], STEADY);
+    assert.deepEqual(leaders(run), [], 'The votes for term 1 have elected a leader for term 2.');
+    assert.deepEqual(leaders(advance(run, 40)), [{ id: 0, term: 2 }]);
   });
 });
 
