@@ -6,7 +6,7 @@ import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
 import { inProject, root } from '../lib/project.ts';
 import { changedFiles } from './changed-files.ts';
 import { opensEditor, testFiles } from './files.ts';
-import { findNearestTests } from './nearest.ts';
+import { findNearestTests, type Guard } from './nearest.ts';
 import type { Suite } from './run-suites.ts';
 import {
   buildSuite,
@@ -23,7 +23,7 @@ export class UsageError extends Error {}
 
 export interface Choice {
   readonly suites: readonly Suite[];
-  /** What was chosen for each source file, a line each. */
+  /** What was chosen for each source file. */
   readonly notes: readonly string[];
   /** Whether every job runs all of its tests, so that its time is worth recording. */
   readonly isWhole: boolean;
@@ -107,19 +107,23 @@ function chooseForPaths(paths: readonly string[], options: SuiteOptions): Omit<C
   const tests = files.filter((file) => file.endsWith('.test.ts'));
   if (tests.some((file) => file.startsWith('test/host/') && !opensEditor(file)))
     throw new UsageError('Tests in test/host run inside VS Code: npm run test:host -- --grep TEXT.');
-  const chosen = files
-    .filter((file) => !tests.includes(file))
-    .map((source) => {
-      const nearest = findNearestTests(source);
-      const all = [...nearest.files, ...nearest.transcripts.map((name) => `test/transcripts/${name}.txt`)];
-      if (all.length === 0) throw new UsageError(`No test reads ${source}. \`npm test\` runs the quick set.`);
-      return { ...nearest, note: [`The tests nearest to ${source}:`, ...all].join('\n  ') };
-    });
-  const nearest = {
-    files: [...new Set([...tests, ...chosen.flatMap(({ files }) => files)])],
-    transcripts: [...new Set(chosen.flatMap(({ transcripts }) => transcripts))],
-  };
-  return { suites: nearestSuites(nearest, options), notes: chosen.map(({ note }) => note) };
+  const nearest = files.filter((file) => !tests.includes(file)).map(chooseForSource);
+  const guards = nearest.flatMap(({ chosen }) => chosen);
+  return { suites: nearestSuites([...new Set(tests)], guards, options), notes: nearest.map(({ note }) => note) };
+}
+
+function chooseForSource(source: string): { readonly chosen: readonly Guard[]; readonly note: string } {
+  const { chosen, leftOut } = findNearestTests(source);
+  if (chosen.length === 0) throw new UsageError(`No test reads ${source}. \`npm test\` runs the quick set.`);
+  const lines = [...Map.groupBy(chosen, ({ name }) => path.posix.dirname(name))].map(
+    ([folder, guards]) => `  ${folder}: ${guards.map(({ name }) => shorten(name)).join(', ')}`,
+  );
+  const rest = leftOut.length > 0 ? [`${leftOut.length} more would take too long. \`--changed\` runs them all.`] : [];
+  return { chosen, note: [`The tests nearest to ${source}:`, ...lines, ...rest].join('\n') };
+}
+
+function shorten(name: string): string {
+  return path.posix.basename(name).replace(/\.test\.ts|\.txt/, '');
 }
 
 /** A folder stands for the tests in it, or in the folder that mirrors it. */

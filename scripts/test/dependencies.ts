@@ -68,7 +68,12 @@ function createSimulationFilter(test: string): (definition: string) => boolean {
   return (definition) => words.has(typeOf(definition));
 }
 
-function typeOf(definition: string): string {
+/** The files that define the built-in simulations. */
+export function listDefinitions(): readonly string[] {
+  return namedIn(REGISTRY).filter((file) => file.endsWith('/definition.ts'));
+}
+
+export function typeOf(definition: string): string {
   return path.posix.basename(path.posix.dirname(definition));
 }
 

@@ -91,14 +91,17 @@ export interface FileOptions extends TestOptions {
   /** The timeout for each test, in milliseconds. */
   readonly timeout?: number;
   readonly env?: Environment;
+  /** A pattern for the titles of the tests to run in one file. `grep` overrides it. */
+  readonly titlesIn?: (file: string) => string | undefined;
 }
 
 export function fileJobs(files: readonly string[], options: FileOptions): readonly Job[] {
-  const { timeout = TIMEOUT_MS, env, grep, vscode = newestServer } = options;
+  const { timeout = TIMEOUT_MS, env, vscode = newestServer } = options;
   const workers = new Workers({ DSM_VSCODE_SERVER: vscode, ...env });
-  // A filter may leave a file without tests, and so may a system on which they don't apply.
-  const expectsTests = grep === undefined && !env?.['DSM_CHANGED'] && process.platform === 'linux';
   return files.map((file): Job => {
+    const grep = options.grep ?? options.titlesIn?.(file);
+    // A filter may leave a file without tests, and so may a system on which they don't apply.
+    const expectsTests = grep === undefined && !env?.['DSM_CHANGED'] && process.platform === 'linux';
     const attempt = async () => {
       const report = await workers.run({ files: [file], timeout, grep, isVerbose: files.length === 1 });
       return report && expectsTests ? requireTests(file, report) : report;

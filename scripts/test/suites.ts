@@ -5,7 +5,6 @@ import { inProject } from '../lib/project.ts';
 import { WITH_FEWER_COLLECTIONS } from '../lib/run.ts';
 import { changedFilesIfKnown } from './changed-files.ts';
 import { dependsOn } from './dependencies.ts';
-import { findPlayers, titlesOf } from './expected-output.ts';
 import { browserTests, drawsSeeds, isCampaign, nodeTests, opensBrowser, testFiles } from './files.ts';
 import { findHalf, withAllSeeds, type Half } from './halves.ts';
 import {
@@ -20,7 +19,7 @@ import {
   type FileOptions,
   type TestOptions,
 } from './jobs.ts';
-import type { NearestTests } from './nearest.ts';
+import type { Guard } from './nearest.ts';
 import { changedTopics, CRAWL, selectPanelTests } from './panel-tests.ts';
 import type { Job, Suite } from './run-suites.ts';
 import { isSweep, WHOLE_COURSE } from './sweeps.ts';
@@ -134,16 +133,32 @@ export function filesSuite(files: readonly string[], options: FileOptions): Suit
   return { name: 'files', jobs: withInstallations(fileJobs(files, { ...options, timeout: 10 * MINUTE })) };
 }
 
-/** Runs the tests that were named, or are nearest to a source file. Those that pin what a build shows get a new one. */
-export function nearestSuites({ files, transcripts }: NearestTests, options: TestOptions): readonly Suite[] {
-  const players = [...new Set(transcripts.flatMap(findPlayers))];
+/**
+ * Runs the test files that were named, and the guards of source files. Those that pin what a build shows get a new one.
+ */
+export function nearestSuites(named: readonly string[], all: readonly Guard[], options: TestOptions): readonly Suite[] {
+  const guards = all.filter(({ file }) => !named.includes(file));
   const runsBuild = (file: string): boolean => opensBrowser(file) || file.startsWith('test/runtimes/');
   const suites = [
-    { name: 'build', jobs: [...files, ...players].some(runsBuild) ? [BUILD_ALL] : [] },
-    filesSuite(files, options),
-    { ...filesSuite(players, { ...options, grep: options.grep ?? titlesOf(transcripts) }), name: 'transcripts' },
+    { name: 'build', jobs: [...named, ...guards.map(({ file }) => file)].some(runsBuild) ? [BUILD_ALL] : [] },
+    filesSuite(named, options),
+    { name: 'nearest', jobs: withInstallations(guardJobs(guards, options)) },
   ];
   return suites.filter(({ jobs }) => jobs.length > 0);
+}
+
+/** Guards run as in the gate, where their times were measured: on samples, and the unit tests first. */
+function guardJobs(guards: readonly Guard[], options: TestOptions): readonly Job[] {
+  const byFile = Map.groupBy(guards, ({ file }) => file);
+  const titlesIn = (file: string): string | undefined => {
+    const parts = byFile.get(file)!.map(({ titles }) => titles);
+    return parts.includes(undefined) ? undefined : parts.join('|');
+  };
+  const env = { ...SAMPLES, DSM_CRAWL: '' };
+  return fileJobs([...byFile.keys()], { ...options, titlesIn, env }).map((job) => ({
+    ...job,
+    isEarly: !isSweep(job.name) && !opensBrowser(job.name),
+  }));
 }
 
 /** Without any files, the linter checks all of them. */

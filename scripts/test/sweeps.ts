@@ -74,7 +74,7 @@ const PROGRAMS = [
   'shared/os/process-group',
   'simulation/sessions/learner/definition',
   'simulation/workers/{run-link,worker,worker-pool}',
-  'tooling/{arguments,bench,chromium,lint-rules,mutants,suites,validate}',
+  'tooling/{arguments,bench,chromium,lint-rules,mutants,nearest,suites,validate}',
   'transcripts/{dsim,grading,packs}',
 ];
 

@@ -1,4 +1,4 @@
-/** How many seconds each job takes. That only decides the order, so outdated times never change a result. */
+/** How many seconds each job takes. That decides their order, and how many of them `npm test -- FILE` runs. */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { writeWhole } from '../../src/shared/os/write-whole.ts';
