@@ -2,8 +2,8 @@
  * Mutation testing: changes one place of a source file at a time, and lists the changes that no test notices.
  * docs/contributing/test-strength.md explains it.
  *
- *   node scripts/mutants.ts [--each N [--seed N] | --sample N] [--seconds N] [--tests GLOB] [FOLDER|FILE …]
- *   node scripts/mutants.ts --gaps [--tests GLOB] [FOLDER|FILE …]
+ * Stryker isn't used because it switches mutants on inside the tests' process, while the grader and the scenario workers
+ * run as bundles of their own.
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
@@ -27,6 +27,18 @@ import { Trials, type NoticedBy } from './mutants/trials.ts';
 import { findDependencies } from './test/dependencies.ts';
 import { nodeTests, testFiles } from './test/files.ts';
 
+const HELP = `node scripts/mutants.ts [OPTION…] [FOLDER|FILE…]
+
+Without a folder or file, every module is measured: each folder directly below a layer, and webviews.
+
+  --each N      draws N mutants from each folder or file, including those that don't compile
+  --seed N      draws other mutants
+  --sample N    takes every Nth mutant instead
+  --seconds N   the CPU time that the tests of one mutant may take, 10 by default.
+                Use 20 for webviews and src/hosts/vscode
+  --tests GLOB  uses only these test files, such as 'test/{hosts/cli,transcripts}/**', which shortens the recording
+  --gaps        lists the code that no test executes, and tries no mutants`;
+
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
@@ -36,8 +48,13 @@ const { values, positionals } = parseArgs({
     seconds: { type: 'string', default: '10' },
     tests: { type: 'string', default: '**' },
     gaps: { type: 'boolean', default: false },
+    help: { type: 'boolean', default: false },
   },
 });
+if (values.help) {
+  console.log(HELP);
+  process.exit();
+}
 
 function testsFor(place: string): readonly string[] {
   if (!isOfPanels(place)) return nodeTests();

@@ -3,7 +3,7 @@
  * `npm run test:full`, with `--changed`, and when their file is named.
  *
  * The sample is fixed, so CI never tries the other cases. Sample only like things, such as seeds or scenes, and never
- * cases that each stand for a feature, such as languages or ways to install. docs/contributing/tests.md lists them.
+ * cases that each stand for a feature, such as languages or ways to install. README.md, beside this file, lists them.
  */
 const isSample = process.env['DSM_CAMPAIGNS'] === 'sample';
 
