@@ -6,10 +6,18 @@ import type { Plan } from './model.ts';
 import { deduplicate, isDone, topicOf, type Task } from './task.ts';
 import type { Baseline } from './todays-list.ts';
 
+/**
+ * A plan's scope is the work against which Home measures progress, as in "4 of 12 lessons". Suppose that a learner
+ * loses three days, and two lessons no longer fit. Those are then `dropped`, but still `counted`, so the total stays
+ * 12.
+ */
 export interface Scope {
-  /** The tasks that the learner's totals count, including dropped ones. Only the learner's own work adds to them. */
+  /**
+   * The tasks that the totals count: the settled ones, and the rest of any topic that joined the plan later and that
+   * the learner has begun. So a total only grows through the learner's own work.
+   */
   readonly counted: readonly Task[];
-  /** Those of them that can't leave the plan unnoticed: the tasks of its first morning, and the finished ones. */
+  /** The tasks that count however the plan changes: those of its first morning, and the finished ones. */
   readonly settled: readonly Task[];
   /** The unfinished tasks that an earlier plan had and this one doesn't, the most useful first. */
   readonly dropped: readonly Task[];
@@ -21,7 +29,7 @@ export function extendBaseline(baseline: Baseline | undefined, { path }: Plan): 
   return { first: baseline?.first ?? ids, all: [...new Set([...(baseline?.all ?? []), ...ids])] };
 }
 
-/** @param others tasks that an earlier plan may have had for a mistake, and that this one doesn't even rank */
+/** @param others tasks that an earlier plan may have had as remedial work, and that this one doesn't even rank */
 export function compareWithBaseline(
   { path, leftOut, position }: Plan,
   baseline: Baseline,

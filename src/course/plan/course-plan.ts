@@ -8,9 +8,9 @@ import { itemsOf, NO_PROGRESS, type Progress } from '../progress/progress.ts';
 import { isGap, rankWeaknesses, type Learner } from '../progress/weaknesses.ts';
 import { buildAssessmentTask } from './assessments.ts';
 import { addDrills, listDrillTasks } from './drills.ts';
-import { listEarlierWork, listWorkOn } from './misses.ts';
 import { buildMockTask, listCountedMocks } from './mocks.ts';
 import type { Plan } from './model.ts';
+import { listStoredRemedialTasks, listRemedialTasks } from './remedial.ts';
 import { buildLaterReview, buildTodaysReview } from './review.ts';
 import { deduplicate, findTasks, isDone, isSkipped, wasDoneBeforeToday, type Task } from './task.ts';
 import { TopicTasks } from './topic-tasks.ts';
@@ -44,29 +44,30 @@ export function buildCoursePlan(
     return { ...week, path, leftOut, open };
   });
   const path = weeks.flatMap((week) => week.path);
+  // A week stays current for the rest of the day on which its last task is done, since that task is on today's list.
   const isCurrent = ({ open }: (typeof weeks)[number]): boolean =>
     open.some((task) => !todayIds || todayIds.includes(task.id) || !isDone(task));
   const current = weeks.find(isCurrent) ?? weeks.at(-1);
   const minutesPerDay = current?.minutesPerDay ?? MIN_MINUTES_PER_DAY;
   const review = buildTodaysReview(learner, packs, now, minutesPerDay);
   const weaknesses = rankWeaknesses(learner, packs, now);
-  // This plan reaches every lesson in time, so a slip doesn't reorder it.
-  const urgent = weaknesses.filter(isGap).flatMap((gap) => listWorkOn(gap, progress, packs, now));
-  const withUrgent = (week: (typeof weeks)[number] | undefined): Task[] =>
-    deduplicate([...(week === current ? urgent : []), ...(week?.open ?? [])]);
+  // This plan reaches every lesson in time, so only a gap gets remedial work, and a slip doesn't.
+  const remedial = weaknesses.filter(isGap).flatMap((gap) => listRemedialTasks(gap, progress, packs, now));
+  const withRemedial = (week: (typeof weeks)[number] | undefined): Task[] =>
+    deduplicate([...(week === current ? remedial : []), ...(week?.open ?? [])]);
   const today = todayIds
     ? findTasks(todayIds, [
         ...review,
         ...path,
         ...listDrillTasks(progress, packs, now),
-        ...listEarlierWork(todayIds, progress, packs, now),
+        ...listStoredRemedialTasks(todayIds, progress, packs, now),
       ])
-    : [...review, ...(divideIntoDays(withUrgent(current), minutesPerDay)[0] ?? [])];
+    : [...review, ...(divideIntoDays(withRemedial(current), minutesPerDay)[0] ?? [])];
   const isToday = (task: Task): boolean => today.some(({ id }) => id === task.id);
   const listDaysLeft = (week: (typeof weeks)[number]): Task[][] =>
     divideIntoDays(
-      withUrgent(week).filter(
-        (task) => !isDone(task) && !isToday(task) && (week === current || !urgent.some(({ id }) => id === task.id)),
+      withRemedial(week).filter(
+        (task) => !isDone(task) && !isToday(task) && (week === current || !remedial.some(({ id }) => id === task.id)),
       ),
       week.minutesPerDay,
     );
@@ -131,14 +132,16 @@ function scheduleCourseWeeks(packs: readonly Pack[], availableMinutes: number): 
 function groupTasksByModule(learner: Learner, packs: readonly Pack[]): Map<CourseModule, Task[]> {
   const { progress } = learner;
   const tasks = new TopicTasks(progress, packs);
-  const rankHandout = ({ topics }: CourseModule): number => Number(topics.some(({ isForStudents }) => isForStudents));
-  const modules = packs.flatMap((pack) => pack.modules).toSorted((one, other) => rankHandout(other) - rankHandout(one));
+  const isByInstructor = ({ topics }: CourseModule): boolean => topics.some(({ isForStudents }) => isForStudents);
+  const modules = packs
+    .flatMap((pack) => pack.modules)
+    .toSorted((one, other) => Number(isByInstructor(other)) - Number(isByInstructor(one)));
   const hasMock = recommendedMocks(progress, packs).length > 0;
   const mock = buildMockTask('mock/course', 'design', listCountedMocks(learner, packs, 'design')[0]?.at);
   const tasksOf = (module: CourseModule): Task[] => [
     ...module.topics
       .filter((topic) => !topic.optional || isBegun(progress, topic))
-      .flatMap((topic) => tasks.whole(topic)),
+      .flatMap((topic) => tasks.master(topic)),
     ...buildAssessmentTask(progress, module),
     ...(hasMock && module === modules.at(-1) ? [mock] : []),
   ];

@@ -7,18 +7,18 @@ import { countDaysBehind } from '../progress/time-spent.ts';
 import { isGap, rankWeaknesses, type Learner } from '../progress/weaknesses.ts';
 import { Calendar, findRehearsalDay, plannedMinutes } from './calendar.ts';
 import { addDrills, listDrillTasks } from './drills.ts';
-import { listEarlierWork, listWorkOn } from './misses.ts';
 import { planMocks } from './mocks.ts';
 import type { Plan } from './model.ts';
 import { fillCalendar } from './placement.ts';
 import { rankTasks } from './priorities.ts';
+import { listStoredRemedialTasks, listRemedialTasks } from './remedial.ts';
 import { buildLaterReview, buildTodaysReview } from './review.ts';
 import { deduplicate, findTasks, isDone, wasDoneBeforeToday, type Task } from './task.ts';
 import { TopicTasks } from './topic-tasks.ts';
 
 /** Earlier versions stored an interview date without asking for the learner's time. */
 const DEFAULT_MINUTES_PER_DAY = 90;
-/** These tasks belong to a day, and not to the path. */
+/** A routine task belongs to its day. It isn't on the path, and isn't reported as left out if it doesn't fit. */
 const ROUTINE: readonly Task['kind'][] = ['review', 'revisit', 'drill', 'page', 'rest', 'brief'];
 
 const REST: Task = { id: 'rest', kind: 'rest', minutes: 0, doneAt: undefined };
@@ -44,10 +44,11 @@ export function buildInterviewPlan(
   const mocks = planMocks(learner, preparation, packs, now, interview);
   const priorities = rankTasks(learner, preparation, packs, mocks);
   const stories = priorities.basics.flat().filter((task) => task.kind === 'stories' && !isDone(task));
-  const misses = weaknesses.map((each) =>
-    each.topic ? listWorkOn(each, progress, packs, now) : stories.slice(0, isGap(each) ? 1 : 0),
+  // The one weakness without a topic is the stories that are still missing, and its remedy is to write the next two.
+  const remedial = weaknesses.map((each) =>
+    each.topic ? listRemedialTasks(each, progress, packs, now) : stories.slice(0, isGap(each) ? 1 : 0),
   );
-  const ranked = deduplicate([...misses, ...priorities.basics, ...priorities.further].flat());
+  const ranked = deduplicate([...remedial, ...priorities.basics, ...priorities.further].flat());
   const drillPacks = preparation.goal.rounds.includes('design') ? packs : [];
   const drills = listDrillTasks(progress, drillPacks, now);
   const hasDrills = drills.length > 0;
@@ -56,40 +57,43 @@ export function buildInterviewPlan(
   const page: Task = { id: 'page', kind: 'page', minutes: 10, doneAt: isPageRead ? pageReadAt : undefined };
 
   const daysBehind = countDaysBehind(learner, packs, dateSetAt, now, plannedMinutes(minutesPerDay));
-  const days = { count, elapsed, first: todayIds ? 1 : 0, spacing: mocks.spacing, minutesPerDay, daysBehind };
-  const begun = new Calendar({ ...days, hasDrills }, [...ranked, mocks.rehearsal].filter(isDone), now);
-  const doneToday = begun.takeFromTop(ranked.filter((task) => !wasDoneBeforeToday(task, now))).filter(isDone);
+  const period = { count, elapsed, first: todayIds ? 1 : 0, spacing: mocks.spacing, minutesPerDay, daysBehind };
+  const fixed = new Calendar({ ...period, hasDrills }, [...ranked, mocks.rehearsal].filter(isDone), now);
+  const doneToday = fixed.estimateFitting(ranked.filter((task) => !wasDoneBeforeToday(task, now))).filter(isDone);
+  // A new list begins with the planned work that is already done today, which uses up the day's time. On the day of the
+  // interview, it has only the last things to read.
   const listToday = (): Task[] => {
     if (!todayIds && count > 0) return doneToday.filter(({ doneAt }) => doneAt! >= dateSetAt);
     if (!todayIds) return [page, ...(ranked.some(isWrittenProject) ? [BRIEF] : [])];
-    const known = [...listEarlierWork(todayIds, progress, packs, now), ...review, ...drills, ...ranked];
+    const known = [...listStoredRemedialTasks(todayIds, progress, packs, now), ...review, ...drills, ...ranked];
     return findTasks(todayIds, [...known, mocks.rehearsal, page, REST, BRIEF]);
   };
-  begun.put(0, listToday());
-  if (days.first < count) {
-    if (!begun.has(mocks.rehearsal)) begun.put(findRehearsalDay(days), [mocks.rehearsal]);
-    begun.put(count - 1, [page, REST]);
+  fixed.put(0, listToday());
+  if (period.first < count) {
+    if (!fixed.has(mocks.rehearsal)) fixed.put(findRehearsalDay(period), [mocks.rehearsal]);
+    fixed.put(count - 1, [page, REST]);
   }
-  const calendar = fillCalendar(begun, misses, priorities, new TopicTasks(progress, packs), now);
+  const calendar = fillCalendar(fixed, remedial, priorities, new TopicTasks(progress, packs), now);
 
-  const finish = (tasks: readonly Task[]): Task[] =>
+  // The rehearsal takes the scenario after those of the mocks that fit, so it's only known now.
+  const withRehearsalScenario = (tasks: readonly Task[]): Task[] =>
     tasks.map((task) => (task === mocks.rehearsal ? mocks.rehearsalAfter(calendar.tasks) : task));
   const filled = Array.from({ length: Math.max(1, Math.min(count, DAYS_IN_LEAP_YEAR)) }, (_, day) => {
-    const tasks = finish(calendar.on(day));
+    const tasks = withRehearsalScenario(calendar.on(day));
     const withReview = [...(day === 0 ? review : [buildLaterReview(minutesPerDay)]), ...tasks];
-    return day >= days.first && calendar.holds(day, withReview) ? withReview : tasks;
+    return day >= period.first && calendar.isLongEnough(day, withReview) ? withReview : tasks;
   });
   const [today = [], ...later] = addDrills(filled, learner, drillPacks, now, (day, drill) => {
-    const isDue = day >= days.first && day < count && (drill.isReturn || calendar.hasNewDrill(day));
-    return isDue && calendar.holds(day, [...filled[day]!, drill]);
+    const isDue = day >= period.first && day < count && (drill.isReturn || calendar.hasNewDrill(day));
+    return isDue && calendar.isLongEnough(day, [...filled[day]!, drill]);
   });
   const doneAhead = doneToday.filter((task) => !today.some(({ id }) => id === task.id));
   const leftOut = [...ranked, mocks.rehearsal]
     .filter((task) => !calendar.has(task) && !ROUTINE.includes(task.kind))
     .map(withoutScenario);
   return {
-    path: finish(calendar.tasks).filter(({ kind }) => !ROUTINE.includes(kind)),
-    days: [[...today, ...doneAhead], ...later].map(moveClosingLast),
+    path: withRehearsalScenario(calendar.tasks).filter(({ kind }) => !ROUTINE.includes(kind)),
+    days: [[...today, ...doneAhead], ...later].map(moveClosingTasksLast),
     doneAhead,
     leftOut,
     minutesPerDay,
@@ -103,7 +107,8 @@ function isWrittenProject(task: Task): boolean {
   return task.kind === 'project' && isDone(task);
 }
 
-function moveClosingLast(tasks: readonly Task[]): Task[] {
+/** The dress rehearsal, the last things to read and the advice to rest end their day, in that order. */
+function moveClosingTasksLast(tasks: readonly Task[]): Task[] {
   const rankOf = ({ id }: Task): number => ['rehearsal', 'page', 'brief', 'rest'].indexOf(id);
   return tasks.toSorted((one, other) => rankOf(one) - rankOf(other));
 }

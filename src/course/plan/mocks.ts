@@ -1,4 +1,6 @@
-/** The mock interviews of a plan. */
+/**
+ * Decides how many mock interviews a plan has, which of them the learner has taken, and the scenarios of the others.
+ */
 import { BEHAVIORAL_MINUTES, DESIGN_MINUTES, finishedRounds } from '../experience/round.ts';
 import { scenarioOf } from '../interview/past.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
@@ -20,23 +22,32 @@ export const REHEARSAL_DAY = 2;
 const RECENT_DAYS = 21;
 /** Besides the dress rehearsal, a plan aims at one mock a week, within these limits. */
 const [MIN_MOCKS, MAX_MOCKS, DAYS_PER_MOCK] = [3, 12, 7];
-/** The first mocks give the design all of its 45 minutes. Later ones have the company's format. */
-const PLAIN_MOCKS = 2;
+/** The first mocks give the design all of its 45 minutes. Later ones open with stories if the company's rounds do. */
+const DESIGN_ONLY_MOCKS = 2;
 
 /** The ID of the one technical round beside the design mocks. */
 export const TECHNICAL_MOCK = 'mock/technical';
 
 export interface Mocks {
-  /** The mocks of the main round. Those that the learner has taken come first. */
+  /**
+   * The regular mocks are those before the dress rehearsal. They are design mocks, or technical ones if the learner has
+   * no design round. Those that the learner has taken come first.
+   */
   readonly regular: readonly MockTask[];
-  /** How many of them come before later lessons. That's more after an early one, so that the rest has mocks too. */
-  readonly firm: number;
+  /**
+   * How many of the regular mocks rank among the basics. It's `MIN_MOCKS`, unless the learner has taken theirs early.
+   * Then it's higher, so that the remaining weeks still have mocks.
+   */
+  readonly basicCount: number;
   /** One technical round, if the loop has one besides its design round. */
   readonly technical: readonly MockTask[];
   /** The dress rehearsal. While it's open, its scenario depends on how many regular mocks fit before it. */
   readonly rehearsal: MockTask;
+  /** The dress rehearsal with the first scenario that none of the planned mocks uses. */
   rehearsalAfter(planned: readonly Task[]): MockTask;
-  /** The topics that the packs teach before the mock with this index, whichever scenario the learner has taken for it. */
+  /**
+   * The topics that the packs teach before the mock with this index, whichever scenario the learner has taken for it.
+   */
   syllabusFor(index: number): readonly DistributedSystemsTopic[];
   /** The number of days between two rounds of a kind that spreads them over the plan. */
   readonly spacing: number;
@@ -63,6 +74,7 @@ export function planMocks(
   const listRecent = (kind: InterviewKind): TakenMock[] =>
     listCountedMocks(learner, packs, kind).filter(({ at }) => at >= daysLater(dateSetAt ?? now, -RECENT_DAYS));
   const recent = listRecent(round);
+  // A mock in the last days counts as the dress rehearsal, provided that it had the company's format.
   const rehearsed = recent.find(
     (mock) => daysUntil(interview, mock.at) <= REHEARSAL_DAY && (!format || mock.followsStories),
   );
@@ -83,17 +95,18 @@ export function planMocks(
   });
   const length = daysUntil(interview, dateSetAt ?? now);
   const wanted = Math.min(MAX_MOCKS, Math.max(MIN_MOCKS, Math.floor(length / DAYS_PER_MOCK)));
-  const daysSinceLast = daysUntil(interview, taken.at(-1)?.at ?? interview) - REHEARSAL_DAY;
-  const between = Math.max(0, Math.min(MIN_MOCKS - 1, Math.ceil(daysSinceLast / DAYS_PER_MOCK) - 1));
-  const firm = Math.max(MIN_MOCKS, taken.length + between);
-  const regular = Array.from({ length: Math.max(wanted, firm) }, (_, index): MockTask => {
+  // The time from the last mock to the rehearsal should have a mock a week, which adds up to two.
+  const daysWithoutMock = daysUntil(interview, taken.at(-1)?.at ?? interview) - REHEARSAL_DAY;
+  const added = Math.max(0, Math.min(MIN_MOCKS - 1, Math.ceil(daysWithoutMock / DAYS_PER_MOCK) - 1));
+  const basicCount = Math.max(MIN_MOCKS, taken.length + added);
+  const regular = Array.from({ length: Math.max(wanted, basicCount) }, (_, index): MockTask => {
     const [id, mock] = [`mock/${index}`, taken[index]];
     if (mock) return buildTaken(id, mock);
-    return { ...buildMockTask(id, round), ...unseen[index - taken.length], ...(index >= PLAIN_MOCKS && format) };
+    return { ...buildMockTask(id, round), ...unseen[index - taken.length], ...(index >= DESIGN_ONLY_MOCKS && format) };
   });
   return {
     regular,
-    firm,
+    basicCount,
     technical:
       hasDesigns && goal.rounds.includes('technical')
         ? [buildMockTask(TECHNICAL_MOCK, 'technical', listRecent('technical')[0]?.at)]
@@ -112,7 +125,10 @@ export function buildMockTask(id: string, round: InterviewKind, doneAt?: number)
   return { id, kind: 'mock', round, isRehearsal: false, scenario: undefined, needs: [], minutes, doneAt };
 }
 
-/** Lists the mocks that count, the oldest first. Earlier versions stored only the answer to a scenario, which counts too. */
+/**
+ * Lists the mocks that count toward the plan, the oldest first. A guided one doesn't, for example (see
+ * `findWhyNotCounted`). Earlier versions stored only the answer to a scenario, which counts too.
+ */
 export function listCountedMocks(
   { progress, past, written = {} }: Learner,
   packs: readonly Pack[],

@@ -1,10 +1,14 @@
-/** What a plan consists of. */
+/** The planner's result. It's computed anew from the learner's progress after every change. */
 import type { CourseModule } from '../pack/model.ts';
 import type { Weakness } from '../progress/weaknesses.ts';
 import type { Task } from './task.ts';
 
 export interface Plan {
-  /** All tasks of the plan, including the finished ones, but without each day's review and drill. */
+  /**
+   * The path is the work that the learner has to get through once, whether it's finished or open: lessons, mocks,
+   * stories and so on. Routine tasks, such as each day's review and drill, aren't on it, because they expire with their
+   * day.
+   */
   readonly path: readonly Task[];
   /** The tasks of each day, beginning with today, for at most a year. Only today's list contains finished tasks. */
   readonly days: readonly (readonly Task[])[];
@@ -15,7 +19,10 @@ export interface Plan {
   readonly minutesPerDay: number;
   /** The learner's weaknesses, the biggest first. */
   readonly weaknesses: readonly Weakness[];
-  /** Nobody is behind without a date, or while everything still fits. */
+  /**
+   * By how many days the learner's work lags behind the days that have passed. It's 0 without a date, and while no task
+   * is left out, because a delay costs nothing then.
+   */
   readonly daysBehind: number;
   /** Where today is in the plan, as in "Day 3 of 21" or "Week 2 of 5". The count starts at 1. */
   readonly position: {

@@ -1,4 +1,9 @@
-/** Ranks what a candidate should do, the most important first. The ranking doesn't depend on the time that is left. */
+/**
+ * Ranks what a candidate should do, the most important first. A short plan gets the top of this ranking, and a long one
+ * more of it. The ranking doesn't depend on the time that is left, so the plan stays much the same as the days pass.
+ *
+ * A task may appear in several units. It's planned with the first of them that fits.
+ */
 import { memoized } from '../../shared/util/memoized.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { chooseCheckQuestions, fits, recommended, relevantTopics, topicsOf } from '../practice/syllabus.ts';
@@ -8,25 +13,35 @@ import type { Learner } from '../progress/weaknesses.ts';
 import { buildAssessmentTask } from './assessments.ts';
 import type { Mocks } from './mocks.ts';
 import { buildCheckTask } from './quick-check.ts';
-import { buildOwnWork, listCodingRounds } from './rounds.ts';
+import { buildExperienceTasks, listCodingRounds } from './rounds.ts';
 import { listSolutionTasks } from './solutions.ts';
 import { isSkipped, topicOf, type Task } from './task.ts';
 import { TopicTasks } from './topic-tasks.ts';
 
-/** Tasks that a plan takes together, or not at all. */
+/**
+ * Tasks that a plan takes together or not at all, although they may fall on different days. For example, the first mock
+ * forms a unit with its first lessons, so that nobody gets the mock without them.
+ */
 export type Unit = readonly Task[];
 
-/** The first mock waits for this many of its lessons. The others give way to the rounds, stories and visits. */
+/**
+ * The first mock's unit has this many of the lessons that the mock needs. The others rank after the basics, because a
+ * short plan would otherwise have no time for the rounds, stories and visits.
+ */
 const FIRST_LESSONS = 3;
 /** A module without an assessment result is ranked as if half of its answers were right. */
 const DEFAULT_MODULE_SCORE = 0.5;
 
-/** The ranking for a candidate without open mistakes. `placement.ts` adds the work on those. */
+/** The ranking for a candidate without open mistakes. `placement.ts` adds the remedial work. */
 export interface Priorities {
-  /** The lessons on how to interview. They are among the basics. */
-  readonly methods: readonly Unit[];
-  /** The first twenty hours, which have the rounds and the stories. */
+  /**
+   * A method lesson teaches how to interview, such as how to structure a design round, and not a subject that could be
+   * asked. A pack marks its topic with `method`. These units are also among the basics.
+   */
+  readonly methodLessons: readonly Unit[];
+  /** About the first twenty hours: the method lessons, each kind of round, the stories, and the visits. */
   readonly basics: readonly Unit[];
+  /** What ranks after the basics: the lessons on the subjects, more mocks, the exercises and the assessments. */
   readonly further: readonly Unit[];
 }
 
@@ -38,12 +53,13 @@ export function rankTasks(
 ): Priorities {
   const [{ progress }, { goal }] = [learner, preparation];
   const tasks = new TopicTasks(progress, packs);
-  const { stories, rounds, project } = buildOwnWork(learner, preparation, packs);
+  const { stories, behavioral, project } = buildExperienceTasks(learner, preparation, packs);
   const coding = goal.rounds.includes('coding') ? listCodingRounds(progress, preparation, packs) : [];
   const solutions = separately(goal.rounds.includes('design') ? listSolutionTasks(progress, packs, mocks) : []);
   const [syllabus, relevant, all] = [recommended(packs), relevantTopics(packs, goal), topicsOf(packs)];
   const isForOtherCompany = (topic: DistributedSystemsTopic | undefined): boolean =>
     syllabus.some((entry) => entry.topic === topic && entry.company !== undefined && entry.company !== goal.company);
+  // The essential topics are those that a pack wants even a short plan to visit.
   const essential = syllabus.flatMap(({ topic, essential }) => (essential && !isForOtherCompany(topic) ? topic : []));
   const modules = packs.flatMap((pack) => pack.modules).filter(({ topics }) => !topics.every(isForOtherCompany));
   const isCompanyTopic = (topic: DistributedSystemsTopic): boolean =>
@@ -51,18 +67,18 @@ export function rankTasks(
   const resultOf = latestResults(progress, modules);
   const scoreOf = (topic: DistributedSystemsTopic): number => resultOf(topic) ?? DEFAULT_MODULE_SCORE;
 
-  const visit = (topic: DistributedSystemsTopic): Unit => tasks.shortVisit(topic);
+  const visit = (topic: DistributedSystemsTopic): Unit => tasks.visit(topic);
   const study = memoized((topic: DistributedSystemsTopic): Unit => tasks.study(topic));
-  const methods = syllabus.filter((entry) => entry.method && fits(entry, goal)).map(({ topic }) => study(topic));
-  const checked = chooseCheckQuestions(progress, packs).map(({ topic }) => topic);
+  const methodLessons = syllabus.filter((entry) => entry.method && fits(entry, goal)).map(({ topic }) => study(topic));
+  const inQuickCheck = chooseCheckQuestions(progress, packs).map(({ topic }) => topic);
   const lessonsFor = (index: number): Unit[] =>
     [...(mocks.regular[index]?.needs ?? []), ...mocks.syllabusFor(index)].map(study);
 
   const basics = [
     // The first five hours teach the format, and give the candidate something to say in each round.
-    ...methods.slice(0, 1),
+    ...methodLessons.slice(0, 1),
     ...essential.slice(0, 1).map(visit),
-    ...methods,
+    ...methodLessons,
     stories.slice(0, 1),
     ...(goal.rounds.includes('design') ? separately(packs.flatMap((pack) => tasks.warmUp(pack))) : []),
     [...lessonsFor(0).slice(0, FIRST_LESSONS).flat(), mocks.regular[0]!],
@@ -73,16 +89,16 @@ export function rankTasks(
 
     // By ten hours, the candidate has had each kind of round.
     buildCheckTask(progress, packs),
-    rounds.slice(0, 1),
+    behavioral.slice(0, 1),
     ...solutions.slice(0, 1),
-    ...(goal.level === 'mid' ? checked.map(study) : []),
+    ...(goal.level === 'mid' ? inQuickCheck.map(study) : []),
 
     // By twenty hours, they have had three mocks, written their stories, and visited every essential topic.
     ...essential.slice(0, essential.length / 2).map(visit),
-    ...separately([...mocks.regular.slice(0, mocks.firm), ...stories.slice(0, 3), ...mocks.technical]),
+    ...separately([...mocks.regular.slice(0, mocks.basicCount), ...stories.slice(0, 3), ...mocks.technical]),
     coding.slice(0, 2),
     ...essential.map(visit),
-    ...separately([...stories, ...rounds]),
+    ...separately([...stories, ...behavioral]),
   ];
   const further = [
     // By thirty hours, they have had the lessons for their mocks, and answered the common questions.
@@ -113,7 +129,7 @@ export function rankTasks(
   ];
   const keepWanted = (units: readonly Unit[]): Unit[] =>
     units.map((unit) => unit.filter((task) => !isSkipped(progress, task) && !isForOtherCompany(topicOf(task))));
-  return { methods, basics: keepWanted(basics), further: keepWanted(further) };
+  return { methodLessons, basics: keepWanted(basics), further: keepWanted(further) };
 }
 
 function isRequired({ optional }: DistributedSystemsTopic): boolean {

@@ -28,6 +28,11 @@ export function buildLaterReview(minutesPerDay: number): Task {
   return { id: 'review', kind: 'review', minutes: reviewMinutes(minutesPerDay), doneAt: undefined };
 }
 
+/**
+ * Builds today's review, or none if there is nothing to ask. The questions that were already repeated today come first,
+ * and then those that mistakes bring back, and those that are due. Otherwise, each answer would make room for another
+ * question, and the review would never be done.
+ */
 export function buildTodaysReview(
   learner: History,
   packs: readonly Pack[],
@@ -41,10 +46,10 @@ export function buildTodaysReview(
     isPracticed(question) ? reviewsOf(progress, questionKey(topic, question)).map(({ at }) => at) : [];
   // Today's mistakes come back tomorrow, so that the day's work has an end.
   const mistakes = collectMistakes(learner, packs, today).filter(({ at }) => at < today);
-  const brought = new Set(mistakes.flatMap(({ practice }) => (practice ? idOfQuestion(practice) : [])));
+  const fromMistakes = new Set(mistakes.flatMap(({ practice }) => (practice ? idOfQuestion(practice) : [])));
   const done = questionsOf(practiced).filter((asked) => {
     const times = timesOf(asked);
-    const isRepeated = times.some((at) => at < today) || brought.has(idOfQuestion(asked));
+    const isRepeated = times.some((at) => at < today) || fromMistakes.has(idOfQuestion(asked));
     return isRepeated && times.some((at) => at >= today);
   });
   const returning = limitFlowQuestions([...done, ...returningQuestions(mistakes, progress, now)]);

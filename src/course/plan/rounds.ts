@@ -16,26 +16,29 @@ import type { Task } from './task.ts';
 
 /** One task writes this many stories, and one behavioral round asks for as many. */
 export const STORIES_AT_ONCE = 2;
-/** The last mock and the dress rehearsal, which open with stories at some companies. */
-const FULL_ROUNDS = 2;
+/**
+ * If a company opens every round with stories, so do the last mock and the dress rehearsal. They then replace this many
+ * behavioral rounds.
+ */
+const MOCKS_WITH_STORIES = 2;
 
-interface OwnWork {
+interface ExperienceTasks {
   /** In each of these tasks, the candidate writes two stories. */
   readonly stories: readonly Task[];
   /** In each of these behavioral rounds, the candidate tells two stories. */
-  readonly rounds: readonly Task[];
+  readonly behavioral: readonly Task[];
   /** The first task writes the project down, and the second rehearses it. */
   readonly project: readonly Task[];
 }
 
-export function buildOwnWork(
+export function buildExperienceTasks(
   { written = {} }: Learner,
   { goal, projectRehearsedAt }: Preparation,
   packs: readonly Pack[],
-): OwnWork {
+): ExperienceTasks {
   const pairs =
     goal.rounds.includes('behavioral') && principlesOf(packs).length > 0 ? ENOUGH_STORIES / STORIES_AT_ONCE : 0;
-  const inMocks = opensEveryRound(goal, packs) && goal.rounds.includes('design') ? FULL_ROUNDS : 0;
+  const inMocks = opensEveryRound(goal, packs) && goal.rounds.includes('design') ? MOCKS_WITH_STORIES : 0;
   const storiesAt = listChangeTimes(STORIES.among(written).filter(isComplete));
   const roundsAt = listChangeTimes(finishedRounds(written).filter(({ design }) => design !== 'begun'));
   const [projectAt] = listChangeTimes(PROJECTS.among(written).filter(isPrepared));
@@ -50,7 +53,7 @@ export function buildOwnWork(
       minutes: STORIES_AT_ONCE * MINUTES.story,
       doneAt: storiesAt[(pair + 1) * STORIES_AT_ONCE - 1],
     })),
-    rounds: Array.from({ length: Math.max(0, pairs - inMocks) }, (_, round) => ({
+    behavioral: Array.from({ length: Math.max(0, pairs - inMocks) }, (_, round) => ({
       id: `behavioral/${round}`,
       kind: 'behavioral',
       minutes: BEHAVIORAL_MINUTES + MINUTES.review,
@@ -61,8 +64,8 @@ export function buildOwnWork(
 }
 
 /**
- * The rounds of the course, in its order. A round is done once all of its tests pass, or once the learner has run its
- * tests and ended it. An abandoned round stays in the plan.
+ * Lists the coding rounds, in the order of the course. A round is done once all of its tests pass, or once the learner
+ * has run its tests and ended it. An abandoned round stays in the plan.
  */
 export function listCodingRounds(progress: Progress, { roundsEndedAt }: Preparation, packs: readonly Pack[]): Task[] {
   const steps = topicsOf(packs).flatMap((topic) =>

@@ -1,4 +1,4 @@
-/** Defines the tasks that a plan consists of. */
+/** A task is one line of a day in a plan, such as a lesson, a mock interview or the day's review. */
 import type { DesignDrill } from '../pack/design-drills/drill.ts';
 import type { CourseModule, DistributedSystemsTopic, HandsOn } from '../pack/model.ts';
 import { startOfDay } from '../practice/days.ts';
@@ -16,8 +16,14 @@ interface TaskBase {
 }
 
 /**
- * A task that covers one step of a topic. It's done once each of its items is finished or skipped. In a `break` task,
- * the learner makes a simulated system fail, and in a `say` task, they answer an interview question aloud.
+ * One step of a topic. It's done once each of its items is finished or skipped.
+ *
+ * - `learn`: read the lesson.
+ * - `watch`: play a scene.
+ * - `break`: make a simulated system fail, in an experiment, a puzzle or a flow question.
+ * - `build`: solve an exercise.
+ * - `quiz`: answer the topic's quiz.
+ * - `say`: answer one interview question aloud.
  */
 export interface TopicTask extends TaskBase {
   readonly kind: 'learn' | 'watch' | 'break' | 'build' | 'quiz' | 'say';
@@ -28,6 +34,7 @@ export interface TopicTask extends TaskBase {
   readonly experiment?: HandsOn['experiment'];
 }
 
+/** A mock interview, with the time to read its review. */
 export interface MockTask extends TaskBase {
   readonly kind: 'mock';
   readonly round: InterviewKind;
@@ -44,6 +51,7 @@ export interface MockTask extends TaskBase {
   readonly company?: string;
 }
 
+/** A design drill. */
 export interface DrillTask extends TaskBase {
   readonly kind: 'drill';
   readonly drill: DesignDrill;
@@ -57,11 +65,18 @@ export type Task =
   | MockTask
   | DrillTask
   | (TaskBase &
+      /** The Quick Check, a short placement quiz. */
       (
-        | { readonly kind: 'check' | 'review' | 'rest' }
+        | { readonly kind: 'check' }
+        /** The day's review of questions that were missed or are due. */
+        | { readonly kind: 'review' }
+        /** The advice to rest, which ends the last day and takes no time. */
+        | { readonly kind: 'rest' }
         /** The learner reads the page "Before the Interview". */
         | { readonly kind: 'page' }
-        /** The learner answers a few questions on a gap. */
+        /** On the day of the interview, the learner rereads the brief of their project. */
+        | { readonly kind: 'brief' }
+        /** The learner answers a few questions on a gap, once a day until it closes. See `remedial.ts`. */
         | {
             readonly kind: 'revisit';
             readonly topic: DistributedSystemsTopic;
@@ -69,21 +84,24 @@ export type Task =
           }
         /** The learner reads a design's worked solution. */
         | { readonly kind: 'solution'; readonly scenario: TopicQuestion }
+        /** The quiz that ends a module. */
         | { readonly kind: 'assessment'; readonly packId: string; readonly module: CourseModule }
+        /** A timed coding round. */
         | { readonly kind: 'coding'; readonly title: string; readonly items: readonly ItemKey[] }
-        | { readonly kind: (typeof OWN_WORK_KINDS)[number] | 'brief' }
+        | { readonly kind: (typeof EXPERIENCE_KINDS)[number] }
       ));
 
 /**
- * These tasks draw on the learner's own career: writing and telling stories, and describing and rehearsing a project.
+ * Experience tasks draw on the learner's own career. They write `stories` and tell them in a `behavioral` round, and
+ * they describe a `project` and answer questions about it in a `project-rehearsal`.
  */
-const OWN_WORK_KINDS = ['stories', 'behavioral', 'project', 'project-rehearsal'] as const;
+const EXPERIENCE_KINDS = ['stories', 'behavioral', 'project', 'project-rehearsal'] as const;
 
-export function isOwnWork({ kind }: Task): boolean {
-  return OWN_WORK_KINDS.some((each) => each === kind);
+export function isExperienceTask({ kind }: Task): boolean {
+  return EXPERIENCE_KINDS.some((each) => each === kind);
 }
 
-/** Whether the task rehearses a round of the interview. */
+/** A round is a task that simulates one round of the real interview, under its time limit. */
 export function isRound({ kind }: Task): boolean {
   return kind === 'mock' || kind === 'coding' || kind === 'behavioral';
 }
@@ -113,7 +131,7 @@ export function findTasks(ids: readonly string[], among: readonly Task[]): Task[
   return ids.flatMap((id) => among.find((task) => task.id === id) ?? []);
 }
 
-/** Whether the task teaches a topic, as opposed to rehearsing or reviewing. */
+/** A study task teaches something new about a topic. That's every `TopicTask` except `say`, which only rehearses. */
 export function isStudy({ kind }: Task): boolean {
   return kind === 'learn' || kind === 'watch' || kind === 'break' || kind === 'build' || kind === 'quiz';
 }

@@ -1,4 +1,6 @@
-/** Today's list is chosen once and stored, so that it stays the same while the learner works. Its ticks aren't stored. */
+/**
+ * Today's list is chosen once and stored, so that it stays the same while the learner works. Its ticks aren't stored.
+ */
 import type { Pack } from '../pack/model.ts';
 import { startOfDay } from '../practice/days.ts';
 import { topicsOf } from '../practice/syllabus.ts';
@@ -45,7 +47,10 @@ export function fitsGoal({ basis }: TodaysList, progress: Progress): boolean {
   return basis.startsWith(describeGoal(progress));
 }
 
-/** A basis is one JSON array. It begins with the goal, and ends with the contents. */
+/**
+ * A basis is one JSON array, whose text begins with the goal and ends with the packs' contents. It's built in two
+ * halves, so that `fitsGoal` can compare the first alone.
+ */
 function describeGoal(progress: Progress): string {
   const { goal, minutesPerDay } = readPreparation(progress);
   return `${JSON.stringify([interviewDate(progress), goal, minutesPerDay]).slice(0, -1)},`;

@@ -1,4 +1,7 @@
-/** What a plan can ask of a topic: learn, break, build, quiz and say. A task that the learner has skipped is left out. */
+/**
+ * Builds a topic's tasks. A plan can cover a topic at three depths: `visit`, `study` and `master`. A task that the
+ * learner has skipped is left out.
+ */
 import { coreOf, deeperOf } from '../pack/core.ts';
 import { isInterviewQuestion, isOptional, type InterviewQuestion } from '../pack/interview-questions.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
@@ -14,8 +17,8 @@ import { deduplicate, type TopicTask } from './task.ts';
 
 type Topic = DistributedSystemsTopic;
 
-/** A short visit takes less than this. */
-const SHORT_VISIT_MINUTES = 10;
+/** A visit takes less than this, including its spoken question. */
+const VISIT_MINUTES = 10;
 
 const TASK_KINDS = {
   lesson: 'learn',
@@ -35,23 +38,30 @@ export class TopicTasks {
     this.packs = packs;
   }
 
-  /** The tasks that teach a topic: learn, break and say. A topic without a lesson teaches through its quiz. */
+  /**
+   * To study a topic, the learner reads its lesson, does its hands-on task, and answers one question aloud. A topic
+   * without a lesson teaches through its quiz.
+   */
   study(topic: Topic): TopicTask[] {
     const learn = topic.lesson === null ? this.shortQuiz(topic) : this.lesson(topic);
     return [...learn, ...this.handsOn(topic), ...this.say(topic)];
   }
 
-  /** A short visit has only something to break, or else a scene, and the question. */
-  shortVisit(topic: Topic): TopicTask[] {
-    const quick = this.handsOn(topic).filter(({ minutes }) => minutes + MINUTES.spoken < SHORT_VISIT_MINUTES);
+  /**
+   * A visit is a few minutes on a topic without its lesson, for a plan that has no time for more. For example, the
+   * learner runs one experiment in the Raft simulator, and answers one question on Raft aloud. If the topic has no
+   * hands-on task that is short enough, a scene takes its place.
+   */
+  visit(topic: Topic): TopicTask[] {
+    const quick = this.handsOn(topic).filter(({ minutes }) => minutes + MINUTES.spoken < VISIT_MINUTES);
     return [...(quick.length > 0 ? quick : this.core(topic, 'scene').slice(0, 1)), ...this.say(topic)];
   }
 
-  /** The tasks for all that mastery takes, and the topic's experiment and spoken question. */
-  whole(topic: Topic): TopicTask[] {
+  /** To master a topic, the learner studies it, and takes every other step that isn't under "Go deeper". */
+  master(topic: Topic): TopicTask[] {
     return deduplicate([
       ...this.lesson(topic),
-      ...this.besideLesson(topic, this.core(topic, 'scene')),
+      ...this.withoutLessonScenes(topic, this.core(topic, 'scene')),
       ...this.handsOn(topic),
       ...this.core(topic, 'puzzle', 'flow-question', 'exercise', 'quiz'),
       ...this.say(topic),
@@ -77,7 +87,7 @@ export class TopicTasks {
     const steps = [...stepsOf(coreOf(topic)), ...stepsOf(deeperOf(topic))].filter(({ kind }) => kind !== 'lesson');
     return [
       ...this.lesson(topic),
-      ...this.besideLesson(
+      ...this.withoutLessonScenes(
         topic,
         steps.flatMap((step) => this.buildStepTask(topic, step)),
       ),
@@ -106,12 +116,15 @@ export class TopicTasks {
   }
 
   /** Leaves out the scenes that are part of the lesson. */
-  private besideLesson(topic: Topic, tasks: readonly TopicTask[]): TopicTask[] {
+  private withoutLessonScenes(topic: Topic, tasks: readonly TopicTask[]): TopicTask[] {
     const scenes = listSceneKeys(topic).map(idOf);
     return tasks.filter(({ id }) => !scenes.includes(id));
   }
 
-  /** What the pack names for the topic, or else the first puzzle of its core. */
+  /**
+   * A topic's hands-on task is the experiment or the item that its pack lists under `handsOn`, or else the first puzzle
+   * of its core.
+   */
   private handsOn(topic: Topic): TopicTask[] {
     const { handsOn = [] } = this.packs.find(({ packId }) => packId === topic.packId) ?? {};
     const { experiment, itemId } = handsOn.find(({ topicId }) => topicId === topic.topicId) ?? {};
@@ -135,6 +148,7 @@ export class TopicTasks {
     return this.task('say', topic, question.title, [questionKey(topic, question)], MINUTES.spoken);
   }
 
+  /** A topic's core is all of its steps except those under "Go deeper". */
   private core(topic: Topic, ...kinds: readonly TopicStep['kind'][]): TopicTask[] {
     return stepsOf(coreOf(topic)).flatMap((step) => (kinds.includes(step.kind) ? this.buildStepTask(topic, step) : []));
   }
@@ -143,6 +157,7 @@ export class TopicTasks {
     return this.task(TASK_KINDS[step.kind], topic, step.title, step.items, minutesOfStep(topic, step));
   }
 
+  /** Returns no task if the learner has skipped all of its items. */
   private task(kind: TopicTask['kind'], topic: Topic, title: string, items: readonly ItemKey[], minutes: number) {
     const times = items.flatMap((key) => completedAt(this.progress, key) ?? []);
     const isClosed = !items.some((key) => isOpen(this.progress, key));

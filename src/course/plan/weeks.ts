@@ -3,6 +3,7 @@ import type { CourseModule } from '../pack/model.ts';
 import { reviewMinutes } from './review.ts';
 import { sumTaskMinutes, type Task } from './task.ts';
 
+/** A stretch of the course with one pace. It's meant to take a calendar week, but takes more if the days are short. */
 export interface Week {
   /** A week has one module, or several short ones. */
   readonly modules: readonly CourseModule[];

@@ -34,10 +34,10 @@ describe('the calendar before an interview', () => {
 
   it("fills five sixths of the learner's time, but all of it on the last day and while they catch up", () => {
     const fullDays = (daysBehind) =>
-      [0, 6, 7, 19].filter((day) => calendarOf({ count: 20, daysBehind }).holds(day, [lesson(a, 80)]));
+      [0, 6, 7, 19].filter((day) => calendarOf({ count: 20, daysBehind }).isLongEnough(day, [lesson(a, 80)]));
     assert.deepEqual([fullDays(0), fullDays(1)], [[19], [0, 6, 19]]);
     assert.deepEqual(
-      [67, 68].map((minutes) => calendarOf().holds(0, [lesson(a, minutes)])),
+      [67, 68].map((minutes) => calendarOf().isLongEnough(0, [lesson(a, minutes)])),
       [true, false],
     );
   });

@@ -10,8 +10,13 @@ import type { VsCode } from '../host.ts';
 const CODE_WIDTH = 840;
 /** The pixels that the page and the code need together. */
 const DESK_WIDTH = 1200;
+/** The fraction of the editor area's width that the code's column gets when it's widened. */
 const WIDE_SHARE = 0.63;
-/** The first column's share as VS Code or the desk sets it. Any other is the learner's own. */
+/**
+ * The fractions of the width that the first column can have if the learner hasn't resized it: half after VS Code splits
+ * the editor, and the other two after `widen`. Any other, such as 0.7, means that the learner has dragged the divider,
+ * and the desk then leaves the layout alone.
+ */
 const KNOWN_SHARES = [0.5, WIDE_SHARE, 1 - WIDE_SHARE];
 const SHARE_TOLERANCE = 0.01;
 
