@@ -14,7 +14,7 @@ import { exists } from '../new-files.ts';
 import type { GradableCopy } from '../testing/items.ts';
 import type { FailedTest } from '../testing/failing-runs.ts';
 import { readCode } from '../testing/request.ts';
-import type { GradedRun } from '../testing/run.ts';
+import type { GradedRun } from '../testing/run-types.ts';
 import { leaveDesk, lendRoomTo, revealPage, showInCodeColumn } from './arrangement.ts';
 import { Desk } from './desk.ts';
 import { isSolutionHidden } from './hidden-solutions.ts';

@@ -7,7 +7,7 @@ import type { Stores } from '../storage/storage.ts';
 import type { ExerciseTesting } from '../testing/controller.ts';
 import type { GradableCopy } from '../testing/items.ts';
 import { buildGradeRequest } from '../testing/request.ts';
-import type { GradedRun } from '../testing/run.ts';
+import type { GradedRun } from '../testing/run-types.ts';
 import { readTests } from './pack-content.ts';
 
 interface Services {

@@ -21,7 +21,7 @@ import { ExerciseItems, type GradableCopy } from './items.ts';
 import { FailingRuns } from './failing-runs.ts';
 import { ResultStatus } from './result-status.ts';
 import { ResultsArea } from './results-area.ts';
-import type { GradedRun, RunOptions } from './run.ts';
+import type { GradedRun, RunOptions } from './run-types.ts';
 import { RunningTests } from './running.ts';
 
 const CONTROLLER_ID = 'distributedSystemsMastery.exercises';

@@ -11,7 +11,7 @@ import { inBackground } from '../errors.ts';
 import type { VsCode } from '../host.ts';
 import { debuggerFor } from './debuggers.ts';
 import type { GradableCopy } from './items.ts';
-import type { DebugSetup } from './run.ts';
+import type { DebugSetup } from './run-types.ts';
 
 /**
  * Creates the function that sets up a debugger for a test run.

@@ -4,6 +4,12 @@ import { casesThrough, stepWith, type ExerciseStep } from '../../../course/pack/
 import type { ExerciseCase } from '../../../course/pack/model.ts';
 import { isFailure } from '../../../course/progress/results.ts';
 
+/** The step at which a run has stopped, and the cases that it has left out. */
+export interface GateStop {
+  readonly step: number;
+  readonly unrunIds: readonly string[];
+}
+
 export class StepGate {
   private readonly cases: readonly ExerciseCase[];
   private readonly open: Set<string>;
@@ -21,8 +27,7 @@ export class StepGate {
     return this.closing.signal;
   }
 
-  /** The step at which the run has stopped, and the cases that it has left out. */
-  get stop(): { readonly step: number; readonly unrunIds: readonly string[] } | undefined {
+  get stop(): GateStop | undefined {
     return this.failingStep && this.signal.aborted
       ? { step: this.failingStep.number, unrunIds: [...this.open] }
       : undefined;

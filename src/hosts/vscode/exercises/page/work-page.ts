@@ -20,7 +20,7 @@ import { isEditedSince, type FailedTest } from '../../testing/failing-runs.ts';
 import type { GradableCopy } from '../../testing/items.ts';
 import { readCode } from '../../testing/request.ts';
 import { revealFailure } from '../../testing/reveal.ts';
-import type { GradedRun } from '../../testing/run.ts';
+import type { GradedRun } from '../../testing/run-types.ts';
 import type { Running } from '../../testing/running.ts';
 import type { ActionServices } from '../services.ts';
 import { watchCode } from '../code-watch.ts';
