@@ -28,7 +28,7 @@ export async function countCourse(): Promise<Counts> {
   return {
     topics: topics.length,
     scenes: topics.flatMap(({ examples }) => examples).length,
-    'design scenarios': scenarios,
+    'design questions': scenarios,
     simulations: simulations.size,
     'graded exercises': topics.flatMap(({ exercises }) => exercises).length,
     'interview questions': spoken,

@@ -51,11 +51,11 @@ describe('interview questions', () => {
     await page.getByLabel('Search').fill('lease');
     await sees('Nothing matches.');
     await page.getByLabel('Search').fill(' AMAZON, Clocks ');
-    await sees('1 question');
+    await sees('1 interview question');
     await useByKeyboard(button('Practice these'));
     await eventually(() => assert.deepEqual(opened, [DRIFT]));
     await button('Clear filters').click();
-    await sees('2 questions');
+    await sees('2 interview questions');
   });
 
   it('name the follow-up that a search has found, and read from there', async () => {

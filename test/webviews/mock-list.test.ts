@@ -39,7 +39,7 @@ describe('the list of mock interviews', () => {
     await page.getByText('You can talk it through').waitFor();
     await audit();
     await page.getByLabel('Search').fill('bananas');
-    await page.getByText('No scenario matches.').waitFor();
+    await page.getByText('No design question matches.').waitFor();
     await page.getByLabel('Search').fill('design');
     await page.keyboard.press('Enter');
     await eventually(() => assert.deepEqual(opened, ['mail', 'closed']));

@@ -70,7 +70,7 @@ export function Task({ task, given, children }: TaskProps) {
           <summary>You can answer in DynamoDB's calls</summary>
           {otherStore !== undefined && (
             <p class="muted">
-              The checker doesn't know the API of {otherStore}. These calls stand in for its conditional writes and
+              The race finder doesn't know the API of {otherStore}. These calls stand in for its conditional writes and
               transactions, and SQL works too.
             </p>
           )}

@@ -72,7 +72,7 @@ function Scenarios({ rows, open, panel }: ScenariosProps) {
   const whyEmpty =
     query !== '' && latest.value === null
       ? 'Searching…'
-      : 'No scenario matches. “Any question” takes a prompt of your own.';
+      : 'No design question matches. “Any question” takes a prompt of your own.';
   // The rows may still be those of an earlier keystroke.
   const openBest = async (): Promise<void> => {
     const result = await search(text.value);
@@ -80,7 +80,7 @@ function Scenarios({ rows, open, panel }: ScenariosProps) {
   };
   return (
     <section class="mock-scenarios" aria-labelledby="scenarios-heading">
-      <h2 id="scenarios-heading">Design scenarios</h2>
+      <h2 id="scenarios-heading">Design questions</h2>
       <input
         type="text"
         aria-label="Search"
@@ -91,7 +91,7 @@ function Scenarios({ rows, open, panel }: ScenariosProps) {
         onKeyDown={({ key }) => key === 'Enter' && text.value.trim() !== '' && void openBest()}
       />
       <p class={shown.length === 0 && !latest.value?.isUnlisted ? 'muted' : 'visually-hidden'} role="status">
-        {shown.length === 0 ? whyEmpty : `Scenarios: ${shown.length}`}
+        {shown.length === 0 ? whyEmpty : `Design questions: ${shown.length}`}
       </p>
       {latest.value?.isUnlisted && <Unlisted onPose={() => panel.attempt('pose', { text: query })} />}
       <ul onKeyDown={moveInList}>

@@ -9,7 +9,7 @@ import {
 } from '../../src/shared/contract/course/question-list.ts';
 import { RESULTS } from './table.tsx';
 
-const KINDS = { question: 'Questions', scenario: 'Design scenarios' };
+const KINDS = { question: 'Interview questions', scenario: 'Design questions' };
 const DIFFICULTIES = {
   beginner: 'Beginner',
   intermediate: 'Intermediate',

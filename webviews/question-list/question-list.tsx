@@ -99,12 +99,14 @@ function searchField(): HTMLElement {
   return document.querySelector('.filters input')!;
 }
 
-/** Counts the rows, as in "12 questions · 1 scenario · 3 known". */
+const WORDS = { question: 'interview question', scenario: 'design question', known: 'known', missed: 'missed' };
+
+/** Counts the rows, as in "12 interview questions · 1 design question · 3 known". */
 function tally(rows: readonly QuestionRow[]): string {
   const counts = (['question', 'scenario', 'known', 'missed'] as const).flatMap((word) => {
     const ofKind = rows.filter(({ kind }) => kind === word).length;
     const count = ofKind + rows.filter(({ result }) => result === word).length;
-    return count === 0 ? [] : `${count} ${word}${ofKind > 1 ? 's' : ''}`;
+    return count === 0 ? [] : `${count} ${WORDS[word]}${ofKind > 1 ? 's' : ''}`;
   });
   return counts.join(' · ') || 'Nothing matches.';
 }

@@ -114,7 +114,9 @@ function examine(
     breaches ? judgeFault(fault, breaches, runnable, limits) : resultInPass(fault, result),
   );
   const more =
-    runnable === first.runnable ? [] : ['The checker added requests, since fewer never get past a limit of this flow.'];
+    runnable === first.runnable
+      ? []
+      : ['The race finder added requests, since fewer never get past a limit of this flow.'];
   return { ...report, details: [...report.details, ...more], faults, ...(warnings.length > 0 && { warnings }) };
 }
 

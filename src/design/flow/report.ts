@@ -45,7 +45,7 @@ function beyondModel({
   remedy = 'Test this flow on your database.',
   line,
 }: Pick<NotModeled, 'message' | 'remedy' | 'line'>): FlowReport {
-  const report = { ...undecided(`${message}, which the checker doesn't model. ${remedy}`), details: [CHANGED] };
+  const report = { ...undecided(`${message}, which the race finder doesn't model. ${remedy}`), details: [CHANGED] };
   return line === undefined
     ? report
     : { ...report, notes: [{ message: `No verdict, because here ${message}.`, line }] };

@@ -213,7 +213,7 @@ function unknownNames({ condition, line }: Invariant, program: Program, coverage
     ...program.requests.flatMap((request) => [...request.arguments.values()]),
   ];
   return findComparisons(condition, program).flatMap(({ table, column, values, isKey }) => {
-    // The checker itself names the states of a provider's calls, so none is a typo.
+    // The race finder itself names the states of a provider's calls, so none is a typo.
     if (table.box === OUTSIDE && table.columns[column] === '_state') return [];
     const spelling = (value: Value): string =>
       table.types[column]!.isCaseless ? String(value).toLowerCase() : String(value);

@@ -70,7 +70,7 @@ describe('the design drills of a pack', () => {
   });
 
   const MISTAKES = {
-    'The scenario has no load, incident or race "gone".': { ...DRILL, challenge: 'gone' },
+    'The design question has no load, incident or race "gone".': { ...DRILL, challenge: 'gone' },
     'The drill has no "challenge", and no challenge supplies it.': own,
     'The drill has no "given", and no challenge supplies it.': { ...DRILL, given: undefined },
     'The drill has no fix that holds.': { ...DRILL, fixes: [tempting, { ...right, holds: false }] },

@@ -41,7 +41,7 @@ Each of these is [compared with real servers](accuracy.md#flows). On a server th
         .replace(/\{(\w+)\}/g, (_, each) => EXAMPLES[each]);
       yield `| ${part} | ${cell(name)} | ${example.includes('`') ? `\`\` ${example} \`\`` : `\`${cell(example)}\``} | ${servers.join(', ')} |`;
     }
-  yield '\n## Left out\n\n| the checker refuses | what to do |\n| --- | --- |';
+  yield '\n## Left out\n\n| the race finder refuses | what to do |\n| --- | --- |';
   for (const { subject, remedy } of [...REFUSALS, ...REFUSED_COMMANDS]) yield `| ${subject} | ${remedy} |`;
 }
 
@@ -65,7 +65,7 @@ describe('the table of constructs', () => {
       const { summary } = reportOn(
         `stores: PostgreSQL, Redis\ntable t (id primary key, v)\nop:\n  ${statement}\nfinally: count(t) = 0`,
       );
-      assert.ok(summary.startsWith(`The checker doesn't take ${subject}.`), summary);
+      assert.ok(summary.startsWith(`The race finder doesn't take ${subject}.`), summary);
     });
 });
 

@@ -39,7 +39,7 @@ function Verdict({ result }: { readonly result: Shown }) {
 }
 
 function remarkOn({ outcome, predicted, isOutdated, isFromEarlierScenario }: Shown): string | undefined {
-  if (isFromEarlierScenario) return 'That was in an earlier version of this scenario, whose numbers may differ.';
+  if (isFromEarlierScenario) return 'That was in an earlier version of this question, whose numbers may differ.';
   if (isOutdated || !predicted || predicted === outcome || (outcome !== 'held' && outcome !== 'broke'))
     return undefined;
   return `You predicted that it would ${predicted === 'held' ? 'hold' : 'break'}.`;

@@ -73,7 +73,7 @@ export function Coverage({ panel, headline, survived, unchecked, isHeadline }: C
       </ul>
       <div class="takeaway-actions">
         <Button onClick={() => void panel.attempt(harder ? 'startHarder' : 'chooseAnother', null)}>
-          {harder ? `Try a harder one: ${harder}` : 'Choose another scenario'}
+          {harder ? `Try a harder one: ${harder}` : 'Choose another design question'}
         </Button>
       </div>
     </div>

@@ -137,7 +137,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
       {isOpening && stages.opening === '' && <Html class="prose" html={scenario.prompt} />}
       {isOpening && clarifying}
       {showsScenario && (
-        <div class="stage-scenario" role="region" aria-label="The scenario" tabIndex={0}>
+        <div class="stage-scenario" role="region" aria-label="The question" tabIndex={0}>
           <Html class="prose stage-prompt" html={scenario.prompt} />
         </div>
       )}
@@ -168,7 +168,7 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
       <Outlook {...stages} />
       {!isOpening && !showsScenario && (
         <details>
-          <summary>The scenario</summary>
+          <summary>The question</summary>
           <Html class="prose" html={scenario.prompt} />
         </details>
       )}

@@ -37,7 +37,7 @@ function tellChallenges(planned: readonly Planned[], isRetake: boolean): string[
   const costsMoney = runs.some(({ boxes }) => boxes.some(({ utilization }) => utilization?.atLeast !== undefined));
   return [
     `You'll walk us through your design. Then we'll ${listed(tests)}.${dives}`,
-    ...(isRetake && runs.length > 0 ? ["In a retake, a run's numbers can differ from the scenario's."] : []),
+    ...(isRetake && runs.length > 0 ? ["In a retake, a run's numbers can differ from the question's."] : []),
     ...(costsMoney ? ['Servers cost money, so too many can fail as well as too few.'] : []),
   ];
 }

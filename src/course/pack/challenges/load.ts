@@ -80,7 +80,7 @@ function findChallengeProblem(
 ): Problem | undefined {
   const unknown = divesNamedBy(challenge).find((id) => !deepDives.some(({ dive }) => dive === id));
   if (unknown !== undefined)
-    return [`The scenario has no deep dive "${unknown}".`, 'Add it to deep-dives.yaml, or correct the id.'];
+    return [`The design question has no deep dive "${unknown}".`, 'Add it to deep-dives.yaml, or correct the id.'];
   const point = challenge.kind === 'dive' ? undefined : challenge.points?.find((each) => each > rubric.length);
   if (point !== undefined) return [`The rubric has no point ${point}.`, 'Correct "points", which count from 1.'];
   if (challenge.kind === 'race')
@@ -92,7 +92,7 @@ function findChallengeProblem(
   );
   const missing = [challenge.estimate ?? [], proposing].flat().find((name) => !estimates.some(({ id }) => id === name));
   if (missing !== undefined)
-    return [`The scenario has no estimate "${missing}".`, 'Add it to question.yaml, or correct the id.'];
+    return [`The design question has no estimate "${missing}".`, 'Add it to question.yaml, or correct the id.'];
   return problemOfRun(challenge);
 }
 

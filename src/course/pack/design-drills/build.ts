@@ -63,7 +63,7 @@ function findChallenge({ challenge: id }: WrittenDrill, { challenges = [] }: Sce
   if (id === undefined) return undefined;
   const challenge = challenges.find((each) => each.id === id);
   if (challenge && challenge.kind !== 'dive') return challenge;
-  throw new UserError(`The scenario has no load, incident or race "${id}".`, 'Correct the id.');
+  throw new UserError(`The design question has no load, incident or race "${id}".`, 'Correct the id.');
 }
 
 function buildTest(

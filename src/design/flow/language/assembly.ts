@@ -29,7 +29,7 @@ export const quoted = (names: readonly string[]): string =>
     'or',
   );
 
-/** The box of what only the checker keeps, such as the calls that a provider got. */
+/** The box of what only the race finder keeps, such as the calls that a provider got. */
 export const OUTSIDE = '';
 
 const PERFECT: Store = {

@@ -478,7 +478,7 @@ export class Body {
       if (this.command(text, targets)) {
         if (sign.length > 1 && /^[+-]/.test(sign))
           throw new UserError(
-            `The checker doesn't take "${sign}" before a command.`,
+            `The race finder doesn't take "${sign}" before a command.`,
             'Put its result into a variable of its own first.',
           );
         if (call) out.keepCount(call.handle, this.sentences);

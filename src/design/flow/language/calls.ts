@@ -96,7 +96,7 @@ export function readCall(parser: ExpressionReader, name: string): Expression {
   if (!fold && !Object.hasOwn(ARITIES, name)) {
     tokens.refuseUnsupported();
     throw new UserError(
-      `The checker doesn't have the function "${name}".`,
+      `The race finder doesn't have the function "${name}".`,
       'Use coalesce, nullif, greatest, least, abs, concat, lower, upper or uuid, or write the value itself.',
     );
   }

@@ -350,7 +350,7 @@ function checkClients({ operations, requests }: Assembly, guard: Guard): void {
 function checkKeyedSend({ operations }: Assembly): void {
   if (operations.some(({ trigger }) => trigger.kind === 'message'))
     throw new UserError(
-      "The checker doesn't order messages by their keys.",
+      "The race finder doesn't order messages by their keys.",
       'Leave the key out. If the messages share one, write "consumer of orders, single writer:".',
     );
 }

@@ -100,7 +100,7 @@ function withoutErrorCodes(text: string, variables: ReadonlySet<string>): string
     if (variables.has(/^[\w.]+/.exec(test)![0])) return test;
     if (CODES.has(code)) return `(_error ${not}= '${CODES.get(code)}')`;
     throw new UserError(
-      `The checker doesn't know the error code "${code}".`,
+      `The race finder doesn't know the error code "${code}".`,
       'Write "catch" with "duplicate", "serialization failure", "deadlock", "declined" or "timeout".',
     );
   });

@@ -515,7 +515,7 @@ export interface Refusal {
 
 const NO_EQUIVALENT = 'It can change the verdict, so test this flow on your database.';
 
-/** What people write, and the checker doesn't take. A remedy has to keep the meaning, or say that it can't. */
+/** What people write, and the race finder doesn't take. A remedy has to keep the meaning, or say that it can't. */
 export const REFUSALS: readonly Refusal[] = [
   {
     words: ['join'],

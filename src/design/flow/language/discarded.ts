@@ -41,16 +41,16 @@ export function requireNoEffect(out: Emitter, text: string, place: string): void
   const effect = callee ? quoteCall(callee) : statement?.replace(/^(?:\W+|(?:and|then) )/, '');
   if (effect)
     throw new UserError(
-      `The checker doesn't run what is inside ${place}, so it would miss "${effect}".`,
+      `The race finder doesn't run what is inside ${place}, so it would miss "${effect}".`,
       'Put that on a line of its own, or remove it if it changes nothing.',
     );
   if (code.split('(').length > code.split(')').length)
     throw new UserError(
-      `A parenthesis in ${place} is never closed, so the checker would skip the lines after it.`,
+      `A parenthesis in ${place} is never closed, so the race finder would skip the lines after it.`,
       'Close it. Outside single or double quotes, "#", "--" and "//" begin a comment.',
     );
   for (const helper of new Set(calls.filter(({ kind }) => kind === 'helper').map((call) => call.callee)))
-    out.assume(`The checker doesn't run ${quoteCall(helper)}, and assumes that it has no effect.`);
+    out.assume(`The race finder doesn't run ${quoteCall(helper)}, and assumes that it has no effect.`);
 }
 
 /**
@@ -59,6 +59,6 @@ export function requireNoEffect(out: Emitter, text: string, place: string): void
  */
 export function requirePlain(out: Emitter, text: string, statement: string): void {
   if (/(?:^| )(?:if|unless|when) /i.test(maskNestedText(text).replace(/\{.*\}/, '')))
-    throw new UserError(`The checker doesn't take a condition after ${statement}.`, 'Put the "if" first.');
+    throw new UserError(`The race finder doesn't take a condition after ${statement}.`, 'Put the "if" first.');
   requireNoEffect(out, text, statement);
 }

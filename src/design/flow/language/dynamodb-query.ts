@@ -53,7 +53,7 @@ function readQuery(out: Emitter, text: string): { readonly query: Query; readonl
     throw new UserError('A global secondary index has no consistent reads.', 'Query the table, or leave that out.');
   if (limit !== undefined && filters.length > 0)
     throw new UserError(
-      "DynamoDB applies a Limit before the filter, which the checker doesn't model.",
+      "DynamoDB applies a Limit before the filter, which the race finder doesn't model.",
       'Test the item with an "if" after the Query.',
     );
   const where = [...keys, ...filters].reduce((one, other) => apply('and', one, other));
@@ -82,5 +82,7 @@ export function compileQuery(out: Emitter, text: string, target = 'items'): void
   }
   if (!table.columns.includes('count')) out.assign(`${target}.count`, ROW_COUNT);
   noteResult(out, statement, table.columns);
-  out.assumeOnce('The checker reads all items of a Query at one moment. In DynamoDB, a write can come between two.');
+  out.assumeOnce(
+    'The race finder reads all items of a Query at one moment. In DynamoDB, a write can come between two.',
+  );
 }

@@ -41,7 +41,7 @@ export function parserForCall(out: Emitter, written: string, form: string): Pars
   const named = text.replace(/(?<!\w)#\w+/g, (name) => names.get(name)?.replace(/['"]/g, '') ?? name);
   if ([named, ...values.values()].some((each) => COLLECTION.test(unquoted(each)) || SET_OPERATION.test(each)))
     throw new UserError(
-      "DynamoDB has sets and lists, but the checker doesn't model them.",
+      "DynamoDB has sets and lists, but the race finder doesn't model them.",
       'Give each member an item of its own. To apply a request once, declare "table seen (id primary key)", and indent "PutItem seen {id: :request_id} if attribute_not_exists(id)" and your update under "TransactWriteItems:".',
     );
   const parser = out.parser(named, form);

@@ -27,7 +27,7 @@ import {
 /** What names mean outside a table: variables in an operation, and results in an invariant. */
 export interface Names {
   readonly assembly: Assembly;
-  /** Whether the checker has written the text itself. */
+  /** Whether the race finder has written the text itself. */
   readonly isExpanding?: boolean;
   readonly isLua?: boolean;
   /** The line of a statement that goes to a server as the flow's author wrote it. */
@@ -161,7 +161,8 @@ export class Parser implements ExpressionReader {
     this.isSql = true;
     this.box = table.box;
     if (tokens.find('join') !== undefined) tokens.fail();
-    if (tokens.sees(',')) throw new UserError("The checker doesn't take joins.", 'Read the other table in a subquery.');
+    if (tokens.sees(','))
+      throw new UserError("The race finder doesn't take joins.", 'Read the other table in a subquery.');
     return table;
   }
 
@@ -233,7 +234,7 @@ export class Parser implements ExpressionReader {
     const outputs = selected.outputs.map((output) => {
       if (output.kind !== 'aggregate' || !isPlain || query.limit !== undefined)
         throw new UserError(
-          'The checker takes only a plain aggregate over a "with" query, which selects plain columns without a limit.',
+          'The race finder takes only a plain aggregate over a "with" query, which selects plain columns without a limit.',
           'Run that query as a statement of its own in the same transaction, and use "rows".',
         );
       return assignType({ ...output, operand: apply('if', filter, output.operand, constant(null)) }, typeOf(output));
@@ -462,7 +463,10 @@ export class Parser implements ExpressionReader {
     if (special) return special;
     if (tokens.take('-')) {
       if (tokens.isAttached && tokens.sees('-'))
-        throw new UserError('The checker doesn\'t take "--" in an expression.', 'Write "n -= 1" on a line of its own.');
+        throw new UserError(
+          'The race finder doesn\'t take "--" in an expression.',
+          'Write "n -= 1" on a line of its own.',
+        );
       const operand = this.conversion();
       const isLiteral = operand.kind === 'value' && typeof operand.value === 'number';
       return assignType(

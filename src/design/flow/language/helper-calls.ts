@@ -10,7 +10,7 @@ import { COMMAND_NAMES, READ_COMMANDS } from './redis.ts';
 export interface Call {
   /** The function's name as written, such as `utils.mask`. A method of another call's result begins with its dot. */
   readonly callee: string;
-  /** The checker knows that a "pure" call changes nothing, and can only assume that of a "helper". */
+  /** The race finder knows that a "pure" call changes nothing, and can only assume that of a "helper". */
   readonly kind: 'pure' | 'helper' | 'system';
 }
 

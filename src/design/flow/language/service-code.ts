@@ -72,7 +72,7 @@ function bindingsIn(pattern: string, path: string): readonly (readonly [name: st
   return parts.flatMap((part, index) => {
     if (/^(?:\.\.\.|\w+ ?=)/.test(part))
       throw new UserError(
-        `The checker doesn't take "${part}" in a destructuring.`,
+        `The race finder doesn't take "${part}" in a destructuring.`,
         'Name each value, and give it a default on the next line, as in "n = n ?? 0".',
       );
     if (pattern.startsWith('[')) return bindingsIn(part, `${path}.${index}`);

@@ -150,7 +150,7 @@ function queueBefore({ boxes, queues }: Assembly, text: string): string {
   if (queues.has(receiver) || boxes.fitting('publish').some((box) => isCalled(box, receiver))) return receiver;
   if (ANY_BROKER.test(receiver)) return '';
   throw new UserError(
-    `The checker can't tell where "${receiver}" sends this message, or when.`,
+    `The race finder can't tell where "${receiver}" sends this message, or when.`,
     'Write "publish to" and a queue of the drawing. For an outbox, insert a row into its table.',
   );
 }

@@ -85,11 +85,11 @@ function noteGeneratedIds(out: Emitter, table: Table, values: readonly Expressio
   for (const { column, isImplied } of values.filter((each) => each.kind === 'serial')) {
     if (isImplied && table.types[column]!.kind !== 'untyped')
       out.assume(
-        `${table.columns[column]} has no default, so a server would reject this insert. The checker generates a value.`,
+        `${table.columns[column]} has no default, so a server would reject this insert. The race finder generates a value.`,
       );
     if (assembly.aheadOfSequence.has(table) && assembly.isLabeledAs(table.box, 'PostgreSQL'))
       out.assume(
-        `The checker continues after the IDs of the first rows. PostgreSQL's sequence starts at 1 unless you call setval.`,
+        `The race finder continues after the IDs of the first rows. PostgreSQL's sequence starts at 1 unless you call setval.`,
       );
   }
 }
@@ -172,7 +172,7 @@ function parseChange(parser: Parser, { assembly }: Emitter, kind: 'update' | 'de
   const table = parser.enter();
   const set = kind === 'update' && tokens.expect('set') ? parseAssignments(parser, table) : [];
   if (tokens.take(kind === 'update' ? 'from' : 'using') && !(parser.named && tokens.take(parser.named.name)))
-    throw new UserError("The checker doesn't take joins.", 'Read the other table in a subquery.');
+    throw new UserError("The race finder doesn't take joins.", 'Read the other table in a subquery.');
   const clauses = readClauses(parser, []);
   if (clauses.lock) tokens.at(0, () => tokens.fail());
   if (clauses.order || clauses.limit) parser.use('limit in a write');

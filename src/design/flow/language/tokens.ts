@@ -173,7 +173,7 @@ export class Tokens {
   refuseUnsupported(refusals = REFUSALS): void {
     const isWritten = (phrase: string): boolean => this.all.some((_, at) => this.has(phrase, at - this.position));
     const refusal = refusals.find(({ words }) => words.some(isWritten));
-    if (refusal) throw new UserError(`The checker doesn't take ${refusal.subject}.`, refusal.remedy);
+    if (refusal) throw new UserError(`The race finder doesn't take ${refusal.subject}.`, refusal.remedy);
   }
 
   private has(phrase: string, ahead: number): boolean {

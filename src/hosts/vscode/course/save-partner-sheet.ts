@@ -15,7 +15,9 @@ export async function savePartnerSheet(vscode: VsCode, { packs }: Catalog): Prom
       .filter(isWritten)
       .map((question) => ({ label: scenarioName(question), description: question.difficulty, pack, question })),
   );
-  const chosen = await window.showQuickPick(choices, { title: l10n.t('Choose a scenario for your partner to ask') });
+  const chosen = await window.showQuickPick(choices, {
+    title: l10n.t('Choose a design question for your partner to ask'),
+  });
   if (!chosen) return;
   const { pack, question } = chosen;
   const html = partnerSheet(question, buildDives(pack, question));

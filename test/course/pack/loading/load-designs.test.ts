@@ -108,7 +108,11 @@ describe('a design question in a folder of its own', () => {
       'challenges.yaml:1:16 There is no number "peak".',
     ],
     ['a challenge with an unknown box', challenged({ reaches: ['x'] }), 'challenges.yaml:1:16 There is no box "x".'],
-    ['an unknown estimate', challenged({}, { estimate: 'x' }), 'challenges.yaml:1:16 The scenario has no estimate'],
+    [
+      'an unknown estimate',
+      challenged({}, { estimate: 'x' }),
+      'challenges.yaml:1:16 The design question has no estimate',
+    ],
     [
       'a point that the rubric lacks',
       challenged({}, { points: [2] }),

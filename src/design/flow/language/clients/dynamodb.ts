@@ -22,7 +22,7 @@ export function checkDynamoClient({ dynamoClients }: Emitter, written: string): 
   );
   if (other !== undefined || INDIRECT_CLIENT.test(client))
     throw new UserError(
-      `The checker has one DynamoDB client, and can't tell where "${client}" sends this call, or when.`,
+      `The race finder has one DynamoDB client, and can't tell where "${client}" sends this call, or when.`,
       'If it goes straight to the table, name every client "ddb".',
     );
   dynamoClients.add(client);

@@ -63,7 +63,7 @@ export class RedisConnections {
     this.unnamed ??= client;
     if (client !== this.unnamed)
       throw new UserError(
-        `The checker can't tell which Redis "${client}" and "${this.unnamed}" reach.`,
+        `The race finder can't tell which Redis "${client}" and "${this.unnamed}" reach.`,
         'End each command with its box, as in "INCR k in BOX".',
       );
   }

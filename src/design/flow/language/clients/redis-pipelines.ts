@@ -31,7 +31,7 @@ export function takePipeline(start: Sentence, rest: Sentence[]): readonly Senten
   // Only in redis-py is a pipeline a transaction by default.
   if (!end || (kind === 'pipeline' && verb !== 'execute') || !isPlain || !/^(?:transaction ?= ?true)?$/i.test(options))
     throw new UserError(
-      'The checker takes a pipeline only as a transaction, with nothing but commands in it.',
+      'The race finder takes a pipeline only as a transaction, with nothing but commands in it.',
       'Write the commands by themselves, between MULTI and EXEC if they run together.',
     );
   const queued = commands.map((command) => ({ ...command, text: client + command.text.slice(name.length) }));

@@ -21,7 +21,10 @@ export function clientCallIn(text: string): Record<'client' | 'command', string>
 /** Rewrites each call with `redis` as its client and the operands of redis-cli, as in `redis.set(k, 1, NX)`. */
 export function withPlainRedisCalls(out: Emitter, written: string): string {
   if (/^(?:redis |\w+\.)?eval(?:sha)?[ (]/i.test(written))
-    throw new UserError("The checker doesn't run a script in quotation marks.", 'Indent its commands under "atomic:".');
+    throw new UserError(
+      "The race finder doesn't run a script in quotation marks.",
+      'Indent its commands under "atomic:".',
+    );
   if (/\b(?:KEYS|ARGV)\[/.test(unquoted(written)))
     throw new UserError(
       'A script here has no KEYS or ARGV.',

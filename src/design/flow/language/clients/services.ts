@@ -99,7 +99,7 @@ function asPublish(out: Emitter, text: string): string | undefined {
       assembly.keyedSends.push(out.source.line);
     } else
       throw new UserError(
-        `The checker doesn't take "${item}" in a send.`,
+        `The race finder doesn't take "${item}" in a send.`,
         'Write "publish orders {id: 1}". For a partition or a message group, write "consumer of orders, single writer:".',
       );
   }

@@ -32,7 +32,7 @@ export function readDriverCall(text: string): DriverCall | undefined {
   if (sql === undefined || !values) return undefined;
   if (!SENDS.test(method))
     throw new UserError(
-      `The checker can't tell whether "${method}" runs its statement.`,
+      `The race finder can't tell whether "${method}" runs its statement.`,
       `Write "${receiver}.query(…)", or the statement by itself.`,
     );
   const handle = receiver.toLowerCase();

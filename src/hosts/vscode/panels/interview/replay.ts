@@ -32,7 +32,7 @@ export async function replayChallenge(
   const trial = trials.find((each) => each.id === id);
   const result = trial && (await withPool(runService, signal, async (open) => trial.play(input, await open())));
   if (!trial || !result?.playback)
-    throw new UserError(l10n.t("This run can't be repeated, because its scenario has changed."));
+    throw new UserError(l10n.t("This run can't be repeated, because its design question has changed."));
   const setup = trial.setUp(input);
   const [{ situation }, givens] = [setup, tellGivens(setup)];
   const playback = { ...result.playback, note: [...givens, ...result.notes].join(' ') };
@@ -58,7 +58,8 @@ async function replayRun(
   const played = await withPool(runService, signal, async (open) =>
     runTest(test, { ...reading, variant }, await open()),
   );
-  if (!played?.playback) throw new UserError(l10n.t("This run can't be repeated, because its scenario has changed."));
+  if (!played?.playback)
+    throw new UserError(l10n.t("This run can't be repeated, because its design question has changed."));
   return pictureOfRun({ ...run, result: played }, played.playback);
 }
 
