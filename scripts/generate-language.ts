@@ -23,6 +23,8 @@ if (process.exitCode === 0) {
   const { DEFAULTS_PAGE, defaultsPage } = await import('./lib/assumed-numbers.ts');
   await writeFile(inProject(DEFAULTS_PAGE), defaultsPage());
   await writeFile(inProject(COMMANDS_PAGE), withCommands(await readFile(inProject(COMMANDS_PAGE), 'utf8')));
+  const { PACK_MEMBERS_PAGE, packMembersPage } = await import('./lib/pack-members.ts');
+  await writeFile(inProject(PACK_MEMBERS_PAGE), packMembersPage());
   const { withTools } = await import('./lib/tool-contributions.ts');
   await writeFile(inProject('package.json'), withTools(await readFile(inProject('package.json'), 'utf8')));
   const { countCourse, PAGES_WITH_COUNTS, withCounts } = await import('./lib/course-counts.ts');

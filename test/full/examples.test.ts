@@ -1,7 +1,17 @@
 /** Runs the commands, options and scenarios of the manual with the built `dsim`, on the files that they name. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { zipSync } from 'fflate';
@@ -28,17 +38,12 @@ const REPLACED: readonly (readonly [RegExp, string])[] = [
   [/\/autograder\/source\/clocks/, CLOCKS],
   [/\/autograder\/submission/, '"submissions/Ada Lovelace"'],
   [/\/autograder\/results\//, ''],
-  [/exercises\/bounded-queue submissions\.zip/, 'exercises/durable-counter counters'],
-  [/topics\/backlog/, 'topics/my-topic'],
-  [/--jobs N/, '--jobs 2'],
-  [/FILE/, 'file'],
 ];
 
 /** The commands that come before an example, where its page tells of them in prose. */
 const PREPARED: readonly (readonly [RegExp, string])[] = [
   [/once\.dsim-run/, 'dsim run failing/once.dsim --no-shrink --run once.dsim-run.json'],
   [/--only|--update/, 'dsim grade lamport-clocks submissions --csv grades.csv --feedback pages'],
-  [/new-pack/, 'rm -rf queues'],
 ];
 
 /**
@@ -59,7 +64,7 @@ function layOut(folder: string): void {
   for (const file of ['a.dsim', 'scenarios/a.dsim']) write(file, `${raft} seeds 1..2 plot: sent RequestVote`);
   write('failing/once.dsim', `${raft} finally: no server is leader`);
   const [shop = ''] = blocksOf('designs.md', 'mermaid');
-  for (const file of ['shop.mmd', 'shop-with-replica.mmd', 'handed-in/ada.mmd']) write(file, shop);
+  for (const file of ['shop.mmd', 'shop-with-replica.mmd', 'tickets.mmd', 'handed-in/ada.mmd']) write(file, shop);
   write(
     'messenger.mmd',
     'flowchart LR\n  users --> gateway[WebSocket gateway] --> chat[Chat service] --> kafka[[Kafka]] --> worker --> db[(Cassandra)]\n',
@@ -76,7 +81,8 @@ function layOut(folder: string): void {
   write('my-course/topics/my-topic/questions.yaml', question);
   write('exported.csv', 'Student,ID,Section,Lab 1 (501)\n    Points Possible,,,10.00\nturing,1,A,\n');
   write('history.jsonl', blocksOf('histories.md', 'json')[0]!);
-  copy('samples/pack/topics/my-topic/exercises/durable-counter/solution', 'counters/Ada');
+  const counter = inProject('samples/pack/topics/my-topic/exercises/durable-counter/solution/counter.ts');
+  write('counters.zip', zipSync({ 'Ada/counter.ts': readFileSync(counter) }));
   for (const to of ['submissions/Ada Lovelace', 'submissions/turing', 'exercises/lamport-clocks'])
     copy(`${CLOCKS}/solution`, to);
   symlinkSync(inProject('exercises/core'), path.join(folder, 'exercises/core'));
@@ -97,7 +103,6 @@ for (const name of pages) {
   const options = page(name).match(/(?<=^\| `)--[^`]+/gm) ?? [];
   const command = {
     'maelstrom.md': 'dsim maelstrom -w broadcast --time 2 --recovery 2 ./broadcast',
-    'command-line.md': 'dsim run a.dsim',
     'class.md': 'dsim grade lamport-clocks submissions --feedback released',
   }[name];
   const commands = [...lines, ...(command ? options.map((option) => `${command} ${option}`) : [])];
@@ -129,6 +134,14 @@ for (const name of pages) {
         const { status, output } = shell(REPLACED.reduce((text, [from, to]) => text.replace(from, to), line));
         assert.ok((MAY_FAIL.test(line) ? VERDICTS : [0]).includes(status), `Exit code ${status}:\n${output}`);
         assert.doesNotMatch(output, /^\s+at .*dist\//m, 'dsim crashed');
+      });
+
+    if (name === 'class.md')
+      it('grade the class of two, in which only Ada passes', () => {
+        const { status, output } = shell(`DSM="${root}"\n${blocksOf(name, 'bash')[0]}`);
+        assert.equal(status, 1, output);
+        assert.match(output, /Ada +6\/6 .*\n +Alan +3\/6 /);
+        assert.ok(existsSync(path.join(folder, 'trial-pages/Alan.html')));
       });
 
     for (const text of scenarios)

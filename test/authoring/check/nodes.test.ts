@@ -4,9 +4,9 @@ import { gradeInProcess } from '../../course/grader/in-process.ts';
 import { request } from '../../course/grader/support.ts';
 import { packOf } from '../../course/pack/loaded.ts';
 import { load, memoryFiles, SAMPLE } from '../../course/pack/packs.ts';
-import { readGuideExercise } from './guide.ts';
+import { readGuideFiles } from './guide.ts';
 
-const RING = readGuideExercise('nodes.md');
+const RING = readGuideFiles('teaching/nodes.md');
 
 async function grade(request, options) {
   const verdict = await gradeInProcess(request);

@@ -6,10 +6,10 @@ import { gradeInProcess } from '../../course/grader/in-process.ts';
 import { file, request } from '../../course/grader/support.ts';
 import { packOf } from '../../course/pack/loaded.ts';
 import { load, memoryFiles, SAMPLE } from '../../course/pack/packs.ts';
-import { readGuideExercise } from './guide.ts';
+import { readGuideFiles } from './guide.ts';
 
 const FOLDER = 'topics/clocks/exercises/tickets-round';
-const ROUND = readGuideExercise('rounds.md');
+const ROUND = readGuideFiles('teaching/rounds.md');
 
 function packWith(change = (_exercise) => undefined, files = ROUND) {
   const exercise = JSON.parse(ROUND['exercise.json']);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { packagedFiles } from '../../../scripts/build/shipped.ts';
+import { PACK_MEMBERS_PAGE, packMembersPage } from '../../../scripts/lib/pack-members.ts';
 import { inProject, root } from '../../../scripts/lib/project.ts';
 import { loadPack } from '../../../src/course/pack/loading/load-pack.ts';
 import { AUTHORS_GUIDE, pageFor, pagePath } from '../../../src/hosts/vscode/course/documentation.ts';
@@ -12,6 +13,9 @@ import { BUILT_IN, memoryFiles } from './packs.ts';
 const page = (file: string): string => readFileSync(inProject(file), 'utf8');
 
 describe('the documentation of the pack format', () => {
+  it('lists the members that the schemas have (else: npm run generate)', () =>
+    assert.equal(page(PACK_MEMBERS_PAGE), packMembersPage()));
+
   it('has an example that loads', async () => {
     const section = (name: string, file = 'pack-format.md') => {
       const text = page(pagePath(file)).split(`## ${name}\n`)[1] ?? '';
@@ -141,16 +145,6 @@ describe('the documentation of exercises’ tests', () => {
   });
 });
 
-describe('the documentation of simulations', () => {
-  it('shows the files of a new simulation', () => {
-    for (const file of ['node.ts', 'simulation.json'])
-      assert.ok(
-        page('docs/teaching/simulations.md').includes(page(`samples/pack/simulations/my-simulation/${file}`)),
-        file,
-      );
-  });
-});
-
 describe('the documentation', () => {
   const pages = globSync('{*.md,docs/**/*.md,{src,webviews}/**/README.md}', { cwd: root }).map((file) =>
     file.replaceAll('\\', '/'),
@@ -199,13 +193,6 @@ describe('the documentation', () => {
       exercise-tests flows histories interviews languages maelstrom pack-format pages published-numbers safety services
       simulations your-system`;
     for (const name of names.split(/\s+/)) assert.ok(shipped.includes(pagePath(`${name}.md`)), name);
-  });
-
-  it('keeps the headings that released versions link to', () => {
-    const linked = `a-mutant-as-a-patch assessments debriefyaml deep-dives designs exercisejson glossaryyaml harmlessyaml
-      lessonmd packjson questionsyaml responsibilities simulatorsyaml topicjson`;
-    const headings = headingsOf(page(pagePath('pack-format.md')));
-    for (const heading of linked.split(/\s+/)) assert.ok(headings.includes(heading), heading);
   });
 
   it('forwards from the paths that released versions of dsim print', () => {

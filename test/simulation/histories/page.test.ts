@@ -52,7 +52,8 @@ describe('the page about histories', () => {
       if (language) await needs(language).call(this);
       const folder = mkdtempSync(join(tmpdir(), 'recorder-'));
       try {
-        writeFileSync(join(folder, file), blockOf(name));
+        const sample = new URL(`../../../samples/recorders/${file}`, import.meta.url);
+        writeFileSync(join(folder, file), name === 'python' ? blockOf(name) : readFileSync(sample));
         const history = execFileSync(command, [...args, file], { cwd: folder, encoding: 'utf8' });
         assert.match(
           checkHistory(['-'], () => history).output,

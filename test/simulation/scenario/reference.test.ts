@@ -7,13 +7,34 @@ import { compile, compileOrThrow } from '../../../src/simulation/scenario/compil
 import { DISTRIBUTIONS } from '../../../src/simulation/scenario/compile/quality.ts';
 import { dsim, keywords } from '../../../src/simulation/scenario/language/services.ts';
 import { writeSystemReference } from '../../../src/simulation/scenario/reference.ts';
+import { readGuideFiles } from '../../authoring/check/guide.ts';
+import { indented } from '../../transcripts/kit/disk.ts';
+import { inTerminal } from '../../transcripts/kit/terminal.ts';
 import { runAndListFailures } from './playing.ts';
 
-const page = ['docs/testing/dsim.md', 'docs/reference/dsim-language.md']
-  .map((file) => readFileSync(inProject(file), 'utf8'))
+const page = ['testing/dsim', 'reference/dsim-language', 'teaching/lessons', 'teaching/simulators']
+  .map((name) => readFileSync(inProject(`docs/${name}.md`), 'utf8'))
   .join('\n');
 const examples = [...page.matchAll(/^```dsim\n(.*?)^```$/gms)].map(([, text]) => text!);
 const pages = referencePages();
+
+describe('the guide to scenarios', () => {
+  const files = readGuideFiles('testing/dsim.md');
+  const sessions = [...page.matchAll(/^```console\n\$ dsim (.*?)\n(?:…\n)?(.*?)^```$/gms)];
+
+  it('shows a command for each of its files', () =>
+    assert.deepEqual(
+      sessions.map(([, command]) => command),
+      Object.keys(files).flatMap((name) => (name.endsWith('.dsim') ? `run ${name}` : [])),
+    ));
+
+  for (const [, command, shown] of sessions)
+    it(`shows what dsim ${command} prints`, async () => {
+      const lines = inTerminal((terminal) => (terminal.disk.write(files), terminal.runs(command)));
+      const printed = (await Array.fromAsync(lines)).join('\n');
+      assert.ok(printed.includes(indented(shown)) && printed.endsWith('exit code 0'), printed);
+    });
+});
 
 describe('the reference of the scenario language', () => {
   for (const text of examples) {

@@ -17,7 +17,10 @@ function described<Schema extends v.GenericSchema>(schema: Schema, description: 
 const Factor = v.union([v.pipe(v.number(), v.minValue(0, 'Write 0 or more.')), v.string()]);
 const Amount = v.union([
   Factor,
-  v.strictObject({ times: list(Factor, 'Multiplied.', 1, 6), over: v.exactOptional(list(Factor, 'Divisors.', 1, 6)) }),
+  v.strictObject({
+    times: list(Factor, 'The numbers to multiply.', 1, 6),
+    over: v.exactOptional(list(Factor, 'Divisors.', 1, 6)),
+  }),
 ]);
 const Amounts = v.record(v.string(), Amount);
 
@@ -58,7 +61,7 @@ const Target = v.strictObject({
   ask: text('Such as "Which box holds the stock count?"', 150),
   by: list(
     v.picklist(ROLES),
-    'The kinds of boxes that its limits are about. Any other leaves the challenge unchecked.',
+    'The kinds of boxes that its limits are about. Any other kind leaves the challenge unchecked, and a load balancer or a CDN fails.',
     1,
     ROLES.length,
   ),
@@ -66,15 +69,20 @@ const Target = v.strictObject({
   needs: optional(Need, 'What the named box has to be. Any other leaves the challenge unchecked.'),
   apartFrom: v.exactOptional(slug('The id of a box that has to be another one in the drawing.')),
   takes: v.optional(described(Capacity, 'Its limits. It has no others.'), {}),
-  callSeconds: optional(Amount, 'How long a call keeps its slot in a bulkhead, if "takes" has no "seconds".'),
+  callSeconds: optional(
+    Amount,
+    'How long a call keeps its slot in a bulkhead, if "takes" has no "seconds". With 8, a bulkhead of 800 lets 100 calls a second through.',
+  ),
   landsOn: v.exactOptional(
-    slug('The id of the box on which its work lands. Its limits are then shown and blamed at that box.'),
+    slug(
+      'The id of the box whose limits these really are, as when fan-out workers wait for the feed store. The result then shows the load at that box.',
+    ),
   ),
   inMemory: optional(Capacity, 'Its limits instead, if it is a cache.'),
   instead: v.exactOptional(
     list(
       v.strictObject({ ...v.omit(Need, ['what']).entries, takes: described(Capacity, 'Its limits then.') }),
-      'Its limits instead, if it is one of these. The first that fits decides.',
+      'Its limits if it is one of these kinds or products. The first entry that fits decides. A kind that only this list names is offered, but never proposed.',
       1,
       4,
     ),
@@ -85,7 +93,7 @@ const Target = v.strictObject({
       atLeast: optional(Amount, 'Such as 0.4, so that idle servers count against a design.'),
       below: optional(Amount, 'Such as 0.95, so that it keeps some headroom.'),
     }),
-    'Hard bounds on the share of its capacity that is in use. "sized" is usually fairer.',
+    'Hard bounds on the share of its capacity that is in use. The smallest count that carries the load is never too idle. "sized" is usually fairer.',
   ),
   allows: v.optional(described(Allowed, 'Splitting, batching and fallbacks only apply where they are listed.'), {}),
 });
@@ -94,11 +102,16 @@ const Option = v.strictObject({
   id: slug('Names the option.'),
   label: text('As a candidate would say it.', 120),
   words: words('Terms in a drawing that select it outside a mock.'),
-  setting: optional(v.picklist(OPTION_SETTINGS), 'The switch of a cache that says the same.'),
+  setting: optional(
+    v.picklist(OPTION_SETTINGS),
+    "A cache's switch that means the same as this option. Switching it on selects the first option with this setting, and switching it off selects the first without any.",
+  ),
   estimates: optional(v.record(v.string(), v.number()), 'The estimates that preselected it in stored mocks.'),
   needs: optional(v.record(v.string(), Need), 'What the boxes have to be for it, by their ids.'),
   numbers: described(Amounts, 'The numbers that follow from it.'),
-  means: text('Says after the run what follows from it. {name} stands for a number.'),
+  means: text(
+    "What follows from the option, shown after the run and in the review. Keep it short, and say what the run doesn't check. {name} stands for a number.",
+  ),
 });
 
 const Choice = v.strictObject({
@@ -107,7 +120,7 @@ const Choice = v.strictObject({
   options: list(Option, '"Something else" is always added.', 2, 6),
   upFront: optional(
     v.boolean(),
-    'Whether the walk-through asks it, before the candidate has heard the problem. A later change counts as help.',
+    'Whether the walk-through asks it, for a decision of the design itself. The question then has to make sense without the situation. A candidate who changes the answer later counts as having had help.',
   ),
 });
 
@@ -124,7 +137,10 @@ const Goals = v.strictObject({
     v.pipe(v.number(), v.minValue(0, 'Write 0 or more.'), v.maxValue(1, 'Write 0.25 for 25%.')),
     'The share by which the work for "rate", "total" and "done" may take longer, and still hold.',
   ),
-  fresh: optional(Amount, 'Seconds within which a change has to show. We ask for the TTL of each cache.'),
+  fresh: optional(
+    Amount,
+    'Seconds within which a change has to show. The goal is met if "lag" and the TTLs of the caches on the path add up to no more than that.',
+  ),
   kept: optional(v.boolean(), 'Whether every confirmed write has to survive.'),
 });
 
@@ -134,21 +150,29 @@ const Traffic = v.strictObject({
   words: words('Terms on the boxes and arrows of its path.'),
   rate: described(Amount, 'Requests a second, at most a million.'),
   seconds: optional(Amount, 'For a burst: when it ends.'),
-  hot: optional(Amount, 'The share that is for one key.'),
+  hot: optional(Amount, 'The share of its requests that go to one key, which the box\'s "keyRate" limits.'),
   from: v.exactOptional(slug('The box where it starts, if not at a client.')),
   reaches: list(slug('The id of a box.'), 'The boxes that it has to reach, in order.', 1, 3),
   fills: v.exactOptional(
-    list(slug('The id of a box.'), 'The boxes that have no data unless its path passes them.', 1, 3),
+    list(
+      slug('The id of a box.'),
+      "The boxes that get their data from this operation. The challenge breaks unless its path reaches them without going through the box that the incident strikes, or through a server that waits for that box. Such a server can't be the one that reads them, either.",
+      1,
+      3,
+    ),
   ),
   work: optional(Amounts, 'By box: the units of work that one request causes there. By default, 1.'),
-  hitRate: optional(Amount, 'The share that a cache on its path can answer. By default, none.'),
+  hitRate: optional(Amount, 'The share that the first cache on its path can answer. By default, none.'),
   cachedBy: v.exactOptional(
-    list(v.picklist(['cdn', 'cache', 'local copy']), 'Which caches can. By default, all.', 1, 3),
+    list(v.picklist(['cdn', 'cache', 'local copy']), 'The kinds of caches that can answer it. By default, all.', 1, 3),
   ),
   copies: optional(Amount, 'How many servers keep an in-process copy, and fetch it again once for each TTL.'),
   lag: optional(Amount, 'Seconds that a change needs to reach the box. They count toward "fresh".'),
-  wholeKey: optional(v.boolean(), 'Whether it has to visit every part of a split key.'),
-  mayWait: optional(v.boolean(), 'Whether rate limits are meant for this operation.'),
+  wholeKey: optional(v.boolean(), 'Whether it has to read every part of a split key, as a sum does.'),
+  mayWait: optional(
+    v.boolean(),
+    'Whether this is the less urgent work, which rate limits reject. So does a full queue that has priorities.',
+  ),
   retries: optional(v.boolean(), 'Whether a rejected request comes back, so that a rate limit delays it.'),
   lostIfRefused: optional(
     v.boolean(),
@@ -175,16 +199,25 @@ const Spike = v.strictObject({
 });
 
 const Mechanism = v.strictObject({
-  mechanism: described(v.picklist(MECHANISM_IDS), 'Which one.'),
+  mechanism: described(v.picklist(MECHANISM_IDS), 'The id of the mechanism.'),
   box: text('The id of a box in the drawing.'),
   value: v.exactOptional(text('Its number, in quotes.')),
 });
 
 export const Proof = v.strictObject({
   drawing: text('A Mermaid flowchart.', 5_000),
-  answers: v.optional(described(v.record(v.string(), v.string()), 'By question: the answer.'), {}),
-  paths: v.optional(described(v.record(v.string(), v.array(v.string())), 'By operation: its boxes.'), {}),
-  mechanisms: v.optional(list(Mechanism, 'What the candidate adds.', 0, 10), []),
+  answers: v.optional(
+    described(
+      v.record(v.string(), v.string()),
+      "The answers to the challenge's questions, by the id of a box or a choice.",
+    ),
+    {},
+  ),
+  paths: v.optional(
+    described(v.record(v.string(), v.array(v.string())), 'For each operation: the ids of the boxes on its path.'),
+    {},
+  ),
+  mechanisms: v.optional(list(Mechanism, 'The mechanisms that the candidate adds.', 0, 10), []),
 });
 
 const Variants = v.pipe(
@@ -197,10 +230,10 @@ const Variants = v.pipe(
 const Factors = list(v.pipe(v.number(), v.gtValue(0, 'Write more than 0.')), 'One for each attempt.', 2, 5);
 
 const heading = {
-  id: slug('Names the challenge; unique in the scenario.'),
+  id: slug('Names the challenge; unique in the design question.'),
   title: text('Names the situation, without giving the answer away.', 70),
   subject: text('What it tests, such as "Hot keys". Progress is summed by subject.', 40),
-  defining: v.optional(described(v.boolean(), 'Whether this is what the scenario is about.'), false),
+  defining: v.optional(described(v.boolean(), 'Whether this is what the design question is about.'), false),
 };
 
 const kinds = list(v.picklist(ROLES), 'Any of these kinds of boxes. An empty list allows all.', 0, ROLES.length);
@@ -233,9 +266,17 @@ const RaceRule = v.strictObject({
 function settles<Rule extends v.GenericSchema>(Rule: Rule) {
   const Settlement = v.strictObject({
     approaches: v.exactOptional(list(Rule, 'The first that a solution meets names its approach.', 1, 8)),
-    opening: v.exactOptional(text('Asks for what the challenge has left open, if none does or nothing held.', 600)),
+    opening: v.exactOptional(
+      text(
+        'A new first question for the dive, asked if no entry of "approaches" fits or no solution held. It can be left out if an entry has no conditions.',
+        600,
+      ),
+    ),
   });
-  return optional(v.record(v.string(), Settlement), 'By a deep dive whose open question this asks too: how it opens.');
+  return optional(
+    v.record(v.string(), Settlement),
+    'For each deep dive whose opening question this challenge already asks: how the dive begins instead. List any follow-ups that the challenge also asks under the dive\'s "skip".',
+  );
 }
 
 const Harm = v.strictObject({
@@ -245,7 +286,7 @@ const Harm = v.strictObject({
 
 const harms = optional(
   v.record(v.string(), v.strictObject(v.entriesFromList(GOAL_KINDS, optional(Harm, "This goal's words.")))),
-  'By operation and goal: its words in a verdict.',
+  'By operation and goal: the words for it in a verdict. The default is a plain sentence, such as "Too many “like” requests fail".',
 );
 
 const coaching = {
@@ -258,7 +299,12 @@ const coaching = {
     ),
   ),
   hint: text('Points toward the fix.', 400),
-  fix: v.exactOptional(text('The fix in a sentence or two, for the review and the page "Before the Interview".', 400)),
+  fix: v.exactOptional(
+    text(
+      'The fix in a sentence or two, for the review and the page "Before the Interview". By default, they show the hint.',
+      400,
+    ),
+  ),
   cost: text('The model answer to "What does the fix cost?"', 600),
 };
 
@@ -285,15 +331,24 @@ export const Run = v.strictObject({
   replaces,
   situation: text('What the interviewer says. {name} stands for a number.', 600),
   dive: v.exactOptional(text('The deep dive that "Something else" leads to.', 80)),
-  estimate: optional(slug('An estimate of the scenario.'), 'The estimate that already asks for its rate limit.'),
+  estimate: optional(
+    slug('An estimate of the design question.'),
+    "The id of an estimate that already asks for this challenge's rate limit. With the first set of numbers, the candidate's answer to it is proposed.",
+  ),
   practice: optional(
     QuestionRef,
     'What Practice asks after a failure. By default, a question from the topic of its "dive".',
   ),
   sizing: optional(Remedy, 'Replaces "fix" and "practice" if only a count or a rate was wrong.'),
-  numbers: v.optional(described(v.record(v.string(), v.union([v.number(), Variants])), 'By name.'), {}),
+  numbers: v.optional(
+    described(
+      v.record(v.string(), v.union([v.number(), Variants])),
+      'Named numbers, which any amount and {name} in a text can use. A list gives each retake another value.',
+    ),
+    {},
+  ),
   seconds: v.optional(wholeNumber(20, 300, 'How long the run lasts.'), 60),
-  threads: optional(Amount, 'Of each service that users wait for. By default, unlimited.'),
+  threads: optional(Amount, 'The size of the thread pool of each service that users wait for. By default, unlimited.'),
   callersRetry: optional(
     v.boolean(),
     'Whether calls have the timeouts, retries, backoff and retry budgets that the drawing states. By default, none retries.',
@@ -302,7 +357,10 @@ export const Run = v.strictObject({
   choices: v.optional(list(Choice, 'Decisions that a drawing may not show, such as a key.', 0, 2), []),
   traffic: list(Traffic, 'The operations, the most urgent first.', 1, 3),
   incident: optional(Incident, 'What fails.'),
-  spike: optional(Spike, 'One large piece of work.'),
+  spike: optional(
+    Spike,
+    "One large piece of work, which makes the queue in front of a box back up. It doesn't count toward the box's sizing.",
+  ),
   because: v.optional(
     described(
       v.strictObject(v.entriesFromList(MECHANISM_IDS, v.exactOptional(text('A reason.')))),
@@ -327,7 +385,7 @@ export const Run = v.strictObject({
         'By mechanism: what its numbers in these two and in the solution are multiplied by.',
       ),
     }),
-    'For the pack check.',
+    'Designs with which the pack check proves that the challenge works.',
   ),
 });
 
@@ -346,11 +404,11 @@ const Race = v.strictObject({
   skippedCall: optional(Remedy, 'Replaces "fix" and "drills" if a crash made the flow skip its call.'),
   words: optional(
     v.record(v.string(), list(text('A term.', 60), 'The most telling first.', 1, 40)),
-    'By operation, and under "tables": terms on the box that the walk-through proposes for it.',
+    'By operation, and under "tables": terms on the box that the walk-through proposes for it. If several stores fit, it proposes none.',
   ),
   sameAs: optional(
     v.record(v.string(), text('The name of an operation, or the id of a box.', 40)),
-    'By operation, and under "tables": what the walk-through calls it. With the name from a load or an incident, it is asked only once. By table: the id of a box that holds the same data.',
+    'Ties the race to the loads and incidents, so that the walk-through asks only once: { tables: orders, reserve: console order } names one of their boxes and one of their operations. For an operation, any other text tells the candidate what it does. Under the name of a table, give the id of the box that holds its data.',
   ),
   tables: optional(
     v.strictObject({
@@ -361,7 +419,7 @@ const Race = v.strictObject({
   ),
   jobs: optional(
     list(text('An operation.', 40), 'By name.', 1, 8),
-    'The operations that run in the background, and so behind any queue on their path.',
+    'The operations that no client calls. They run behind the last queue on their path, whereas the others run on the first service that calls the tables.',
   ),
   callsOut: optional(
     list(text('An operation.', 40), 'By name.', 1, 8),
@@ -372,11 +430,18 @@ const Dive = v.strictObject({
   kind: kind('dive'),
   ...heading,
   replaces,
-  dive: text("One of the scenario's deep dives.", 80),
+  dive: text("One of the design question's deep dives.", 80),
 });
 
 export const ChallengesFile = v.pipe(
-  v.strictObject({ challenges: list(v.variant('kind', [Run, Race, Dive]), 'The defining one first.', 1, 4) }),
+  v.strictObject({
+    challenges: list(
+      v.variant('kind', [Run, Race, Dive]),
+      'The challenges. Begin with the one that the design question is about.',
+      1,
+      4,
+    ),
+  }),
   v.title('Challenges of a design question'),
   v.description("designs/<id>/challenges.yaml: what a mock interview tries on the candidate's design."),
 );

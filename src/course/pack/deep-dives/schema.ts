@@ -29,7 +29,7 @@ const Approach = v.strictObject({
   unfit: v.exactOptional(text('For an approach that is tempting but never works: how the interviewer objects.', 500)),
   exposedBy: v.exactOptional(text('The question that lets a candidate find its flaw, before the objection.', 500)),
   topic: v.exactOptional(slug("The topic that teaches it, if that isn't the dive's.")),
-  needs: roles('The drawing has to have a box of one of these kinds.'),
+  needs: roles('The kinds of boxes that it needs. If the drawing has none of them, the interviewer asks for one.'),
   contradicts: v.optional(
     named(
       text('What the interviewer says if a candidate picks both, in either order.', 500),
@@ -37,13 +37,26 @@ const Approach = v.strictObject({
     ),
     {},
   ),
-  probes: v.optional(list(slug('The id of a probe.'), 'The follow-ups, in order. A round asks three.', 0, 12), []),
+  probes: v.optional(
+    list(
+      slug('The id of a probe.'),
+      "The follow-ups, in order. A mock asks the first three that the candidate hasn't solved before, and those with a number last.",
+      0,
+      12,
+    ),
+    [],
+  ),
 });
 
 const Probe = v.strictObject({
   id: slug('Names the follow-up; unique in the dive.'),
   ask: text('What the interviewer says.', 600),
-  number: v.exactOptional(text('The answer as a formula, such as "followers / writeRate".', 150)),
+  number: v.exactOptional(
+    text(
+      'The answer as a formula, such as "followers / writeRate". A typed number is right within a factor of 1.3.',
+      150,
+    ),
+  ),
   unit: v.exactOptional(text('The unit of the number, such as "ms" or "/s".', 40)),
   exact: flag('Whether the number has to be within 5%, because a near miss is the usual mistake.'),
   right: v.exactOptional(text('The strong answer in a sentence, for a question that is answered in words.')),
@@ -68,17 +81,29 @@ export const DeepDiveFile = v.pipe(
     title: text('The usual name of the problem, such as "Contention".', 100),
     topic: slug('The topic that teaches it.'),
     blanks: v.optional(
-      named(text('What a scenario fills in, with an example.'), 'The names that texts use in braces, such as {item}.'),
+      named(
+        text('What a design question fills in, with an example.'),
+        'The names that texts use in braces, such as {item}.',
+      ),
       {},
     ),
-    defaults: v.optional(named(filling, 'Further blanks, with the values that they have unless a scenario says.'), {}),
-    vary: vary('Defaults that change when a learner meets the dive again, unless the scenario sets them.'),
+    defaults: v.optional(
+      named(filling, 'Further blanks, with the values that they have unless a design question gives others.'),
+      {},
+    ),
+    vary: vary('Defaults that change when a learner meets the dive again, unless the design question sets them.'),
     opening: text('The open question.', 600),
     hint: text('What the interviewer says to a candidate who has no approach.'),
     approaches: list(Approach, 'What candidates propose, the common weak ones too.', 2, 8),
-    probes: list(Probe, 'The follow-ups. Several approaches may share one.', 1, 40),
+    probes: list(
+      Probe,
+      'The follow-ups. Each has either "number", "right" with "wrong", or "draw". Several approaches may share one.',
+      1,
+      40,
+    ),
     references: v.exactOptional(list(Reference, 'Sources for its answers. The review links to them.', 1, 10)),
   }),
+  v.title('Deep dive'),
   v.description('deep-dives/<id>.yaml: a hard problem that recurs in design interviews, and the follow-ups on it.'),
 );
 export type DeepDiveFile = v.InferOutput<typeof DeepDiveFile>;
@@ -89,23 +114,36 @@ export const DeepDiveUse = v.strictObject({
     v.regex(/^(core\/)?[a-z0-9]+(-[a-z0-9]+)*$/, 'Write the id of a dive, such as "backlogs" or "core/backpressure".'),
     v.description('The name of a file in deep-dives/, without ".yaml". A built-in dive has "core/" before it.'),
   ),
-  defining: flag("Whether it's the scenario's defining problem, which every mock asks first."),
+  defining: flag("Whether it's the problem that the design question is about, which every mock asks first."),
   retired: flag('Whether it stays only so that interviews in progress can finish it.'),
   opening: v.exactOptional(text("Replaces the dive's open question.", 600)),
-  with: v.optional(named(filling, "The scenario's nouns and numbers, by the names of the dive's blanks."), {}),
-  vary: vary("The scenario's numbers that change when a learner meets the dive again."),
+  with: v.optional(named(filling, "The design question's nouns and numbers, by the names of the dive's blanks."), {}),
+  vary: vary(
+    'The numbers that change when a learner meets the dive again, as in { rate: [200, 500] }. Check Pack tries up to 200 combinations.',
+  ),
   goals: v.exactOptional(
-    named(v.number(), 'The most that the answer to "approach/probe" may be, in its unit, if the approach is to fit.'),
+    named(
+      v.number(),
+      'The most that the answer to "approach/probe" may be, in its unit. An approach that exceeds it has to be listed under "unfit".',
+    ),
   ),
   estimates: v.optional(
-    named(slug('The id of an estimate.'), 'Blanks and probes that are the same quantity as an estimate, in its unit.'),
+    named(
+      slug('The id of an estimate.'),
+      'Blanks and probes that are the same quantity as an estimate, in its unit. The interviewer points out a difference of more than a factor of 3. Such a probe is skipped if the candidate has made the estimate and three others are left.',
+    ),
     {},
   ),
   skip: v.exactOptional(
-    list(slug('The id of a probe.'), 'Follow-ups that another part of the interview asks, or that don’t fit.', 1, 12),
+    list(
+      slug('The id of a probe.'),
+      'Follow-ups that another part of the interview asks, or that don’t fit. Each approach has to keep three.',
+      1,
+      12,
+    ),
   ),
   unfit: v.optional(
-    named(text('How the interviewer objects.', 500), "Approaches that don't work in this scenario, by id."),
+    named(text('How the interviewer objects.', 500), "Approaches that don't work for this design question, by id."),
     {},
   ),
 });

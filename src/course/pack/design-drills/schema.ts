@@ -47,28 +47,69 @@ const Fix = v.strictObject({
 });
 
 const Drill = v.strictObject({
-  id: slug('Names the drill; unique in the scenario.'),
-  challenge: v.exactOptional(slug('The challenge that it practices, and that supplies whatever is left out here.')),
-  run: v.exactOptional(v.pipe(v.strictObject(OwnRun.entries), v.description('A load or an incident of its own.'))),
-  flow: v.exactOptional(v.pipe(IntendedEffect, v.description('A race of its own. It needs "given".'))),
-  problem: v.exactOptional(text('The standard term under which it is listed, such as "Hot key".', 40)),
-  lesson: v.exactOptional(slug('The id of the topic that teaches its problem. A plan has the drill after that topic.')),
+  id: slug('Names the drill; unique in the design question.'),
+  challenge: v.exactOptional(
+    slug(
+      "The challenge that it practices, and that supplies whatever is left out here. A mock's review links that challenge's failure to the drill.",
+    ),
+  ),
+  run: v.exactOptional(
+    v.pipe(
+      v.strictObject(OwnRun.entries),
+      v.description('A load or an incident of its own. Mocks and "dsim design" never play it.'),
+    ),
+  ),
+  flow: v.exactOptional(
+    v.pipe(
+      IntendedEffect,
+      v.description('A race of its own. It needs "given". By default, the design question\'s flow.'),
+    ),
+  ),
+  problem: v.exactOptional(
+    text(
+      'The standard term under which it is listed, such as "Hot key". A missed drill returns as another with the same term. By default, the challenge\'s "subject".',
+      40,
+    ),
+  ),
+  lesson: v.exactOptional(
+    slug(
+      'The id of the topic that teaches its problem. A plan has the drill after that topic, and a miss counts against the topic.',
+    ),
+  ),
   title: v.exactOptional(text('What is about to happen, without giving the answer away.', 70)),
-  situation: v.exactOptional(text('All that a learner needs for a prediction. {name} stands for a number.', 600)),
+  situation: v.exactOptional(
+    text(
+      'All that a learner needs for a prediction. {name} stands for a number, from the first set of "numbers".',
+      600,
+    ),
+  ),
   goal: v.exactOptional(text('What a fix has to achieve, in one sentence.', 200)),
   given: v.exactOptional(v.pipe(v.strictObject(design), v.description('The plausible design that breaks.'))),
-  fails: v.exactOptional(text('The id of the box in the drawing that the run has to blame.')),
-  cause: v.exactOptional(v.pipe(Explanation, v.description('Names the cause by its standard term.'))),
+  fails: v.exactOptional(
+    text('The id of the box in the drawing that the run has to blame. By default, it may blame any box.'),
+  ),
+  cause: v.exactOptional(
+    v.pipe(Explanation, v.description('Names the cause by its standard term. By default, what the run measured.')),
+  ),
   breakHint: v.exactOptional(text('For a race: the idea behind an order that breaks it.', 300)),
   hint: v.exactOptional(text('Points toward the fix.', 400)),
-  fixes: v.exactOptional(list(Fix, 'Tempting and right ones. Learners see them in a shuffled order.', 2, 4)),
+  fixes: v.exactOptional(
+    list(
+      Fix,
+      'Tempting and right changes to the given design, at least one of which holds. Learners see them in a shuffled order.',
+      2,
+      4,
+    ),
+  ),
   fix: v.exactOptional(text('The strong answer to "How do you fix it?"', 400)),
   cost: v.exactOptional(text('The strong answer to "What does the fix cost?"', 600)),
 });
 
 export const DrillsFile = v.pipe(
   v.strictObject({
-    scenario: v.exactOptional(text('A short name, such as "News feed". By default, the title of the question.', 40)),
+    scenario: v.exactOptional(
+      text('A short name for the design question, such as "News feed". By default, its title.', 40),
+    ),
     drills: list(Drill, 'The drills.', 1, 8),
   }),
   v.title('Drills of a design question'),

@@ -58,33 +58,75 @@ const Responsibility = v.strictObject({
   remedy: text('The usual way to do it, in a sentence.'),
   area: v.optional(v.pipe(v.picklist(AREAS), v.description('Where the review lists it.')), 'architecture'),
   operations: v.optional(
-    list(text('The name of a request.', 40), 'The requests whose path has to reach it.', 0, 20),
+    list(
+      text('The name of a request.', 40),
+      'The requests whose path has to reach the box. Without any, the box may stand anywhere.',
+      0,
+      20,
+    ),
     [],
   ),
-  words: v.optional(labelWords('What usually stands on the box that does it, or on its arrows.'), []),
-  unless: v.optional(labelWords("What names a way of doing it that doesn't work."), []),
+  words: v.optional(
+    labelWords(
+      'The words that usually stand on the box that does it, on an arrow to it, or on the service that calls it.',
+    ),
+    [],
+  ),
+  unless: v.optional(labelWords('Words that name a way of doing it that doesn\'t work, such as "hash mod".'), []),
   alsoBy: v.exactOptional(
     roles(
-      'Further kinds that can do it. A load balancer ("gateway"), a CDN or an outside service has to be listed somewhere.',
+      'Further kinds of boxes that can do it, such as "gateway" if a load balancer can route requests by key. A load balancer, a CDN or an outside service only counts if it is listed here or under "by".',
     ),
   ),
-  neverBy: v.exactOptional(labelWords('The products that can’t do it, although their kind can.')),
-  doubts: v.optional(labelWords('What names a way that only works beside a better one.'), []),
-  by: v.exactOptional(
-    roles('The kinds of boxes that usually do it. Leave it out for a technique that any box may use.'),
+  neverBy: v.exactOptional(
+    labelWords(
+      'The products that can’t do it although their kind can, such as "mysql" for 10 PB of files. Naming such a store is a flaw.',
+    ),
   ),
-  evident: v.optional(roles('The kinds of boxes that do it without saying so.'), []),
+  doubts: v.optional(
+    labelWords(
+      'Words that name a way that only works beside a better one, such as "asynchronous replication". Without the better one, they are a gap.',
+    ),
+    [],
+  ),
+  by: v.exactOptional(
+    roles(
+      "The kinds of boxes that usually do it. A server or a gateway can do whatever a cache can. If the candidate names another kind, that is a doubt and not a flaw, unless it's a load balancer or a CDN. Leave it out for a technique that any box may use.",
+    ),
+  ),
+  evident: v.optional(
+    roles(
+      'The kinds of boxes that do it even if their label doesn\'t say so, unless the box is named for another request. With "database", it is a gap if requests only write to a cache, from which a periodic job writes to the store.',
+    ),
+    [],
+  ),
   sameAs: v.exactOptional(
     slug('The id of a challenge\'s box that is the same one, or "tables" for that of the race. A mock asks only once.'),
   ),
-  topic: v.exactOptional(text('The id of the topic whose lesson teaches it.', 100)),
-  crux: v.exactOptional(
-    v.pipe(v.boolean(), v.description("Whether it's what the question is about, so that every good drawing shows it.")),
+  topic: v.exactOptional(
+    text('The id of the topic whose lesson teaches it. The review opens that lesson if no box does it.', 100),
   ),
-  within: v.exactOptional(wholeNumber(1, 86_400, "Seconds. A box that runs or is fed less often doesn't do it.")),
+  crux: v.exactOptional(
+    v.pipe(
+      v.boolean(),
+      v.description(
+        "Whether it's what the question is about, so that every good drawing shows it. If the drawing has no sign of it, no box is proposed.",
+      ),
+    ),
+  ),
+  within: v.exactOptional(
+    wholeNumber(
+      1,
+      86_400,
+      'A period in seconds. A box doesn\'t count if it, or every way to it, has a longer one, such as "every 15 min" or "nightly".',
+    ),
+  ),
   regions: v.exactOptional(wholeNumber(2, 10, "It's also done if the servers stand in this many regions.")),
   shardKey: v.exactOptional(
-    text('If every one of these requests reaches the box: what to shard it by when one primary is too small.', 60),
+    text(
+      "Says that every one of these requests reaches the box. If one primary can't take them, the candidate is asked how it's sharded, and this is the right answer.",
+      60,
+    ),
   ),
 });
 
@@ -127,7 +169,11 @@ export const conditions = {
   responsibilities: v.exactOptional(list(Responsibility, 'What some box of a design has to do.', 1, 12)),
   flow: v.exactOptional(v.pipe(FlowTask, v.description('The critical operation, whose steps are checked.'))),
   fleet: v.exactOptional(
-    wholeNumber(1, 100_000, "How many servers of one kind the prompt's own numbers may call for."),
+    wholeNumber(
+      1,
+      100_000,
+      "How many servers of one kind the prompt's own numbers may call for. By default, 50. Up to twice as many are never called wasteful.",
+    ),
   ),
 };
 
@@ -147,7 +193,9 @@ export const areas = v.exactOptional(
         ),
       ),
     ),
-    v.description("The area of a mock interview's review that each point of the rubric is evidence for."),
+    v.description(
+      "The area of a mock interview's review that each point of the rubric is evidence for. A point without an area only counts toward the total.",
+    ),
   ),
 );
 
@@ -189,8 +237,14 @@ const Fact = v.strictObject({
 });
 
 export const InterviewGuide = v.strictObject({
-  opening: text('The vague first words of the interviewer, without numbers.', 400),
-  aliases: v.optional(list(text('A name.', 40), 'Other names by which people look for the scenario.', 0, 10), []),
+  opening: text(
+    'The vague first words of the interviewer, without numbers. The whole prompt follows after the requirements stage.',
+    400,
+  ),
+  aliases: v.optional(
+    list(text('A name.', 40), 'Other names by which people look for the design question.', 0, 10),
+    [],
+  ),
   facts: list(Fact, 'The fact sheet, which answers clarifying questions.', 1, 40),
   requirements: markdown('The model answer of the requirements stage.'),
   estimation: markdown('The model answer of the estimates stage.'),
@@ -204,10 +258,20 @@ export const InterviewGuide = v.strictObject({
         point: text('One thing that a good answer names.', 500),
         area: v.pipe(v.picklist(REVIEW_AREAS), v.description('Where the review lists it.')),
         stage: v.exactOptional(
-          v.pipe(v.picklist(NOTE_STAGES), v.description('The stage whose note the review shows beside the point.')),
+          v.pipe(
+            v.picklist(NOTE_STAGES),
+            v.description(
+              'The stage whose notes the review shows beside the point. It shows the last one or two points of each stage. If no point has a stage, it takes two from the area "api-and-data".',
+            ),
+          ),
         ),
         answersChallenge: v.exactOptional(
-          v.pipe(v.boolean(), v.description('Whether a guided round shows the point only after the challenges.')),
+          v.pipe(
+            v.boolean(),
+            v.description(
+              'Whether the point would give away a challenge or a deep dive, so that a guided round shows it only after them.',
+            ),
+          ),
         ),
       }),
       "Points on the API, the data model, security and cost, which follow the question's own in a round with stages.",

@@ -24,7 +24,12 @@ const Case = v.strictObject({
     ),
   ),
   starterPasses: v.exactOptional(
-    v.pipe(v.boolean(), v.description('Whether the starter passes the case, which then guards what already works.')),
+    v.pipe(
+      v.boolean(),
+      v.description(
+        'Whether the starter passes the case, which then guards what already works. Check Pack reports any other case that the starter passes.',
+      ),
+    ),
   ),
   points: v.exactOptional(
     v.pipe(
@@ -41,7 +46,7 @@ const Case = v.strictObject({
         'Write "visible", "after_due_date", "after_published" or "hidden".',
       ),
       v.description(
-        'When the students of a class see the case, in the words of Gradescope; "visible" unless it says otherwise.',
+        'When the students of a class see the case, in the words of Gradescope; "visible" unless it says otherwise. The students\' edition has only the visible cases.',
       ),
     ),
   ),
@@ -90,7 +95,9 @@ export const ExerciseFile = v.pipe(
     title: text('What the learner reads.', 100),
     summary: text('What is built, in a sentence.', 500),
     difficulty,
-    minutes: v.exactOptional(wholeNumber(5, 1200, 'How long it takes. By default, that follows from the difficulty.')),
+    minutes: v.exactOptional(
+      wholeNumber(5, 1200, 'How long it takes. By default, 20, 40, 60 or 120, depending on the difficulty.'),
+    ),
     language: v.pipe(v.literal('typescript'), v.description('The language that the learner writes.')),
     files: list(
       relativePath('A path inside starter/.'),
@@ -112,7 +119,11 @@ export const ExerciseFile = v.pipe(
     cases: list(Case, 'The test cases, in the order in which they are run.', 1, 100),
     limits: v.pipe(
       v.strictObject({
-        seconds: wholeNumber(1, 300, 'Seconds of processor time for each case.'),
+        seconds: wholeNumber(
+          1,
+          300,
+          'Seconds of processor time for each case. In Python, Java and Go, they limit a single call, and a case gets three times as many. On Windows, they are elapsed time.',
+        ),
         memory: wholeNumber(16, 2048, 'Megabytes of heap.'),
       }),
       v.description('What a run may use before it is stopped.'),
@@ -135,13 +146,13 @@ export const ExerciseFile = v.pipe(
         v.string(),
         v.regex(/^[A-Za-z]\w*$/, 'Write the name of a file without its extension, such as "raft".'),
         v.description(
-          'With "continues": the name, without an extension, under which learners keep their earlier entry. The new entry comes from starter/.',
+          'With "continues": the name under which learners keep their earlier entry. With "raft", their index.ts becomes raft.ts, and the new entry comes from starter/.',
         ),
       ),
     ),
     approach: v.optional(
       text(
-        'What the solution decided, and how a good one of another kind differs. It is shown with the solution.',
+        'What the solution decided, and how a good one of another kind differs. It is shown with the solution. A folder alternative/ can hold the files in which such a solution differs.',
         600,
       ),
     ),
@@ -152,7 +163,7 @@ export const ExerciseFile = v.pipe(
       v.pipe(
         v.picklist(PATTERN_NAMES, `Write one of these: ${PATTERN_NAMES.join(', ')}.`),
         v.description(
-          "The part that the learner's class plays in a simulator. It needs the interface of that built-in exercise.",
+          "The simulator in which Play with Your Code runs the learner's class. The class needs the interface of the built-in exercise of that name.",
         ),
       ),
     ),

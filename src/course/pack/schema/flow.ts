@@ -46,7 +46,10 @@ export const IntendedEffect = v.strictObject({
   calls: v.optional(list(FlowCall, 'The side effects that each accepted request has at a provider.', 0, 3), []),
   event: v.exactOptional(text('What each accepted request publishes, such as "order placed".', 60)),
   given: v.exactOptional(
-    text('Tables, operations and invariants. The learner writes the operations that have no statements.', 5_000),
+    text(
+      'Tables, operations and invariants. The learner writes the operations that have no statements. In a flow question, this also makes the learner break the "broken" flow by hand.',
+      5_000,
+    ),
   ),
   plain: v.exactOptional(
     v.pipe(PlainWords, v.description('What "given" says, in sentences. Learners see these first.')),

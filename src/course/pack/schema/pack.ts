@@ -28,7 +28,9 @@ const InterviewTopic = v.strictObject({
   essential: v.exactOptional(
     v.pipe(
       v.boolean(),
-      v.description('Whether a plan of about twenty hours has at least a short visit to it, whatever the goal.'),
+      v.description(
+        'Whether a plan of about twenty hours has at least a short visit to it, whatever the goal. The first such topic is on day 1.',
+      ),
     ),
   ),
   exercise: v.exactOptional(slug('One of its exercises, which a long plan has before any extra.')),
@@ -72,7 +74,7 @@ const Interview = v.strictObject({
   check: v.optional(
     list(
       text('A topic and one of its questions, such as "quorums/failed-write".', 130),
-      'Quick questions that show whether a learner knows the fundamentals, which are the topics of these questions.',
+      "Quick questions that show whether a learner knows the fundamentals, which are the topics of these questions. A miss brings its topic's lesson forward.",
       0,
       10,
     ),
@@ -98,12 +100,14 @@ const Interview = v.strictObject({
   warmUp: v.exactOptional(
     list(
       text('A topic, for its lesson, or "topic/item" for a puzzle, a flow question or an exercise.', 130),
-      'What comes before the first mock interview, whatever its scenario.',
+      'What comes before the first mock interview, whatever its design question.',
       1,
       10,
     ),
   ),
-  mocks: v.exactOptional(list(PlannedMock, 'The scenarios that a plan names, in order.', 1)),
+  mocks: v.exactOptional(
+    list(PlannedMock, "The design questions of a plan's mocks, in order. One that has only deep dives is left out.", 1),
+  ),
   limits: v.exactOptional(list(Limit, 'Numbers to remember, for the page "Before the Interview".', 1, 20)),
   behavioral: v.exactOptional(v.pipe(Behavioral, v.description('What behavioral questions are about.'))),
 });

@@ -160,7 +160,14 @@ const written = v.pipe(
     deepDives: v.exactOptional(DeepDiveUses),
     turns: v.optional(list(Turn, 'How a mock interview goes on after the first answer.', 0, 5), []),
     operations: v.exactOptional(v.pipe(Operations, v.description('The answer to the last question of a mock.'))),
-    interview: v.exactOptional(v.pipe(InterviewGuide, v.description('What a design round with stages needs.'))),
+    interview: v.exactOptional(
+      v.pipe(
+        InterviewGuide,
+        v.description(
+          'The content of the stages of a mock. Without it, the mock opens with the whole prompt, and has no answers to clarifying questions.',
+        ),
+      ),
+    ),
   }),
   v.description("Answer in one's own words, judged against a rubric."),
 );
@@ -216,13 +223,22 @@ const InterviewQuestion = v.strictObject({
     'What a strong candidate adds to the core after "Tell me more". Without a core, the whole answer.',
   ),
   experience: v.exactOptional(text("Asks for an example from the candidate's own work.", 300)),
-  aliases: v.exactOptional(list(text('Such as "K8s".', 60), 'Other words by which people search for it.', 1, 20)),
+  aliases: v.exactOptional(
+    list(
+      text('Such as "K8s".', 60),
+      "Other words by which people search for it. The search already knows the glossary's other names of a term.",
+      1,
+      20,
+    ),
+  ),
   optional: v.exactOptional(
     v.pipe(v.boolean(), v.description('Whether plans, mocks and Practice leave it out until the learner picks it.')),
   ),
   learnFirst: v.exactOptional(v.pipe(v.boolean(), v.description('Whether it is among the questions to learn first.'))),
   sketch: v.exactOptional(text('What the candidate would draw: a Mermaid diagram with a line "%% alt: …".', 5_000)),
-  scene: v.exactOptional(text('The scene or puzzle that shows the answer: its id, or "topic/id".', 140)),
+  scene: v.exactOptional(
+    text('The scene or puzzle that shows the answer: its id, "topic/id" or "core/topic/id".', 140),
+  ),
 });
 
 export const InterviewQuestionsFile = v.pipe(
@@ -240,7 +256,7 @@ export const DesignFile = v.pipe(
     interview: v.exactOptional(
       v.pipe(
         v.partial(InterviewGuide, ['requirements', 'estimation', 'api', 'dataModel']),
-        v.description('What a design round with stages needs. Model answers default to the sections of solution.md.'),
+        v.description('The content of the stages of a mock. Model answers default to the sections of solution.md.'),
       ),
     ),
   }),

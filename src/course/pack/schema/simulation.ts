@@ -80,7 +80,7 @@ export const SimulationFile = v.pipe(
           alt: text("What it shows, for people who can't see it.", 500),
         }),
         v.description(
-          'What lessons show where the program may not run, because the learner does not trust the workspace.',
+          'What lessons show where the program may not run, because the learner does not trust the workspace. "Save picture…" above the panel\'s space-time diagram makes one.',
         ),
       ),
     ),

@@ -6,7 +6,7 @@ import { list, Reference, slug, text, difficulty, schemaReference } from './part
 const cards = v.exactOptional(
   list(
     Card,
-    'The cards of the panel that belong to the point, such as "operations" or "chart:Latency". The others stay under Details. Without it, all are shown.',
+    'The cards of the panel that the scene is about. The others stay under Details. By default, all are shown. The cards are "operations" (what clients asked and got), "verdict" (the same, with the consistency model that it satisfies), "violations" or "violation:PROPERTY", "charts" or "chart:TITLE", "tables", "ranges" (who owns which keys), "clocks", "notes" (remarks on groups of nodes), "explanations" (why a step happened) and "sources".',
     0,
     30,
   ),
@@ -31,7 +31,7 @@ const Scene = v.strictObject({
   replaces: v.exactOptional(
     list(
       slug('The id of a scene that the topic no longer has.'),
-      'Retired simulations of this topic. Links to them open this scene, and their progress counts for it.',
+      'Scenes that the topic no longer has. Links to them open this scene, and their progress counts for it.',
       1,
     ),
   ),
@@ -40,13 +40,25 @@ const Scene = v.strictObject({
 const TopicCore = v.pipe(
   v.strictObject({
     simulations: v.exactOptional(
-      list(slug('The id of a scene.'), 'In the order of the path. By default, the first three scenes.', 0),
+      list(
+        slug('The id of a scene.'),
+        'Scenes and puzzles, in the order of the path. By default, the first three scenes and all puzzles.',
+        0,
+      ),
     ),
     exercises: v.exactOptional(
-      list(slug('The id of an exercise.'), 'By default all. Listed ones are required for mastery.', 0),
+      list(
+        slug('The id of an exercise.'),
+        'By default, all exercises. Mastery requires them only if you list them, or if the topic has no quiz.',
+        0,
+      ),
     ),
     questions: v.exactOptional(
-      list(slug('The id of a question.'), 'In the order of the path. By default, the first three.', 0),
+      list(
+        slug('The id of a question.'),
+        'Questions, in the order of the path. By default, the first three and the first flow question. Design questions only fill up, and interview questions count only if the topic has no others.',
+        0,
+      ),
     ),
   }),
   v.description('What the path leads through after the lesson. The rest is under "Go deeper".'),
@@ -59,7 +71,11 @@ export const TopicFile = v.pipe(
     title: text('What the learner reads.', 100),
     summary: text('What the topic is about, in a sentence.', 500),
     difficulty,
-    prerequisites: list(slug('The id of a topic of this pack.'), 'Topics of this pack to learn first.', 0),
+    prerequisites: list(
+      slug('The id of a topic of this pack.'),
+      "Topics of this pack to learn first. They can't form a cycle.",
+      0,
+    ),
     objectives: list(text('What the learner can do afterwards.'), 'What the learner can do afterwards.', 1, 20),
     symptoms: v.exactOptional(
       list(

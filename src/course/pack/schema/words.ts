@@ -8,9 +8,11 @@ function sentences(description: string) {
 }
 
 export const Roles = sentences('The values of the field "role" that nodes show, with what each one means.');
-export const Fields = sentences('The other fields that nodes show, with what each one holds.');
+export const Fields = sentences(
+  "The other fields that nodes show, with what each one holds. An exercise's pictures have only these fields, in this order.",
+);
 export const Messages = sentences(
-  'The types of messages, with what each one says: "{sender} tells {receiver} {text}". A name in braces is a field of the message.',
+  'The types of messages, with what each one says: "{sender} tells {receiver} {text}". A name in braces is a field of the message. In an exercise, "message" is the key for messages without a type.',
 );
 export const Prints = sentences(
   'First words of what the program logs, with what happens then: "{node} learns it". Scenarios wait for them as events.',
